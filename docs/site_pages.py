@@ -17,7 +17,7 @@ import covenant_rules as cr
 from covenant_rules.cli import run
 from covenant_rules.cli.app import COMMANDS, application
 from covenant_rules.cli.rules import rule_lines
-from covenant_rules.files.folder import check
+from covenant_rules.files.loader import check
 from covenant_rules.formula.algebra import WORDS
 from covenant_rules.rules.sector import HOOK
 from covenant_rules.text.diagnostics import Diagnostic, catalogue, render

@@ -165,7 +165,7 @@ def records() -> Sequence[Folder]:
     """Return a decision record, alone and as the one before."""
     from tempfile import TemporaryDirectory
 
-    from covenant_rules.files.folder import load
+    from covenant_rules.files.loader import load
     from covenant_rules.records.record import write
     from covenant_rules.records.replay import make
     from covenant_rules.rules.registry import Registry

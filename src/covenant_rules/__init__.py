@@ -71,10 +71,10 @@ _HOMES = {
     "Text": "text.language",
     "Verification": "records.replay",
     "batch": "columns.scoring",
-    "check": "files.folder",
+    "check": "files.loader",
     "conclude": "awards.conclude",
-    "load": "files.folder",
-    "questions": "files.form_rows",
+    "load": "files.loader",
+    "questions": "files.reports.form_layout",
     "rank": "scoring.standing",
     "record": "records.replay",
     "render": "output.formats",
@@ -83,8 +83,8 @@ _HOMES = {
     "steps": "analysis.assumptions",
     "verify": "records.replay",
     "what_if": "analysis.whatif",
-    "with_frame": "files.folder",
-    "write_form": "output.form",
+    "with_frame": "files.loader",
+    "write_form": "output.xlsx.form",
 }
 
 if TYPE_CHECKING:
@@ -92,11 +92,11 @@ if TYPE_CHECKING:
     from covenant_rules.analysis.whatif import what_if
     from covenant_rules.awards.conclude import Conclusions, conclude
     from covenant_rules.columns.scoring import batch, score
-    from covenant_rules.files.folder import check, load, with_frame
-    from covenant_rules.files.form_rows import questions
+    from covenant_rules.files.loader import check, load, with_frame
+    from covenant_rules.files.reports.form_layout import questions
     from covenant_rules.formula.quantity import Quantity
-    from covenant_rules.output.form import write_form
     from covenant_rules.output.formats import Format, render
+    from covenant_rules.output.xlsx.form import write_form
     from covenant_rules.records.replay import Verification, record, verify
     from covenant_rules.rules.registry import Registry
     from covenant_rules.scoring.scorecard import Scorecard

@@ -9,10 +9,10 @@ from functools import cache
 from attrs import evolve
 
 from covenant_rules.awards.conclude import Conclusions, conclude
-from covenant_rules.files.awards import policy
-from covenant_rules.files.folder import read_sheet
-from covenant_rules.files.problems import Problems
-from covenant_rules.files.source import parse_yaml
+from covenant_rules.files.documents.problems import Problems
+from covenant_rules.files.documents.yaml_parser import parse_yaml
+from covenant_rules.files.loader import read_sheet
+from covenant_rules.files.policy.builder import policy
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.standing import Standings, score
 from covenant_rules.sheet.bloc import Bloc, Registration, Report

@@ -9,7 +9,7 @@ import pytest
 from tests.awards.blocs import bloc, with_policy
 
 from covenant_rules.awards.conclude import conclude
-from covenant_rules.output.awards import lines
+from covenant_rules.output.wording.awards import lines
 from covenant_rules.scoring.standing import score
 
 DOCS = Path(__file__).parents[2] / "docs"

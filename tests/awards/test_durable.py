@@ -12,7 +12,7 @@ from tests.awards.blocs import bloc, concluded, given, with_policy
 from covenant_rules.awards import durable
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.cli import run
-from covenant_rules.output.awards import engines
+from covenant_rules.output.wording.awards import engines
 from covenant_rules.scoring.standing import score
 from covenant_rules.text.diagnostics import InferenceError
 

@@ -12,7 +12,7 @@ from covenant_rules.cli import app, run, score
 from covenant_rules.cli.app import COMMANDS, application, paragraphs, summaries, vietnamese
 from covenant_rules.cli.check import tracked
 from covenant_rules.cli.screen import folded
-from covenant_rules.output.files import write_whole
+from covenant_rules.output.atomic_write import write_whole
 
 SPECS = Path(__file__).parents[2] / "specs"
 DEMO = SPECS / "kien-giang/khoi-1/2017-illustration"
@@ -120,7 +120,7 @@ def test_explain_prints_a_page_of_one_unit(capsys):
 @pytest.fixture
 def without_jinja(monkeypatch):
     for module in ("page", "markup"):
-        monkeypatch.delitem(sys.modules, f"covenant_rules.output.{module}", raising=False)
+        monkeypatch.delitem(sys.modules, f"covenant_rules.output.html.{module}", raising=False)
     monkeypatch.setitem(sys.modules, "jinja2", None)
 
 

@@ -5,7 +5,7 @@ from textwrap import dedent
 
 import pyarrow as pa
 
-from covenant_rules.files.folder import load
+from covenant_rules.files.loader import load
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.scorecard import score_units
 from covenant_rules.scoring.standing import rank

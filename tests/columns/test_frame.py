@@ -13,14 +13,15 @@ import pytest
 from attrs import evolve
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
-from tests.generators import strategies as some
+from tests.support import strategies as some
 
 import covenant_rules as cr
 from covenant_rules.columns.cells import read_cells
 from covenant_rules.columns.names import Kind, Word
 from covenant_rules.columns.results import exact_column
-from covenant_rules.files.cells import from_arrow, plain_value
-from covenant_rules.files.folder import load, take_reports
+from covenant_rules.files.loader import load, take_reports
+from covenant_rules.files.tabular.cells import plain_value
+from covenant_rules.files.tabular.frame_reader import from_arrow
 from covenant_rules.formula.quantity import SWITCH, Quantity
 from covenant_rules.sheet.bloc import Registration
 from covenant_rules.text.diagnostics import NumberError, ReportError

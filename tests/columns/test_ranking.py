@@ -5,7 +5,7 @@ from fractions import Fraction
 import polars as pl
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from tests.standings import rank
+from tests.support.standings import rank
 
 from covenant_rules.columns.ranking import HIGH, LOW, RANKED, TIE, ranks
 from covenant_rules.columns.results import folded_column, rounded

@@ -1,7 +1,7 @@
 """Inputs have the time that tests have, not that of a campaign."""
 
 import pytest
-from tests.patience import SECONDS
+from tests.support.patience import SECONDS
 
 
 @pytest.fixture(autouse=True)

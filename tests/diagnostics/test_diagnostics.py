@@ -18,9 +18,9 @@ import pytest
 from fuzz.blocs import put_bloc
 
 from covenant_rules.cli import run
-from covenant_rules.files import source
-from covenant_rules.files.folder import check
-from covenant_rules.files.problems import LARGEST_FILE
+from covenant_rules.files.documents import yaml_parser as source
+from covenant_rules.files.documents.problems import LARGEST_FILE
+from covenant_rules.files.loader import check
 from covenant_rules.plugin import Points, Sector
 from covenant_rules.rules.loading import Plugin, PluginStatus
 from covenant_rules.rules.registry import Registry

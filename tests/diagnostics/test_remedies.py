@@ -22,7 +22,7 @@ from pathlib import Path
 import pytest
 from attrs import evolve
 
-from covenant_rules.files.folder import Files, check, inspect
+from covenant_rules.files.loader import Files, check, inspect
 from covenant_rules.formula.interval import Interval, hull
 from covenant_rules.formula.quantity import Measure
 from covenant_rules.rules.registry import Registry

@@ -8,8 +8,8 @@ from math import ceil, floor, lcm
 
 import polars as pl
 from attrs import evolve, frozen
-from tests.generators import trees, units
-from tests.generators.lines import Writer
+from tests.support import trees, units
+from tests.support.lines import Writer
 
 from covenant_rules.columns import plan as columns
 from covenant_rules.columns.known import LEAST, MOST, Known

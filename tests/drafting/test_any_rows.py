@@ -8,8 +8,8 @@ from hypothesis import strategies as st
 
 from covenant_rules.drafting import draft
 from covenant_rules.drafting.writing import values
-from covenant_rules.files.folder import Files, check, inspect
-from covenant_rules.output.worksheets import bloc_workbook
+from covenant_rules.files.loader import Files, check, inspect
+from covenant_rules.output.xlsx.covenant import bloc_workbook
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import ReportError
 

@@ -19,7 +19,7 @@ from covenant_rules.cli import run
 from covenant_rules.drafting.draft import draft, drafted
 from covenant_rules.drafting.outline import Item, outline
 from covenant_rules.drafting.words import BANDS, PATTERNS, amounts, band
-from covenant_rules.files.folder import load
+from covenant_rules.files.loader import load
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.scoring.standing import score
 from covenant_rules.sheet.covenant import Effect

@@ -10,8 +10,8 @@ from fuzz.blocs import put_bloc
 
 from covenant_rules.cli import run
 from covenant_rules.cli.blocs import opened
-from covenant_rules.files.folder import Files, load
-from covenant_rules.output.files import create_whole
+from covenant_rules.files.loader import Files, load
+from covenant_rules.output.atomic_write import create_whole
 from covenant_rules.records.chain import append, read_record, records_of
 from covenant_rules.records.record import RecordError, broken_link, write
 from covenant_rules.records.replay import make

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 from fuzz.blocs import HEAD, put_bloc
-from tests.patience import SECONDS
+from tests.support.patience import SECONDS
 
 MEGABYTES, LETTERS = 500, 4_000
 SIZE = 1_950_000  # bytes of a table: about what an honest one of 5,000 units has

@@ -7,7 +7,7 @@ from attrs import evolve
 from fuzz.blocs import put_bloc
 from fuzz.execute import Executor
 from fuzz.kinds import KINDS
-from tests.patience import SECONDS
+from tests.support.patience import SECONDS
 
 from covenant_rules.cli import run
 from covenant_rules.records import record as form

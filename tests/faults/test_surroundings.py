@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 from fuzz.blocs import ILLUSTRATION, ROOT, put_bloc
 
-from covenant_rules.files.folder import load
+from covenant_rules.files.loader import load
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.standing import score
 

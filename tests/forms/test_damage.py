@@ -12,8 +12,8 @@ from pathlib import Path
 
 import pytest
 
-from covenant_rules.files.folder import Files, inspect
-from covenant_rules.output.form import form
+from covenant_rules.files.loader import Files, inspect
+from covenant_rules.output.xlsx.form import form
 from covenant_rules.text.diagnostics import catalogue
 
 from . import person, sheet

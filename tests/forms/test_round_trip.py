@@ -8,13 +8,13 @@ from pathlib import Path
 from attrs import evolve
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from tests.generators import strategies as some
+from tests.support import strategies as some
 
-from covenant_rules.files.cells import from_csv
-from covenant_rules.files.folder import take_reports
-from covenant_rules.files.report_files import read_reports
-from covenant_rules.output.data import reports_csv
-from covenant_rules.output.form import form
+from covenant_rules.files.loader import take_reports
+from covenant_rules.files.reports.readers import read_reports
+from covenant_rules.files.tabular.csv_reader import from_csv
+from covenant_rules.output.data.standings import reports_csv
+from covenant_rules.output.xlsx.form import form
 from covenant_rules.sheet.bloc import Bloc, Report
 from covenant_rules.text.language import decimal_places, normalise
 

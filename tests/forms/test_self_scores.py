@@ -6,9 +6,9 @@ import pytest
 from attrs import evolve
 
 import covenant_rules as cr
-from covenant_rules.files.folder import Files, inspect
-from covenant_rules.output.data import reports_csv
-from covenant_rules.output.form import form
+from covenant_rules.files.loader import Files, inspect
+from covenant_rules.output.data.standings import reports_csv
+from covenant_rules.output.xlsx.form import form
 
 from . import person, sheet
 

@@ -11,8 +11,8 @@ import pyarrow
 import pyarrow.parquet
 import pytest
 
-from covenant_rules.files.folder import Files, inspect, load
-from covenant_rules.output.form import form
+from covenant_rules.files.loader import Files, inspect, load
+from covenant_rules.output.xlsx.form import form
 
 from . import person, sheet
 

@@ -17,8 +17,8 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules.cli import run
-from covenant_rules.files.folder import check
-from covenant_rules.output.data import standings_data
+from covenant_rules.files.loader import check
+from covenant_rules.output.data.standings import standings_data
 from covenant_rules.rules.registry import ALLOWED, Registry
 from covenant_rules.text.diagnostics import SpecError
 

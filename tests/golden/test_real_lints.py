@@ -4,7 +4,7 @@ from fractions import Fraction
 from pathlib import Path
 
 import covenant_rules as cr
-from covenant_rules.files.folder import check
+from covenant_rules.files.loader import check
 from covenant_rules.rules.registry import Registry
 
 SPECS = Path(__file__).parents[2] / "specs"

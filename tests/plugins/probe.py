@@ -8,7 +8,7 @@ import json
 import sys
 
 import covenant_rules as cr
-from covenant_rules.files.folder import load
+from covenant_rules.files.loader import load
 from covenant_rules.rules.registry import Registry
 from covenant_rules.testing import ConformanceFailure, kit
 from covenant_rules.testing.subject import fingerprints, subject

@@ -12,8 +12,8 @@ import pytest
 from attrs import evolve
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from tests.generators import strategies as some
 from tests.properties.effort import examples
+from tests.support import strategies as some
 
 from covenant_rules.formula.algebra import (
     all_of,

@@ -8,8 +8,8 @@ from functools import cache
 from attrs import evolve
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
-from tests.generators import strategies
 from tests.properties.effort import examples
+from tests.support import strategies
 
 from covenant_rules.analysis.gains import Gain, gains
 from covenant_rules.analysis.goals import Goal, seek

@@ -7,8 +7,8 @@ from fractions import Fraction
 from attrs import evolve
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
-from tests.generators import strategies as some
 from tests.properties.effort import examples
+from tests.support import strategies as some
 
 from covenant_rules.analysis.impact import impact
 from covenant_rules.sheet.covenant import Line

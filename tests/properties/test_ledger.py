@@ -7,8 +7,8 @@ from fractions import Fraction
 from typing import Any
 
 from hypothesis import HealthCheck, given, settings
-from tests.generators import strategies
 from tests.properties.effort import examples
+from tests.support import strategies
 
 from covenant_rules.scoring.scorecard import Status
 from covenant_rules.scoring.standing import score

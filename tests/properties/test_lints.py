@@ -19,7 +19,7 @@ from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 from tests.properties.effort import examples
 
-from covenant_rules.files.folder import check
+from covenant_rules.files.loader import check
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import Diagnostic
 

@@ -15,14 +15,14 @@ import pyarrow
 from attrs import evolve
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from tests.generators import strategies as some
-from tests.generators.lines import core
 from tests.properties.effort import examples
+from tests.support import strategies as some
+from tests.support.lines import core
 
-from covenant_rules.files.cells import from_csv
-from covenant_rules.files.folder import read_sheet, take_reports, with_frame
-from covenant_rules.files.problems import Problems
-from covenant_rules.files.source import parse_yaml
+from covenant_rules.files.documents.problems import Problems
+from covenant_rules.files.documents.yaml_parser import parse_yaml
+from covenant_rules.files.loader import read_sheet, take_reports, with_frame
+from covenant_rules.files.tabular.csv_reader import from_csv
 from covenant_rules.formula.quantity import Unit, number_from_text, unmistakable_text
 from covenant_rules.sheet.caps import Limits
 from covenant_rules.sheet.covenant import Combine, Line

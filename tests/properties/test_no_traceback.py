@@ -14,10 +14,10 @@ from typing import Any
 import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
-from tests.patience import SECONDS
 from tests.properties.effort import examples
+from tests.support.patience import SECONDS
 
-from covenant_rules.files.folder import Files, Loaded, inspect
+from covenant_rules.files.loader import Files, Loaded, inspect
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.standing import score
 from covenant_rules.text.diagnostics import CovenantError

@@ -14,7 +14,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from tests.properties.effort import examples
 
-from covenant_rules.files.folder import load
+from covenant_rules.files.loader import load
 from covenant_rules.records import signing
 from covenant_rules.records.record import Record, RecordError, read, write
 from covenant_rules.records.replay import make, recompute

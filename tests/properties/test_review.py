@@ -7,8 +7,8 @@ from itertools import pairwise
 from attrs import evolve
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
-from tests.generators import strategies
 from tests.properties.effort import examples
+from tests.support import strategies
 
 from covenant_rules.analysis.review import review
 from covenant_rules.formula.interval import Interval

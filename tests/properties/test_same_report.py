@@ -17,15 +17,15 @@ import pytest
 from attrs import evolve
 from hypothesis import assume, given, settings
 from hypothesis import strategies as st
-from tests.unit.sheets import HEAD, write
+from tests.support.folders import HEAD, write
 
 import covenant_rules as cr
-from covenant_rules.files.cells import from_arrow
-from covenant_rules.files.folder import load, take_reports
-from covenant_rules.files.report_files import read_reports
+from covenant_rules.files.loader import load, take_reports
+from covenant_rules.files.reports.readers import read_reports
+from covenant_rules.files.tabular.frame_reader import from_arrow
 from covenant_rules.formula.quantity import Unit
-from covenant_rules.output.data import reports_csv
-from covenant_rules.output.form import form
+from covenant_rules.output.data.standings import reports_csv
+from covenant_rules.output.xlsx.form import form
 from covenant_rules.rules.registry import Registry
 from covenant_rules.sheet.bloc import Report, Waiver
 

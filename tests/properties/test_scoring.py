@@ -7,9 +7,9 @@ from fractions import Fraction
 from attrs import evolve
 from hypothesis import HealthCheck, assume, given, settings
 from hypothesis import strategies as st
-from tests.generators import strategies as some
-from tests.generators.lines import core
 from tests.properties.effort import examples
+from tests.support import strategies as some
+from tests.support.lines import core
 
 from covenant_rules.formula import tree
 from covenant_rules.formula.ranges import range_of

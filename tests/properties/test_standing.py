@@ -8,9 +8,9 @@ from itertools import pairwise
 from attrs import evolve
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from tests.generators import strategies as some
 from tests.properties.effort import examples
-from tests.standings import rank
+from tests.support import strategies as some
+from tests.support.standings import rank
 
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.rounding import RoundingMode

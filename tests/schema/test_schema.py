@@ -17,16 +17,16 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from jsonschema import Draft202012Validator
 from tests.forms import sheet
-from tests.generators import strategies
 from tests.properties import writing
 from tests.properties.effort import examples
+from tests.support import strategies
 
-from covenant_rules.files.awards import policy
-from covenant_rules.files.folder import Files, inspect
-from covenant_rules.files.problems import Problems
-from covenant_rules.files.schema import document_schema
-from covenant_rules.files.shapes import Scalar
-from covenant_rules.files.source import parse_yaml
+from covenant_rules.files.documents.problems import Problems
+from covenant_rules.files.documents.values import Scalar
+from covenant_rules.files.documents.yaml_parser import parse_yaml
+from covenant_rules.files.json_schema import document_schema
+from covenant_rules.files.loader import Files, inspect
+from covenant_rules.files.policy.builder import policy
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import SpecError
 

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.files.folder import check
+from covenant_rules.files.loader import check
 from covenant_rules.rules.registry import Registry
 
 SHEET = """\

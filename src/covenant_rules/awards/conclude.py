@@ -67,13 +67,13 @@ class Conclusions:
 
     def to_dict(self) -> dict[str, Any]:
         """Return the document that `covenant-rules awards --format json` prints, as plain data."""
-        from covenant_rules.output.data import conclusions_data  # noqa: PLC0415  (only where it is asked for)
+        from covenant_rules.output.data.standings import conclusions_data  # noqa: PLC0415  (only where it is asked for)
 
         return conclusions_data(self)
 
     def _repr_html_(self) -> str:
         """Return all conclusions as a notebook shows them, in the language of the environment."""
-        from covenant_rules.output.awards import lines  # noqa: PLC0415
+        from covenant_rules.output.wording.awards import lines  # noqa: PLC0415
 
         language = environment_language()
         told = escape("\n".join(lines(self, language)))

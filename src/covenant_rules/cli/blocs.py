@@ -10,7 +10,7 @@ from pathlib import Path
 from attrs import evolve
 
 from covenant_rules.cli.screen import show
-from covenant_rules.files.folder import Files, Loaded, Seen, inspect
+from covenant_rules.files.loader import Files, Loaded, Seen, inspect
 from covenant_rules.rules.loading import Outcome, Plugin
 from covenant_rules.rules.registry import Registry
 from covenant_rules.sheet.bloc import Bloc

@@ -9,7 +9,7 @@ from typing import Literal
 
 from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.screen import CLEAN, ERRORS, Lang, language_of, show, write
-from covenant_rules.files.folder import bloc_years, check
+from covenant_rules.files.loader import bloc_years, check
 from covenant_rules.text.diagnostics import Severity, in_file_order
 from covenant_rules.text.language import Language, say
 
@@ -36,7 +36,7 @@ def check_command(
         d for one in tracked(sheets, language) for d in check(one, registry=registry)
     )
     if format == "json":
-        from covenant_rules.output.data import diagnostics_json  # noqa: PLC0415  (used here alone)
+        from covenant_rules.output.data.standings import diagnostics_json  # noqa: PLC0415  (used here alone)
 
         write(diagnostics_json(found))
     else:

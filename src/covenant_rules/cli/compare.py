@@ -12,8 +12,8 @@ from cyclopts import Parameter
 
 from covenant_rules.cli import screen
 from covenant_rules.cli.blocs import installed_rules, opened
-from covenant_rules.files.folder import Files, inspect, is_workbook
-from covenant_rules.output.files import write_whole
+from covenant_rules.files.loader import Files, inspect, is_workbook
+from covenant_rules.output.atomic_write import write_whole
 from covenant_rules.sheet.bloc import unknown_unit
 from covenant_rules.text.diagnostics import ReportError, diagnostic, did_you_mean
 from covenant_rules.text.language import say
@@ -50,9 +50,9 @@ def diff_command(
         One file of registrations for both editions.
     """
     from covenant_rules.analysis.impact import impact  # noqa: PLC0415  (used here alone)
-    from covenant_rules.output.answers import impact_data  # noqa: PLC0415
-    from covenant_rules.output.data import json_document  # noqa: PLC0415
-    from covenant_rules.output.impact import print_impact  # noqa: PLC0415
+    from covenant_rules.output.data.analysis import impact_data  # noqa: PLC0415
+    from covenant_rules.output.data.standings import json_document  # noqa: PLC0415
+    from covenant_rules.output.terminal.impact import print_impact  # noqa: PLC0415
 
     language, registry = screen.language_of(lang), installed_rules()
     before, after = (
@@ -103,9 +103,9 @@ def review_command(
         An earlier file of reports: what changed since then at one stage.
     """
     from covenant_rules.analysis.review import review, review_against  # noqa: PLC0415  (used here alone)
-    from covenant_rules.output.answers import review_data  # noqa: PLC0415
-    from covenant_rules.output.data import json_document  # noqa: PLC0415
-    from covenant_rules.output.review import print_review  # noqa: PLC0415
+    from covenant_rules.output.data.analysis import review_data  # noqa: PLC0415
+    from covenant_rules.output.data.standings import json_document  # noqa: PLC0415
+    from covenant_rules.output.terminal.review import print_review  # noqa: PLC0415
 
     with ExitStack() as files:
         bloc = files.enter_context(opened(Files.of(path)))
@@ -148,9 +148,9 @@ def what_if_command(  # noqa: PLR0913  (one for each option)
     """
     from covenant_rules.analysis.scenario_file import read_scenarios  # noqa: PLC0415  (used here alone)
     from covenant_rules.analysis.whatif import what_if  # noqa: PLC0415
-    from covenant_rules.output.answers import scenarios_data  # noqa: PLC0415
-    from covenant_rules.output.data import json_document  # noqa: PLC0415
-    from covenant_rules.output.whatif import print_scenarios  # noqa: PLC0415
+    from covenant_rules.output.data.analysis import scenarios_data  # noqa: PLC0415
+    from covenant_rules.output.data.standings import json_document  # noqa: PLC0415
+    from covenant_rules.output.terminal.whatif import print_scenarios  # noqa: PLC0415
 
     kind = "" if out is None else out.suffix.removeprefix(".")
     files = Files.of(path, registrations=registrations, reports=reports)

@@ -11,11 +11,11 @@ from rich.markup import escape
 
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.cli.screen import CLEAN, Lang, folded, language_of, output
-from covenant_rules.files.folder import load
-from covenant_rules.output.awards import engines, lines
-from covenant_rules.output.files import write_whole
+from covenant_rules.files.loader import load
+from covenant_rules.output.atomic_write import write_whole
 from covenant_rules.output.formats import FORMATS
-from covenant_rules.output.table import StandingsTable
+from covenant_rules.output.terminal.standings import StandingsTable
+from covenant_rules.output.wording.awards import engines, lines
 from covenant_rules.scoring.standing import Standings, score
 from covenant_rules.text.diagnostics import MissingPackageError, SpecError, diagnostic
 from covenant_rules.text.language import Language, say

@@ -8,8 +8,8 @@ from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.screen import CLEAN, Lang, document_language, language_of, write
 from covenant_rules.drafting.draft import draft
 from covenant_rules.drafting.writing import values
-from covenant_rules.files.folder import AWARDS, COVENANT, REGISTRATIONS, WORKBOOK
-from covenant_rules.output.files import create_whole, make_folder
+from covenant_rules.files.loader import AWARDS, COVENANT, REGISTRATIONS, WORKBOOK
+from covenant_rules.output.atomic_write import create_whole, make_folder
 from covenant_rules.text.diagnostics import CovenantError, diagnostic
 from covenant_rules.text.language import say
 
@@ -34,7 +34,7 @@ def import_command(table: Path, *, out: Path, yaml: bool = False, lang: Lang = N
     if yaml:
         sheet, data = out / COVENANT, found.covenant.encode()
     else:
-        from covenant_rules.output.worksheets import bloc_workbook  # noqa: PLC0415  (needs an extra)
+        from covenant_rules.output.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (needs an extra)
 
         parts = {COVENANT: values(found.body), AWARDS: {"compare": "rounded"}}
         sheet, data = (

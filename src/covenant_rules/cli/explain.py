@@ -22,12 +22,17 @@ from covenant_rules.cli.screen import (
     language_of,
     write,
 )
-from covenant_rules.files.folder import Files
+from covenant_rules.files.loader import Files
 from covenant_rules.formula.quantity import number_from_text
-from covenant_rules.output.advice import gains_section, goal_section, reasons_sections, render
-from covenant_rules.output.answers import gains_data, goal_data, reasons_data
-from covenant_rules.output.data import json_document
-from covenant_rules.output.files import check_place, write_whole
+from covenant_rules.output.atomic_write import check_place, write_whole
+from covenant_rules.output.data.analysis import gains_data, goal_data, reasons_data
+from covenant_rules.output.data.standings import json_document
+from covenant_rules.output.wording.advice import (
+    gains_section,
+    goal_section,
+    reasons_sections,
+    render,
+)
 from covenant_rules.scoring.standing import Standings, score
 from covenant_rules.sheet.bloc import Bloc, called, unknown_unit
 from covenant_rules.text.diagnostics import ReportError, diagnostic, did_you_mean
@@ -100,7 +105,7 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
         goals.append(Goal(class_id=_class(bloc, goal_class)))
     sought = [seek(standings, unit, goal) for goal in dict.fromkeys(goals)]
     if format == "html":
-        from covenant_rules.output.page import Scope, page  # noqa: PLC0415  (an extra)
+        from covenant_rules.output.html.page import Scope, page  # noqa: PLC0415  (an extra)
 
         write(page(standings, language, Scope(unit, criterion, sought)).decode())
         return CLEAN
@@ -140,7 +145,7 @@ def _write_slip(out: Path, standings: Standings, unit: str, language: Language) 
     if out.suffix.lower() != SLIP:
         raise ReportError(diagnostic("E561", file=out, kinds=SLIP, suggestion=SLIP))
     check_place(out)
-    from covenant_rules.output.slip import slip  # noqa: PLC0415  (needs an extra)
+    from covenant_rules.output.docx.slip import slip  # noqa: PLC0415  (needs an extra)
 
     write_whole(out, slip(standings, unit, language))
     write(f"{out}\n")

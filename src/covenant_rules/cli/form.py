@@ -6,10 +6,10 @@ from pathlib import Path
 
 from covenant_rules.cli.blocs import installed_rules, ready
 from covenant_rules.cli.screen import CLEAN, Folder, Lang, Registrations, document_language, write
-from covenant_rules.files.cells import DEFAULT_STAGE
-from covenant_rules.files.folder import Files, inspect
-from covenant_rules.files.form_rows import reporters
-from covenant_rules.output.files import make_folder
+from covenant_rules.files.loader import Files, inspect
+from covenant_rules.files.reports.form_layout import reporters
+from covenant_rules.files.tabular.cells import DEFAULT_STAGE
+from covenant_rules.output.atomic_write import make_folder
 from covenant_rules.sheet.bloc import unknown_unit
 from covenant_rules.text.diagnostics import ReportError, diagnostic
 
@@ -57,7 +57,7 @@ def form_command(
             raise ReportError(unknown_unit(unit, {one: known[one].title for one in known}))
         make_folder(out)
         wanted = {out / f"{one}{KIND}": one for one in known if unit in (None, one)}
-    from covenant_rules.output.form import write_form  # noqa: PLC0415  (needs an extra)
+    from covenant_rules.output.xlsx.form import write_form  # noqa: PLC0415  (needs an extra)
 
     language = document_language(lang)
     for file, one in wanted.items():

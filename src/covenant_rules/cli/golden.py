@@ -8,9 +8,9 @@ from pathlib import Path
 from covenant_rules.analysis.golden import golden_cases
 from covenant_rules.cli.blocs import opened
 from covenant_rules.cli.screen import CLEAN, Folder, Lang, language_of
-from covenant_rules.files.folder import Files
-from covenant_rules.output.data import json_document, plain, spelt
-from covenant_rules.output.files import check_place, write_whole
+from covenant_rules.files.loader import Files
+from covenant_rules.output.atomic_write import check_place, write_whole
+from covenant_rules.output.data.standings import json_document, plain, spelt
 from covenant_rules.scoring.standing import score
 from covenant_rules.text.language import say
 

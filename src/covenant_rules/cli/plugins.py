@@ -15,8 +15,8 @@ from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.rules import rule_lines
 from covenant_rules.cli.screen import CLEAN, ERRORS, Lang, fitted, language_of, output, write
 from covenant_rules.formula.words import describe
-from covenant_rules.output.data import json_document, plain
-from covenant_rules.output.files import make_folder
+from covenant_rules.output.atomic_write import make_folder
+from covenant_rules.output.data.standings import json_document, plain
 from covenant_rules.rules.loading import PluginStatus, find_claims
 from covenant_rules.rules.rule import Rule
 from covenant_rules.rules.sector import API, IDENTIFIER, LoadedSector
@@ -63,7 +63,7 @@ def list_command(*, as_json: Json = False, lang: Lang = None) -> int:
             ]
         )
         return CLEAN
-    from covenant_rules.output.terminal import print_lines, print_table  # noqa: PLC0415  (only readers wait for it)
+    from covenant_rules.output.terminal.printing import print_lines, print_table  # noqa: PLC0415  (only readers wait for it)
 
     keys = ("sector", "package", "version", "rules", "status")
     heads = [word(f"commands.head_{key}") for key in keys]

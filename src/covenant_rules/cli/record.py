@@ -13,8 +13,8 @@ from cyclopts.validators import LimitedChoice
 
 from covenant_rules.cli import screen
 from covenant_rules.cli.blocs import installed_rules, opened
-from covenant_rules.files.folder import Files
-from covenant_rules.output.files import write_whole
+from covenant_rules.files.loader import Files
+from covenant_rules.output.atomic_write import write_whole
 from covenant_rules.records import signing
 from covenant_rules.records.chain import append, contents, read_record, records_of
 from covenant_rules.records.record import Record, RecordError, broken_link, lost_beginning, write

@@ -12,9 +12,9 @@ from cyclopts import Parameter
 
 from covenant_rules.cli import screen
 from covenant_rules.cli.blocs import installed_rules, ready, show_unread
-from covenant_rules.files.folder import Files, Seen, inspect
-from covenant_rules.files.lints import check_results
-from covenant_rules.output.files import check_place, write_whole
+from covenant_rules.files.covenant.lints import check_results
+from covenant_rules.files.loader import Files, Seen, inspect
+from covenant_rules.output.atomic_write import check_place, write_whole
 from covenant_rules.output.formats import filed, format_names, format_of
 from covenant_rules.scoring.standing import Standings, score
 from covenant_rules.text.language import environment_language, say

@@ -6,10 +6,10 @@ from pathlib import Path
 
 from covenant_rules.cli.blocs import installed_rules, ready
 from covenant_rules.cli.screen import CLEAN, Folder, Lang, document_language, write
-from covenant_rules.files.folder import COVENANT, Files, inspect
-from covenant_rules.files.source import parse_yaml
-from covenant_rules.files.worksheet_cells import plain
-from covenant_rules.output.files import create_whole
+from covenant_rules.files.covenant_xlsx.cell_syntax import plain
+from covenant_rules.files.documents.yaml_parser import parse_yaml
+from covenant_rules.files.loader import COVENANT, Files, inspect
+from covenant_rules.output.atomic_write import create_whole
 from covenant_rules.text.diagnostics import CovenantError, ReportError, diagnostic
 
 KINDS = (".xlsx", ".yaml")
@@ -33,7 +33,7 @@ def sheet_command(path: Folder, *, out: Path, lang: Lang = None) -> int:
     rules = installed_rules()
     texts = ready(inspect(Files.of(path).without_reports, rules, doubts=False)).texts
     if out.suffix.lower() == KINDS[0]:
-        from covenant_rules.output.worksheets import bloc_workbook  # noqa: PLC0415  (needs an extra)
+        from covenant_rules.output.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (needs an extra)
 
         parts = {name: plain(parse_yaml(text, name).value) for name, text in texts.items()}
         data = bloc_workbook(parts, rules, document_language(lang))

@@ -28,7 +28,7 @@ from covenant_rules.columns.tables import (
     scan,
     table_of,
 )
-from covenant_rules.files.cells import BLOC
+from covenant_rules.files.tabular.cells import BLOC
 from covenant_rules.sheet.bloc import Registration
 from covenant_rules.sheet.covenant import Covenant
 from covenant_rules.text.diagnostics import (

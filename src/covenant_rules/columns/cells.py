@@ -17,7 +17,7 @@ import polars as pl
 from attrs import evolve, frozen
 
 from covenant_rules.columns.names import MARKS, Word
-from covenant_rules.files.cells import LARGEST_CELL, plain_value, says_yes
+from covenant_rules.files.tabular.cells import LARGEST_CELL, plain_value, says_yes
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.text.diagnostics import Diagnostic, NumberError, diagnostic
 from covenant_rules.text.language import exact_text

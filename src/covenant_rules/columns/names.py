@@ -13,7 +13,7 @@ from enum import StrEnum
 
 from attrs import evolve, frozen
 
-from covenant_rules.files.cells import (
+from covenant_rules.files.tabular.cells import (
     BLOC,
     INVALID,
     MEASURE,

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 import polars as pl
 
 from covenant_rules.columns.results import comparable
-from covenant_rules.files.cells import BLOC
+from covenant_rules.files.tabular.cells import BLOC
 from covenant_rules.sheet.covenant import Method, Ranking
 
 RANKS = ("rank", "rank_best", "rank_worst")

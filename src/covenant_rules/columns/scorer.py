@@ -20,7 +20,8 @@ from covenant_rules.columns.plan import Plan, plan
 from covenant_rules.columns.ranking import HIGH, LOW, RANKED, RANKS, TIE, ranks
 from covenant_rules.columns.results import DIGITS, rounded
 from covenant_rules.columns.tables import ROW, Table
-from covenant_rules.files.cells import BLOC, MOST_RELATED, STAGE, UNIT, Share, held_as_fractions
+from covenant_rules.files.tabular.cells import BLOC, STAGE, UNIT
+from covenant_rules.files.tabular.plausibility import MOST_RELATED, Share, held_as_fractions
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.scoring.evidence import MERGES
 from covenant_rules.scoring.scorecard import Status

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 import pyarrow as pa
 
 from covenant_rules.columns.batch import ScoredFrame, as_table, score_frame
-from covenant_rules.files.cells import BLOC, MEASURE, STAGE, UNIT
+from covenant_rules.files.tabular.cells import BLOC, MEASURE, STAGE, UNIT
 from covenant_rules.sheet.bloc import Registration
 from covenant_rules.sheet.covenant import Covenant
 from covenant_rules.text.diagnostics import ReportError, diagnostic

@@ -16,26 +16,27 @@ from attrs import frozen
 
 from covenant_rules.columns.cells import BadCell
 from covenant_rules.columns.names import Vocabulary, Word, read_header
-from covenant_rules.files.cells import (
+from covenant_rules.files.documents.in_memory import scalar_text
+from covenant_rules.files.tabular.cells import (
     BLOC,
     DEFAULT_STAGE,
-    DIGITS,
     MEASURE,
     NOTE,
     SELF_SCORE,
     STAGE,
     UNIT,
     VALUE,
+)
+from covenant_rules.files.tabular.csv_reader import (
+    DIGITS,
     WHOLE,
     fitted,
     heading,
     named,
-    plain,
-    unmixed,
     words_after_numbers,
-    written_alike,
 )
-from covenant_rules.files.given import scalar_text
+from covenant_rules.files.tabular.frame_reader import plain, unmixed
+from covenant_rules.files.tabular.plausibility import written_alike
 from covenant_rules.text.diagnostics import (
     CovenantError,
     Diagnostic,

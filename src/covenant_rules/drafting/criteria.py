@@ -21,7 +21,7 @@ from covenant_rules.drafting.words import (
     number,
     says,
 )
-from covenant_rules.files.tables import in_words
+from covenant_rules.files.covenant.band_tables import in_words
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.table import Band, Row, Table, coverage
 from covenant_rules.text.frozen import FrozenDict

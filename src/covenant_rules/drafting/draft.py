@@ -15,7 +15,7 @@ from covenant_rules.drafting.criteria import Body, Criterion, Line, Question, as
 from covenant_rules.drafting.outline import Item, outline
 from covenant_rules.drafting.tables import Table, read_tables, refuse_much
 from covenant_rules.drafting.writing import Noted, written
-from covenant_rules.files.sheet import MOST_LINES
+from covenant_rules.files.covenant.builder import MOST_LINES
 from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
 from covenant_rules.text.language import id_of, number_text, say
 

@@ -6,9 +6,9 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from xml.etree.ElementTree import Element
 
-from covenant_rules.files.package import Package, name_of, read_package
-from covenant_rules.files.problems import LARGEST_FILE, read_data
-from covenant_rules.files.workbook import read_workbook
+from covenant_rules.files.documents.problems import LARGEST_FILE, read_data
+from covenant_rules.files.tabular.ooxml import Package, name_of, read_package
+from covenant_rules.files.tabular.xlsx_reader import read_workbook
 from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
 from covenant_rules.text.language import normalise
 

@@ -69,12 +69,16 @@ class Format:
 # What needs packages of an extra says so where it imports them.
 FORMATS: Mapping[str, Format] = FrozenDict(
     {
-        "table": Format("covenant_rules.output.table:StandingsTable", filed=False, concludes=False),
-        "html": Format("covenant_rules.output.page:page", printed=False),
-        "xlsx": Format("covenant_rules.output.results:workbook", printed=False, official=True),
-        "docx": Format("covenant_rules.output.minutes:minutes", printed=False, official=True),
-        "json": Format("covenant_rules.output.data:json_text"),
-        "csv": Format("covenant_rules.output.data:csv_text", concludes=False),
+        "table": Format(
+            "covenant_rules.output.terminal.standings:StandingsTable", filed=False, concludes=False
+        ),
+        "html": Format("covenant_rules.output.html.page:page", printed=False),
+        "xlsx": Format(
+            "covenant_rules.output.xlsx.standings:workbook", printed=False, official=True
+        ),
+        "docx": Format("covenant_rules.output.docx.minutes:minutes", printed=False, official=True),
+        "json": Format("covenant_rules.output.data.standings:json_text"),
+        "csv": Format("covenant_rules.output.data.standings:csv_text", concludes=False),
     }
 )
 

@@ -11,7 +11,7 @@ import re
 from collections.abc import Callable
 from pathlib import Path
 
-from covenant_rules.output.files import create_whole
+from covenant_rules.output.atomic_write import create_whole
 from covenant_rules.records.record import LARGEST, Record, RecordError, continuing, read, write
 from covenant_rules.text.diagnostics import Span, diagnostic
 

@@ -16,8 +16,8 @@ from typing import Any, NoReturn
 
 from attrs import frozen
 
-from covenant_rules.files.problems import LARGEST_FILE
-from covenant_rules.files.report_files import LARGEST_TEXT, TABLE
+from covenant_rules.files.documents.problems import LARGEST_FILE
+from covenant_rules.files.reports.readers import LARGEST_TEXT, TABLE
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Span, diagnostic
 from covenant_rules.text.language import Language, Text, normalise, say, word, words
 

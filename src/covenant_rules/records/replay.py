@@ -13,9 +13,9 @@ from typing import Any, TypeAlias
 from attrs import evolve, frozen
 
 from covenant_rules.awards.conclude import conclude
-from covenant_rules.files.folder import Files, inspect
-from covenant_rules.files.given import Given
-from covenant_rules.output.data import awards_recorded, reports_csv, standings_data
+from covenant_rules.files.documents.in_memory import Given
+from covenant_rules.files.loader import Files, inspect
+from covenant_rules.output.data.standings import awards_recorded, reports_csv, standings_data
 from covenant_rules.records import signing
 from covenant_rules.records.record import (
     INPUTS,

@@ -178,13 +178,13 @@ class Standings:
 
     def to_dict(self) -> dict[str, Any]:
         """Return the document that `covenant-rules score --format json` prints, as plain data."""
-        from covenant_rules.output.data import standings_data  # noqa: PLC0415  (only where it is asked for)
+        from covenant_rules.output.data.standings import standings_data  # noqa: PLC0415  (only where it is asked for)
 
         return standings_data(self)
 
     def to_json(self) -> str:
         """Return the document that `covenant-rules score --format json` prints."""
-        from covenant_rules.output.data import json_text  # noqa: PLC0415
+        from covenant_rules.output.data.standings import json_text  # noqa: PLC0415
 
         return json_text(self)
 

@@ -23,10 +23,11 @@ from pathlib import Path
 
 from attrs import frozen
 
-from covenant_rules.files.lines import LineScope, settings_of
-from covenant_rules.files.problems import Document, PathKey, Problems
-from covenant_rules.files.shapes import Free, Scalar, structure
-from covenant_rules.files.source import read_yaml
+from covenant_rules.files.covenant.lines import LineScope, settings_of
+from covenant_rules.files.covenant.shapes import Free, structure
+from covenant_rules.files.documents.problems import Document, PathKey, Problems
+from covenant_rules.files.documents.values import Scalar
+from covenant_rules.files.documents.yaml_parser import read_yaml
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.formula.tree import Symbol, constant, evaluate
 from covenant_rules.rules.registry import Registry

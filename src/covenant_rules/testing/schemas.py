@@ -7,10 +7,10 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Any
 
-from covenant_rules.files.lines import LineScope, settings_of
-from covenant_rules.files.problems import Places, Problems
-from covenant_rules.files.registrations import plain
-from covenant_rules.files.schema import settings_object
+from covenant_rules.files.covenant.lines import LineScope, settings_of
+from covenant_rules.files.covenant.registrations import plain
+from covenant_rules.files.documents.problems import Places, Problems
+from covenant_rules.files.json_schema import settings_object
 from covenant_rules.formula.quantity import IN_WORDS, Quantity
 from covenant_rules.formula.reading import Parameter, Shape
 from covenant_rules.formula.table import EVERYTHING, Band, Table

@@ -1,0 +1,1 @@
+"""Read `covenant.yaml` and `registrations.yaml`."""

@@ -1,0 +1,1 @@
+"""Read a whole year from one workbook."""

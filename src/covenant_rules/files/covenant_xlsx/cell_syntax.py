@@ -1,0 +1,262 @@
+"""What a cell of `covenant.xlsx` says: values in lines instead of YAML, and words instead of ids; see `worksheets`."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping
+from functools import cache
+from typing import Any
+
+from attrs import evolve
+
+from covenant_rules.files.documents.in_memory import written
+from covenant_rules.files.documents.values import Plain, Scalar
+from covenant_rules.files.documents.yaml_parser import parse_yaml
+from covenant_rules.formula.quantity import Unit
+from covenant_rules.text.diagnostics import Span, SpecError, diagnostic
+from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.language import Language, Text, id_of, word, words
+
+CLOSED = (
+    "rounding.mode", "rounding.at", "ranking.method", "ranking.ties", "combine", "when_missing", "unit", "merge",
+    "ranked", "quota.rounding", "quota.order", "quota.ties",
+)  # fmt: skip
+"""The keys of which only the choices may stand in a cell."""
+LISTED = ("when", "ranking.tie_breakers")
+"""The keys whose cells hold a line for each entry of a list."""
+NAMES = ("merged_from", "registered")
+"""Those whose cells hold names with commas between them."""
+OWN_WORDS = ("id", "title.vi", "title.en", "title", "source", "note", "because", "authority")
+SHALLOW = ("with", "from")  # below their keys stand names that people gave
+_COUNT = ("present", "written", "votes", "stated", "illustrative", "source")  # of a ballot
+_LINE = re.compile(r"(.+?)\s*:\s*(.+)")
+_BAND = re.compile(r"(.+?)\s*:\s*([^:]+|[{\[].+)")  # what comes before the points may have a colon
+_LIMIT = re.compile(r"(:\s*)([<>][^,}\]]*)")
+_COMMA = re.compile(r"-?[0-9]+,[0-9]{1,2}")
+_BANDS = (
+    ("từ {} đến dưới {}", "{} ..< {}"),
+    ("trên {} đến dưới {}", "{} <..< {}"),
+    ("trên {} đến {}", "{} <.. {}"),
+    ("từ {} đến {}", "{} .. {}"),
+    ("từ {} trở lên", ">= {}"),
+    ("từ {} trở xuống", "<= {}"),
+    ("{} trở lên", ">= {}"),
+    ("{} trở xuống", "<= {}"),
+    ("dưới {}", "< {}"),
+    ("trên {}", "> {}"),
+)
+"""Bands as people say them, and as the files write them."""
+_SAID, _WRITTEN = r"([0-9.,]+)(?: ?%| điểm)?", r"([0-9]+(?:\.[0-9]{1,2})?)"
+_YAML = ("{", "[", '"', "'")
+
+
+@cache
+def choices(key: str) -> Mapping[str, Text]:
+    """Return the words for the ids that may stand under *key*.
+
+    >>> choices("ranking.ties")["shared"].vi
+    'đồng hạng'
+    """
+    if key == "unit":
+        units = (one for one in Unit if one is not Unit.ANY)
+        return FrozenDict({str(one): word(f"ledger.unit_{one}") for one in units})
+    key = {"quota.rounding": "rounding.mode", "ties": "quota.ties"}.get(key, key)
+    named = (name.rpartition(".") for name in words("choices"))
+    return FrozenDict({one: word(f"choices.{at}.{one}") for at, _, one in named if at == key})
+
+
+def told(value: Any, key: str, language: Language, *, awards: bool = False) -> Any:
+    """Return *value* with words for its ids; *awards* says that the cell is about awards."""
+    names = {one: said.in_(language) for one, said in _known(key, awards=awards)}
+    bands = language == "vi" and (awards or key == "with.table")
+    return renamed(
+        value, lambda text: names.get(text) or (band_in_words(text) if bands else text), key
+    )
+
+
+def meant(value: Any, key: str, *, awards: bool = False) -> Any:
+    """Return *value* with the ids for its words, of either language."""
+    known = _known(key, awards=awards)
+    ids = {text.casefold(): one for one, said in known for text in (said.vi, said.en)}
+    bands = awards or key == "with.table"
+    return renamed(
+        value, lambda text: ids.get(text.casefold()) or (band(text) if bands else text), key
+    )
+
+
+def _known(key: str, *, awards: bool) -> list[tuple[str, Text]]:
+    """Return ids and words, those of the key itself last."""
+    if key in OWN_WORDS:
+        return []
+    return [*(choices("awards").items() if awards else ()), *choices(key).items()]
+
+
+def renamed(value: Any, name_of: Callable[[str], str], key: str = "") -> Any:
+    """Return *value* with other names, but for what people wrote in words of their own."""
+    if isinstance(value, str):
+        return name_of(value)
+    if isinstance(value, list):
+        return [renamed(one, name_of, key) for one in value]
+    if not isinstance(value, dict):
+        return value
+    found = {}
+    for name, one in value.items():
+        named = name_of(name)
+        kept = named in OWN_WORDS or (key in SHALLOW and not isinstance(one, str))
+        found[named] = one if kept else renamed(one, name_of, key)
+    return found
+
+
+def plain(value: Plain) -> Any:
+    """Return what was read as mappings, lists and text."""
+    if isinstance(value, Scalar):
+        return None if value.is_null else value.text
+    if isinstance(value, list):
+        return [plain(one) for one in value]
+    return {key: plain(one) for key, one in value.items()}
+
+
+def cell_text(value: object, key: str = "") -> str:
+    """Return *value* as people write it into a cell: a line for each entry, or YAML where lines could not say it.
+
+    >>> cell_text({">= 90": "5", "< 90": "0"}).splitlines()
+    ['>= 90: 5', '< 90: 0']
+    """
+    lines = ""
+    if isinstance(value, dict):
+        lines = "\n".join(f"{name}: {_inline(one)}" for name, one in value.items())
+    elif isinstance(value, list) and key in LISTED:
+        lines = "\n".join(map(_nested_text, value))
+    elif isinstance(value, list) and key in NAMES:
+        lines = ", ".join(value)
+    return lines if lines and _reads_as(lines, value, key) else _inline(value)
+
+
+def _nested_text(value: object) -> str:
+    if isinstance(value, dict) and len(value) == 1:
+        return "".join(f"{name}: {_nested_text(one)}" for name, one in value.items())
+    return _inline(value)
+
+
+def _nested(line: str, at: Span) -> Any:
+    """Return what a line says, such as `not: award: flag`."""
+    parts = None if line.startswith(_YAML) else _LINE.fullmatch(line)
+    return cell_value(line, at) if parts is None else {parts[1]: _nested(parts[2], at)}
+
+
+def _inline(value: object) -> str:
+    if isinstance(value, str) and value and _reads_as(value, value):
+        return value
+    return written([value], flow=True).strip()[1:-1]
+
+
+def _reads_as(text: str, value: object, key: str = "") -> bool:
+    try:
+        return text == text.strip() and cell_value(text, Span("", 1, 1), key) == value
+    except SpecError:
+        return False
+
+
+def cell_value(text: str, at: Span, key: str = "") -> Any:
+    """Return what the text of a structured cell says; see `cell_text`.
+
+    Raises:
+        SpecError: it is YAML with a mistake, or has a line twice.
+    """
+    if text.startswith(_YAML):
+        return _in_brackets(text, at)
+    if text in (word("worksheets.nothing").vi, word("worksheets.nothing").en):
+        return []
+    if key in NAMES:
+        return [one.strip() for one in re.split("[,;\n]", text) if one.strip()]
+    lines = [line.strip() for line in text.split("\n") if line.strip()]
+    if key in LISTED:
+        return [_nested(line, at) for line in lines]
+    found: dict[str, Any] = {}
+    for line in lines:
+        parts = (_BAND if key in ("with.levels", "with.table") else _LINE).fullmatch(line)
+        if parts is None:
+            return text
+        name, value = parts.groups()
+        if name in found:
+            raise SpecError(diagnostic("E113", at, key=name))
+        found[name] = cell_value(value, at) if value.startswith(_YAML) else with_point(value)
+    return found
+
+
+def _in_brackets(text: str, at: Span) -> Any:
+    """Return what YAML says; people leave out the quotes that a limit needs there, as in `{is: >= 85}`."""
+    for written_as in (text, _LIMIT.sub(r'\1"\2"', text)):
+        try:
+            return plain(parse_yaml(written_as, at.file).value)
+        except SpecError as error:
+            found = error.diagnostics
+    raise SpecError([evolve(one, span=at, related=()) for one in found])
+
+
+def with_point(text: str) -> str:
+    """Return a number with a decimal comma as the files write it; before three digits it could part thousands."""
+    return text.replace(",", ".") if _COMMA.fullmatch(text) else text
+
+
+def band(text: str) -> str:
+    """Return the band that *text* tells in Vietnamese as the files write it; any other text as it is.
+
+    >>> band("từ 70 đến dưới 90"), band("89,5 điểm trở lên")
+    ('70 ..< 90', '>= 89.5')
+    """
+    for said, written_as in _BANDS:
+        if found := re.fullmatch(said.replace("{}", _SAID), text, re.IGNORECASE):
+            return written_as.format(*map(with_point, found.groups()))
+    return text
+
+
+def band_in_words(text: str) -> str:
+    """Return the band that *text* writes as people say it; any other text as it is.
+
+    >>> band_in_words("70 ..< 89.5")
+    'từ 70 đến dưới 89,5'
+    """
+    for said, written_as in _BANDS:
+        pattern = re.escape(written_as).replace(r"\{\}", _WRITTEN)
+        if found := re.fullmatch(pattern, text):
+            return said.format(*(limit.replace(".", ",") for limit in found.groups()))
+    return text
+
+
+def facts_in_lines(section: str, value: Any) -> Any:
+    """Return facts as a cell tells them, by unit: how many votes it has, or what it did."""
+    if section == "ballots" and not {*value.get("votes", ())} & {*_COUNT}:
+        return {key: one for key, one in value.items() if key != "votes"} | value.get("votes", {})
+    if section == "violations" and value and all({*one} == {"unit", "kind"} for one in value):
+        found = {one["unit"]: one["kind"] for one in value}
+        return found if len(found) == len(value) else value
+    return value
+
+
+def facts_from_lines(section: str, value: Any) -> Any:
+    """Return facts as `awards.yaml` has them; the words for a violation are a note beside its id."""
+    if section == "ballots" and isinstance(value, dict):
+        count = {key: one for key, one in value.items() if key in _COUNT}
+        votes = {key: one for key, one in value.items() if key not in _COUNT}
+        return {**count, "votes": {**count.get("votes", {}), **votes}} if votes else count
+    if section == "violations" and isinstance(value, dict):
+        done = ((unit, what) for unit, kinds in value.items() for what in re.split("[,;] *", kinds))
+        return [
+            {"unit": unit, "kind": id_of(what), **({"note": what} if id_of(what) != what else {})}
+            for unit, what in done
+        ]
+    return value
+
+
+def spread(body: Any) -> Any:
+    """Return the rest of a row about awards with lines of their own for parts such as `quorum/share`."""
+    if not isinstance(body, dict):
+        return body
+    found: dict[str, Any] = {}
+    for key, value in body.items():
+        inner = (
+            {f"{key}/{name}": one for name, one in value.items()} if isinstance(value, dict) else {}
+        )
+        found |= inner if inner and {*inner} <= {*choices("awards")} else {key: value}
+    return found

@@ -1,0 +1,387 @@
+"""`covenant.xlsx`: a whole bloc-year as a workbook, a row for each criterion, line, measure, unit, class and award.
+
+It is read into the plain values of the three YAML files, with the cell of each, and the loader does the rest. The first
+row of a worksheet holds the key of each column, so columns may be moved, and those without a key hold remarks.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from fractions import Fraction
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, TypeAlias
+
+from attrs import define, evolve, field, frozen
+
+from covenant_rules.files.covenant.shapes import IDENTIFIER
+from covenant_rules.files.covenant_xlsx.cell_syntax import (
+    CLOSED,
+    LISTED,
+    NAMES,
+    OWN_WORDS,
+    cell_value,
+    choices,
+    facts_from_lines,
+    meant,
+    renamed,
+    with_point,
+)
+from covenant_rules.files.documents.in_memory import written
+from covenant_rules.files.documents.problems import read_data
+from covenant_rules.files.documents.yaml_parser import parse_yaml
+from covenant_rules.files.tabular.cells import Box, CellNumber
+from covenant_rules.files.tabular.xlsx_reader import Grid, read_workbook
+from covenant_rules.formula.quantity import unmistakable_text
+from covenant_rules.sheet.covenant import Combine, Effect
+from covenant_rules.text.diagnostics import Diagnostic, Findings, Span, SpecError, diagnostic
+from covenant_rules.text.language import Text, id_of, word, words
+
+if TYPE_CHECKING:
+    from covenant_rules.files.documents.problems import Document, PathKey
+
+KIND, UNIT, KEY, VALUE, MORE = "kind", "unit", "key", "value", "more"
+MERGED, SORT, RESULT, AWARDS = "merged_from", "sort", "result", "awards"
+CRITERIA = (
+    "id", "title.vi", KIND, "points", "rule", "with.table", "with.levels", "with", "from", "at_most", "only_if",
+    "limits.bonus", "limits.penalty", "limits.floor", MORE, "title.en",
+)  # fmt: skip
+MEASURES = ("id", "title.vi", UNIT, "low", "high", "decimals", "names", "merge", MORE, "title.en")
+UNITS = (
+    "title.vi", "active.from", "active.to", MERGED, "ranked", "because", "signed", "id", MORE, "title.en",
+)  # fmt: skip
+POLICY = (
+    SORT, "title.vi", "points", "when", "otherwise", "quota.at_most", "quota.percent", "quota.of", "quota.rounding",
+    "quota.order", "quota.ties", "quota.unused", RESULT, MORE, "id", "title.en",
+)  # fmt: skip
+HEAD = ("meaning", VALUE, KEY)
+STRUCTURED = {
+    "with.table", "with.levels", "with", "from", MORE, "names", "periods", "tasks", *LISTED, *NAMES, "ballots",
+    "reports", "quota.of",
+}  # fmt: skip
+"""The keys whose cells hold lines such as `>= 90: 5`, or YAML in brackets or quotes."""
+
+GROUPS = tuple(map(str, Combine))
+LINES = (*map(str, Effect), *GROUPS)
+RULES = ("rule", *map(str, Effect))
+IN_GROUP = 3
+KINDS: Sequence[tuple[int, str]] = (
+    (0, "content"),
+    (1, "criterion"),
+    *((2, line) for line in LINES),
+    *((IN_GROUP, str(one)) for one in Effect),
+)
+"""What a row may be: how deep it stands, and its key."""
+
+RESULTS: Mapping[str, str | None] = {
+    "classes": None, "awards": "registered", "elections": None, "ballots": "ballots", "vetoes": None,
+    "conditions": None, "reports": "reports", "shares": None,
+}  # fmt: skip
+"""The sections of `awards.yaml`, which are the kinds of rows about awards, and which facts stand in such a row."""
+ELECTED: Mapping[str, str] = {"quota.at_most": "seats", "quota.ties": "ties"}
+"""What an election says in the columns of a quota."""
+DAYS = ("active.from", "active.to", "signed", "year.from", "year.to", "registration_due")
+_DAY = re.compile(r"([0-9]{1,2})[/.-]([0-9]{1,2})[/.-]([0-9]{4})")
+
+
+def kind_text(depth: int, key: str) -> Text:
+    """Return the word for a kind of row; a line in a group has a dash before it."""
+    said = word(f"worksheets.kind_{key}")
+    return Text(vi=f"– {said.vi}", en=f"– {said.en}") if depth == IN_GROUP else said
+
+
+def heading(sheet: str, key: str) -> Text:
+    """Return the words above the column of *key*; some worksheets have their own."""
+    return words("worksheets").get(f"{sheet}.{key}") or word(f"worksheets.{key}")
+
+
+def _heads(part: str) -> Mapping[str, Text]:
+    """Return the words for the keys of a file: the heads of columns, or what people write into a cell."""
+    settings = {
+        one.removeprefix("settings."): said
+        for one, said in words("worksheets").items()
+        if one.startswith("settings.")
+    }
+    columns = {"covenant.yaml": ("criteria", CRITERIA), "registrations.yaml": ("units", UNITS)}
+    sheet, keys = columns.get(part, (AWARDS, POLICY))
+    found = settings | {key: heading(sheet, key) for key in keys}
+    inner = {key.rpartition(".")[2]: said for key, said in found.items()}
+    own = {
+        word(f"files.{why}").vi: word(f"worksheets.{why}") for why in ("why_quota", "why_quorum")
+    }
+    spoken = choices(AWARDS) if sheet == AWARDS else {}
+    return {**spoken, **inner, **own, "quota": heading(AWARDS, "quota.at_most")}
+
+
+def read_bloc_workbook(path: Path, shown: str) -> Mapping[str, Document]:
+    """Return the sheet, the units and the awards of a workbook, by the names of the files that say the same.
+
+    The text of that YAML goes with each; its places are the cells. Units and awards that nobody wrote are left out.
+
+    Raises:
+        SpecError: a cell cannot be taken, or a row stands where it belongs to nothing.
+        ReportError: it is no workbook, or holds no sheet.
+    """
+    reader = _Reader()
+    grids = [grid for grid in read_workbook(read_data(path, shown), shown) if grid.boxes]
+    known = [mark for grid in grids for mark in reader.read(grid)]
+    if KIND not in known:
+        raise SpecError(diagnostic("E943", Span(shown, 1, 1), file=path.name))
+    if reader.found:
+        raise SpecError(reader.found)
+    return reader.documents(shown)
+
+
+_Row: TypeAlias = list[tuple[str, Box]]
+
+
+@frozen
+class _Node:
+    """A row that others may stand under: its path, its values, and the key of the list that takes them."""
+
+    path: PathKey
+    body: dict[str, Any]
+    inner: str | None
+
+
+@define
+class _Reader:
+    """Puts what cells say where `covenant.yaml` would hold it."""
+
+    values: dict[str, Any] = field(factory=dict)
+    cells: dict[PathKey, Span] = field(factory=dict)
+    lines: list[dict[str, Any]] = field(factory=list)
+    found: list[Diagnostic] = field(factory=Findings)
+    named: dict[str, set[str]] = field(factory=dict)  # ids by the names of what has them
+
+    def documents(self, shown: str) -> Mapping[str, Document]:
+        """Return what was read as the files that say the same."""
+        sheet = self._referred()
+        name, units, policy = sheet.get("covenant"), sheet.pop("units", None), sheet.pop(AWARDS)
+        parts: dict[str, tuple[PathKey, dict[str, Any]]] = {"covenant.yaml": ((), sheet)}
+        if units:
+            parts["registrations.yaml"] = ((), {"covenant": name, "units": units})
+        if {*policy} & {*RESULTS, "facts"}:
+            parts["awards.yaml"] = ((AWARDS,), {"covenant": name, **policy})
+        found = {}
+        for part, (around, values) in parts.items():
+            document, start = parse_yaml(written(values), shown), len(around)
+            cells = {path[start:]: at for path, at in self.cells.items() if path[:start] == around}
+            places = evolve(document.places, cells=cells, heads=_heads(part))
+            found[part] = evolve(document, places=places)
+        return found
+
+    def _referred(self) -> dict[str, Any]:
+        """Return all values with ids where people wrote names; a name that two things have stands for neither."""
+        ids = {name: next(iter(known)) for name, known in self.named.items() if len(known) == 1}
+        for line in self.lines:
+            line["from"] = renamed(line["from"], lambda text: ids.get(text, text))
+        for unit in self.values.get("units", ()):
+            named = {
+                one if IDENTIFIER.fullmatch(one) else id_of(one): one
+                for one in unit.get(MERGED, ())
+            }
+            former = {one: name for one, name in named.items() if one != name}
+            unit.update({MERGED: [*named]} if named else {})
+            unit.update({"former_names": former} if former else {})
+        policy = renamed(self.values.get(AWARDS, {}), lambda text: ids.get(text, text))
+        for rule in (one for section in RESULTS for one in policy.get(section, ())):
+            of = rule.get("quota", {}).get("of")
+            if isinstance(of, dict):
+                rule["quota"]["of"] = " ".join(part for pair in of.items() for part in pair)
+        return {**self.values, AWARDS: policy}
+
+    def read(self, grid: Grid) -> Iterator[str]:
+        """Read a worksheet; yield the key that tells what it holds, nothing for one that is no part of the sheet."""
+        (top, columns), *_ = grid.rows.items()
+        keys = {n: grid.boxes[top, n].text for n in columns if not grid.boxes[top, n].is_blank}
+        readers = {
+            KIND: self._criteria, UNIT: self._measures, MERGED: self._units, SORT: self._policy, KEY: self._head,
+        }  # fmt: skip
+        for mark, take in readers.items():
+            if mark in keys.values():
+                yield mark
+                take(self._rows(grid, keys, mark))
+                return
+
+    def _rows(self, grid: Grid, keys: Mapping[int, str], mark: str) -> Iterator[_Row]:
+        """Yield what the rows under the first hold, without the one that names the columns for people."""
+        heading = word(f"worksheets.{mark}")
+        for row, columns in [*grid.rows.items()][1:]:
+            asked = (
+                keys if mark == KEY else columns
+            )  # of a general rule also the cell that is empty
+            boxes = [(keys[column], grid.at(row, column)) for column in asked if column in keys]
+            filled = [(key, box) for key, box in boxes if not box.is_blank or mark == KEY]
+            if filled and not any(
+                k == mark and b.text in (heading.vi, heading.en) for k, b in filled
+            ):
+                self.found += [box.problem for _, box in filled if box.problem]
+                yield filled
+
+    def _criteria(self, rows: Iterator[_Row]) -> None:
+        """Read contents, criteria and lines, each under the last row that stands one step higher."""
+        above = [_Node((), self.values, "contents")]
+        said_as = ((kind, kind_text(*kind)) for kind in KINDS)
+        kinds = {text.casefold(): kind for kind, told in said_as for text in (told.vi, told.en)}
+        for row in rows:
+            marks = [box for key, box in row if key == KIND]
+            at = (marks[0] if marks else row[0][1]).span
+            said = marks[0].text.replace("- ", "– ", 1) if marks else ""
+            if said.casefold() not in kinds:
+                known = Text.joined(", ", (kind_text(*kind) for kind in KINDS))
+                self.found.append(diagnostic("E216", at, word=said, words=known))
+                continue
+            depth, kind = kinds[said.casefold()]
+            del above[depth + 1 :]
+            inner = above[depth].inner if depth < len(above) else None
+            if inner is None:
+                self.found.append(diagnostic("E944", at, kind=kind_text(depth, kind)))
+                continue
+            holder = above[depth]
+            held = holder.body.setdefault(inner, [])
+            path, body = (*holder.path, inner, len(held)), dict[str, Any]()
+            held.append(body)
+            self.cells[path] = at
+            inside = {"content": "criteria", "criterion": "lines"}.get(kind)
+            above.append(_Node(path, body, kind if kind in GROUPS else inside))
+            if kind in GROUPS:
+                body[kind] = []
+            elif kind in LINES:
+                row = [(kind if key == "rule" else key, box) for key, box in row]  # noqa: PLW2901
+            self._fill(body, path, row)
+            if kind in LINES and kind not in body:
+                body[kind] = None  # told as left empty
+            if "from" in body:
+                self.lines.append(body)
+
+    def _measures(self, rows: Iterator[_Row]) -> None:
+        measures = self.values.setdefault("measures", {})
+        for row in rows:
+            name, at = self._name(dict(row))
+            path = ("measures", name)
+            if name in measures:
+                self.found.append(diagnostic("E113", at, key=name))
+                continue
+            self.cells[path] = at
+            self._fill(measures.setdefault(name, {}), path, [one for one in row if one[0] != "id"])
+
+    def _units(self, rows: Iterator[_Row]) -> None:
+        units = self.values.setdefault("units", [])
+        for row in rows:
+            self._entry(units, ("units",), dict(row), "unit")
+
+    def _policy(self, rows: Iterator[_Row]) -> None:
+        """Read classes, awards, ballots and what else awards rest on, with the facts that stand beside them."""
+        said_as = {section: word(f"worksheets.sort_{section}") for section in RESULTS}
+        sections = {
+            text.casefold(): one for one, said in said_as.items() for text in (said.vi, said.en)
+        }
+        policy = self.values.setdefault(AWARDS, {})
+        for row in rows:
+            cells = dict(row)
+            at = cells.pop(SORT, row[0][1])
+            section = sections.get(at.text.casefold())
+            if section is None:
+                known = Text.joined(", ", said_as.values())
+                self.found.append(diagnostic("E216", at.span, word=at.text, words=known))
+                continue
+            fact = RESULTS[section]
+            result = cells.pop(RESULT, None) if fact else None
+            if section == "elections":
+                cells = {ELECTED.get(key, key): box for key, box in cells.items()}
+            name = self._entry(policy.setdefault(section, []), (AWARDS, section), cells, "id")
+            if fact and result:
+                held, path = dict[str, Any](), (AWARDS, "facts", fact)
+                self._fill(held, path, [(fact, result)])
+                for value in held.values():
+                    self._put(self.values, (), (*path, name), value, result.span)
+
+    def _entry(
+        self, held: list[dict[str, Any]], around: PathKey, cells: Mapping[str, Box], key: str
+    ) -> str:
+        """Read the cells of a row into a new entry of *held*, whose id stands under *key*; return the id."""
+        (name, at), path, body = self._name(cells), (*around, len(held)), dict[str, Any]()
+        held.append(body)
+        self.cells[path] = at
+        self._put(body, path, (key,), name, at)
+        self._fill(body, path, [one for one in cells.items() if one[0] != "id"])
+        return name
+
+    def _name(self, cells: Mapping[str, Box]) -> tuple[str, Span]:
+        """Return the id of what a row says, made from its name where none is given, and where it stands."""
+        title = cells.get("title.vi") or cells.get("title.en") or next(iter(cells.values()))
+        box = cells.get("id", title)
+        name = box.text if "id" in cells else id_of(title.text)
+        self.named.setdefault(title.text, set()).add(name)
+        return name, box.span
+
+    def _head(self, rows: Iterator[_Row]) -> None:
+        for row in rows:
+            boxes = dict(row)
+            self.cells.setdefault((), row[0][1].span)
+            if KEY in boxes and VALUE in boxes:
+                key, value = boxes[KEY].text, boxes[VALUE]
+                if value.is_blank:  # where something is missing that must be said
+                    self.cells[tuple(key.split("."))] = value.span
+                else:
+                    self._fill(self.values, (), [(key, value)])
+
+    def _fill(self, body: dict[str, Any], path: PathKey, row: _Row) -> None:
+        """Put the cells of a row into *body*, which stands at *path*."""
+        for key, box in row:
+            if key == KIND or box.problem:
+                continue
+            try:
+                value = _value(box, key, awards=AWARDS in (*path, key.partition(".")[0]))
+            except SpecError as error:
+                self.found += error.diagnostics
+                continue
+            if key == MORE:
+                for name, one in (value if isinstance(value, dict) else {str(value): None}).items():
+                    self._put(body, path, tuple(name.split("/")), one, box.span)
+            else:
+                self._put(body, path, tuple(key.split(".")), value, box.span)
+
+    def _put(
+        self, body: dict[str, Any], path: PathKey, keys: Sequence[str], value: Any, at: Span
+    ) -> None:
+        """Put *value* under *keys* into *body*; mappings of several cells become one."""
+        key, *inner = keys
+        here, held = (*path, key), body.setdefault(key, {}) if inner else body.get(key)
+        if inner and isinstance(held, dict):
+            self.cells.setdefault(here, at)
+            self._put(held, here, inner, value, at)
+        elif key not in body:
+            body[key], self.cells[here] = value, at
+        elif isinstance(held, dict) and isinstance(value, dict):
+            for name, one in value.items():
+                self._put(held, here, (name,), one, at)
+        else:
+            related = (self.cells.get(here, at),)
+            self.found.append(diagnostic("E113", at, related=related, key=key))
+
+
+def _value(box: Box, key: str, *, awards: bool) -> Any:
+    """Return what a cell says as the YAML would; of a rule only the id, which is its last word.
+
+    Raises:
+        SpecError: lines or YAML in it have a mistake.
+    """
+    value, text, key = box.value, box.text, key.removeprefix(f"{AWARDS}.")
+    if isinstance(value, CellNumber) and not value.percent and key != "id":
+        text = unmistakable_text(Fraction(value.shown))
+    elif isinstance(value, bool):
+        text = str(value).lower()
+    elif key in RULES:
+        text = text.split()[-1]
+    elif key in DAYS and (day := _DAY.fullmatch(text)):
+        text = f"{day[3]}-{day[2]:0>2}-{day[1]:0>2}"
+    if key not in OWN_WORDS:
+        text = with_point(text.rstrip("% ") if key == "quota.percent" else text)
+    structured = key in STRUCTURED or key.startswith("facts.")
+    found = meant(cell_value(text, box.span, key) if structured else text, key, awards=awards)
+    if key in CLOSED and found not in choices(key):
+        known = Text.joined(", ", choices(key).values())
+        raise SpecError(diagnostic("E216", box.span, word=text, words=known))
+    return facts_from_lines(key.removeprefix("facts."), found) if structured else found

@@ -1,0 +1,1 @@
+"""YAML or Python values, with source locations."""

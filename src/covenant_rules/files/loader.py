@@ -1,0 +1,506 @@
+"""A folder as a bloc-year: every file read, every problem of all of them found in one run."""
+
+from __future__ import annotations
+
+import os
+from collections import deque
+from collections.abc import Iterable, Iterator, Mapping
+from hashlib import file_digest, sha256
+from os import PathLike
+from pathlib import Path
+from typing import TYPE_CHECKING, TypeAlias, TypeGuard, overload
+
+from attrs import evolve, frozen
+
+from covenant_rules.files.covenant import lints
+from covenant_rules.files.covenant.builder import sheet
+from covenant_rules.files.covenant.lines import LineScope
+from covenant_rules.files.covenant.measures import declare, declare_tasks
+from covenant_rules.files.covenant.registrations import registrations
+from covenant_rules.files.covenant.shapes import RegistrationsShape, SheetShape, structure
+from covenant_rules.files.documents.in_memory import Frame, Given, Text, Values
+from covenant_rules.files.documents.problems import (
+    LARGEST,
+    Document,
+    Places,
+    Problems,
+    decoded,
+    read_data,
+)
+from covenant_rules.files.documents.yaml_parser import parse_yaml
+from covenant_rules.files.reports.builder import is_illustrative, reports
+from covenant_rules.files.reports.readers import TABLE, read_reports, report_files
+from covenant_rules.files.tabular.cells import Cell
+from covenant_rules.files.tabular.frame_reader import from_frame
+from covenant_rules.rules.registry import Registry
+from covenant_rules.sheet.bloc import Bloc, Registration
+from covenant_rules.text.arguments import expect
+from covenant_rules.text.diagnostics import (
+    CovenantError,
+    Diagnostic,
+    Findings,
+    Severity,
+    Span,
+    SpecError,
+    TooManyError,
+    diagnostic,
+    in_file_order,
+)
+from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.language import word
+
+if TYPE_CHECKING:
+    from covenant_rules.sheet.covenant import Covenant
+
+COVENANT, REGISTRATIONS, REPORTS = "covenant.yaml", "registrations.yaml", TABLE
+AWARDS = "awards.yaml"
+WORKBOOK = "covenant.xlsx"  # all three as people fill them in
+
+
+@frozen
+class Files:
+    """The files of a bloc-year; None stands for a file that is not there.
+
+    *rivals* are all files of reports of a folder that has several, of which none is preferred. The units of *spare*
+    count where these files have none.
+    """
+
+    covenant: Path | Given | Document | None
+    registrations: Path | Given | Document | None = None
+    reports: Path | Given | None = None
+    awards: Path | Given | Document | None = None
+    rivals: tuple[Path, ...] = ()
+    spare: Path | Given | Document | None = None
+
+    @classmethod
+    def of(
+        cls,
+        path: Path | Given,
+        *,
+        registrations: Path | Given | None = None,
+        reports: Path | Given | None = None,
+    ) -> Files:
+        """Return the files of the folder *path*, or beside the sheet *path*; others may be named."""
+        if isinstance(path, Given):
+            return cls(path, registrations, reports)
+        folder = path if path.is_dir() else path.parent
+        named = sheet_in(path) if path.is_dir() else path
+        signed = registrations or _present(folder / REGISTRATIONS)
+        found = (reports,) if reports else report_files(folder)
+        rivals = found if len(found) > 1 else ()
+        policy = _present(folder / AWARDS)
+        return cls(named, signed, found[0] if len(found) == 1 else None, policy, rivals)
+
+    @property
+    def without_reports(self) -> Files:
+        """The same for who asks for the sheet alone, or has other reports: what the folder has does not matter."""
+        return evolve(self, reports=None, rivals=())
+
+    @property
+    def misnamed(self) -> Iterator[Diagnostic]:
+        """What stands in the folder under nearly the name of a file that is missing, such as `Report.CSV`."""
+        there = {REPORTS: self.reports or self.rivals, REGISTRATIONS: self.registrations}
+        there |= {AWARDS: self.awards}
+        folder = self.covenant.parent if isinstance(self.covenant, Path) else None
+        missing = {_stem(name): name for name, found in there.items() if not found}
+        for path in sorted(folder.iterdir()) if missing and folder and folder.is_dir() else ():
+            wanted = missing.get(_stem(path.name))
+            if wanted is not None:
+                yield diagnostic("W506", Span(str(path), 1, 1), file=path.name, wanted=wanted)
+
+
+def sheet_in(folder: Path) -> Path:
+    """Return the sheet of a bloc-year's folder: the workbook, if there is one."""
+    return _present(folder / WORKBOOK) or folder / COVENANT
+
+
+def is_workbook(part: object) -> TypeGuard[Path]:
+    """Return whether *part* is a workbook, in which all of a bloc-year may stand."""
+    return isinstance(part, Path) and part.suffix.lower() == ".xlsx"
+
+
+def _stem(name: str) -> str:
+    return name.partition(".")[0].casefold().removesuffix("s")
+
+
+@overload
+def _part(name: str, given: None) -> None: ...
+@overload
+def _part(name: str, given: Part | Iterable[Values] | Frame) -> Path | Given: ...
+def _part(name: str, given: Part | Iterable[Values] | Frame | None) -> Path | Given | None:
+    """Return a part of a bloc-year that was named, or given as it is."""
+    if isinstance(given, str) and ("\n" in given or given.lstrip().startswith("{")):
+        raise TypeError(
+            f"`{name}` is text, but a str names a file; give text as bytes: `text.encode()`"
+        )
+    if isinstance(given, str | PathLike):
+        return Path(given)
+    return None if given is None else Given(name, given)
+
+
+def _present(path: Path) -> Path | None:
+    return path if path.exists() else None
+
+
+@frozen
+class Loaded:
+    """What could be read of a bloc-year, everything wrong or worth saying, and where sheet and awards say it."""
+
+    bloc: Bloc | None
+    diagnostics: tuple[Diagnostic, ...]
+    places: Places | None = None
+    awards: Places | None = None
+
+    @property
+    def errors(self) -> tuple[Diagnostic, ...]:
+        """The diagnostics that stop scoring."""
+        return _errors(self.diagnostics)
+
+    def sound(self) -> Bloc:
+        """Return the bloc, which can be scored.
+
+        Raises:
+            SpecError: with every error.
+        """
+        if self.bloc is None or self.errors:
+            raise SpecError(self.errors)
+        return self.bloc
+
+
+Part: TypeAlias = str | PathLike[str] | Text | Values
+
+
+def load(
+    path: Part,
+    *,
+    registry: Registry | None = None,
+    registrations: Part | None = None,
+    reports: Part | Iterable[Values] | Frame | None = None,
+    awards: Part | None = None,
+) -> Bloc:
+    """Load a bloc-year from a folder, or from what a program has in hand.
+
+    Each part may be the name of a file, the bytes or the open file that hold its text, or its values as
+    a mapping in the shape of the YAML. Diagnostics of values name the path to them, such as
+    `contents[0].criteria[1].points`.
+
+    Args:
+        path: the folder, or its `covenant.yaml`; or the sheet itself.
+        registry: the rules that the sheet may name; by default those of all installed sectors.
+        registrations: what to read instead of the folder's `registrations.yaml`.
+        reports: what to read instead of the folder's own: a file (CSV, xlsx, Parquet, a filled form), a folder
+            of them, a data frame, or rows that are mappings. An upload may be any of these files.
+        awards: what to read instead of the folder's `awards.yaml`.
+
+    Raises:
+        SpecError: with every error of all parts.
+    """
+    files = _files(path, registrations, reports, awards)
+    return inspect(files, registry or Registry.discover()).sound()
+
+
+def check(
+    path: Part,
+    *,
+    registry: Registry | None = None,
+    registrations: Part | None = None,
+    reports: Part | Iterable[Values] | Frame | None = None,
+    awards: Part | None = None,
+) -> tuple[Diagnostic, ...]:
+    """Return all that is wrong with a bloc-year, or worth saying; it takes what `load` takes.
+
+    These are the diagnostics of `covenant-rules check`. Nothing is raised for what the parts say.
+
+    >>> from covenant_rules import check
+    >>> [found.code for found in check({"covenant": "an-binh"})][:2]
+    ['E201', 'E201']
+    """
+    files = _files(path, registrations, reports, awards)
+    loaded = inspect(files, registry or Registry.discover())
+    if loaded.bloc is None or loaded.places is None or loaded.errors:
+        return loaded.diagnostics
+    found = [*loaded.diagnostics, *lints.check_results(loaded.bloc, loaded.places)]
+    if loaded.awards is not None:
+        from covenant_rules.files.policy.builder import lint_limits  # noqa: PLC0415
+
+        lint_limits(loaded.bloc, Problems(loaded.awards, found))
+    return in_file_order(found)
+
+
+def _files(
+    path: Part,
+    registrations: Part | None,
+    reports: Part | Iterable[Values] | Frame | None,
+    awards: Part | None,
+) -> Files:
+    """Return the parts of a bloc-year, whichever way each is given."""
+    signed, reported = _part("registrations", registrations), _part("reports", reports)
+    if path is None:
+        raise TypeError("`path` is None; wanted is a folder, or the sheet itself")
+    files = Files.of(_part("covenant", path), registrations=signed, reports=reported)
+    return files if awards is None else evolve(files, awards=_part("awards", awards))
+
+
+def inspect(
+    files: Files, registry: Registry, *, concludes: bool = True, doubts: bool = True
+) -> Loaded:
+    """Read *files* as far as they can be read; never raises for what is in them.
+
+    Points and ranks need neither awards nor doubts about the sheet: without *concludes* or *doubts* nobody
+    waits for them.
+    """
+    try:
+        return _inspected(files, registry, Findings(), concludes=concludes, doubts=doubts)
+    except TooManyError as error:
+        return Loaded(None, error.diagnostics)
+
+
+def _inspected(
+    files: Files, registry: Registry, found: list[Diagnostic], *, concludes: bool, doubts: bool
+) -> Loaded:
+    if files.rivals:
+        names = ", ".join(path.name for path in files.rivals)
+        found.append(diagnostic("E927", Span(str(files.rivals[0].parent), 1, 1), files=names))
+    found += files.misnamed
+    if isinstance(files.covenant, Path) and files.covenant.name in (COVENANT, WORKBOOK):
+        both = [files.covenant.with_name(name) for name in (WORKBOOK, COVENANT)]
+        if all(path.exists() for path in both):
+            found.append(_twice(both[0], COVENANT))
+    texts: dict[str, str] = {}
+    files = _opened(files, found)
+    document = _document(COVENANT, files.covenant, found, texts)
+    problems = Problems(document.places if document else Places(str(files.covenant), ()), found)
+    read = None if document is None else read_sheet(document, registry, problems)
+    if document is None or read is None:
+        _registrations(files.registrations, None, found, texts)
+        if files.reports is not None:
+            deque(read_reports(files.reports, None, found, texts), maxlen=0)
+        return Loaded(None, in_file_order(found))
+    covenant, scope = read
+    units, text = _registrations(files.registrations, read, found, texts)
+    # Slots may bring measures of their own, which the sheet does not know.
+    whole, computed = FrozenDict(scope.measures), FrozenDict(scope.computed)
+    digest = _digest(document.text, *text)
+    covenant = evolve(covenant, measures=whole, computed=computed, digest=digest)
+    lints.check_sums(covenant, problems)
+    bloc = Bloc(covenant, units)
+    wanted = files.awards if concludes and not _errors(found) else None
+    written = _document(AWARDS, wanted, found, texts)
+    if written is not None:
+        from covenant_rules.files.policy.builder import policy  # noqa: PLC0415  (most of what is read)
+
+        bloc = evolve(bloc, awards=policy(written, bloc, Problems(written.places, found)))
+    asked = () if bloc.awards is None else bloc.awards.measures
+    filled = units or all(one.slot is None for one in covenant.criteria)
+    if not _errors(found) and filled and (concludes or files.awards is None):
+        lints.check_measures(covenant, {*scope.used, *asked}, problems)
+    if files.reports is not None and not _errors(found):
+        bloc = take_reports(bloc, read_reports(files.reports, bloc, found, texts), found)
+    if not _errors(found):
+        if not units:
+            problems.add("W306", ("covenant",))
+        if concludes and doubts:
+            lints.check_sheet(covenant, registry, problems)
+    ordered = in_file_order(found)
+    warnings = tuple(d for d in ordered if d.severity is Severity.WARNING)
+    bloc = evolve(bloc, warnings=warnings, texts=FrozenDict(texts))
+    return Loaded(bloc, ordered, document.places, None if written is None else written.places)
+
+
+def _errors(found: Iterable[Diagnostic]) -> tuple[Diagnostic, ...]:
+    return tuple(one for one in found if one.severity is Severity.ERROR)
+
+
+def read_sheet(
+    document: Document, registry: Registry, problems: Problems
+) -> tuple[Covenant, LineScope] | None:
+    """Return the sheet that *document* writes, with the names that it declares; None where its shape is wrong."""
+    shape = structure(document, SheetShape, problems)
+    if shape is None:
+        return None
+    scope = LineScope(registry, problems, when_missing=shape.when_missing)
+    declare_tasks(shape.tasks or {}, scope)
+    declare(shape.measures, scope)
+    covenant = sheet(shape, scope)
+    return None if covenant is None else (evolve(covenant, digest=_digest(document.text)), scope)
+
+
+def _twice(workbook: Path, other: str) -> Diagnostic:
+    """Return that a workbook says what the file *other* beside it says, too."""
+    what = word(f"files.said_in_{other.partition('.')[0]}")
+    return diagnostic("E945", Span(str(workbook), 1, 1), file=workbook.name, other=other, what=what)
+
+
+def _workbook(path: Path) -> Mapping[str, Document]:
+    """Return what a workbook holds by the names of the files that would say the same."""
+    from covenant_rules.files.covenant_xlsx.reader import read_bloc_workbook  # noqa: PLC0415  (needs an extra)
+
+    return read_bloc_workbook(path, str(path))
+
+
+def _opened(files: Files, found: list[Diagnostic]) -> Files:
+    """Return *files* with what a workbook holds where it stands for the sheet; units and awards may be in it."""
+    path, units = files.covenant, files.registrations
+    if is_workbook(path):
+        try:
+            parts = _workbook(path)
+        except CovenantError as error:
+            found += error.diagnostics
+            return evolve(files, covenant=None)
+        for name, beside in ((REGISTRATIONS, units), (AWARDS, files.awards)):
+            if name in parts and beside == path.with_name(name):
+                found.append(_twice(path, name))
+        units = units or parts.get(REGISTRATIONS)
+        files = evolve(files, covenant=parts[COVENANT], awards=files.awards or parts.get(AWARDS))
+    return evolve(files, registrations=units or files.spare)
+
+
+def _document(
+    name: str, part: Path | Given | Document | None, found: list[Diagnostic], texts: dict[str, str]
+) -> Document | None:
+    """Return a part as plain values with places, and keep its text, byte for byte, under *name* in *texts*."""
+    shown = str(part)
+    try:
+        if is_workbook(part):
+            part = _workbook(part).get(name)
+        if part is None or isinstance(part, Document):
+            texts |= {} if part is None else {name: part.text}
+            return part
+        if isinstance(part, Given):
+            data, in_paths = part.data, part.in_paths
+        else:
+            data, in_paths = read_data(part, shown), False
+        document = parse_yaml(decoded(data, shown), shown, in_paths=in_paths)
+    except CovenantError as error:
+        found += error.diagnostics
+        return None
+    texts[name] = data.decode()
+    return document
+
+
+def _registrations(
+    path: Path | Given | Document | None,
+    read: tuple[Covenant, LineScope] | None,
+    found: list[Diagnostic],
+    texts: dict[str, str],
+) -> tuple[tuple[Registration, ...], list[str]]:
+    """Return the registrations in a file and its text; without a sheet only the shape is looked at."""
+    document = _document(REGISTRATIONS, path, found, texts)
+    if document is None:
+        return (), []
+    problems = Problems(document.places, found)
+    shape = structure(document, RegistrationsShape, problems)
+    if shape is None or read is None:
+        return (), [document.text]
+    covenant, scope = read
+    scope = evolve(scope, problems=problems)
+    declare(shape.measures, scope)  # those that only slots need
+    return registrations(shape, covenant, scope), [document.text]
+
+
+def _digest(*texts: str) -> str:
+    """Return the hash of a sheet and of its registrations."""
+    joined = "\0".join(texts)
+    return f"sha256:{sha256(joined.encode()).hexdigest()}"
+
+
+def take_reports(bloc: Bloc, cells: Iterable[Cell], found: list[Diagnostic]) -> Bloc:
+    """Return *bloc* with the reports that *cells* make up; problems are added to *found*."""
+    taken = reports(cells, bloc, found)
+    return evolve(bloc, reports=taken, illustrative=any(map(is_illustrative, taken)))
+
+
+def with_frame(bloc: Bloc, frame: Frame | Iterable[Values]) -> Bloc:
+    """Return *bloc* with the reports of a data frame, long or wide.
+
+    Args:
+        bloc: a sheet with its registrations.
+        frame: any object with the Arrow PyCapsule interface (pandas, polars, pyarrow, duckdb), or rows that are
+            mappings, such as `QuerySet.values()` of Django.
+
+    Raises:
+        SpecError: with every cell that cannot be taken; the line of a place is the frame's row.
+    """
+    expect(bloc, Bloc, "bloc")
+    found = Findings()
+    taken = take_reports(bloc, from_frame(frame), found)
+    if errors := _errors(found):
+        raise SpecError(errors)
+    return evolve(taken, warnings=(*bloc.warnings, *found))
+
+
+MOST_FOLDERS = 5_000
+
+
+_BESIDE = (REGISTRATIONS, REPORTS, AWARDS)
+
+
+def named_under(folder: Path, name: str) -> list[Path]:
+    """Return the files *name* in *folder* and in those inside, in order; none through a symbolic link.
+
+    A folder that may not be read, or that is gone when it is reached, holds nothing.
+    """
+    places = (Path(place) / name for place, _, files in os.walk(folder) if name in files)
+    return sorted(path for path in places if not path.is_symlink())[:MOST_FOLDERS]
+
+
+def bloc_years(path: Path) -> Iterator[Path]:
+    """Yield every sheet under *path*: the file itself, the folder's, or those of folders inside.
+
+    A file that belongs to a sheet stands for the sheet beside it.
+    Symbolic links are not followed, so a folder can neither lead elsewhere nor hold itself.
+    """
+    if not path.is_dir():
+        yield sheet_in(path.parent) if path.name in _BESIDE else path
+        return
+    sheets = [one for name in (COVENANT, WORKBOOK) for one in named_under(path, name)]
+    yield from sorted({one.parent: one for one in sheets}.values()) or [path / COVENANT]
+
+
+# Files that change meanwhile: which text would a result stand for?
+
+
+@frozen
+class Seen:
+    """What the files of bloc-years, and *others*, held before they were read."""
+
+    files: tuple[Files, ...]
+    others: tuple[Path, ...]
+    digests: Mapping[Path, str]
+
+    @classmethod
+    def of(cls, *files: Files, others: tuple[Path, ...] = ()) -> Seen:
+        """Look at *files*, before they are read."""
+        paths = (*others, *(path for one in files for path in _paths(one)))
+        return cls(files, others, {path: _fingerprint(path) for path in paths})
+
+    def check(self) -> None:
+        """Refuse a result whose files are no longer what they were.
+
+        Raises:
+            SpecError: with every file that changed, came or went.
+        """
+        now = Seen.of(*self.files, others=self.others).digests
+        changed = [
+            path for path in {**self.digests, **now} if now.get(path) != self.digests.get(path)
+        ]
+        if changed:
+            raise SpecError([diagnostic("E709", Span(str(p), 1, 1), file=p) for p in changed])
+
+
+def _paths(files: Files) -> Iterator[Path]:
+    for path in (files.covenant, files.registrations, files.reports, files.awards):
+        if isinstance(path, Path):
+            yield from sorted(path.iterdir()) if path.is_dir() else (path,)
+
+
+def _fingerprint(path: Path) -> str:
+    """Return what tells a file from another one; empty where it cannot be read, as its reader will say."""
+    try:
+        state = path.stat()
+        if not path.is_file() or state.st_size > LARGEST:
+            return f"{state.st_size} {state.st_mtime_ns}"
+        with path.open("rb") as stream:
+            return file_digest(stream, "sha256").hexdigest()
+    except (OSError, ValueError):
+        return ""

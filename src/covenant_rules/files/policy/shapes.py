@@ -1,0 +1,163 @@
+"""The shape of `awards.yaml`: its parts are the values of a policy, and conditions are read here."""
+
+from __future__ import annotations
+
+import re
+from fractions import Fraction
+from typing import TYPE_CHECKING, Any
+
+from attrs import frozen
+
+from covenant_rules.files.covenant.shapes import shape_hook, text_of
+from covenant_rules.files.documents.values import Plain, Scalar
+from covenant_rules.formula.quantity import ANSWERS, number_from_text
+from covenant_rules.formula.table import Band
+from covenant_rules.sheet import conditions, policy
+from covenant_rules.sheet.covenant import Id, Stated, Whole
+from covenant_rules.text.diagnostics import NumberError, SpecError, diagnostic, did_you_mean
+from covenant_rules.text.language import Text
+
+if TYPE_CHECKING:
+    from cattrs import Converter
+
+
+@frozen
+class ElectionShape:
+    """An office that a ballot fills."""
+
+    id: Id
+    title: Text
+    ballot: policy.BallotId
+    seats: Whole
+    ties: Stated[policy.Ties]
+    when: tuple[conditions.Condition, ...] = ()
+    source: str | None = None
+
+    @property
+    def office(self) -> policy.Office:
+        """The office as an award: those who passed the ballot have it, the most votes first."""
+        seats = policy.Places(self.seats)
+        quota = policy.Quota(
+            policy.Order.VOTES, self.ties, policy.LOST, at_most=seats, ballot=self.ballot
+        )
+        when = (conditions.Marked("passed", (self.ballot,)), *self.when)
+        return policy.Office(self.id, self.title, when, quota, source=self.source)
+
+
+@frozen
+class AwardsShape:
+    """A whole `awards.yaml`."""
+
+    covenant: Id
+    compare: Stated[policy.Compare]
+    source: str | None = None
+    classes: tuple[policy.ClassRule, ...] = ()
+    vetoed: str | None = None
+    vetoes: tuple[policy.Named, ...] = ()
+    conditions: tuple[policy.Named, ...] = ()
+    awards: tuple[policy.AwardRule, ...] = ()
+    elections: tuple[ElectionShape, ...] = ()
+    ballots: tuple[policy.Ballot, ...] = ()
+    reports: tuple[policy.Due, ...] = ()
+    shares: tuple[policy.ShareRule, ...] = ()
+    withdrawal: policy.Below | None = None
+    disqualification: policy.Below | None = None
+    facts: policy.Year | None = None
+
+
+def awards_hooks(converter: Converter) -> None:
+    """Teach *converter* what only awards have: conditions, bands of points, and quotas without a limit."""
+    converter.register_structure_hook(conditions.Condition, lambda value, _: _condition(value))
+    converter.register_structure_hook(policy.Places, lambda value, _: _places(value))
+    converter.register_structure_hook(Band, lambda value, _: _band(value))
+    quota = shape_hook(policy.Quota, converter)
+
+    def limited(value: Plain, kind: Any) -> Any:
+        match value:
+            case {"at_most": Scalar(policy.NONE), **others} if not others:  # in quotes or not
+                return None
+        return quota(value, kind)
+
+    converter.register_structure_hook(policy.Quota, limited)
+
+
+MEASURED = ("rank", "points", "percent", "weakest", "measure")
+NAMED = (
+    "registered", "violation", "veto", "reported", "group", "class", "award", "passed", "holds",
+)  # fmt: skip
+KINDS = (*MEASURED, *NAMED, "earlier", "leader", "not", "any", "all", "unit")
+
+
+def _condition(value: Plain) -> conditions.Condition:
+    """Return the condition that *value* writes, a pair of a kind and what it asks for.
+
+    ```yaml
+    when:
+      - rank: 1
+      - points: {of: "1", is: ">= 650"}
+      - not: {violation: any}
+    ```
+
+    Raises:
+        SpecError: it cannot be read.
+    """
+    kind, inner = "", value
+    if isinstance(value, dict) and len(value) == 1:
+        ((kind, inner),) = value.items()
+    match kind, inner:
+        case "not", part:
+            return conditions.Not(_condition(part))
+        case "unit", part:
+            return conditions.OfUnit(_condition(part))
+        case "any" | "all", [_, *_] as parts:
+            read = tuple(map(_condition, parts))
+            return conditions.AnyOf(read) if kind == "any" else conditions.AllOf(read)
+        case "leader", Scalar("true" | "false" as said):
+            leads = conditions.Marked("leader", (conditions.ANY,))
+            return leads if said == "true" else conditions.Not(leads)
+        case "earlier", {"award": Scalar(award), **ways} if len(ways) == 1:
+            ((way, years),) = ways.items()
+            if way in ("running", "within") and re.fullmatch("[1-9]", _text(years)):
+                return conditions.Held(award, int(_text(years)), every=way == "running")
+        case "rank" | "points", Scalar() as band:
+            return conditions.Measured(kind, _band(band))
+        case "points" | "percent" | "weakest" | "measure", {
+            "of": Scalar(node),
+            "is": Scalar() as band,
+            **more,
+        } if not more:
+            return conditions.Measured(kind, _band(band), node)
+        case _, named if kind in NAMED:
+            names = named if isinstance(named, list) else [named]
+            texts = tuple(
+                text for one in names if (text := _text(one).strip()) not in ("", "…", "null")
+            )
+            if texts and len(texts) == len(names):
+                return conditions.Marked(kind, texts)
+    near = did_you_mean(kind, KINDS)
+    raise SpecError(diagnostic("E877", kinds=", ".join(KINDS), suggestion=near))
+
+
+def _band(value: Plain) -> Band:
+    return Band.parse(text_of(value), _limit)
+
+
+def _limit(text: str) -> Fraction:
+    answer = ANSWERS.get(text.strip().casefold())
+    return number_from_text(text) if answer is None else Fraction(answer)
+
+
+def _places(value: Plain) -> policy.Places:
+    """Return how many places *value* writes.
+
+    Raises:
+        NumberError: it is no whole number.
+    """
+    number = number_from_text(text_of(value))
+    if number.denominator != 1 or number < 0:
+        raise NumberError(diagnostic("E151", value=text_of(value)))
+    return policy.Places(int(number))
+
+
+def _text(value: object) -> str:
+    return value.text if isinstance(value, Scalar) else "…"

@@ -1,0 +1,402 @@
+"""The rows of a form: everything that the sheet asks of a unit, each with the id that a report gives it.
+
+Writing and reading share them. A row is known by its unit and its key, which is what a report has in its
+column `measure`; the key of a row that only says something begins with `#`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from enum import StrEnum
+from fractions import Fraction
+
+from attrs import evolve, field, frozen
+
+from covenant_rules.files.tabular.cells import AGREED, SELF_SCORE
+from covenant_rules.formula.quantity import BARE, STATED_POINTS, Quantity, Unit
+from covenant_rules.formula.tree import Symbol, symbols
+from covenant_rules.sheet.bloc import Bloc, Registration, Report, fill, unknown_unit
+from covenant_rules.sheet.covenant import Content, Covenant, Criterion, Effect, Line
+from covenant_rules.sheet.switches import Role, at_period, in_period, role_of
+from covenant_rules.sheet.worth import limits_text, line_text
+from covenant_rules.text.arguments import expect
+from covenant_rules.text.diagnostics import ReportError
+from covenant_rules.text.language import Language, Text, number_text, say, word
+
+COLUMNS = (
+    "number", "title", "points", "target", "how", "value", "evidence", SELF_SCORE, "note",
+)  # fmt: skip
+PRINTED = 5  # the first of them are printed on every row, the rest are filled in
+HOW, SCORED = COLUMNS.index("how"), COLUMNS.index(SELF_SCORE)
+SAYS = "#"
+YES = "có"
+
+
+class Kind(StrEnum):
+    """What a row asks for; the first five ask for nothing but the self-score of a criterion."""
+
+    CONTENT = "content"
+    CRITERION = "criterion"
+    UNIT = "unit"
+    REMARK = "remark"
+    SECTION = "section"
+    # In the order of the sections on the last page:
+    NOT_APPLICABLE = "not_applicable"
+    WAIVER = "waiver"
+    POINTS = "points"
+    INVALID = "invalid"
+    MEASURE = "measure"
+
+
+ASKED = tuple(Kind)[5:]
+CHOICES = (Kind.NOT_APPLICABLE, Kind.INVALID)  # filled in by choosing one word, and a reason
+
+
+def choice(kind: Kind) -> Text:
+    """Return the word that is chosen in a row of *kind*, one of `CHOICES`."""
+    return word(f"papers.choice_{kind}")
+
+
+@frozen
+class Row:
+    """One row of a form.
+
+    Attributes:
+        unit: who fills it in.
+        key: what a report has in its column `measure`; of a row that only says something it begins with `#`.
+        kind: what it asks for, such as `measure`, or that it is the heading of a `content` or `criterion`.
+        texts: what is printed on it, in the order of the columns.
+        quantity: which values it takes; None where any text is taken, or one word is chosen.
+        extra: whether the sheet does not ask for it, but a report already has it.
+        shared: whether it counts together with others, so that its criterion says what they are worth.
+    """
+
+    unit: str
+    key: str
+    kind: Kind
+    texts: tuple[str, ...]
+    quantity: Quantity | None = None
+    extra: bool = False
+    shared: bool = False
+
+    @property
+    def is_asked(self) -> bool:
+        """Whether something may be filled in."""
+        return self.kind in ASKED
+
+    @property
+    def number(self) -> str:
+        """The id of a content or criterion; empty for a figure."""
+        return self.texts[0]
+
+    @property
+    def title(self) -> str:
+        """What is asked for, with its unit."""
+        return self.texts[1]
+
+    @property
+    def points(self) -> str:
+        """The standard points of a content or criterion."""
+        return self.texts[2]
+
+    @property
+    def target(self) -> str:
+        """What the unit signed."""
+        return self.texts[3]
+
+    @property
+    def how(self) -> str:
+        """What an answer is worth, as it will be counted; empty where the criterion says it."""
+        return "" if self.shared else self.texts[HOW]
+
+
+@frozen
+class Page:
+    """One sheet of the workbook; *content* is None on the last, which is for what is seldom needed."""
+
+    name: str
+    content: Content | None
+    rows: tuple[Row, ...]
+
+
+def questions(bloc: Bloc, unit: str, *, language: Language = "vi") -> tuple[Page, ...]:
+    """Return what the sheet asks of a unit, for a form of your own: a page for each content, and one for seldom cases.
+
+    What is filled in beside the `key` of a row is the `value` of a report whose `measure` is that key.
+
+    Args:
+        bloc: the sheet with its registrations.
+        unit: a registered unit, or one that was merged into it.
+        language: in which the rows speak.
+
+    Raises:
+        ReportError: no such unit is registered.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/kien-giang/khoi-1/2017-illustration")
+    >>> row = cr.questions(bloc, "cong-an-tinh", language="en")[0].rows[3]
+    >>> row.key, row.title
+    ('police.solved_cases', 'Offences cleared up (cases)')
+    """
+    expect(bloc, Bloc, "bloc")
+    return pages(bloc, (known_reporter(bloc, unit),), language, {})
+
+
+def pages(
+    bloc: Bloc, units: Iterable[str], language: Language, more: Mapping[str, Sequence[str]]
+) -> tuple[Page, ...]:
+    """Return the pages of a form for *units*: one for each content, and one for the seldom cases.
+
+    Args:
+        bloc: the sheet with its registrations.
+        units: registered units, or units that were merged into one of them.
+        language: in which the rows speak.
+        more: by unit, further keys that have to find a row, such as those that a report already has.
+    """
+    known, deciding = reporters(bloc), _deciding(bloc)
+    forms = [
+        _Unit(
+            fill(bloc.covenant, known[one]), one, known[one], language, more.get(one, ()), deciding
+        )
+        for one in units
+    ]
+    found = []
+    for place, content in enumerate(bloc.covenant.contents):
+        rows = tuple(row for form in forms for row in form.content(place))
+        found.append(Page(say("papers.content", language, content.id), content, rows))
+    others = tuple(row for form in forms for row in form.others())
+    return (*found, Page(say("papers.others", language), None, others))
+
+
+def reporters(bloc: Bloc) -> dict[str, Registration]:
+    """Return every unit that may report with the registration it counts for, merged ones included."""
+    return {
+        unit: registration
+        for registration in bloc.registrations
+        for unit in (registration.unit, *registration.merged_from)
+    }
+
+
+def known_reporter(bloc: Bloc, unit: str) -> str:
+    """Return *unit*, which must be one that reports.
+
+    Raises:
+        ReportError: no such unit is registered.
+    """
+    known = reporters(bloc)
+    if unit not in known:
+        raise ReportError(unknown_unit(unit, {one: known[one].title for one in known}))
+    return unit
+
+
+def name_of(unit: str, registration: Registration, language: Language) -> str:
+    """Return the name of a reporting unit."""
+    title = registration.title.in_(language)
+    if unit == registration.unit:
+        return title
+    former = registration.former_names.get(unit, Text.same(unit)).in_(language)
+    return say("papers.merged", language, former, title)
+
+
+def kind_of(key: str) -> Kind:
+    """Return what a key of a report asks for."""
+    mark, separator, _ = key.partition(":")
+    return Kind(mark) if separator and mark in ASKED else Kind.MEASURE
+
+
+def answers(report: Report) -> dict[str, tuple[Fraction | str | None, str]]:
+    """Return everything that *report* says by its key: the value, or by whom it is waived, and the note."""
+    found: dict[str, tuple[Fraction | str | None, str]] = {
+        **{key: (value, "") for key, value in report.values.items()},
+        **{
+            f"{AGREED if name in report.agreed else Kind.POINTS}:{name}": (points, "")
+            for name, points in report.stated.items()
+        },
+        **{f"{SELF_SCORE}:{name}": (points, "") for name, points in report.self_scores.items()},
+        **{f"{Kind.WAIVER}:{name}": (w.authority, w.reason) for name, w in report.waivers.items()},
+    }
+    for kind, said in zip(CHOICES, (report.not_applicable, report.invalid), strict=True):
+        found |= {f"{kind}:{name}": (YES, why) for name, why in said.items()}
+    for key, note in report.notes.items():
+        found[key] = (found[key][0] if key in found else None, note)
+    return found
+
+
+@frozen
+class _Unit:
+    """The rows of one unit, page by page; a measure is asked for where it first occurs."""
+
+    sheet: Covenant
+    unit: str
+    registration: Registration
+    language: Language
+    more: Sequence[str]
+    deciding: Sequence[str]
+    asked: dict[str, str] = field(factory=dict)  # measure, with its period: who asks for it
+
+    def content(self, place: int) -> list[Row]:
+        """Return the rows of one content."""
+        content = self.sheet.contents[place]
+        rows = [self._heading(content.id), self._node(content, Kind.CONTENT)]
+        for criterion in content.criteria:
+            rows += self._criterion(criterion)
+        return rows
+
+    def _heading(self, page: str) -> Row:
+        name = name_of(self.unit, self.registration, self.language)
+        return self._row(f"{SAYS}unit:{page}", Kind.UNIT, "", name)
+
+    def _row(
+        self, key: str, kind: Kind, *texts: str | Text, quantity: Quantity | None = None
+    ) -> Row:
+        """Return a row with *texts* from the left on, and the unit of its *quantity*."""
+        said = [one.in_(self.language) if isinstance(one, Text) else one for one in texts]
+        said += [""] * (len(COLUMNS) - len(said))
+        if kind is Kind.MEASURE and quantity and quantity.unit not in (Unit.ANY, Unit.NUMBER):
+            asked, unit = said[1], quantity.name.in_(self.language)
+            # Money may be told in millions, and then its title says so.
+            said[1] = asked if asked.endswith(f"{unit})") else f"{asked} ({unit})"
+        return Row(self.unit, key, kind, tuple(said), quantity)
+
+    def _node(self, node: Content | Criterion, kind: Kind, target: str = "", how: str = "") -> Row:
+        points = number_text(node.points, self.language)
+        return self._row(f"{SAYS}{node.id}", kind, node.id, node.title, points, target, how)
+
+    def _criterion(self, criterion: Criterion) -> Iterator[Row]:
+        alone = {line.id: _only(line) for line in criterion.lines}
+        shared = [line for line in criterion.lines if alone[line.id] is None]
+        how = [self._how(shared, criterion), *limits_text(criterion, self.language)]
+        told = "\n".join(filter(None, how))
+        yield self._node(criterion, Kind.CRITERION, self._targets(shared), told)
+        if not criterion.items and criterion.slot is not None:
+            key = f"{SAYS}{criterion.id}:unfilled"
+            yield self._row(key, Kind.REMARK, "", word("papers.unfilled"))
+        for measure in dict.fromkeys(m for line in criterion.lines for m in _measures(line)):
+            if measure in self.sheet.measures:
+                lines = [line for line in criterion.lines if alone[line.id] == measure]
+                how_here = self._how(lines, criterion)
+                how_above = say("papers.how_above", self.language, criterion.id)
+                for period in self.sheet.period_ids:
+                    key, targets = at_period(measure, period), self._targets(lines)
+                    row = self._measure(key, criterion.id, targets, how_here or how_above)
+                    yield evolve(row, shared=not how_here)
+
+    def _how(self, lines: Iterable[Line], criterion: Criterion) -> str:
+        """Return how *lines* are scored."""
+        measures = self.sheet.measures
+        return "\n".join(
+            line_text(line, criterion, self.registration, measures, self.language) for line in lines
+        )
+
+    def _measure(self, key: str, criterion: str, target: str, how: str) -> Row:
+        title, quantity = self._title(key), self.sheet.measures[key.partition("@")[0]].quantity
+        if key in self.asked:
+            said = say("papers.once", self.language, title, self.asked[key])
+            return self._row(f"{SAYS}{criterion}:{key}", Kind.REMARK, "", said, "", "", how)
+        self.asked[key] = criterion
+        return self._row(key, Kind.MEASURE, "", title, "", target, how, quantity=quantity)
+
+    def _title(self, key: str) -> str:
+        """Return the title of a measure, with that of its period."""
+        bare, _, period = key.partition("@")
+        measure = self.sheet.measures.get(bare)
+        title = key if measure is None else measure.title.in_(self.language)
+        named: dict[str, str] = {p.id: p.title.in_(self.language) for p in self.sheet.periods}
+        return f"{title}, {named.get(period, period)}" if period else title
+
+    def _targets(self, lines: Iterable[Line]) -> str:
+        """Return the targets of *lines* as the unit signed them, each once."""
+        found: dict[str, None] = {}
+        for line in lines:
+            signed = {s: v for (of, s), v in self.registration.targets.items() if of == line.id}
+            fixed = {s: v for s, v in line.settings.items() if s == "target"}
+            for parameter in line.rule.settings:
+                value = {**fixed, **signed}.get(parameter.name)
+                if value is not None:
+                    like = line.sources.get(parameter.like or "")
+                    quantity = parameter.quantity if like is None else like.quantity
+                    unit = "" if quantity.unit in BARE else f" {quantity.name.in_(self.language)}"
+                    found[quantity.format(value, self.language) + unit] = None
+        return "; ".join(found)
+
+    def others(self) -> list[Row]:
+        """Return the rows for what is seldom needed, and for every further key."""
+        sections = {
+            kind: [self._other(f"{kind}:{name}") for name in self._names(kind)] for kind in ASKED
+        }
+        deciding = [self._other(key) for key in self.deciding if key not in self.asked]
+        known = {row.key for rows in (deciding, *sections.values()) for row in rows}
+        known |= self.asked.keys()
+        known |= {f"{SELF_SCORE}:{criterion.id}" for criterion in self.sheet.criteria}
+        for key in self.more:
+            if key not in known:
+                sections[kind_of(key)].append(evolve(self._other(key), extra=True))
+        rows, filled = [self._heading("")], [kind for kind in sections if sections[kind]]
+        if deciding:
+            head = self._row(f"{SAYS}deciding", Kind.SECTION, "", word("papers.section_deciding"))
+            rows += [head, *deciding]
+        for roman, kind in zip(("I", "II", "III", "IV", "V"), filled, strict=False):
+            head = self._row(f"{SAYS}{kind}", Kind.SECTION, roman, word(f"papers.section_{kind}"))
+            rows += [head, *sections[kind]]
+        return rows
+
+    def _names(self, kind: Kind) -> list[str]:
+        """Return the nodes, lines or measures of which the last page asks for *kind*."""
+        nodes, lines = self.sheet.nodes, list(self.sheet.lines)
+        match kind:
+            case Kind.NOT_APPLICABLE:
+                return [name for name, node in nodes.items() if node.not_applicable is not None]
+            case Kind.WAIVER:
+                return [x.id for x in lines if x.effect in (Effect.PENALTY, Effect.VETO)]
+            case Kind.POINTS:
+                return list(nodes)
+            case Kind.INVALID:
+                judged = {m for x in lines if x.when_invalid is None for m in x.measures}
+                return [key for key in self.asked if key.partition("@")[0] not in judged]
+        return []
+
+    def _other(self, key: str) -> Row:
+        kind = kind_of(key)
+        name = key if kind is Kind.MEASURE else key.partition(":")[2]
+        node = self.sheet.nodes.get(name)
+        lines = {line.id: line for line in self.sheet.lines}
+        if kind in (Kind.POINTS, Kind.NOT_APPLICABLE) and node is not None:
+            unit = STATED_POINTS if kind is Kind.POINTS else None
+            return self._row(key, kind, *self._node(node, kind).texts, quantity=unit)
+        if kind is Kind.WAIVER and name in lines:
+            title, rule = lines[name].title.in_(self.language), lines[name].rule.title
+            return self._row(key, kind, name, f"{title} ({rule.in_(self.language)})")
+        measure = self.sheet.measures.get(name.partition("@")[0])
+        quantity = None if measure is None or kind is Kind.INVALID else measure.quantity
+        return self._row(key, kind, "", self._title(name), quantity=quantity)
+
+
+def _deciding(bloc: Bloc) -> list[str]:
+    """Return the reported measures that decide on classes, awards and places, in the order of the sheet."""
+    sheet, breakers = bloc.covenant, bloc.covenant.ranking.tie_breakers
+    found = {
+        one.name for breaker in breakers if breaker.source for one in symbols(breaker.source.node)
+    }
+    for name in bloc.awards.measures if bloc.awards else ():
+        bare, _, period = name.partition("@")
+        made = sheet.computed.get(bare)
+        nodes = () if made is None else symbols(in_period(made.source.node, period or None))
+        found |= {name} if made is None else {one.name for one in nodes}
+    every = (at_period(one, period) for one in sheet.measures for period in sheet.period_ids)
+    return [key for key in every if key in found]
+
+
+def _only(line: Line) -> str | None:
+    """Return the measure of a line that rests on one alone, taken as it is."""
+    nodes = [source.node for source in line.sources.values()]
+    found = [role_of(node.name) for node in nodes if isinstance(node, Symbol)]
+    return found[0][1][0] if len(nodes) == len(found) == 1 and found[0][0] is None else None
+
+
+def _measures(line: Line) -> Iterator[str]:
+    """Yield the measures that a line rests on, those that it compares with the bloc's included."""
+    for source in line.sources.values():
+        for symbol in symbols(source.node):
+            role, key = role_of(symbol.name)
+            if role in (None, Role.BLOC):
+                yield key[-1].partition("@")[0]

@@ -1,0 +1,271 @@
+"""Results as data for programs: JSON and CSV, the same text for the same result.
+
+Exact numbers are strings, since a number of JSON is a float to most programs.
+"""
+
+from __future__ import annotations
+
+import csv
+import json
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from fractions import Fraction
+from io import StringIO
+from typing import TYPE_CHECKING, Any
+
+from attrs import fields, has
+
+from covenant_rules.awards.conclude import Conclusions, conclude
+from covenant_rules.awards.evaluate import State
+from covenant_rules.files.reports.form_layout import YES, answers
+from covenant_rules.files.tabular.cells import MEASURE, NOTE, STAGE, UNIT, VALUE
+from covenant_rules.files.tabular.csv_reader import DIGITS
+from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.quantity import Quantity, Unit, day_text, unmistakable_text
+from covenant_rules.scoring.scorecard import Earned, Scorecard, Status
+from covenant_rules.text.language import LIVE, Language, Text, exact_text
+
+if TYPE_CHECKING:
+    from covenant_rules.awards.reasons import Verdict
+    from covenant_rules.scoring.standing import Position, Standings
+    from covenant_rules.sheet.bloc import Bloc
+    from covenant_rules.text.diagnostics import Diagnostic
+
+_LISTED = ("stated", "missing", "vetoes", "open_vetoes", "because")
+KNOWN = (Status.FINAL, Status.EXCLUDED)  # units whose total counts as such
+
+
+def json_document(document: object) -> str:
+    """Return plain data as a JSON document."""
+    return json.dumps(document, ensure_ascii=False, indent=2) + "\n"
+
+
+def plain(value: object, *without: str, **named: str) -> Any:
+    """Return a frozen value as plain data.
+
+    Of its own fields those *without* are left out, and those *named* have another name.
+    """
+    match value:
+        case Fraction():
+            return exact_text(value)
+        case Text():
+            return {"vi": value.vi, "en": value.en}
+        case Interval():
+            ends = {"low": plain(value.low), "high": plain(value.high)}
+            return ends if value.exact is None else exact_text(value.exact)
+        case Mapping():
+            return {str(key): plain(one) for key, one in value.items()}
+        case str():
+            return str(value)
+        case Sequence():
+            return [plain(one) for one in value]
+    kind: Any = type(value)
+    if not has(kind):
+        return value
+    own = (one.name for one in fields(kind) if one.name not in without)
+    return {named.get(name, name): plain(getattr(value, name)) for name in own}
+
+
+def _ends(interval: Interval) -> dict[str, Any]:
+    return {"low": plain(interval.low), "high": plain(interval.high)}
+
+
+def json_text(standings: Standings, _language: Language = "vi") -> str:
+    """Return the standings as one JSON document; it holds both languages."""
+    return json_document(standings_data(standings))
+
+
+def standings_data(standings: Standings) -> dict[str, Any]:
+    """Return the standings as plain data: every unit with its points, its rank, its class and awards."""
+    covenant, found = standings.covenant, conclude(standings)
+    classes, awards = found.classes, defaultdict[str, list[str]](list)
+    for award in found.awards:
+        awards[award.unit].append(award.name)
+    return {
+        "covenant": covenant.id,
+        "edition": covenant.edition,
+        "stage": standings.stage,
+        "illustrative": standings.bloc.illustrative,
+        "units": [
+            _unit(result.card, result.position)
+            | {"class": classes.get(result.card.unit), "awards": awards[result.card.unit]}
+            for result in standings
+        ],
+        "receipt": plain(standings.receipt),
+    }
+
+
+def _unit(card: Scorecard, position: Position) -> dict[str, Any]:
+    return {
+        "unit": card.unit,
+        "title": plain(card.title),
+        "status": str(card.status),
+        "total": plain(card.total.exact) if card.status in KNOWN else None,
+        **_ends(card.total),
+        "rank": position.rank,
+        "rank_best": position.best,
+        "rank_worst": position.worst,
+        # The first of a tie names all others, each of them the first: so a tie stands once.
+        "tied_with": list(
+            position.tied_with if card.unit in position.tied[:1] else position.tied[:1]
+        ),
+        "broken_by": position.broken_by,
+        "bonus": plain(card.bonus.exact),
+        "penalty": plain(card.penalty.exact),
+        "contents": {node: plain(score.points.exact) for node, score in card.contents.items()},
+        "content_ranges": {
+            node: _ends(score.points)
+            for node, score in card.contents.items()
+            if score.points.exact is None
+        },
+        "criteria": {node: _criterion(score) for node, score in card.criteria.items()},
+        **{name: plain(getattr(card, name)) for name in _LISTED},
+    }
+
+
+def _criterion(score: Earned) -> dict[str, Any]:
+    return {
+        "points": plain(score.points.exact),
+        "bonus": plain(score.bonus.exact),
+        "penalty": plain(score.penalty.exact),
+        "status": str(score.status),
+        **(_ends(score.points) if score.points.exact is None else {}),
+        **({"stated": True} if score.stated else {}),
+        **({} if score.applies else {"applies": False}),
+    }
+
+
+def diagnostics_json(found: Iterable[Diagnostic]) -> str:
+    """Return diagnostics as JSON text, with their places, in both languages."""
+    return json_document([one.to_dict() for one in found])
+
+
+def awards_json(found: Conclusions, chosen: Verdict | None = None) -> str:
+    """Return what was concluded as JSON text, or the one decision that was *chosen*."""
+    return json_document(conclusions_data(found) if chosen is None else _verdict(chosen))
+
+
+def conclusions_data(found: Conclusions) -> dict[str, Any]:
+    """Return every decision that is not refused, and what was asked of it."""
+    standings, policy = found.standings, found.policy
+    return {
+        "covenant": standings.covenant.id,
+        "edition": standings.covenant.edition,
+        "stage": standings.stage,
+        "illustrative": standings.bloc.illustrative or policy.year.illustrative,
+        "decisions": [_verdict(one) for one in found.verdicts if one.state is not State.REFUSED],
+        "classes": dict(found.classes),
+        "conflicts": plain(found.conflicts),
+        "shares": [
+            {
+                "share": one.rule.id,
+                "state": str(one.state),
+                "part": one.part,
+                "whole": one.whole,
+                "needed": exact_text(one.rule.non_leaders.least),
+                "strict": one.rule.non_leaders.strict,
+            }
+            for one in found.shares
+        ],
+        "policy": policy.digest,
+    }
+
+
+def _verdict(one: Verdict) -> dict[str, Any]:
+    return {
+        **plain(one, "reasons", name="award", who="unit"),
+        "reasons": [
+            {
+                "asks": plain(reason.says),
+                "state": str(reason.state),
+                "facts": [
+                    {"kind": fact.what, "says": plain(fact.says), "source": fact.source or None}
+                    for fact in reason.facts
+                ],
+                "change": plain(reason.change),
+            }
+            for reason in one.reasons
+        ],
+    }
+
+
+def awards_recorded(found: Conclusions) -> dict[str, Any]:
+    """Return what a decision record holds: who gets what, and what is open.
+
+    Reasons are told anew by whoever recomputes the record, so that it outlives a better explanation.
+    """
+    return {
+        "decisions": [
+            {"sort": one.sort, "award": one.name, "unit": one.who, "state": str(one.state)}
+            for one in found.verdicts
+            if one.state is not State.REFUSED
+        ],
+        "conflicts": [
+            f"{one.award}: {len(one.registered)} > {one.places}" for one in found.conflicts
+        ],
+        "shares": [f"{one.rule.id}: {one.part}/{one.whole} {one.state}" for one in found.shares],
+    }
+
+
+def safe(text: str) -> str:
+    """Return *text* so that a spreadsheet takes it as text, whatever it begins with.
+
+    >>> safe("=1+1")
+    "'=1+1"
+    """
+    return f"'{text}" if text.startswith(tuple(LIVE)) else text
+
+
+def csv_text(standings: Standings, _language: Language = "vi") -> str:
+    """Return the standings as CSV, a row for each unit and a column for each content."""
+    contents = [content.id for content in standings.covenant.contents]
+    stream = StringIO()
+    writer = csv.writer(stream, lineterminator="\n")
+    head = ["unit", "title_vi", "status", "rank", "total", "low", "high", "bonus", "penalty"]
+    writer.writerow([*head, *(f"content_{name}" for name in contents), "stated", "vetoes"])
+    for result in standings:
+        card, total = result.card, result.card.total
+        points = [card.bonus, card.penalty, *(card.contents[name].points for name in contents)]
+        numbers = [total.exact if card.status in KNOWN else None, total.low, total.high]
+        writer.writerow(  # csv writes None as nothing
+            [
+                *(safe(card.unit), safe(card.title.vi), card.status, result.position.rank),
+                *map(plain, [*numbers, *(one.exact for one in points)]),
+                *(safe(" ".join(card.stated)), safe(" ".join(card.vetoes))),
+            ]
+        )
+    return stream.getvalue()
+
+
+def reports_csv(bloc: Bloc) -> str:
+    """Return the reports of *bloc* as CSV in long form, which loads to the same reports."""
+    stream = StringIO()
+    notes = (note for report in bloc.reports for note in report.notes.values())
+    # Beside a comma a note of digits only would be taken for the decimals of the value.
+    delimiter = ";" if any(re.match(DIGITS, note) for note in notes) else ","
+    writer = csv.writer(stream, delimiter=delimiter, lineterminator="\n")
+    writer.writerow([UNIT, STAGE, MEASURE, VALUE, NOTE])
+    for report in bloc.reports:
+        said = answers(report) or {next(iter(bloc.covenant.measures), ""): (None, "")}
+        for key, (value, note) in said.items():
+            measure = bloc.covenant.measures.get(key.partition("@")[0])
+            quantity = None if measure is None else measure.quantity
+            writer.writerow([report.unit, report.stage, key, spelt(value, quantity), note])
+    return stream.getvalue()
+
+
+def spelt(value: Fraction | str | None, quantity: Quantity | None) -> str:
+    """Return a value as a report writes it; points of a node have no quantity."""
+    if not isinstance(value, Fraction):
+        return value or ""
+    if quantity is None:
+        return unmistakable_text(value)
+    match quantity.unit:
+        case Unit.DATE:
+            return day_text(value)
+        case Unit.LEVEL:
+            return quantity.names[int(value)]
+        case Unit.YES_NO:
+            return YES if value else "không"
+    return unmistakable_text(value) if quantity.decimals is None else exact_text(value)

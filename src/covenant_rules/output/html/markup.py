@@ -1,0 +1,178 @@
+"""What the templates of the page are made of: words in both languages, points, and drawings.
+
+No text becomes markup: templates escape what they show, and drawings are shapes without a word. What a
+drawing shows stands as numbers in the same row.
+"""
+
+from __future__ import annotations
+
+import re
+from base64 import b64encode
+from collections.abc import Iterable, Iterator, Sequence
+from fractions import Fraction
+from functools import lru_cache
+from hashlib import sha256
+from importlib.resources import files
+from pathlib import PurePath
+from typing import TYPE_CHECKING
+
+from covenant_rules.formula.interval import Interval
+from covenant_rules.output.wording.standings import interval_text, stage_name, total_text
+from covenant_rules.scoring.text import points_number, points_text
+from covenant_rules.sheet.covenant import Effect
+from covenant_rules.text.diagnostics import from_extra
+from covenant_rules.text.language import Text, word
+
+if TYPE_CHECKING:
+    from covenant_rules.scoring.scorecard import Scorecard
+    from covenant_rules.scoring.standing import Standings
+
+with from_extra("report"):
+    from jinja2 import Environment, PackageLoader, StrictUndefined
+    from markupsafe import Markup, escape
+
+EFFECTS = frozenset(Effect)
+PALETTE = 8  # colours for contents that the style sheet has
+MOST_KEPT = 10_000  # words and numbers that stand on a page many times
+WIDE, HIGH = 1000, 30  # drawings are stretched to the room that they get
+
+
+def environment(standings: Standings) -> Environment:
+    """Return the templates with the words, numbers and drawings that they use."""
+    found = Environment(
+        loader=PackageLoader(__package__),
+        autoescape=True,
+        undefined=StrictUndefined,
+        trim_blocks=True,
+        lstrip_blocks=True,
+    )
+    style = files(__package__).joinpath("templates/page.css").read_text(encoding="utf-8")
+    rounding = standings.covenant.rounding
+    stacks = {result.card.unit: _stack(result.card) for result in standings}
+    low = min((sum(p for p in parts if p < 0) for parts in stacks.values()), default=0)
+    high = max((sum(p for p in parts if p > 0) for parts in stacks.values()), default=0)
+    scale = (Fraction(low), max(Fraction(high), Fraction(1)))  # all bars have one
+
+    def shown(points: Interval | Fraction) -> Markup:
+        """Return points at the decimals of the sheet."""
+        range_ = points if isinstance(points, Interval) else Interval.point(points)
+        return both(Text.each(lambda at: interval_text(range_, rounding, at)))
+
+    def say(key: str, *values: object) -> Markup:
+        return both(word(f"page.{key}").filled(*values))
+
+    def total(card: Scorecard) -> Markup:
+        return both(Text.each(lambda at: total_text(card, rounding, at)))
+
+    kept = lru_cache(MOST_KEPT, typed=True)  # units have most words and many numbers in common
+    added = kept(_added)
+    found.globals |= {
+        "style": Markup(style),  # noqa: S704  (our own style sheet)
+        "style_hash": b64encode(sha256(style.encode()).digest()).decode(),
+        "say": kept(say),
+        "word": lambda key, *values: both(word(key).filled(*values)),
+        "each": Text.each,
+        "stage": stage_name(standings.stage),
+        "place": lambda span: f"{PurePath(span.file).name}:{span.line}",  # no folder is told
+        "palette": PALETTE,
+        "bar": lambda unit: _drawing(_bar(stacks[unit], scale)),
+        "strokes": lambda *about: _drawing(_strokes(*about)),
+        "line": lambda *about: _drawing(_line(*about)),
+    }
+    found.filters |= {
+        "both": both,
+        "coded": coded,
+        "shown": kept(shown),
+        "total": total,
+        "points": kept(lambda points: both(Text.each(lambda at: points_text(points, at)))),
+        "number": kept(lambda value: Text.each(lambda at: points_number(value, at))),
+        "added": lambda entry: added(entry.points, line=entry.kind in EFFECTS),
+    }
+    return found
+
+
+def both(text: Text) -> Markup:
+    """Return *text* in both languages, marked as such; once where they are the same.
+
+    >>> both(Text(vi="Hạng", en="Rank"))
+    Markup('<span lang="vi">Hạng</span><span lang="en">Rank</span>')
+    """
+    vi = escape(text.vi)
+    if text.vi == text.en:
+        return vi
+    en = escape(text.en)
+    return Markup(f'<span lang="vi">{vi}</span><span lang="en">{en}</span>')  # noqa: S704  (escaped)
+
+
+def coded(text: Markup) -> Markup:
+    """Return *text* with what stands in backticks set as code.
+
+    >>> coded(both(Text.same("sửa `scale`")))
+    Markup('sửa <code>scale</code>')
+    """
+    return Markup(re.sub("`([^`<>]+)`", r"<code>\1</code>", str(text)))  # noqa: S704  (is escaped)
+
+
+def _added(points: Interval, *, line: bool) -> Markup:
+    """Return what an entry adds; of a step that waits for evidence only that it is not decided."""
+    if points.exact is not None:
+        signed = points.exact != 0
+        return both(Text.each(lambda at: points_text(points, at, signed=signed)))
+    if not line:
+        return both(word("page.undecided"))
+    ends = (
+        Text.same("…") if end is None else Text.each(lambda at, end=end: points_number(end, at))  # type: ignore[misc]
+        for end in (points.low, points.high)
+    )
+    return both(word("page.to").filled(*ends))
+
+
+def _drawing(shapes: Iterable[str]) -> Markup:
+    """Return *shapes*, made of whole numbers and names of classes, as a picture for the eye alone."""
+    head = f'<svg viewBox="0 0 {WIDE} {HIGH}" preserveAspectRatio="none" aria-hidden="true">'
+    return Markup(f"{head}{''.join(shapes)}</svg>")  # noqa: S704  (numbers and our own classes)
+
+
+def _at(
+    value: Fraction | int, ends: tuple[Fraction | int, Fraction | int], room: int = WIDE
+) -> int:
+    """Return where *value* stands in *room* on a scale between *ends*."""
+    low, high = ends
+    return round(Fraction(value - low) * room / (high - low))
+
+
+def _stack(card: Scorecard) -> list[Fraction]:
+    """Return what every content has for certain, and last how much more the total may still become."""
+    parts = [score.points.low or Fraction(0) for score in card.contents.values()]
+    high = card.total.high
+    more = Fraction(0) if high is None or card.total.exact is not None else high - sum(parts)
+    return [*parts, max(Fraction(0), more)]
+
+
+def _bar(stack: Sequence[Fraction], ends: tuple[Fraction, Fraction]) -> Iterator[str]:
+    """Yield a bar of stacked points; those below zero grow to the left."""
+    reached = {True: Fraction(0), False: Fraction(0)}
+    for number, points in enumerate(stack):
+        start = reached[points > 0]
+        reached[points > 0] += points
+        left, right = sorted((_at(start, ends), _at(start + points, ends)))
+        kind = "still" if number == len(stack) - 1 else f"c{number % PALETTE}"
+        if left < right:
+            yield f'<rect class="{kind}" x="{left}" width="{right - left}" height="{HIGH}"/>'
+
+
+def _strokes(
+    points: Sequence[Fraction], standard: Fraction, scale: tuple[int, int]
+) -> Iterator[str]:
+    """Yield a stroke for each unit on a line from the least to the most, and a thin one for the standard."""
+    places = sorted({_at(100 * one / standard, scale) for one in points})
+    yield f'<path d="M{places[0]} {HIGH // 2}H{places[-1]}M{_at(100, scale)} 0V{HIGH}"/>'
+    yield f'<path class="units" d="{"".join(f"M{place} 0V{HIGH}" for place in places)}"/>'
+
+
+def _line(totals: Sequence[Fraction], ends: tuple[Fraction, Fraction]) -> Iterator[str]:
+    """Yield a line through the totals of the stages."""
+    low, high = ends
+    heights = [HIGH - _at(one, (low - (low == high), high), HIGH) for one in totals]
+    steps = [f"{n * WIDE // (len(totals) - 1)} {height}" for n, height in enumerate(heights)]
+    yield f'<path d="M{"L".join(steps)}"/>'

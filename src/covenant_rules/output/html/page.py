@@ -1,0 +1,260 @@
+"""The results as one page: it opens offline, runs no script, and no text of a report becomes markup.
+
+Both languages stand in it; a choice that the style sheet reads decides which one is shown. The same
+result gives the same bytes.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from fractions import Fraction
+from io import BytesIO
+from math import ceil, floor
+from typing import TYPE_CHECKING
+
+from attrs import evolve, frozen
+
+from covenant_rules.analysis.gains import Benches, gains_at
+from covenant_rules.analysis.reasons import Peers
+from covenant_rules.analysis.review import Review, review
+from covenant_rules.awards.conclude import conclude
+from covenant_rules.awards.evaluate import State
+from covenant_rules.awards.reasons import Verdict
+from covenant_rules.output.html.markup import environment
+from covenant_rules.output.wording import awards
+from covenant_rules.output.wording.advice import (
+    Section,
+    gains_section,
+    goal_section,
+    reasons_sections,
+)
+from covenant_rules.output.wording.review import Speaker
+from covenant_rules.output.wording.standings import node_names, notes
+from covenant_rules.scoring.evidence import measures_of
+from covenant_rules.scoring.ledger import Accounts
+from covenant_rules.scoring.scorecard import Scorecard, Status
+from covenant_rules.sheet.bloc import FACTS, Report
+from covenant_rules.sheet.switches import Role, role_of
+from covenant_rules.text.language import Language, Text, word
+
+if TYPE_CHECKING:
+    from covenant_rules.analysis.goals import Seeking
+    from covenant_rules.scoring.standing import Result, Standings
+    from covenant_rules.sheet.covenant import Content, Covenant
+
+ORDER = (State.GIVEN, State.OPEN, State.REFUSED)
+
+
+MOST_TRIED = (
+    3_000  # lines of all units whose evidence is tried for gains, some thousandths of a second each
+)
+MOST_NAMED = 3  # units beside the most and the least points of a content
+
+
+@frozen
+class Scope:
+    """What a page is about: the whole bloc, or one *unit*, or one *node* of its account."""
+
+    unit: str | None = None
+    node: str | None = None
+    sought: Sequence[Seeking] = ()  # goals of the unit, with the ways to them
+
+
+WHOLE = Scope()
+
+
+def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> bytes:
+    """Return the results as an HTML page; *language* is shown first, the other is one choice away.
+
+    Units are told one by one, so that only the page itself grows with them.
+    """
+    bloc, policy = standings.bloc, standings.bloc.awards
+    found = None if policy is None or not policy.decisions else conclude(standings)
+    speaker = Speaker(review(bloc)) if len(bloc.stages) > 1 else None
+    changes = {one.unit: list(speaker.notes(one)) for one in speaker.found.units} if speaker else {}
+    decided = defaultdict[str, list[Verdict]](list)
+    for one in sorted(found.verdicts if found else (), key=lambda one: ORDER.index(one.state)):
+        decided[one.who].append(one)
+    reports, peers = bloc.at(standings.stage), Peers(result.card for result in standings)
+    accounts, benches = Accounts(bloc, standings.stage), Benches(bloc, standings.stage)
+    drawn = 1 if scope.unit else len(standings)
+    with_gains = drawn * sum(1 for _ in standings.covenant.lines) <= MOST_TRIED
+
+    def unit(result: Result) -> dict[str, object]:
+        card, ledger = result.card, accounts.of(result.card)
+        told, no_gains = advice(benches if with_gains else None, peers, card)
+        return {
+            "card": card,
+            "position": result.position,
+            "remarks": list(remarks(card, standings.covenant)),
+            "missing": list(missing(card, reports)),
+            "advice": [*told, *map(goal_section, scope.sought)],
+            "no_gains": no_gains,
+            "changes": changes.get(card.unit, ()),
+            "decided": decided[card.unit],
+            "chapters": list(ledger.chapters(scope.node)),
+            "rest": ledger.rest if scope.node is None else (),
+        }
+
+    template = environment(standings).get_template("page.html.jinja")
+    parts = template.generate(
+        standings=standings,
+        covenant=standings.covenant,
+        language=language,
+        alone=None if scope.unit is None else standings[scope.unit].card,
+        units=(unit(one) for one in standings if scope.unit in (None, one.card.unit)),
+        notes=[note for note in notes(standings) if note != word("standings.illustrative")],
+        spread=spread(standings),
+        stages=speaker,
+        lines=lines(speaker.found) if speaker else {},
+        found=found,
+        names={} if found is None else awards.names_of(found),
+        awards=awards,
+    )
+    written = BytesIO()
+    written.writelines(map(str.encode, parts))
+    return written.getvalue()
+
+
+@frozen
+class SpreadRow:
+    """How far the units lie apart in one content: the points of each, and who has the most and the least."""
+
+    content: Content
+    points: tuple[Fraction, ...]
+    most: Text
+    least: Text
+
+
+@frozen
+class Spread:
+    """The contents that can be compared, those that cannot, and the per cents between which all points lie."""
+
+    rows: tuple[SpreadRow, ...]
+    skipped: tuple[str, ...]
+    scale: tuple[int, int] | None
+
+
+def spread(standings: Standings) -> Spread | None:
+    """Return how far the ranked units lie apart; None where there are fewer than two."""
+    cards = [r.card for r in standings if r.card.status in (Status.FINAL, Status.PENDING)]
+    if len(cards) < 2:  # noqa: PLR2004  (one unit lies apart from nobody)
+        return None
+    rows, skipped, shares = [], [], [Fraction(100)]
+    for content in standings.covenant.contents:
+        scores = [card.contents[content.id] for card in cards]
+        points = tuple(s.points.exact for s in scores if s.applies and s.points.exact is not None)
+        if len(points) < len(cards):
+            skipped.append(content.id)
+            continue
+        if content.points > 0:
+            shares += (100 * one / content.points for one in points)
+        rows.append(SpreadRow(content, points, *_ends(cards, points)))
+    low, high = min(shares), max(shares)
+    scale = (floor(low - (high == low)), ceil(high)) if len(shares) > 1 else None
+    return Spread(tuple(rows), tuple(skipped), scale)
+
+
+def _ends(cards: Sequence[Scorecard], points: Sequence[Fraction]) -> Iterator[Text]:
+    """Yield who has the most points, and who has the least."""
+    for end in (max(points), min(points)):
+        units = [card.title for card, one in zip(cards, points, strict=True) if one == end]
+        if len(units) == len(cards):
+            yield word("page.all_alike")
+        elif len(units) > MOST_NAMED:
+            yield word("page.several").filled(len(units))
+        else:
+            yield Text.joined("; ", units)
+
+
+def lines(found: Review) -> Mapping[str, tuple[Fraction, ...]]:
+    """Return the totals of the units whose totals are known at every stage."""
+    totals = {
+        one.unit: [None if p is None else p.exact for p in one.rows[0].points]
+        for one in found.units
+    }
+    known = {unit: tuple(p for p in points if p is not None) for unit, points in totals.items()}
+    return {unit: points for unit, points in known.items() if len(points) == len(found.views)}
+
+
+def advice(
+    benches: Benches | None, peers: Peers, card: Scorecard
+) -> tuple[list[Section], Section | None]:
+    """Return where a unit lost points and what would gain some; and what gains none.
+
+    Without *benches* the page of the unit alone says what gains points.
+    """
+    told: list[Section] = []
+    if (
+        card.unrounded.exact is not None and card.total.exact is not None
+    ):  # else evidence is missing
+        told += reasons_sections(peers.reasons(card.unit), peers.cards)
+    if benches is None:
+        apart = word("page.gains_apart").filled(card.unit)
+        return [*told, Section(word("advice.gains"), (apart,))], None
+    found = gains_at(benches, card)
+    if found.gains:
+        told.append(gains_section(evolve(found, stopped=(), unproved={}), card))
+    if not found.stopped and not found.unproved:
+        return told, None
+    none = gains_section(evolve(found, gains=()), card)
+    return told, evolve(none, heading=word("page.no_gains"))
+
+
+def remarks(card: Scorecard, covenant: Covenant) -> Iterator[Text]:
+    """Yield what has to be known of the result of one unit: its status, vetoes, stated points."""
+    if card.because is not None:
+        yield card.because
+    for key, vetoes in (("vetoes", card.vetoes), ("open_vetoes", card.open_vetoes)):
+        if vetoes:
+            yield word(f"page.{key}").filled(", ".join(vetoes))
+    if card.stated:
+        yield word("page.stated").filled(node_names(covenant, card.stated))
+
+
+@frozen
+class Missing:
+    """One thing that is missing; *where* are the criteria that need it."""
+
+    title: Text
+    where: tuple[str, ...]
+    why: Text
+
+
+def missing(card: Scorecard, reports: Mapping[str, Report]) -> Iterator[Missing]:
+    """Yield what is missing of the unit of *card*, in the order of the sheet."""
+    sheet = card.filled
+    rejected = reports[card.unit].invalid if card.unit in reports else {}
+    for name in card.missing:
+        role, key = role_of(name)
+        if role is Role.TARGET:
+            where = [c.id for c in sheet.criteria if key[0] in {line.id for line in c.lines}]
+            title, why = word("page.target_of").filled(key[0]), word("page.no_target")
+        elif role is Role.SLOT:
+            title, why, where = word("page.slot").filled(key[0]), word("page.no_slot"), [key[0]]
+        elif role is Role.BLOC:
+            measure = _measure(sheet, key[1])
+            title = word("ledger.of_bloc").filled(word(f"ledger.{key[0]}"), measure)
+            why, where = word("page.others"), []
+        else:
+            title, why = (
+                _measure(sheet, name),
+                word(f"page.{'undated' if name in FACTS else 'absent'}"),
+            )
+            if name in rejected:
+                why = word("page.rejected").filled(rejected[name])
+            lines = {
+                c.id: [m for line in c.lines for m in measures_of(line, sheet)]
+                for c in sheet.criteria
+            }
+            where = [criterion for criterion, needed in lines.items() if name in needed]
+        yield Missing(title, tuple(where), why)
+
+
+def _measure(sheet: Covenant, name: str) -> Text:
+    """Return the title of a measure, with its period."""
+    base, _, period = name.partition("@")
+    declared = sheet.measures.get(base) or FACTS.get(base)
+    title = Text.same(base) if declared is None else declared.title
+    return Text.same("{} ({})").filled(title, period) if period else title

@@ -1,0 +1,106 @@
+"""The impact of an edition, as a table within 80 columns."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from covenant_rules.analysis.impact import Attribution, AwardsChange, Impact, Move, outcomes
+from covenant_rules.output.terminal.printing import print_lines, print_table
+from covenant_rules.output.wording.standings import interval_text, signed, stage_name
+from covenant_rules.text.language import Language, Text, word
+
+if TYPE_CHECKING:
+    from rich.console import Console
+
+    from covenant_rules.analysis.editions import Difference
+    from covenant_rules.scoring.standing import Result
+
+_NAMED = ("band", "setting", "target", "source")  # the name alone is the sheet's own word
+_MEMBERS = ("content", "criterion", "line", "registration")
+
+
+def _say(key: str, *values: object) -> Text:
+    return word(f"changes.{key}").filled(*values)
+
+
+def difference_text(found: Difference) -> Text:
+    """Return one difference as a sentence."""
+
+    def named(language: Language) -> str:
+        about, name = _say(f"about_{found.about}").in_(language), found.name.in_(language)
+        return f"{about}: {name}" if found.about in _NAMED and name != about else name
+
+    where, what = found.where or _say("sheet"), Text.each(named)
+    if found.old is None and found.new is None:
+        return _say("plain", where, what)
+    if found.about in _MEMBERS and (found.old is None or found.new is None):
+        key = "removed" if found.new is None else "added"
+        return _say(key, where, what, Text.same("“{}”").filled(found.old or found.new))
+    return _say("value", where, what, found.old or "—", found.new or "—")
+
+
+def print_impact(console: Console, impact: Impact, language: Language) -> None:
+    """Print the changes, whom each of them moved, and the totals and ranks of all units."""
+    editions = (_say("edition", one.covenant.edition) for one in (impact.old, impact.new))
+    heading = _say("heading", *editions, stage_name(impact.new.stage))
+    print_lines(console, language, heading, style="bold")
+    if not impact.steps:
+        print_lines(console, language, _say("same"))
+    for number, step in enumerate(impact.steps, start=1):
+        head = f"{number}. "
+        for detail in step.change:
+            print_lines(console, language, Text.same(head + "{}").filled(difference_text(detail)))
+            head = " " * len(head)
+        for text in _moved(step, impact):
+            print_lines(console, language, text, indent=5)
+    heads = [_say(name) for name in ("unit", "old", "new", "moved", "ranks")]
+    print_table(console, language, heads, _rows(impact), numbers=4)
+    for unit, outcome in outcomes(impact).items():
+        told = Text.joined("; ", _outcome(outcome))
+        print_lines(console, language, Text.same("{}: {}").filled(impact.units[unit], told))
+    if impact.steps:
+        print_lines(console, language, _say("order"))
+
+
+def _moved(step: Attribution, impact: Impact) -> Iterator[Text]:
+    """Yield whom a change moved, and by how much."""
+    moved = {unit: move for unit, move in step.moves.items() if not move.is_nothing}
+    if not moved:
+        yield _say("nobody")
+    for unit, move in moved.items():
+        parts = [_say("points", _points(move, impact))] if move.low or move.high else []
+        if move.places:
+            parts.append(_say("rank", f"{move.places:+d}".replace("-", "−")))
+        yield Text.same("{}: {}").filled(impact.units[unit], Text.joined(", ", parts))
+
+
+def _points(move: Move, impact: Impact) -> Text:
+    rounding = impact.new.covenant.rounding
+    ends = (signed(end, rounding) for end in dict.fromkeys((move.low, move.high)))
+    return Text.joined("–", ends)
+
+
+def _rows(impact: Impact) -> Iterator[list[Text | str]]:
+    """Yield the totals and ranks of every unit in both editions."""
+    ends = [{r.card.unit: r for r in standings} for standings in (impact.old, impact.new)]
+    moves, rounding = impact.moves, impact.new.covenant.rounding
+
+    def total(found: Result | None) -> Text | str:
+        if found is None:
+            return "—"
+        return Text.each(lambda at: interval_text(found.card.total, rounding, at))
+
+    for unit, title in impact.units.items():
+        found = [end.get(unit) for end in ends]
+        ranks = (None if one is None else one.position.rank for one in found)
+        places = " → ".join("—" if rank is None else str(rank) for rank in ranks)
+        yield [title, *map(total, found), _points(moves[unit], impact), places]
+
+
+def _outcome(found: AwardsChange) -> Iterator[Text]:
+    """Yield what a unit gains and loses: its class, then awards and offices."""
+    if found.old_class != found.new_class:
+        yield _say("class", found.old_class or "—", found.new_class or "—")
+    for key, titles in (("gained", found.gained), ("lost", found.lost)):
+        yield from (_say(key, title) for title in titles)

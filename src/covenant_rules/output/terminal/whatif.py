@@ -1,0 +1,60 @@
+"""Scenarios for readers: how often each unit has each rank, and its extremes."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+from typing import TYPE_CHECKING
+
+from covenant_rules.output.terminal.printing import print_lines, print_table
+from covenant_rules.text.language import Language, Text, number_text, word
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from rich.console import Console
+
+    from covenant_rules.analysis.whatif import Scenarios
+
+
+def _say(key: str, *values: object) -> Text:
+    return word(f"advice.{key}").filled(*values)
+
+
+def print_scenarios(console: Console, found: Scenarios, language: Language) -> None:
+    """Print in what share of the scenarios each unit has each rank, and each class by its points."""
+    drawn = _say("whatif_every") if found.draws is None else _say("whatif_drawn", found.draws.seed)
+    scenarios = Text.same("{}, {}").filled(_say("whatif_scenarios", len(found)), drawn)
+    print_lines(console, language, found.bloc.covenant.title, scenarios)
+    for one in found.assumptions:
+        kind, rest = _say(f"kind_{one.kind}"), one.title.removeprefix(one.kind)
+        print_lines(console, language, Text.same("- {}{}: {}").filled(kind, rest, one.range))
+    titles = {one.unit: one.title for one in found.bloc.registrations}
+    ranks = []
+    for unit in found.units:
+        places = "–".join(map(str, dict.fromkeys(found.extremes(unit))))
+        shares = _shares(
+            (None if rank is None else str(rank), share)
+            for rank, share in found.shares(unit).items()
+        )
+        ranks.append((titles[unit], places, shares))
+    unit_, *heads = (_say(f"whatif_{name}") for name in ("unit", "places", "shares", "classes"))
+    print_table(console, language, [unit_, *heads[:2]], ranks)
+    policy = found.bloc.awards
+    if policy is not None and policy.classes:
+        classes = []
+        for unit in found.units:
+            held = found.class_shares(unit).items()
+            named = ((name and policy.title(name), share) for name, share in held)
+            classes.append((titles[unit], _shares(named)))
+        print_table(console, language, [unit_, heads[2]], classes)
+
+
+def _shares(found: Iterable[tuple[Text | str | None, Fraction]]) -> Text:
+    """Return how often each thing was, in per cent; what has no name was not decided."""
+
+    def one(name: Text | str | None, share: Fraction) -> Text:
+        tenths = Fraction(round(share * 1000), 10)
+        said = Text.each(lambda at: number_text(tenths, at, 1))
+        return Text.same("{}: {} %").filled(name or _say("whatif_open"), said)
+
+    return Text.joined(", ", (one(name, share) for name, share in found))

@@ -1,0 +1,128 @@
+"""What was concluded, in words: who is proposed for what, and why; and why somebody is not."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import TYPE_CHECKING
+
+from covenant_rules.awards.durable import installed
+from covenant_rules.awards.evaluate import State
+from covenant_rules.output.wording.standings import stage_name
+from covenant_rules.text.language import Language, Text, number_text, say, word
+
+if TYPE_CHECKING:
+    from covenant_rules.awards.conclude import Conclusions
+    from covenant_rules.awards.reasons import Reason, Verdict
+    from covenant_rules.sheet.policy import AwardRule, ClassRule
+
+SIGNS: Mapping[State, str] = {State.GIVEN: "✓", State.REFUSED: "✗", State.OPEN: "?"}
+
+
+def names_of(found: Conclusions) -> dict[str, Text]:
+    """Return the names of all units and people by their ids."""
+    units = {result.card.unit: result.card.title for result in found.standings}
+    return units | {person.person: person.title for person in found.policy.year.people}
+
+
+def receivers(found: Conclusions, rule: ClassRule | AwardRule) -> tuple[list[str], list[str]]:
+    """Return who gets a class or an award, and of whom it is not decided."""
+    mine = [one for one in found.verdicts if (one.sort, one.name) == (rule.sort, rule.id)]
+    given = [one.who for one in mine if one.state is State.GIVEN]
+    return given, [one.who for one in mine if one.state is State.OPEN]
+
+
+def facts_of(reason: Reason) -> Text | None:
+    """Return the facts behind a reason with their sources; None where they say no more than the reason."""
+    says = [
+        Text.same("{} [{}]").filled(fact.says, fact.source) if fact.source else fact.says
+        for fact in reason.facts
+    ]
+    told = Text.joined("; ", says)
+    return None if not says or told == reason.says else told
+
+
+def remarks(found: Conclusions) -> Iterator[Text]:
+    """Yield conflicts between registrations and quotas, the shares asked for, and what is made up."""
+    names, policy = names_of(found), found.policy
+    for one in found.conflicts:
+        units = Text.joined(", ", (names[unit] for unit in one.registered))
+        title = policy.title(one.award)
+        yield word("awards.conflict").filled(len(one.registered), title, one.places, units)
+    for share in found.shares:
+        asked, sign = share.rule.non_leaders, ">" if share.rule.non_leaders.strict else "≥"
+        needed = Text.each(lambda at, asked=asked: number_text(asked.least * 100, at))  # type: ignore[misc]
+        yield word("awards.share").filled(
+            share.rule.title, share.part, share.whole, Text.same(f"{sign} {{}} %").filled(needed),
+            word(f"awards.share_{share.state}"),
+        )  # fmt: skip
+    if policy.year.illustrative or any(one.illustrative for one in policy.year.ballots.values()):
+        yield word("awards.illustrative")
+
+
+def lines(found: Conclusions, language: Language) -> list[str]:
+    """Return all conclusions as lines of text: awards, elections, classes, and remarks."""
+    return list(_lines(found, language))
+
+
+def _lines(found: Conclusions, language: Language) -> Iterator[str]:
+    policy, names = found.policy, names_of(found)
+    if not (policy.awards or policy.classes):
+        yield say("awards.none_stated", language)
+        return
+    yield _figures(found, language)
+    for key, elected in (("heading", False), ("offices", True)):
+        chosen = [one for one in policy.awards if one.elected is elected]
+        if chosen:
+            yield f"{say(f'awards.{key}', language)}:"
+            for rule in chosen:
+                yield from _award(found, rule, names, language)
+    if policy.classes:
+        yield f"{say('awards.classes', language)}:"
+        undecided = {v.who for v in found.verdicts if v.sort == "class" and v.state is State.OPEN}
+        for unit, name in found.classes.items():
+            missing = word("awards.open" if unit in undecided else "awards.none")
+            title = missing if name is None else policy.title(name)
+            yield f"  {names[unit].in_(language)}: {title.in_(language)}"
+    yield from (remark.in_(language) for remark in remarks(found))
+
+
+def _award(
+    found: Conclusions, rule: AwardRule, names: Mapping[str, Text], language: Language
+) -> Iterator[str]:
+    mine = [one for one in found.verdicts if (one.sort, one.name) == ("award", rule.id)]
+    given = [one for one in mine if one.state is State.GIVEN]
+    undecided = [one for one in mine if one.state is State.OPEN]
+    title = rule.title.in_(language)
+    if not given:
+        yield f"  {title}: {say('awards.open' if undecided else 'awards.nobody', language)}"
+    for one in given:
+        yield f"  {title}: {names[one.who].in_(language)}"
+        yield from (f"    - {fact.says.in_(language)}" for fact in one.facts)
+    for one in undecided:
+        asked = "; ".join(r.says.in_(language) for r in one.reasons if r.state is State.OPEN)
+        yield f"    ? {names[one.who].in_(language)}: {say('awards.open', language)} ({asked})"
+
+
+def why_lines(found: Conclusions, verdict: Verdict, language: Language) -> list[str]:
+    """Return one decision with every reason: what is met, what is not, and what would change it."""
+    title, who = found.policy.title(verdict.name), names_of(found)[verdict.who]
+    state = say(f"awards.{verdict.state}", language).upper()
+    told = [f"{title.in_(language)} — {who.in_(language)}: {state}"]
+    for reason in verdict.reasons:
+        facts = facts_of(reason)
+        behind = "" if facts is None else f" — {facts.in_(language)}"
+        told.append(f"  {SIGNS[reason.state]} {reason.says.in_(language)}{behind}")
+        if reason.state is not State.GIVEN and reason.change is not None:
+            told.append(f"      → {reason.change.in_(language)}")
+    told.append(_figures(found, language))
+    return [*told, say("awards.source", language, verdict.source)] if verdict.source else told
+
+
+def _figures(found: Conclusions, language: Language) -> str:
+    """Return whose figures the conclusions rest on, such as self-scored ones."""
+    return say("awards.stage", language, stage_name(found.standings.stage))
+
+
+def engines(language: Language) -> str:
+    """Return whether durable-rules concluded too, or else what it would add."""
+    return say("awards.durable" if installed() else "awards.without_durable", language)

@@ -1,0 +1,1 @@
+"""Results, forms and covenants as Excel workbooks."""

@@ -1,0 +1,337 @@
+"""`covenant.xlsx` as it is written: a bloc-year as offices draw it, with lists to choose from."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from copy import deepcopy
+from datetime import date
+from typing import TYPE_CHECKING, Any
+
+from covenant_rules.files.covenant_xlsx import reader as layout
+from covenant_rules.files.covenant_xlsx.cell_syntax import (
+    cell_text,
+    choices,
+    facts_in_lines,
+    spread,
+    told,
+)
+from covenant_rules.files.covenant_xlsx.reader import (
+    AWARDS,
+    DAYS,
+    ELECTED,
+    KEY,
+    KIND,
+    MERGED,
+    MORE,
+    RESULT,
+    RESULTS,
+    SORT,
+    STRUCTURED,
+    VALUE,
+)
+from covenant_rules.files.policy.shapes import KINDS
+from covenant_rules.output.xlsx.writer import DIGITS, LONGEST_TEXT, Book, fit, page
+from covenant_rules.text.diagnostics import ReportError, diagnostic
+from covenant_rules.text.language import Language, id_of, say, word, words
+
+if TYPE_CHECKING:
+    from covenant_rules.formula.reading import Parameter
+    from covenant_rules.rules.registry import Registry
+
+SETTINGS = (
+    "covenant", "edition", "title.vi", "title.en", "source", "scale", "year.from", "year.to", "registration_due",
+    "rounding.decimals", "rounding.mode", "rounding.at", "ranking.method", "ranking.precision", "ranking.ties",
+    "ranking.tie_breakers", "combine", "limits.bonus", "limits.penalty", "when_missing", "periods", "tasks",
+    "awards.compare", "awards.vetoed", "awards.withdrawal", "awards.disqualification", "awards.facts.violations",
+)  # fmt: skip
+"""What the sheet and the awards say as a whole; each has a row, also where nothing is written yet."""
+REMARK, NOTE = (
+    "remark",
+    "note",
+)  # columns without a key: which measures a line is scored by, and what people note
+DAY = "dd/mm/yyyy"
+WIDTHS = {
+    "title.vi": 46, "title.en": 30, "rule": 30, "with.table": 22, "with.levels": 22, "with": 20, "from": 24, "id": 14,
+    MORE: 24, KIND: 18, "meaning": 56, VALUE: 46, KEY: 22, "points": 9, REMARK: 30, NOTE: 44, MERGED: 30, "because": 30,
+    SORT: 16, "when": 34, "otherwise": 16, "quota.of": 20, "quota.order": 14, "quota.ties": 18, "quota.unused": 16,
+    "quota.rounding": 18, RESULT: 30,
+}  # fmt: skip
+SPARE = 300  # rows below the last in which there is a list to choose from
+_NUMBER = re.compile(r"-?(0|[1-9][0-9]*)(\.[0-9]*[1-9])?")
+_STYLES = (
+    ("band", "band_number"), ("strong", "strong_number"), ("text", "number"), ("aside", "number"),
+)  # fmt: skip
+"""The formats of words and of numbers, by how deep a row stands."""
+_IN_WORDS = ("id", "edition", "covenant", "title.vi", "title.en")
+
+
+def bloc_workbook(
+    parts: Mapping[str, Mapping[str, Any]], registry: Registry, language: Language
+) -> bytes:
+    """Return the workbook that says what *parts* say, the values of the YAML files of a bloc-year by their names.
+
+    What stands under `note` in a content, a criterion or a line becomes a remark beside its row.
+
+    Raises:
+        ReportError: a text is longer than a cell can hold.
+    """
+    files = deepcopy({name: dict(values) for name, values in parts.items()})
+    body, signed = files["covenant.yaml"], files.get("registrations.yaml", {})
+    contents, declared = body.pop("contents"), body.pop("measures", None) or {}
+    measures = [*declared.items()]
+    measures += [one for one in (signed.get("measures") or {}).items() if one not in measures]
+    book = _Book(say("worksheets.criteria", language), registry, language)
+    titles = {name: one.title.in_(language) for name, one in registry.measures.items()}
+    for name, one in measures:
+        _titled(one)
+        titles[name] = one["title"].get(language) or next(iter(one["title"].values()))
+    rows = []
+    for depth, kind, one in _rows(contents):
+        used = re.findall(r"[\w.-]+", " ".join(map(cell_text, (one.get("from") or {}).values())))
+        named = "; ".join(dict.fromkeys(titles[name] for name in used if name in titles))
+        said = {KIND: layout.kind_text(depth, kind).in_(language), REMARK: named}
+        rows.append((depth, said | one))
+    beside = layout.CRITERIA.index("from") + 1
+    columns = (*layout.CRITERIA[:beside], REMARK, NOTE, *layout.CRITERIA[beside:])
+    book.table("criteria", columns, rows)
+    units = [(2, _unit(one)) for one in signed.get("units", ())]
+    book.table("units", layout.UNITS, units)
+    policy = files.get("awards.yaml", {})
+    decided = [
+        (2, {SORT: say(f"worksheets.sort_{section}", language), **one})
+        for section, one in _policy(policy)
+    ]
+    book.table(AWARDS, layout.POLICY, decided)
+    _titled(body)
+    given = dict.fromkeys(SETTINGS) | dict(_leaves(body, ""))
+    facts = policy.pop("facts", None) or {}
+    given |= {f"{AWARDS}.{key}": value for key, value in policy.items() if key != "covenant"}
+    given |= {f"{AWARDS}.facts.{key}": facts_in_lines(key, one) for key, one in facts.items()}
+    settings = [
+        {"meaning": book.meaning(key), VALUE: value, KEY: key} for key, value in given.items()
+    ]
+    book.table("settings", layout.HEAD, [(2, one) for one in settings])
+    book.table("measures", layout.MEASURES, [(2, {"id": name, **one}) for name, one in measures])
+    book.rules()
+    return book.data()
+
+
+def _unit(unit: dict[str, Any]) -> dict[str, Any]:
+    """Return the row of a unit; those merged into it are called by the names that give their ids."""
+    former = unit.get("former_names") or {}
+    if former and all(isinstance(name, str) and id_of(name) == one for one, name in former.items()):
+        del unit["former_names"]
+        unit[MERGED] = [former.get(one, one) for one in unit[MERGED]]
+    return {"id": unit.pop("unit"), **unit}
+
+
+def _policy(policy: dict[str, Any]) -> Iterator[tuple[str, dict[str, Any]]]:
+    """Take the rules of *policy* out of it, each with its section and the facts that stand in its row."""
+    for section, fact in RESULTS.items():
+        known = (policy.get("facts") or {}).get(fact) or {}
+        for one in policy.pop(section, None) or ():
+            quota = {
+                key.removeprefix("quota."): one.pop(said)
+                for key, said in ELECTED.items()
+                if section == "elections"
+            }
+            quota |= one.pop("quota", {})
+            kind, _, names = quota.get("of", "").partition(" ")
+            of = {"of": {kind: names}} if names else {}
+            name = one["id"]
+            result = {RESULT: facts_in_lines(str(fact), known.pop(name))} if name in known else {}
+            yield section, {**one, "quota": quota | of, **result}
+            if result and not known:
+                del policy["facts"][fact]
+
+
+def _format(key: str) -> str:
+    """Return the number format of a column: what is typed as an id or a band stays as it is typed."""
+    return DAY if key in DAYS else "@" if key == "id" or key in STRUCTURED else ""
+
+
+def _rows(contents: Sequence[dict[str, Any]]) -> Iterator[tuple[int, str, dict[str, Any]]]:
+    """Yield each content, criterion, line and line of a group: how deep it stands, its kind, and the rest of it."""
+    for content in contents:
+        criteria = content.pop("criteria")
+        yield 0, "content", content
+        for criterion in criteria:
+            lines = criterion.pop("lines", None) or ()
+            yield 1, "criterion", criterion
+            for line in lines:
+                kind = next(key for key in layout.LINES if key in line)
+                inner = line.pop(kind)
+                yield 2, kind, line if kind in layout.GROUPS else {"rule": inner, **line}
+                for member in inner if kind in layout.GROUPS else ():
+                    effect = next(key for key in layout.LINES if key in member)
+                    yield layout.IN_GROUP, effect, {"rule": member.pop(effect), **member}
+
+
+def _titled(body: dict[str, Any]) -> None:
+    if isinstance(body.get("title"), str):
+        body["title"] = {"vi": body["title"]}
+
+
+def _taken(body: dict[str, Any], key: str) -> Any:
+    """Take what stands under *key*, such as `limits.bonus`, out of *body*; None where nothing does."""
+    around, _, inner = key.partition(".")
+    held = body.get(around)
+    if not inner or not isinstance(held, dict):
+        return None if inner else body.pop(key, None)
+    found = held.pop(inner, None)
+    if not held:
+        del body[around]
+    return found
+
+
+def _leaves(body: Mapping[str, Any], around: str) -> Iterator[tuple[str, Any]]:
+    for key, value in body.items():
+        if isinstance(value, dict) and key not in STRUCTURED:
+            yield from _leaves(value, f"{around}{key}.")
+        else:
+            yield f"{around}{key}", value
+
+
+class _Book(Book):
+    """The workbook while it is written."""
+
+    def __init__(self, title: str, registry: Registry, language: Language) -> None:
+        super().__init__(title)
+        self.registry, self.language = registry, language
+
+    def meaning(self, key: str) -> str:
+        """Return what a key of the sheet means."""
+        if (name := f"settings.{key}") in words("worksheets"):
+            return say(f"worksheets.{name}", self.language)
+        *_, around, last = ("sheet", *key.replace(".facts.", ".year.").split("."))
+        said = {**words("caps"), **words("keys")}
+        names = (f"{around}_{last}", f"any_{last}", last, f"any_{around}")
+        return next((said[name].in_(self.language) for name in names if name in said), key)
+
+    def label(self, rule: str) -> str:
+        """Return a rule as it is chosen: its title, then its id, which alone is read."""
+        known = self.registry.rules.get(rule)
+        return rule if known is None else f"{known.title.in_(self.language)} — {rule}"
+
+    def table(
+        self, name: str, keys: Sequence[str], rows: Sequence[tuple[int, dict[str, Any]]]
+    ) -> None:
+        """Write a worksheet: the keys, which are hidden, the heads, and *rows* with how deep each stands."""
+        sheet = self.sheet(say(f"worksheets.{name}", self.language))
+        widths = [WIDTHS.get(key, 11) for key in keys]
+        heads = [layout.heading(name, key).in_(self.language) for key in keys]
+        last = len(rows) + SPARE
+        for column, (key, head, width) in enumerate(zip(keys, heads, widths, strict=True)):
+            sheet.set_column(column, column, width, self.style("plain", _format(key)))
+            sheet.write_string(0, column, "" if key in (REMARK, NOTE) else key, self.style("plain"))
+            sheet.write_string(1, column, head, self.style("head"))
+            if source := self.choices(key):
+                sheet.data_validation(2, column, last, column, source)
+        sheet.set_row(0, None, None, {"hidden": True})
+        fit(sheet, 1, heads, widths)
+        for number, (depth, body) in enumerate(rows, 2):
+            _titled(body)
+            about = str(body.get(KEY, ""))  # of a row that says one thing of the whole
+            taken = {key: _taken(body, key) for key in keys if key != MORE}
+            texts = [
+                self.text(
+                    about if key == VALUE else key,
+                    (spread(body) or None) if key == MORE else taken[key],
+                    awards=AWARDS in (name, about.partition(".")[0]),
+                )
+                for key in keys
+            ]
+            for column, (key, said) in enumerate(zip(keys, texts, strict=True)):
+                self.cell(sheet, number, column, about if key == VALUE else key, said, depth)
+            if about and (source := self.choices(about)):
+                sheet.data_validation(number, 1, number, 1, source)
+            fit(sheet, number, texts, widths)
+        page(sheet, footer=say(f"worksheets.{name}", self.language), head_row=1)
+
+    def cell(self, sheet: Any, row: int, column: int, key: str, said: str, depth: int) -> None:
+        """Write one cell: a day or a number as such, else text."""
+        words_style, number_style = _STYLES[depth]
+        if key == NOTE and said.startswith((word("drafting.open").vi, word("drafting.open").en)):
+            words_style = "fill_text"
+        if key in DAYS and said:
+            sheet.write_datetime(
+                row, column, date.fromisoformat(said), self.style(words_style, DAY)
+            )
+        elif _NUMBER.fullmatch(said) and len(said) < DIGITS and key not in _IN_WORDS:
+            sheet.write_number(row, column, float(said), self.style(number_style))
+        else:
+            sheet.write_string(row, column, said, self.style(words_style, _format(key)))
+
+    def text(self, key: str, value: Any, *, awards: bool = False) -> str:
+        """Return what a cell says.
+
+        Raises:
+            ReportError: no cell holds as much.
+        """
+        if value is None:
+            return ""
+        if value == []:
+            return say("worksheets.nothing", self.language)
+        key = key.removeprefix(f"{AWARDS}.")
+        found = (
+            self.label(value) if key == "rule" else told(value, key, self.language, awards=awards)
+        )
+        if not isinstance(found, str) or key in STRUCTURED:
+            found = cell_text(found, key)
+        if len(found) > LONGEST_TEXT:
+            raise ReportError(diagnostic("E946", text=found[:40], limit=LONGEST_TEXT))
+        return str(found)
+
+    def choices(self, key: str) -> dict[str, Any] | None:
+        """Return the list from which the values of *key* are chosen; others may be typed."""
+        lists = {"rule": ("A", len(self.registry.rules)), KIND: ("D", len(layout.KINDS))}
+        said = choices(key.removeprefix(f"{AWARDS}.")).values() if key not in STRUCTURED else ()
+        source: Any = [one.in_(self.language) for one in said]
+        if key == SORT:
+            source = [say(f"worksheets.sort_{one}", self.language) for one in RESULTS]
+        if key in lists:
+            column, count = lists[key]
+            source = (
+                f"='{say('worksheets.rules', self.language)}'!${column}$2:${column}${count + 1}"
+            )
+        return {"validate": "list", "source": source, "show_error": False} if source else None
+
+    def asked(self, one: Parameter) -> str:
+        """Return what a rule wants as one of its settings, or as evidence."""
+        if one.table is not None:
+            return say(
+                f"worksheets.with.{'levels' if one.name == 'levels' else 'table'}", self.language
+            )
+        return ", ".join(told([*one.choices], "with", self.language)) or one.quantity.name.in_(
+            self.language
+        )
+
+    def rules(self) -> None:
+        """Write the worksheet of all kinds of scoring, with what each asks for."""
+        sheet, widths = self.sheet(say("worksheets.rules", self.language)), (60, 50, 50, 24, 24, 60)
+        heads = ("rule", "from", "with", KIND, "condition", "meaning")
+        for column, (head, width) in enumerate(zip(heads, widths, strict=True)):
+            sheet.set_column(column, column, width)
+            sheet.write_string(
+                0, column, say(f"worksheets.{head}", self.language), self.style("head")
+            )
+        for row, rule in enumerate(self.registry.rules.values(), 1):
+            asked = [
+                "\n".join(
+                    f"{told(one.name, key, self.language)}: {self.asked(one)}" for one in part
+                )
+                for key, part in (("from", rule.evidence), ("with", rule.settings))
+            ]
+            for column, text in enumerate((self.label(rule.id), *asked)):
+                sheet.write_string(row, column, text, self.style("text"))
+            fit(sheet, row, (self.label(rule.id), *asked), widths)
+        for row, kind in enumerate(layout.KINDS, 1):
+            sheet.write_string(
+                row, 3, layout.kind_text(*kind).in_(self.language), self.style("text")
+            )
+        for row, asked_for in enumerate(KINDS, 1):
+            said = choices(AWARDS)[asked_for], word(f"keys.condition_{asked_for}")
+            for column, one in enumerate(said, 4):
+                sheet.write_string(row, column, one.in_(self.language), self.style("text"))
+        page(sheet, footer=say("worksheets.rules", self.language), head_row=0)

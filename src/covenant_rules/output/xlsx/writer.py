@@ -1,0 +1,277 @@
+"""Workbooks that are written: formats, A4 pages, tables of text and points; text always stays text."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from fractions import Fraction
+from io import BytesIO, StringIO
+from textwrap import wrap
+from typing import TYPE_CHECKING, Any
+from zlib import compress, decompress
+
+from covenant_rules.formula.interval import Interval
+from covenant_rules.output.atomic_write import DAY_ZERO
+from covenant_rules.scoring.text import points_text
+from covenant_rules.text.diagnostics import from_extra
+from covenant_rules.text.language import Language, decimal_places, exact_text, normalise, say
+
+if TYPE_CHECKING:
+    from covenant_rules.sheet.covenant import Rounding
+
+with from_extra("report"):
+    from xlsxwriter import Workbook
+    from xlsxwriter.format import Format
+    from xlsxwriter.worksheet import Worksheet
+
+FONT = {"font_name": "Times New Roman", "font_size": 12}
+A4 = 9
+LONGEST_NAME = 31  # of a sheet
+LONGEST_TEXT = 32_000  # Excel holds 32 767 characters in a cell
+DIGITS = 15
+LINE_HEIGHT = 16  # points, for a line of the font
+MARGINS = (15, 10, 15, 18)  # left, right, top, bottom, in millimetres
+TITLES = 2  # rows above the head of a table
+_FORBIDDEN = re.compile(r"[\[\]:*?/\\\x00-\x1f]")
+
+_CELL = {"border": 1, "border_color": "#808080", "valign": "top", "text_wrap": True}
+_STRONG, _BAND = {**_CELL, "bold": True}, {**_CELL, "bold": True, "bg_color": "#EEF2F6"}
+_FILL = {**_CELL, "locked": False, "bg_color": "#FFF8DC"}
+_ABOVE = {"valign": "vcenter", "text_wrap": True}
+FORMATS: Mapping[str, Mapping[str, Any]] = {
+    "title": {**_ABOVE, "bold": True, "font_size": 14, "align": "center"},
+    "subtitle": {**_ABOVE, "align": "center"},
+    "hint": {**_ABOVE, "italic": True},
+    "head": {**_CELL, **_ABOVE, "bold": True, "align": "center", "bg_color": "#D9E2EC"},
+    "text": _CELL,
+    "aside": {**_CELL, "align": "left", "indent": 1},
+    "center": {**_CELL, "align": "center"},
+    "number": {**_CELL, "align": "right"},
+    "strong": _STRONG,
+    "strong_center": {**_STRONG, "align": "center"},
+    "strong_number": {**_STRONG, "align": "right"},
+    "band": _BAND,
+    "band_center": {**_BAND, "align": "center"},
+    "band_number": {**_BAND, "align": "right"},
+    "unit": {**_STRONG, "bg_color": "#D9E2EC"},
+    "fill": {**_FILL, "align": "right"},
+    "fill_date": {**_FILL, "align": "right", "num_format": "dd/mm/yyyy"},
+    "fill_text": {**_FILL, "num_format": "@"},
+    "note": {"valign": "top", "text_wrap": True},
+    "sign": {"bold": True, "align": "center", "valign": "top", "text_wrap": True},
+    "plain": {},
+}
+
+
+class _Sheet(Worksheet):  # type: ignore[misc]  # xlsxwriter has no types
+    """A sheet that keeps its rows as the text of the file once it is complete: cells take much more room.
+
+    A row still grows with what is typed into it: its height is an estimate, and no decision.
+    """
+
+    fh: StringIO
+    kept = b""
+
+    def complete(self) -> None:
+        """Put the rows into words; nothing can be written to them any more."""
+        self.kept = compress(self._rows().encode(), 1)
+        self.table.clear()
+        self.row_info.clear()
+
+    def _rows(self) -> str:
+        file, self.fh = self.fh, StringIO()
+        super()._write_rows()
+        written, self.fh = self.fh.getvalue(), file
+        return written.replace(' customHeight="1"', "")
+
+    def _write_rows(self) -> None:
+        self.fh.write(decompress(self.kept).decode() if self.kept else self._rows())
+
+
+class Book:
+    """A workbook that is being written; nothing written to it can become a formula or a link."""
+
+    def __init__(self, title: str) -> None:
+        """Begin an empty workbook."""
+        options = {
+            "in_memory": True,
+            "strings_to_formulas": False,
+            "strings_to_urls": False,
+            "strings_to_numbers": False,
+            "default_format_properties": FONT,
+        }
+        self.stream = BytesIO()
+        self.workbook = Workbook(self.stream, options)
+        self.workbook.set_properties({"title": title, "created": DAY_ZERO})
+        self.formats: dict[tuple[str, str], Format] = {}
+        self.names = {"history"}  # which Excel keeps for itself
+
+    def style(self, name: str, number: str = "") -> Format:
+        """Return a format by its name, with a number format of its own where one is given."""
+        if (name, number) not in self.formats:
+            given = {**FONT, **FORMATS[name], **({"num_format": number} if number else {})}
+            self.formats[name, number] = self.workbook.add_format(given)
+        return self.formats[name, number]
+
+    def sheet(self, name: str) -> _Sheet:
+        """Return a new sheet under *name*, made short, allowed and unique as Excel asks."""
+        allowed = _FORBIDDEN.sub(" ", normalise(name)).strip().strip("'") or "-"
+        shown, number = allowed[:LONGEST_NAME].strip(), 1
+        while shown.casefold() in self.names:
+            number += 1
+            end = f" ({number})"
+            shown = allowed[: LONGEST_NAME - len(end)].strip() + end
+        self.names.add(shown.casefold())
+        sheet: _Sheet = self.workbook.add_worksheet(shown, _Sheet)
+        return sheet
+
+    def merged(
+        self,
+        sheet: Worksheet,
+        row: int,
+        widths: Sequence[int],
+        words: str,
+        style: str,
+        first: int = 0,
+    ) -> None:
+        """Write *words* across the columns of *widths*, from the column *first* on."""
+        last = first + len(widths) - 1
+        sheet.merge_range(row, first, row, last, "", self.style(style))
+        sheet.write_string(row, first, text(words), self.style(style))
+        fit(sheet, row, [words], [sum(widths)])
+
+    def data(self) -> bytes:
+        """Return the whole file."""
+        self.workbook.close()
+        return self.stream.getvalue()
+
+
+def text(value: str) -> str:
+    """Return *value* as a cell can hold it."""
+    return normalise(value)[:LONGEST_TEXT]
+
+
+def as_number(value: Fraction) -> float | None:
+    """Return the number that a cell holds for *value*, or None where no cell holds it exactly.
+
+    A decimal of 15 digits is the shortest one of its float, so it is read back as it was.
+    """
+    places = decimal_places(value)
+    if places is None or abs(value) * 10**places >= 10**DIGITS:
+        return None
+    return float(value)
+
+
+def page(sheet: Worksheet, *, footer: str, head_row: int) -> None:
+    """Set *sheet* up for A4: as wide as the page, its head on every page, pages counted."""
+    sheet.set_paper(A4)
+    sheet.set_landscape()
+    sheet.set_margins(*(millimetres * 10 / 254 for millimetres in MARGINS))
+    sheet.fit_to_pages(1, 0)
+    sheet.repeat_rows(head_row)
+    sheet.freeze_panes(head_row + 1, 0)
+    sheet.set_footer(f"&L&8{footer.replace('&', '&&')[:200]}&R&8&P/&N")
+    sheet.hide_gridlines(2)
+
+
+def fit(sheet: Worksheet, row: int, texts: Iterable[str], widths: Iterable[int]) -> None:
+    """Make *row* as high as its texts need in columns of *widths*.
+
+    A row of one line is left alone, so that Excel still grows it with what is typed there.
+    """
+    lines = max((_lines(t, w) for t, w in zip(texts, widths, strict=False)), default=1)
+    if lines > 1:
+        sheet.set_row(row, LINE_HEIGHT * lines + 2)
+
+
+def _lines(words: str, width: int) -> int:
+    """Return how many lines *words* take: letters are a little narrower than a column counts them."""
+    room = width * 21 // 20
+    return sum(1 if len(line) <= room else len(wrap(line, room)) or 1 for line in words.split("\n"))
+
+
+class Table:
+    """A table on a sheet of its own; points are numbers, and what no number holds is told beside.
+
+    Args:
+        book: the workbook.
+        name: of the sheet.
+        titles: two lines above the table.
+        heads: the words above each column, and its width.
+        rounding: how many decimals points are shown with.
+        language: in which it speaks.
+        exact: whether a last column is kept for the exact values of its row, and for remarks.
+    """
+
+    def __init__(
+        self,
+        book: Book,
+        name: str,
+        titles: tuple[str, str],
+        heads: Sequence[tuple[str, int]],
+        rounding: Rounding,
+        language: Language,
+        *,
+        exact: bool = True,
+    ) -> None:
+        columns = [*heads, *([(say("papers.exact", language), 28)] if exact else [])]
+        self.heads, self.widths = zip(*columns, strict=True)
+        self.book, self.sheet = book, book.sheet(name)
+        self.decimals, self.language = rounding.decimals, language
+        self.row, self.told, self.exact, self.beside = TITLES, list[str](), False, False
+        for column, width in enumerate(self.widths):
+            self.sheet.set_column(column, column, width)
+        for row, (words, style) in enumerate(zip(titles, ("title", "subtitle"), strict=True)):
+            if words:
+                book.merged(self.sheet, row, self.widths, words, style)
+        self.put(self.heads, ["head"])
+        self.exact = exact
+
+    def put(
+        self, cells: Sequence[str | Interval | None], styles: Sequence[str], remark: str = ""
+    ) -> None:
+        """Write one row, the last of *styles* for all further cells; *remark* stands in the last column."""
+        shown: list[str] = []
+        more = [styles[-1]] * (len(cells) - len(styles))
+        for column, (value, style) in enumerate(zip(cells, [*styles, *more], strict=True)):
+            if isinstance(value, Interval):
+                shown.append(self._points(column, value, style))
+            else:
+                shown.append(text(value or ""))
+                self.sheet.write_string(self.row, column, shown[-1], self.book.style(style))
+        if self.exact:
+            shown.append("\n".join([*self.told, *([remark] if remark else [])]))
+            last = len(self.widths) - 1
+            self.sheet.write_string(self.row, last, shown[-1], self.book.style("aside"))
+            self.beside = self.beside or bool(shown[-1])
+        self.told = []
+        fit(self.sheet, self.row, shown, self.widths)
+        self.row += 1
+
+    def _points(self, column: int, points: Interval, style: str) -> str:
+        """Write points: a number where they are known, else the two ends as text."""
+        style, value = style if style.endswith("number") else f"{style}_number", points.exact
+        if value is None:
+            words = points_text(points, self.language)
+            self.sheet.write_string(self.row, column, words, self.book.style(style))
+            return words
+        if as_number(value) is None:
+            self.told.append(f"{self.heads[column]} = {exact_text(value)}")
+        number = "#,##0" + (f".{'0' * self.decimals}" if self.decimals else "")
+        self.sheet.write_number(self.row, column, float(value), self.book.style(style, number))
+        return ""
+
+    def note(self, words: str) -> None:
+        """Write a line under the table."""
+        self.book.merged(self.sheet, self.row, self.widths, words, "note")
+        self.row += 1
+
+    def finish(self, footer: str) -> None:
+        """Set the sheet up for printing; a last column in which nothing stands is hidden."""
+        last = len(self.widths) - 1
+        if self.exact and not self.beside:
+            self.sheet.set_column(last, last, self.widths[last], None, {"hidden": True})
+        page(self.sheet, footer=footer, head_row=TITLES)
+        self.sheet.freeze_panes(TITLES + 1, 2)
+        self.sheet.print_area(0, 0, max(self.row, TITLES + 1), last)
+        self.sheet.complete()

@@ -1,1 +1,0 @@
-"""Random sheets, units and formulas for the tests of this project, valid by construction."""
