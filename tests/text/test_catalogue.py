@@ -9,7 +9,7 @@ import pytest
 from covenant_rules.text.language import say, word, words
 
 FOLDER = files("covenant_rules.text").joinpath("catalogue")
-SUBJECTS = sorted(f.name.removesuffix(".toml") for f in FOLDER.iterdir() if f.name not in ("help.toml", "messages.toml"))
+SUBJECTS = sorted(f.name.removesuffix(".toml") for f in FOLDER.iterdir() if f.name not in ("help.toml", "messages"))
 
 
 def gaps(text):
@@ -27,7 +27,9 @@ def test_both_languages_have_the_same_gaps(subject):
 
 def test_every_diagnostic_has_the_same_gaps_in_both_languages():
     """What a message names in one language it names in the other."""
-    for code, entry in tomllib.loads(FOLDER.joinpath("messages.toml").read_text(encoding="utf-8")).items():
+    # Parsed as one document, so that a code which two topics define is an error.
+    topics = [topic.read_text(encoding="utf-8") for topic in FOLDER.joinpath("messages").iterdir()]
+    for code, entry in tomllib.loads("\n".join(topics)).items():
         assert {*gaps(entry["vi"])} == {*gaps(entry["en"])}, code
 
 

@@ -103,8 +103,8 @@ class Template:
 
 
 def catalogue() -> Mapping[str, Template]:
-    """Return every code of `messages.toml` with its templates."""
-    codes = re.findall(r"^\[(\w+)\]$", _messages(), re.MULTILINE)
+    """Return every code of `catalogue/messages` with its templates."""
+    codes = sorted(re.findall(r"^\[(\w+)\]$", _messages(), re.MULTILINE))
     return FrozenDict({code: template_of(code) for code in codes})
 
 
@@ -121,7 +121,8 @@ def template_of(code: str) -> Template:
 
 @cache
 def _messages() -> str:
-    return CATALOGUE.joinpath("messages.toml").read_text(encoding="utf-8")
+    topics = sorted(CATALOGUE.joinpath("messages").iterdir(), key=lambda topic: topic.name)
+    return "".join("\n" + topic.read_text(encoding="utf-8") for topic in topics)
 
 
 @frozen
