@@ -14,6 +14,7 @@ from attrs import evolve
 from tests.docs.pages import DOCS, Reader, blocks
 from tests.drafting import tables
 from tests.forms import person
+from tests.support.shared import shared_file
 
 from covenant_rules.cli import run
 from covenant_rules.drafting.draft import draft, drafted
@@ -24,7 +25,7 @@ from covenant_rules.formula.quantity import Unit
 from covenant_rules.scoring.standing import score
 from covenant_rules.sheet.covenant import Effect
 
-REAL = Path(__file__).with_name("tien-giang.docx")  # github.com/synd276/chitieuthidua
+REAL = "tables/tien-giang-bang-diem.docx"  # github.com/synd276/chitieuthidua
 UNIT = "don-vi-1"
 
 
@@ -160,7 +161,7 @@ def test_numbers_say_what_stands_under_what(numbers, around):
 
 
 def test_the_real_table(tmp_path, capsys):
-    folder = imported(REAL, tmp_path / "khoi")
+    folder = imported(shared_file(REAL), tmp_path / "khoi")
     covenant = load(folder).covenant
     said = capsys.readouterr().out
 
@@ -189,7 +190,7 @@ def test_the_real_table(tmp_path, capsys):
 def test_the_yaml_for_those_who_ask_for_it_says_the_same(tmp_path):
     """The sheet is that of the workbook; its comments are the remarks."""
     found, written = (
-        load(imported(REAL, tmp_path / name, *options)).covenant
+        load(imported(shared_file(REAL), tmp_path / name, *options)).covenant
         for name, options in (("workbook", ()), ("yaml", ("--yaml",)))
     )
     assert evolve(found, digest="") == evolve(written, digest="")
@@ -208,7 +209,7 @@ def test_a_form_of_the_real_table_scores_as_by_hand(tmp_path):
         "4.3.1": 7,  # 1.4, at most 1
     }  # fmt: skip
     assert (
-        total(imported(REAL, tmp_path / "khoi"), answers)
+        total(imported(shared_file(REAL), tmp_path / "khoi"), answers)
         == 100 - Fraction("1.5") + 1 - 1 - 1 - 3 - Fraction("1.5") + 1
     )
 
@@ -321,6 +322,6 @@ def test_what_a_cell_holds_writes_no_yaml(tmp_path):
 @pytest.mark.parametrize("name", ["import.md", "vi/nhap-bang-diem.md"])
 def test_the_pages_about_tables_are_true(tmp_path, monkeypatch, name):
     monkeypatch.chdir(tmp_path)
-    shutil.copy(REAL, tmp_path / "bang-diem.docx")
+    shutil.copy(shared_file(REAL), tmp_path / "bang-diem.docx")
     for block in blocks(DOCS / name):
         Reader.in_(tmp_path, tmp_path).follow(block)

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path
 
 from peers_sector import peers
+from tests.support.shared import shared_file
 
 from covenant_rules import Bloc, Registry, load
 
@@ -18,7 +19,7 @@ Row = Mapping[str, str]
 
 def published(name: str) -> list[dict[str, str]]:
     """Return the rows of a published table."""
-    with (HERE / "data" / f"{name}.csv").open(encoding="utf-8", newline="") as file:
+    with shared_file(f"peer-data/{name}.csv").open(encoding="utf-8", newline="") as file:
         return list(csv.DictReader(file))
 
 
