@@ -11,6 +11,7 @@ from attrs import evolve, fields
 
 from covenant_rules.files.covenant import shapes
 from covenant_rules.files.covenant.measures import source
+from covenant_rules.files.documents.values import Plain, Scalar
 from covenant_rules.formula.quantity import Measure, Quantity, Unit
 from covenant_rules.sheet.caps import CAPS, NO_LIMITS, OF_MEASURES, TIE_BREAKERS, Limits
 from covenant_rules.sheet.covenant import (
@@ -153,10 +154,10 @@ def _as(
     others = {old: getattr(new, "text", "") for old, new in (shape.from_ or {}).items()}
     found: set[str] = set()
 
-    def source(value: shapes.Plain) -> shapes.Plain:
-        if isinstance(value, shapes.Scalar):
+    def source(value: Plain) -> Plain:
+        if isinstance(value, Scalar):
             found.update({value.text} & others.keys())
-            return shapes.Scalar(others.get(value.text, value.text))
+            return Scalar(others.get(value.text, value.text))
         if isinstance(value, list):
             return [source(one) for one in value]
         renamed = {key: source(one) for key, one in value.items()}
@@ -171,7 +172,7 @@ def _as(
         }
         return evolve(one, from_=sources(one.from_), **groups)
 
-    def sources(given: dict[str, shapes.Plain] | None) -> dict[str, shapes.Plain] | None:
+    def sources(given: dict[str, Plain] | None) -> dict[str, Plain] | None:
         return given and {name: source(value) for name, value in given.items()}
 
     lines = None if known.lines is None else tuple(map(line, known.lines))
@@ -195,8 +196,8 @@ def _graded(
         scope.problems.add("E220", (*path, "id"), id=shape.id)
     given = Quantity(Unit.POINTS, low=0, high=max(shape.points, Fraction(0)), decimals=None)
     scope.measures[shape.id] = Measure(shape.id, shape.title, given)
-    with_: dict[str, shapes.Plain] = {"step": shapes.Scalar(exact_text(step))}
-    from_: dict[str, shapes.Plain] = {"given": shapes.Scalar(shape.id)}
+    with_: dict[str, Plain] = {"step": Scalar(exact_text(step))}
+    from_: dict[str, Plain] = {"given": Scalar(shape.id)}
     one = evolve(shape, rule="core.graded", with_=with_, from_=from_, lines=None, registered=None)
     return evolve(one, graded=None)
 
@@ -281,7 +282,7 @@ def _ranking(shape: shapes.RankingShape, contents: Sequence[Content], scope: Lin
 
 
 def _tie_breaker(
-    given: shapes.Plain, nodes: set[str], path: PathKey, scope: LineScope
+    given: Plain, nodes: set[str], path: PathKey, scope: LineScope
 ) -> TieBreaker | None:
     if isinstance(given, dict):
         if len(given) == 1:
