@@ -6,20 +6,23 @@ python := ".venv/bin/python"
 default:
     @just --list
 
-# Make the environment in .venv with the library, all plugins and the tools.
+# Make the environment in .venv with the library, the plugins, the server and the tools.
 setup:
-    python3 -m venv .venv
-    {{python}} -m pip install -q -U pip
-    {{python}} -m pip install -q -e . $(printf -- '-e %s ' plugins/*/) --group dev
-    -{{python}} -m pip install -q '.[durable]' || echo "no C compiler: awards are concluded without durable-rules"
+    python3 run.py setup
 
-# The quick loop, for while you work: rules, sheets, scores and awards by hand.
+# The loop for while you work: no slow test, and none that needs another program.
 quick *options:
-    {{python}} -m pytest -q -n auto tests/unit tests/awards tests/rule_forms {{options}}
+    {{python}} -m pytest -q -n auto --dist worksteal -m "not slow and not external" {{options}}
 
-# Everything that the pipeline runs, with coverage.
+# All tests of the library, with coverage. `.ci/run` adds the plugins and the server.
 test:
     {{python}} -m pytest -n auto --dist worksteal --cov
+
+# Pin what pyproject.toml asks for in constraints.txt; `just pin --upgrade` takes newer versions.
+pin *options:
+    echo . | .venv/bin/uv pip compile -q - pyproject.toml server/pyproject.toml --all-extras --group dev \
+        --universal --python-version 3.11 --no-annotate --no-emit-package covenant-rules \
+        --custom-compile-command "just pin" -o constraints.txt {{options}}
 
 # Style, types, layers, dependencies.
 lint:

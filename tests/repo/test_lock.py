@@ -10,50 +10,41 @@ from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
 ROOT = Path(__file__).parents[2]
-LOCK = tomllib.loads((ROOT / "pylock.dev.toml").read_text(encoding="utf-8"))
-PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))
-OURS = {path.parent.name for path in ROOT.glob("plugins/*/pyproject.toml")} | {"covenant-rules"}
-LOCKED = {package["name"]: package for package in LOCK["packages"] if package["name"] not in OURS}
+OURS = {"covenant-rules", "covenant-rules-server"}
 SBOM = runpy.run_path(str(ROOT / ".ci" / "sbom"))
 
 
-def asked_for():
-    """Return every requirement of the package, of its extras and of the group of developers.
-
-    Not of the extra `durable`: it needs a C compiler, and the lock is for everybody.
-    """
-    project = PROJECT["project"]
-    lines = [*project["dependencies"], *PROJECT["dependency-groups"]["dev"]]
-    extras = {name: lines for name, lines in project["optional-dependencies"].items() if name != "durable"}
-    lines += [line for extra in extras.values() for line in extra]
-    return [one for one in map(Requirement, dict.fromkeys(lines)) if canonicalize_name(one.name) not in OURS]
+def pins():
+    lines = (ROOT / "constraints.txt").read_text(encoding="utf-8").splitlines()
+    return [Requirement(line) for line in lines if not line.startswith("#")]
 
 
-def test_every_package_has_a_version_and_hashes():
-    """Each package is one version; each of its files comes from a registry and has a hash of 256 bits."""
-    assert len(LOCKED) > 100
-    for name, package in LOCKED.items():
-        assert package["version"], name
-        files = [*package.get("wheels", []), *([package["sdist"]] if "sdist" in package else [])]
-        assert files, name
-        for file in files:
-            assert re.fullmatch("[0-9a-f]{64}", file["hashes"]["sha256"]), name
-            assert file["url"].startswith("https://files.pythonhosted.org/"), name
+def requirements_of(folder):
+    """Return the requirements of a package, of its extras and of its developers."""
+    settings = tomllib.loads((ROOT / folder / "pyproject.toml").read_text(encoding="utf-8"))
+    lines = list(settings["project"]["dependencies"])
+    lines += settings.get("dependency-groups", {}).get("dev", [])
+    for extra in settings["project"]["optional-dependencies"].values():
+        lines += extra
+    return [requirement for requirement in map(Requirement, lines) if requirement.name not in OURS]
 
 
-@pytest.mark.parametrize("requirement", asked_for(), ids=str)
-def test_the_lock_has_all_that_is_asked_for(requirement):
-    """What `pyproject.toml` asks for is locked, at a version that it takes: the lock is not an older one."""
-    assert requirement.specifier.contains(LOCKED[canonicalize_name(requirement.name)]["version"])
+def test_a_pin_is_one_version_without_an_address():
+    assert len(pins()) > 100
+    for pin in pins():
+        assert pin.url is None
+        assert re.fullmatch(r"==[\w.]+", str(pin.specifier)), pin
 
 
-def test_the_lock_names_no_place_of_one_machine():
-    """Only the package and its plugins come from a folder, and that is inside the repository."""
-    folders = [package["directory"]["path"] for package in LOCK["packages"] if "directory" in package]
-    assert sorted(ROOT.joinpath(path).resolve() for path in folders) == sorted(
-        [ROOT, *(path.parent for path in ROOT.glob("plugins/*/pyproject.toml"))]
-    )
-    assert "file:" not in (ROOT / "pylock.dev.toml").read_text(encoding="utf-8")
+@pytest.mark.parametrize("folder", [".", "server"])
+def test_every_requirement_is_pinned_at_a_version_that_it_takes(folder):
+    all_pins = pins()
+    for requirement in requirements_of(folder):
+        name = canonicalize_name(requirement.name)
+        versions = [str(pin.specifier).removeprefix("==") for pin in all_pins if pin.name == name]
+
+        assert versions, f"{name} is not pinned: run `just pin`"
+        assert all(requirement.specifier.contains(version) for version in versions), name
 
 
 def test_a_licence_that_is_not_free_is_noticed(monkeypatch, capsys):
