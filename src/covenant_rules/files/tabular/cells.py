@@ -16,6 +16,7 @@ from numbers import Integral
 from attrs import field, frozen
 
 from covenant_rules.files.documents.problems import visible
+from covenant_rules.files.tabular.grid import Box, CellNumber  # noqa: F401
 from covenant_rules.formula.quantity import IN_WORDS, SWITCH, Quantity, Unit
 from covenant_rules.text.diagnostics import Diagnostic, NumberError, Span, diagnostic
 from covenant_rules.text.language import Text, normalise, unmarked, word
@@ -61,40 +62,6 @@ class Cell:
     def has_own_row(self) -> bool:
         """Whether its row says nothing else, so that the note speaks of it alone."""
         return self.named.line == self.at.line and self.named.column != self.at.column
-
-
-@frozen
-class CellNumber:
-    """What a spreadsheet holds as a number, not as text: its decimal point is no separator of thousands.
-
-    *shown* is what it shows, in per cent without the sign.
-    """
-
-    shown: str
-    percent: bool = False
-
-    def __str__(self) -> str:
-        return f"{self.shown}%" if self.percent else self.shown
-
-
-@frozen
-class Box:
-    """One place of a table: what it holds, or the *problem* why that cannot be taken."""
-
-    value: object
-    span: Span
-    problem: Diagnostic | None = None
-
-    @property
-    def is_blank(self) -> bool:
-        """Whether nothing stands there."""
-        value = self.value
-        return self.problem is None and (value is None or not str(value).strip())
-
-    @property
-    def text(self) -> str:
-        """What it says, as text."""
-        return "" if self.value is None else normalise(str(self.value).strip())
 
 
 def plain_value(value: object, quantity: Quantity) -> object:

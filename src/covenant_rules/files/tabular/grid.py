@@ -1,0 +1,203 @@
+"""A table of any file format as rows of values. Locations are built when somebody asks."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from decimal import ROUND_HALF_UP, Decimal, localcontext
+from functools import cached_property
+from pathlib import PurePath
+
+from attrs import field, frozen
+
+from covenant_rules.text.diagnostics import (
+    Diagnostic,
+    ReportError,
+    Sheet,
+    Span,
+    column_letters,
+    diagnostic,
+)
+from covenant_rules.text.names import clean_text
+
+TOO_MANY_CELLS = "E904"
+MERGED_CELL = "E919"
+MAX_MERGED_CELLS = 1_500_000  # unit and month merged downwards beside 600,000 tasks
+
+Position = tuple[int, int]  # row and column, from 1
+Area = tuple[int, int, int, int]  # top, left, bottom, right; inclusive
+
+
+@frozen(cache_hash=True)
+class CellNumber:
+    """What a spreadsheet holds as a number, so that its point is no separator of thousands.
+
+    Attributes:
+        shown: the whole value as a decimal; of a percentage, the number before the sign.
+        percent: whether the cell is formatted as a percentage.
+        places: how many decimals its format displays, where it fixes them.
+    """
+
+    shown: str
+    percent: bool = False
+    places: int | None = None
+
+    def __str__(self) -> str:
+        """Return the whole value, with the zeros that its format adds: `1.10` may be an id."""
+        decimals = len(self.shown.partition(".")[2])
+        digits = self.displayed if decimals < (self.places or 0) else self.shown
+        return f"{digits}%" if self.percent else digits
+
+    @property
+    def displayed(self) -> str:
+        """The value as its format rounds it."""
+        if self.places is None:
+            return self.shown
+        with localcontext(rounding=ROUND_HALF_UP):
+            return f"{Decimal(self.shown):.{self.places}f}"
+
+
+@frozen
+class BadCell:
+    """A cell with no usable value, such as `#DIV/0!`; *code* is the diagnostic that says why."""
+
+    code: str
+    text: str
+
+    def __str__(self) -> str:
+        """Return what stands in the cell."""
+        return self.text
+
+    def problem(self, span: Span | None = None) -> Diagnostic:
+        """Return the diagnostic for this cell."""
+        return diagnostic(self.code, span, text=self.text[:40], value=self.text[:40], digits=15)
+
+
+def cell_text(value: object) -> str:
+    """Return the value of a cell as clean text; empty for a blank cell."""
+    return "" if value is None else clean_text(str(value))
+
+
+@frozen
+class Box:
+    """One cell with its location: what it holds, or the *problem* why that cannot be taken."""
+
+    value: object
+    span: Span
+    problem: Diagnostic | None = None
+
+    @property
+    def is_blank(self) -> bool:
+        """Whether nothing stands there."""
+        return self.problem is None and not self.text
+
+    @property
+    def text(self) -> str:
+        """What it says, as text."""
+        return cell_text(self.value)
+
+
+@frozen(eq=False)
+class Grid:
+    """One worksheet, Word table, CSV file or data frame.
+
+    Attributes:
+        file: the name that diagnostics show.
+        values: the rows that hold something, in order, by number. A row may end early. A value is
+            None, text, a `CellNumber`, a date, a bool, a `BadCell`, or whatever a program gave.
+        sheet: the worksheet or Word table.
+        merged: merged areas; the value of each stands in its top left cell.
+        caption: the paragraphs above a Word table.
+        lines: the lines of a CSV file, whose cells are parted by *delimiter*.
+        keys: the keys of rows that were mappings. Frames and mappings have their header in row 0.
+    """
+
+    file: str
+    values: Mapping[int, Sequence[object]] = field(repr=False)
+    sheet: Sheet | None = None
+    merged: tuple[Area, ...] = ()
+    hidden: bool = False
+    hidden_rows: tuple[int, ...] = ()
+    hidden_columns: tuple[int, ...] = ()
+    caption: str = ""
+    lines: Sequence[str] = field(default=(), repr=False)
+    delimiter: str = ""
+    keys: Sequence[str] = ()
+
+    def value(self, row: int, column: int) -> object:
+        """Return the value of a cell, None outside the table."""
+        values = self.values.get(row, ())
+        return values[column - 1] if 0 < column <= len(values) else None
+
+    def text(self, row: int, column: int) -> str:
+        """Return the clean text of a cell."""
+        return cell_text(self.value(row, column))
+
+    def merged_text(self, row: int, column: int) -> str:
+        """Return the text of a cell, or of the merged area that covers it."""
+        return self.text(*self.anchors.get((row, column), (row, column)))
+
+    def at(self, row: int, column: int) -> Box:
+        """Return a cell with its location; a merged one cannot be taken as a figure."""
+        value = self.value(row, column)
+        span = self.span(row, column)
+        if (row, column) in self.anchors:
+            return Box(value, span, diagnostic(MERGED_CELL, span))
+        return Box(value, span, value.problem(span) if isinstance(value, BadCell) else None)
+
+    def filled_columns(self, row: int) -> list[int]:
+        """Return the columns in which *row* holds something."""
+        values = self.values.get(row, ())
+        return [column for column, value in enumerate(values, 1) if cell_text(value)]
+
+    @cached_property
+    def width(self) -> int:
+        """The length of the longest row."""
+        return max(map(len, self.values.values()), default=0)
+
+    @cached_property
+    def anchors(self) -> Mapping[Position, Position]:
+        """The top left cell of its area, for each merged cell inside the table."""
+        anchors: dict[Position, Position] = {}
+        last_row = max(self.values, default=0)
+        count = 0
+        for top, left, bottom, right in self.merged:
+            rows = range(top, min(bottom, last_row) + 1)
+            columns = range(left, min(right, self.width) + 1)
+            count += len(rows) * max(1, len(columns))
+            if count > MAX_MERGED_CELLS:
+                raise ReportError(diagnostic(TOO_MANY_CELLS, self.span(top, left)))
+            covered = ((row, column) for row in rows for column in columns)
+            anchors.update(dict.fromkeys(covered, (top, left)))
+        return anchors
+
+    def span(self, row: int, column: int) -> Span:
+        """Return the location of a cell."""
+        row = max(row, 1)
+        if self.lines:
+            return self._span_in_line(row, column)
+        if self.keys:
+            return Span(self.file, row, column, path=f"[{row - 1}].{self.keys[column - 1]}")
+        return Span(self.file, row, column, sheet=self.sheet)
+
+    def noted(self, row: int, column: int) -> str:
+        """Return `span(row, column).noted` without building the span."""
+        if self.sheet is not None:
+            return f"{self._file_name}:{self.sheet.name}!{column_letters(column)}{row}"
+        if self.keys:
+            return f"{self._file_name}:[{row - 1}].{self.keys[column - 1]}"
+        return f"{self._file_name}:{row}"
+
+    @cached_property
+    def _file_name(self) -> str:
+        return PurePath(self.file).name
+
+    def _span_in_line(self, row: int, column: int) -> Span:
+        line = self.lines[row - 1]
+        # A delimiter inside quotes parts no cells.
+        masked = re.sub('"[^"]*"?', lambda quoted: "-" * len(quoted[0]), line)
+        cells = masked.split(self.delimiter, column)
+        if len(cells) < column:
+            return Span(self.file, row, len(line) + 1, 1, line)
+        start = sum(map(len, cells[: column - 1])) + column
+        return Span(self.file, row, start, len(cells[column - 1]) or 1, line)

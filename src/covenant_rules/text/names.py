@@ -1,0 +1,105 @@
+"""Clean pasted text, and match names however they were typed."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Iterable, Mapping
+from functools import lru_cache
+
+from covenant_rules.text.language import Text, unmarked
+
+_INVISIBLE = frozenset({"Cc", "Cf", "Cs", "Co", "Zl", "Zp"})
+# Word stores characters of the Symbol font in the private use area.
+_SYMBOL_FONT = str.maketrans("\uf02d\uf02b\uf0b7\uf0a3\uf0b3\uf03c\uf03e\uf03d\uf025", "-+•≤≥<>=%")
+# The Icelandic eth looks like Đ; Word replaces dashes and quotes as they are typed.
+_LOOKALIKES = str.maketrans("ð\u2010\u2011\u2013\u2014\u2212\u2018\u2019“”", "đ-----''\"\"")
+_TONES = re.compile("[\u0300\u0301\u0303\u0309\u0323]")
+_TOKEN = re.compile(r"[^\W\d_]+|\d+|\S")
+_FINAL_Y = re.compile(r"^([bhklmstv]|qu|th)y$")
+
+
+def clean_text(text: str) -> str:
+    r"""Return *text* as a reader sees it: composed, trimmed, with no invisible character.
+
+    >>> clean_text(" \uf02d Xã\u200b An Bình\r\n")
+    '- Xã An Bình'
+    """
+    if not text.isprintable():
+        lines = "\n".join(text.translate(_SYMBOL_FONT).splitlines())
+        text = "".join(character for character in lines if not is_invisible(character))
+    return unicodedata.normalize("NFC", text).strip()
+
+
+def is_invisible(character: str) -> bool:
+    """Say whether a character is neither printed nor a space, tab or line feed."""
+    if character in "\n\t":
+        return False
+    return character in "\ufffe\uffff" or unicodedata.category(character) in _INVISIBLE
+
+
+def clean_name(text: str) -> str:
+    """Return `clean_text` on one line, with single spaces."""
+    return " ".join(clean_text(text).split())
+
+
+@lru_cache(maxsize=16_384)
+def name_key(name: str) -> str:
+    """Return a key that all spellings of a name share. It is for comparing, not for showing.
+
+    Case, spacing, Unicode form, the place of a tone mark and a final i or y do not count.
+    The tone itself does.
+
+    >>> name_key("Kỉ  luật, HOÀ giải") == name_key("kỷ luật,hòa giải")
+    True
+    >>> name_key("Tân Thạnh") == name_key("Tân Thành")
+    False
+    """
+    text = clean_text(name).casefold().translate(_LOOKALIKES).rstrip(".:")
+    return " ".join(_syllable_key(token) for token in _TOKEN.findall(text))
+
+
+def _syllable_key(syllable: str) -> str:
+    decomposed = unicodedata.normalize("NFD", syllable)
+    letters = _FINAL_Y.sub(r"\1i", _TONES.sub("", decomposed))
+    return letters + "".join(_TONES.findall(decomposed))
+
+
+class NameIndex:
+    """Finds ids by id or title. The closest kind of match wins.
+
+    A name typed without any diacritics matches titles that have them.
+
+    >>> units = NameIndex({"a": ["Tân Thạnh"], "b": ["Tân Thành"]})
+    >>> units.find("TÂN THÀNH"), units.find("Tan Thanh"), units.matches("Tan Thanh")
+    ('b', None, ('a', 'b'))
+    """
+
+    def __init__(self, titles: Mapping[str, Text | Iterable[str]]) -> None:
+        self._titles = titles
+        self._tables: list[dict[str, dict[str, None]]] = []
+
+    def matches(self, name: str) -> tuple[str, ...]:
+        """Return the ids that *name* may mean: none, one, or several where it is ambiguous."""
+        if name in self._titles:
+            return (name,)
+        if not self._tables:  # files that use ids never pay for the keys
+            self._tables = self._build_tables()
+        by_title, by_key, by_bare_key = self._tables
+        key = name_key(name)
+        return tuple(by_title.get(name) or by_key.get(key) or by_bare_key.get(key, ()))
+
+    def find(self, name: str) -> str | None:
+        """Return the id that *name* means, or None unless there is exactly one."""
+        ids = self.matches(name)
+        return ids[0] if len(ids) == 1 else None
+
+    def _build_tables(self) -> list[dict[str, dict[str, None]]]:
+        tables: list[dict[str, dict[str, None]]] = [{}, {}, {}]
+        for identifier, titles in self._titles.items():
+            names = (titles.vi, titles.en) if isinstance(titles, Text) else titles
+            for name in filter(None, {identifier, *names}):
+                key = name_key(name)
+                for table, entry in zip(tables, (name, key, unmarked(key)), strict=True):
+                    table.setdefault(entry, {})[identifier] = None
+        return tables
