@@ -63,6 +63,7 @@ ELSEWHERE = {
         (*(f"E{n}" for n in range(901, 932)), "W901", "W902", "W903", "W904"),
         "speaks of a workbook, which is no text: made in the tests of forms",
     ),
+    **dict.fromkeys(("E260", "E261"), "made in the tests of nested criteria"),
     **dict.fromkeys(("E940", "E941", "E942"), "speaks of a table to draft a sheet from: made in the tests of drafts"),
     **dict.fromkeys(("E943", "E944", "E945", "E946"), "speaks of a sheet in a workbook: made in the tests of worksheets"),
     "E895": "speaks of the policy that a command asks for",

@@ -87,6 +87,7 @@ _SILENT = {
     "edition",
     "digest",
     "owner",
+    "headings",
     "source",
     "unranked_because",
 }  # no points in them

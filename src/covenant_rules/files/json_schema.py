@@ -170,7 +170,7 @@ def one_of(*names: str) -> Schema:
 
 
 EXTRA: Mapping[type, Schema] = {
-    shapes.CriterionShape: one_of("rule", "lines", "registered", "graded", "like"),
+    shapes.CriterionShape: one_of("rule", "lines", "registered", "graded", "like", "criteria"),
     shapes.MeasureShape: one_of("unit", "from"),
     shapes.LineShape: one_of(*map(str, Effect), "best_of", "mean", "sum"),
     Quota: {

@@ -17,6 +17,7 @@ from covenant_rules.formula.words import arithmetic
 from covenant_rules.scoring import text as render
 from covenant_rules.scoring.evidence import BlocEvidence, UnitEvidence, known_values
 from covenant_rules.scoring.scorecard import Scorecard, values_of
+from covenant_rules.scoring.subtotals import subtotals
 from covenant_rules.scoring.whole import SHEET, Step, whole
 from covenant_rules.sheet.bloc import FACTS, Bloc
 from covenant_rules.sheet.caps import CAPS
@@ -73,11 +74,15 @@ class Account:
 
 @frozen
 class Chapter:
-    """A content of the account with its criteria, or a criterion; *entries* are those of no part of it."""
+    """A content of the account with its criteria, or a criterion; *entries* are those of no part of it.
+
+    *headings* are the subtotals that begin with this criterion.
+    """
 
     account: Account
     entries: tuple[Entry, ...]
     parts: tuple[Chapter, ...] = ()
+    headings: tuple[Account, ...] = ()
 
 
 MOST_KEPT = 10_000  # pieces of text that stand in the accounts of several units
@@ -108,9 +113,12 @@ class Ledger:
         inside = defaultdict[tuple[str, ...], list[Entry]](list)
         for entry in self.entries:
             inside[entry.of[:2]].append(entry)
+        headings = self._headings()
         for content in (node for node in self.nodes if node.depth == 0):
             parts = tuple(
-                Chapter(node, tuple(inside[content.id, node.id]))
+                Chapter(
+                    node, tuple(inside[content.id, node.id]), headings=headings.get(node.id, ())
+                )
                 for node in self.nodes
                 if named in (None, content.id, node.id) and (content.id, node.id) in inside
             )
@@ -118,6 +126,20 @@ class Ledger:
                 yield Chapter(content, tuple(inside[(content.id,)]), parts)
             elif parts:
                 yield Chapter(content, (), parts)
+
+    def _headings(self) -> dict[str, tuple[Account, ...]]:
+        """Return the subtotals by the id of the criterion with which they begin."""
+        sums = subtotals(self.card)
+        return {
+            criterion.id: tuple(
+                Account(heading.id, heading.title, heading.points, sums[heading.id], depth)
+                for depth, heading in enumerate(criterion.headings, 1)
+                if heading in opening and heading.id in sums
+            )
+            for content in self.card.filled.contents
+            for opening, criterion in content.outline()
+            if opening
+        }
 
     # Each takes the language and, but for the data, one content or criterion alone where it is named.
     text, markdown, html, to_dict = render.text, render.markdown, render.html, render.data
@@ -239,7 +261,8 @@ class _Writer:
             for criterion in content.criteria:
                 points = card.criteria[criterion.id].points
                 standard, source = criterion.points, self._source(criterion)
-                yield Account(criterion.id, criterion.title, standard, points, 1, source)
+                depth = 1 + len(criterion.headings)
+                yield Account(criterion.id, criterion.title, standard, points, depth, source)
 
     def _source(self, node: Content | Criterion) -> str | None:
         """Return the article that a node cites, with the document and the edition that it is of."""

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 from attrs import Attribute, asdict, frozen
 
 from covenant_rules.formula.interval import Interval
+from covenant_rules.scoring.subtotals import subtotals
 from covenant_rules.text.language import Language, exact_text, say, spoken_text
 
 if TYPE_CHECKING:
@@ -78,9 +79,10 @@ def _rows(ledger: Ledger, language: Language, named: str | None) -> Iterator[Acc
     for content in ledger.chapters(named):
         yield from _heading(content.account, language)
         for part in content.parts:
-            yield from _heading(part.account, language)
+            for account in (*part.headings, part.account):
+                yield from _heading(account, language)
             for entry in part.entries:
-                yield from _entry(entry, 2, language)
+                yield from _entry(entry, part.account.depth + 1, language)
         for entry in content.entries:
             yield from _entry(entry, 1, language)
     if named is None:
@@ -157,6 +159,7 @@ def html(ledger: Ledger, language: Language, criterion: str | None = None) -> st
 def data(ledger: Ledger) -> dict[str, Any]:
     """Return the account as plain data: the entries alone give every sum again."""
     card = ledger.card
+    sums = {heading: _value(points) for heading, points in subtotals(card).items()}
     return {
         "unit": card.unit,
         "stage": card.stage,
@@ -166,6 +169,7 @@ def data(ledger: Ledger) -> dict[str, Any]:
             {"id": node.id, "standard": exact_text(node.standard), "points": _value(node.points)}
             for node in ledger.nodes
         ],
+        **({"subtotals": sums} if sums else {}),
         "entries": [asdict(entry, value_serializer=_shown) for entry in ledger.entries],
     }
 

@@ -301,9 +301,21 @@ class Slot:
     floors: Mapping[str, Fraction] = field(factory=FrozenDict, hash=False)
 
 
+MAX_HEADINGS = 6  # above one criterion; the deepest table that we know has three
+
+
+@frozen
+class Heading:
+    """A criterion that only holds others: it shows their subtotal and changes no points."""
+
+    id: str
+    title: Text
+    points: Fraction
+
+
 @frozen
 class Criterion:
-    """A scored item of the sheet, with its standard points."""
+    """A scored item of the sheet, with its standard points and the *headings* above it, outermost first."""
 
     id: str
     title: Text
@@ -317,10 +329,19 @@ class Criterion:
     source: str | None = None
     slot: Slot | None = None
     made_of: tuple[object, ...] = field(default=(), eq=False, repr=False)
+    headings: tuple[Heading, ...] = field(default=(), repr=False)
 
     def __attrs_post_init__(self) -> None:
         """Refuse other standard points than those that its lines were made with."""
         _check_made(self.id, self.made_of, self.points)
+
+    if not TYPE_CHECKING:  # a type checker would then accept every misspelt attribute
+
+        def __getattr__(self, name: str) -> tuple[()]:
+            """Give no headings to a criterion that version 0.1 pickled."""
+            if name == "headings":
+                return ()
+            return object.__getattribute__(self, name)
 
     @property
     def lines(self) -> Iterator[Line]:
@@ -341,6 +362,14 @@ class Content:
     limits: Limits = NO_LIMITS
     not_applicable: NotApplicable | None = None
     source: str | None = None
+
+    def outline(self) -> Iterator[tuple[tuple[Heading, ...], Criterion]]:
+        """Yield each criterion after the headings that begin with it."""
+        open_headings: tuple[Heading, ...] = ()
+        for criterion in self.criteria:
+            opening = (heading for heading in criterion.headings if heading not in open_headings)
+            yield tuple(opening), criterion
+            open_headings = criterion.headings
 
 
 @frozen

@@ -11,6 +11,7 @@ from attrs import evolve, fields
 
 from covenant_rules.files.covenant import shapes
 from covenant_rules.files.covenant.measures import source
+from covenant_rules.files.covenant.nesting import check_headings, scored_criteria, walk_criteria
 from covenant_rules.files.documents.values import Plain, Scalar
 from covenant_rules.formula.quantity import Measure, Quantity, Unit
 from covenant_rules.sheet.caps import CAPS, NO_LIMITS, OF_MEASURES, TIE_BREAKERS, Limits
@@ -46,10 +47,10 @@ def sheet(shape: shapes.SheetShape, scope: LineScope) -> Covenant | None:
     problems, combine = scope.problems, shape.combine or Combine.SUM
     sizes: dict[str, int] = {}
     places = (
-        ("contents", n, "criteria", k)
+        leaf.path
         for n, content in enumerate(shape.contents)
-        for k, criterion in enumerate(content.criteria)
-        for _ in range(_size(criterion, sizes))
+        for leaf in scored_criteria(content, ("contents", n))
+        for _ in range(_size(leaf.shape, sizes))
     )
     beyond = next(islice(places, MOST_LINES, None), None)
     if beyond is not None:
@@ -61,7 +62,7 @@ def sheet(shape: shapes.SheetShape, scope: LineScope) -> Covenant | None:
     )
     if not contents:
         problems.add("E247", ("contents",), key=True)
-    _check_ids(contents, problems)
+    _check_ids(shape, contents, problems)
     seen: dict[str, PathKey] = {}
     for number, period in enumerate(shape.periods):
         _once(period.id, ("periods", number, "id"), seen, problems)
@@ -96,14 +97,16 @@ def _content(
     if around is not Combine.MEAN:
         scope.problems.idle(shape, ("weight",), path, "idle_weight")
     criteria = []
-    for number, one in enumerate(shape.criteria):
-        here = (*path, "criteria", number)
+    check_headings(shape, path, scope.problems)
+    for leaf in scored_criteria(shape, path):
+        one = leaf.shape
+        here = leaf.path
         if combine is not Combine.MEAN:
             scope.problems.idle(one, ("weight",), here, "idle_weight")
-        criteria.append(_criterion(one, here, inner))
+        criteria.append(evolve(_criterion(one, here, inner), headings=leaf.headings))
         whole = combine if one.not_applicable is NotApplicable.RESCALE else around
         _check_rescale(one.not_applicable, whole, here, scope.problems)
-    if not criteria:
+    if not shape.criteria:
         scope.problems.add("E247", (*path, "criteria"), key=True)
     _check_rescale(shape.not_applicable, around, path, scope.problems)
     _check_weight(shape.weight, path, scope.problems)
@@ -232,15 +235,20 @@ def _limits(shape: shapes.LimitsShape | None, path: PathKey, problems: Problems)
     return found
 
 
-def _check_ids(contents: Sequence[Content], problems: Problems) -> None:
+def _check_ids(shape: shapes.SheetShape, contents: Sequence[Content], problems: Problems) -> None:
     """Add every id that two nodes, or two lines, share."""
     seen: dict[str, PathKey] = {}
     lines: dict[str, PathKey] = {}  # the criterion around each
     for number, content in enumerate(contents):
         path: PathKey = ("contents", number)
         _once(content.id, (*path, "id"), seen, problems)
-        for position, inner in enumerate(content.criteria):
-            here = (*path, "criteria", position)
+        scored = iter(content.criteria)
+        for node in walk_criteria(shape.contents[number].criteria, path):
+            here = node.path
+            if node.shape.criteria is not None:
+                _once(node.shape.id, (*here, "id"), seen, problems)
+                continue
+            inner = next(scored)
             for one in inner.lines if inner.id not in seen else ():  # else named after it: no news
                 if one.id in lines:
                     both = lines[one.id], here

@@ -146,6 +146,7 @@ class CriterionShape:
 
     Where somebody gives the points, *graded* says in which steps, and nothing else is written. One that is scored
     *like* an earlier criterion writes only what differs, and under `from` its own measures for those of the other.
+    One that holds *criteria* is a heading: it shows their subtotal.
     """
 
     id: Id
@@ -167,6 +168,7 @@ class CriterionShape:
     when_invalid: Unknown | None = None
     owner: str | None = None
     source: str | None = None
+    criteria: Some[CriterionShape] | None = None
 
 
 @frozen

@@ -33,7 +33,7 @@ from covenant_rules.files.documents.yaml_parser import parse_yaml
 from covenant_rules.files.tabular.cells import Box, CellNumber
 from covenant_rules.files.tabular.xlsx_reader import Grid, read_workbook
 from covenant_rules.formula.quantity import unmistakable_text
-from covenant_rules.sheet.covenant import Combine, Effect
+from covenant_rules.sheet.covenant import MAX_HEADINGS, Combine, Effect
 from covenant_rules.text.diagnostics import Diagnostic, Findings, Span, SpecError, diagnostic
 from covenant_rules.text.language import Text, id_of, word, words
 
@@ -88,6 +88,11 @@ def kind_text(depth: int, key: str) -> Text:
     """Return the word for a kind of row; a line in a group has a dash before it."""
     said = word(f"worksheets.kind_{key}")
     return Text(vi=f"– {said.vi}", en=f"– {said.en}") if depth == IN_GROUP else said
+
+
+def nested_kind_text(level: int) -> Text:
+    """Return the kind of a criterion under *level* headings: it has a dash for each."""
+    return Text.same("– " * level + "{}").filled(kind_text(1, "criterion"))
 
 
 def heading(sheet: str, key: str) -> Text:
@@ -224,10 +229,15 @@ class _Reader:
         above = [_Node((), self.values, "contents")]
         said_as = ((kind, kind_text(*kind)) for kind in KINDS)
         kinds = {text.casefold(): kind for kind, told in said_as for text in (told.vi, told.en)}
+        open_criteria: list[_Node] = []
         for row in rows:
             marks = [box for key, box in row if key == KIND]
             at = (marks[0] if marks else row[0][1]).span
             said = marks[0].text.replace("- ", "– ", 1) if marks else ""
+            level = 0
+            if kinds.get(said.lstrip("–- ").casefold()) == (1, "criterion"):
+                level = said.count("–") + said.count("-")
+                said = said.lstrip("–- ")
             if said.casefold() not in kinds:
                 known = Text.joined(", ", (kind_text(*kind) for kind in KINDS))
                 self.found.append(diagnostic("E216", at, word=said, words=known))
@@ -235,17 +245,22 @@ class _Reader:
             depth, kind = kinds[said.casefold()]
             del above[depth + 1 :]
             inner = above[depth].inner if depth < len(above) else None
-            if inner is None:
-                self.found.append(diagnostic("E944", at, kind=kind_text(depth, kind)))
+            if inner is None or level > min(len(open_criteria), MAX_HEADINGS + 1):
+                label = nested_kind_text(level) if level else kind_text(depth, kind)
+                self.found.append(diagnostic("E944", at, kind=label))
                 continue
-            holder = above[depth]
+            holder = open_criteria[level - 1] if level else above[depth]
             held = holder.body.setdefault(inner, [])
             path, body = (*holder.path, inner, len(held)), dict[str, Any]()
             held.append(body)
             self.cells[path] = at
             inside = {"content": "criteria", "criterion": "lines"}.get(kind)
             above.append(_Node(path, body, kind if kind in GROUPS else inside))
-            if kind in GROUPS:
+            if kind == "content":
+                open_criteria.clear()
+            elif kind == "criterion":
+                open_criteria[level:] = [above[-1]]
+            elif kind in GROUPS:
                 body[kind] = []
             elif kind in LINES:
                 row = [(kind if key == "rule" else key, box) for key, box in row]  # noqa: PLW2901

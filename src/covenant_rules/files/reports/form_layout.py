@@ -16,7 +16,7 @@ from covenant_rules.files.tabular.cells import AGREED, SELF_SCORE
 from covenant_rules.formula.quantity import BARE, STATED_POINTS, Quantity, Unit
 from covenant_rules.formula.tree import Symbol, symbols
 from covenant_rules.sheet.bloc import Bloc, Registration, Report, fill, unknown_unit
-from covenant_rules.sheet.covenant import Content, Covenant, Criterion, Effect, Line
+from covenant_rules.sheet.covenant import Content, Covenant, Criterion, Effect, Heading, Line
 from covenant_rules.sheet.switches import Role, at_period, in_period, role_of
 from covenant_rules.sheet.worth import limits_text, line_text
 from covenant_rules.text.arguments import expect
@@ -238,7 +238,8 @@ class _Unit:
         """Return the rows of one content."""
         content = self.sheet.contents[place]
         rows = [self._heading(content.id), self._node(content, Kind.CONTENT)]
-        for criterion in content.criteria:
+        for headings, criterion in content.outline():
+            rows += [self._node(heading, Kind.SECTION) for heading in headings]
             rows += self._criterion(criterion)
         return rows
 
@@ -258,7 +259,9 @@ class _Unit:
             said[1] = asked if asked.endswith(f"{unit})") else f"{asked} ({unit})"
         return Row(self.unit, key, kind, tuple(said), quantity)
 
-    def _node(self, node: Content | Criterion, kind: Kind, target: str = "", how: str = "") -> Row:
+    def _node(
+        self, node: Content | Criterion | Heading, kind: Kind, target: str = "", how: str = ""
+    ) -> Row:
         points = number_text(node.points, self.language)
         return self._row(f"{SAYS}{node.id}", kind, node.id, node.title, points, target, how)
 

@@ -24,6 +24,7 @@ from covenant_rules.files.tabular.csv_reader import DIGITS
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Quantity, Unit, day_text, unmistakable_text
 from covenant_rules.scoring.scorecard import Earned, Scorecard, Status
+from covenant_rules.scoring.subtotals import subtotals
 from covenant_rules.text.language import LIVE, Language, Text, exact_text
 
 if TYPE_CHECKING:
@@ -120,8 +121,18 @@ def _unit(card: Scorecard, position: Position) -> dict[str, Any]:
             if score.points.exact is None
         },
         "criteria": {node: _criterion(score) for node, score in card.criteria.items()},
+        **_subtotals(card),
         **{name: plain(getattr(card, name)) for name in _LISTED},
     }
+
+
+def _subtotals(card: Scorecard) -> dict[str, Any]:
+    """Return the key `subtotals`, which only a covenant with nested criteria has."""
+    sums = {
+        heading: {"points": plain(points.exact), **_ends(points)}
+        for heading, points in subtotals(card).items()
+    }
+    return {"subtotals": sums} if sums else {}
 
 
 def _criterion(score: Earned) -> dict[str, Any]:

@@ -33,7 +33,7 @@ from covenant_rules.files.covenant_xlsx.reader import (
 from covenant_rules.files.policy.shapes import KINDS
 from covenant_rules.output.xlsx.writer import DIGITS, LONGEST_TEXT, Book, fit, page
 from covenant_rules.text.diagnostics import ReportError, diagnostic
-from covenant_rules.text.language import Language, id_of, say, word, words
+from covenant_rules.text.language import Language, Text, id_of, say, word, words
 
 if TYPE_CHECKING:
     from covenant_rules.formula.reading import Parameter
@@ -90,7 +90,7 @@ def bloc_workbook(
     for depth, kind, one in _rows(contents):
         used = re.findall(r"[\w.-]+", " ".join(map(cell_text, (one.get("from") or {}).values())))
         named = "; ".join(dict.fromkeys(titles[name] for name in used if name in titles))
-        said = {KIND: layout.kind_text(depth, kind).in_(language), REMARK: named}
+        said = {KIND: kind.in_(language), REMARK: named}
         rows.append((depth, said | one))
     beside = layout.CRITERIA.index("from") + 1
     columns = (*layout.CRITERIA[:beside], REMARK, NOTE, *layout.CRITERIA[beside:])
@@ -151,21 +151,33 @@ def _format(key: str) -> str:
     return DAY if key in DAYS else "@" if key == "id" or key in STRUCTURED else ""
 
 
-def _rows(contents: Sequence[dict[str, Any]]) -> Iterator[tuple[int, str, dict[str, Any]]]:
+def _rows(contents: Sequence[dict[str, Any]]) -> Iterator[tuple[int, Text, dict[str, Any]]]:
     """Yield each content, criterion, line and line of a group: how deep it stands, its kind, and the rest of it."""
     for content in contents:
         criteria = content.pop("criteria")
-        yield 0, "content", content
-        for criterion in criteria:
+        yield 0, layout.kind_text(0, "content"), content
+        for level, criterion in _nested(criteria):
             lines = criterion.pop("lines", None) or ()
-            yield 1, "criterion", criterion
+            yield 1, layout.nested_kind_text(level), criterion
             for line in lines:
                 kind = next(key for key in layout.LINES if key in line)
                 inner = line.pop(kind)
-                yield 2, kind, line if kind in layout.GROUPS else {"rule": inner, **line}
+                label = layout.kind_text(2, kind)
+                yield 2, label, line if kind in layout.GROUPS else {"rule": inner, **line}
                 for member in inner if kind in layout.GROUPS else ():
                     effect = next(key for key in layout.LINES if key in member)
-                    yield layout.IN_GROUP, effect, {"rule": member.pop(effect), **member}
+                    label = layout.kind_text(layout.IN_GROUP, effect)
+                    yield layout.IN_GROUP, label, {"rule": member.pop(effect), **member}
+
+
+def _nested(
+    criteria: Sequence[dict[str, Any]], level: int = 0
+) -> Iterator[tuple[int, dict[str, Any]]]:
+    """Yield each criterion with the number of headings above it."""
+    for criterion in criteria:
+        children = criterion.pop("criteria", None) or ()
+        yield level, criterion
+        yield from _nested(children, level + 1)
 
 
 def _titled(body: dict[str, Any]) -> None:

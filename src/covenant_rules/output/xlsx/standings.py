@@ -18,6 +18,7 @@ from covenant_rules.output.wording.standings import STATED, notes, stage_name
 from covenant_rules.output.xlsx.writer import Book, Table
 from covenant_rules.scoring.ledger import Accounts
 from covenant_rules.scoring.scorecard import Status
+from covenant_rules.scoring.subtotals import subtotals
 from covenant_rules.text.language import Language, number_text, say
 
 if TYPE_CHECKING:
@@ -115,7 +116,12 @@ class _Writer:
             (self("item"), 8), (self("criterion"), 44), (self("standard"), 11),
             *((card.title.in_(self.language), 15) for card in cards),
         )  # fmt: skip
-        for criterion in content.criteria:
+        unit_sums = [subtotals(card) for card in cards]
+        for headings, criterion in content.outline():
+            for heading in headings:
+                label = (heading.id, heading.title.in_(self.language))
+                earned = [by_heading.get(heading.id, "—") for by_heading in unit_sums]
+                table.put([*label, Interval.point(heading.points), *earned], ["strong"])
             scores = [  # nothing stands where those of the content were stated as a whole
                 "—" if card.contents[content.id].stated else card.criteria[criterion.id].points
                 for card in cards
@@ -183,7 +189,8 @@ class _Writer:
         for content in ledger.chapters():
             self._node(table, content.account, "band")
             for part in content.parts:
-                self._node(table, part.account, "strong")
+                for account in (*part.headings, part.account):
+                    self._node(table, account, "strong")
                 self._entries(table, part.entries)
             self._entries(table, content.entries)
         self._entries(table, ledger.rest, f"{self('whole')}: ")
