@@ -111,6 +111,7 @@ def test_what_is_wrong_is_told_with_its_path(post):
     assert told(post("score", form, "multipart/form-data; boundary=x")) == [("E201", "")]
 
 
+@pytest.mark.external
 def test_a_client_in_another_language(server, tmp_path):
     """TypeScript, generated from the description that the server gives of itself, type-checked and run."""
     if not shutil.which("npm"):

@@ -15,6 +15,8 @@ from playwright.sync_api import expect, sync_playwright
 
 from .conftest import FOLDER
 
+pytestmark = pytest.mark.external
+
 BROWSERS = ("chromium", "chromium-browser", "google-chrome", "chrome")
 START = "from covenant_rules_server.command import main; main()"
 PHONE = {"viewport": {"width": 360, "height": 640}, "has_touch": True, "is_mobile": True}

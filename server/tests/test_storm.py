@@ -21,8 +21,11 @@ from urllib.request import HTTPCookieProcessor, HTTPHandler, OpenerDirector
 
 import covenant_rules as cr
 import psycopg
+import pytest
 
 from .conftest import FOLDER
+
+pytestmark = pytest.mark.slow
 
 MEASURES = ("directive_05", "resolutions_deployed")  # of one form: both are kept, or none
 

@@ -60,6 +60,7 @@ def test_every_edge_of_a_band_has_a_case_on_both_sides(small):
     assert {"6", "7", "20", "21"} <= figures(small, "done")
 
 
+@pytest.mark.slow
 def test_the_bloc_of_2017_has_every_band_and_both_sides_of_a_cap(golden):
     """Its table has a band for each of four levels; of 100 over a target of 70, at most 15 points are a bonus."""
     found = golden("specs/kien-giang/khoi-1/2017")
@@ -69,6 +70,7 @@ def test_the_bloc_of_2017_has_every_band_and_both_sides_of_a_cap(golden):
     assert {"0", "0.01", "14.99", "15"} == bonus
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("folder", ["specs/nghe-an/du-thao/2025", "specs/rule-forms/R19", "specs/rule-forms/R32"])
 def test_the_answers_are_those_of_score_on_the_same_evidence(golden, folder):
     """Read back as reports, the evidence of each case is accepted and gives its answers."""

@@ -92,6 +92,7 @@ def test_uploads_are_told_by_how_they_begin(tmp_path):
         cr.load(banded(**{"< 80": 0}), registrations=SIGNED, reports=b"\xd0\xcf\x11\xe0 an old workbook")
 
 
+@pytest.mark.slow
 def test_real_sheets_as_values():
     """What YAML gives to a program, read without types, is the same sheet again."""
     read = {path.stem: yaml.load(path.read_bytes(), yaml.BaseLoader) for path in FOLDER.glob("*.yaml")}
@@ -131,6 +132,7 @@ def test_what_holds_itself_ends():
         cr.load(SHEET | {"title": endless})
 
 
+@pytest.mark.slow
 def test_what_json_brings_is_refused_in_words():
     """Half a character, and more values than a file may have: each ends before it is written out."""
     for wrong, code in {"\ud800": "E105", ("",) * 1_000_000: "E108"}.items():

@@ -26,6 +26,7 @@ def values():
     ]  # fmt: skip
 
 
+@pytest.mark.slow
 def test_public_values_travel(values):
     """They are the same behind a queue, in a cache and as a copy, and short in a console."""
     classes = {name for name in cr.__all__ if isinstance(getattr(cr, name), type)}
@@ -57,6 +58,7 @@ def test_a_notebook_shows_them():
         assert shown._repr_html_().startswith("<")
 
 
+@pytest.mark.slow
 def test_a_file_of_standings_is_bytes():
     """The page that `score --out` writes, for a program that sends it."""
     standings = cr.score(cr.load(FOLDER))

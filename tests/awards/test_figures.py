@@ -6,11 +6,14 @@ import shutil
 from pathlib import Path
 from zipfile import ZipFile
 
+import pytest
+
 from covenant_rules.cli import run
 
 BLOC = Path(__file__).parents[2] / "specs" / "kien-giang" / "khoi-1" / "2017-illustration"
 
 
+@pytest.mark.slow
 def test_self_scored_figures_are_named(tmp_path, capsys):
     """Flags that follow from what the units gave themselves are not shown as if others had looked at it."""
     bloc = shutil.copytree(BLOC, tmp_path / "bloc")

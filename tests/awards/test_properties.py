@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from fractions import Fraction
 
+import pytest
 from attrs import evolve
 from hypothesis import given as for_all
 from hypothesis import settings
@@ -76,6 +77,7 @@ def test_a_veto_defeats_every_award(units: dict[str, str], data: st.DataObject) 
 RANK_OF = {"tot": 2, "kha": 1, "yeu": 0, None: 0}
 
 
+@pytest.mark.slow
 @few
 @for_all(blocs, st.data())
 def test_improving_a_unit_never_costs_it_an_award(units: dict[str, str], data: st.DataObject) -> None:
@@ -91,6 +93,7 @@ def test_improving_a_unit_never_costs_it_an_award(units: dict[str, str], data: s
     assert RANK_OF[after.classes[unit]] >= RANK_OF[before.classes[unit]]
 
 
+@pytest.mark.slow
 @few
 @for_all(blocs, st.randoms(use_true_random=False))
 def test_the_order_of_the_units_does_not_matter(units: dict[str, str], chance) -> None:
@@ -104,6 +107,7 @@ def test_the_order_of_the_units_does_not_matter(units: dict[str, str], chance) -
     assert dict(first.classes) == dict(second.classes)
 
 
+@pytest.mark.slow
 @few
 @for_all(blocs, st.data(), st.sampled_from([POLICY, SHARED]))
 def test_what_is_decided_stays_so_whatever_arrives(
@@ -166,6 +170,7 @@ def worlds(given: list[Candidate]) -> list[list[Candidate]]:
     return found
 
 
+@pytest.mark.slow
 @settings(max_examples=40, deadline=None)
 @for_all(candidates(), st.integers(0, 3), st.integers(0, 1), st.sampled_from(list(Ties)))
 def test_a_quota_decides_only_what_every_world_decides(

@@ -10,6 +10,8 @@ from benchmarks.sheets import REAL, evidence, generated, real
 
 from covenant_rules.columns.plan import plan
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("title", ["generated", *REAL])
 def test_polars_computes_the_same_totals(title, tmp_path):

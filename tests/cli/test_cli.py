@@ -583,6 +583,7 @@ def test_a_missing_extra(monkeypatch, capsys):
     assert "pip install 'covenant-rules[cli]'" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "arguments",
     [["score"], ["score", "--format", "json"], ["check", "--format", "json"], ["rules"]],
@@ -626,6 +627,7 @@ def test_a_full_disk(folder):
     assert "Exception ignored" not in done.stderr
 
 
+@pytest.mark.slow
 def test_a_process_of_its_own(folder):
     """As a program: results on stdout, diagnostics on stderr, exit codes for scripts, no colour in a pipe."""
     environment = {**os.environ, "LANG": "en_GB.UTF-8", "PYTHONUTF8": "1"}
@@ -653,6 +655,7 @@ def test_a_process_of_its_own(folder):
     assert "\x1b" not in checked.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "lang", "next_"),
     [

@@ -476,6 +476,7 @@ def test_what_is_wrong_with_a_signature_is_told(folder, said, monkeypatch):
 # The demonstration that ships with the package
 
 
+@pytest.mark.slow
 def test_the_record_of_the_demo_verifies(folder, said):
     """The bloc of 2017: 981.25 and 978.85 lead the six units; its record verifies and is the same twice."""
     for name in ("1.json", "2.json"):

@@ -19,6 +19,7 @@ DEMO = SPECS / "kien-giang/khoi-1/2017-illustration"
 MANY = SPECS / "tien-giang/moi-truong/mau"  # eight contents: no table of 80 columns holds them all
 
 
+@pytest.mark.slow
 def test_no_number_is_cut_in_80_columns(capsys):
     """Where the contents do not fit beside the totals they get tables of their own; numbers stay whole."""
     assert run(["score", str(MANY), "--lang", "vi"]) == 0
@@ -43,6 +44,7 @@ PLUGINS = ("check", "doctor", "list", "new", "show")
 WORDS = [(name,) for name in COMMANDS if name != "plugins"] + [("plugins", name) for name in PLUGINS]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("language", "example"), [("vi", "Ví dụ:"), ("en", "Example:")])
 @pytest.mark.parametrize("words", WORDS, ids=" ".join)
 def test_help_shows_an_example(words, language, example, capsys):
@@ -53,6 +55,7 @@ def test_help_shows_an_example(words, language, example, capsys):
     assert max(map(len, out.splitlines())) <= 80
 
 
+@pytest.mark.slow
 def test_help_is_told_in_vietnamese(monkeypatch, capsys):
     """Every paragraph of the help of every command has its Vietnamese, and help.toml holds nothing else."""
     told = set()
@@ -73,6 +76,7 @@ def test_the_list_of_commands_says_what_each_says_itself(name):
     assert paragraphs(application("en")[name].help)[0] == summaries()[name].en
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("shell", ["bash", "zsh", "fish", "powershell"])
 def test_completion_knows_every_command(shell, capsys):
     """The script of each shell names all commands."""
@@ -97,6 +101,7 @@ def test_progress_is_told_on_a_terminal_alone(monkeypatch):
         assert ("100%" in stream.getvalue()) is told
 
 
+@pytest.mark.slow
 def test_score_writes_a_page(tmp_path, capsys):
     """`--out` with .html writes the report, with the warnings that `check` gives, in the language asked for."""
     file = tmp_path / "F.html"
@@ -107,6 +112,7 @@ def test_score_writes_a_page(tmp_path, capsys):
     assert "Rank" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_explain_prints_a_page_of_one_unit(capsys):
     """`--format html` is a page of its own about one unit, with the goals that were asked for."""
     asked = ["explain", str(DEMO), "toa-an", "--format", "html", "--goal-rank", "5", "--lang", "vi"]
@@ -142,6 +148,7 @@ def test_the_demo_goes_on_without_the_extra(capsys, without_jinja):
     assert "covenant-rules[report]" in out
 
 
+@pytest.mark.slow
 def test_the_demo_writes_its_page(tmp_path, capsys):
     """The demonstration writes its report and says where."""
     file = tmp_path / "demo.html"

@@ -171,6 +171,7 @@ def test_the_list_of_a_long_file_decides_between_equals(tmp_path):
         assert [found[u] for u in own] == list(range(1, len(own) + 1))
 
 
+@pytest.mark.slow
 def test_rows_lie_in_the_order_of_the_file(covenant, tmp_path):
     """The result has the units of the evidence in its order, blocs scattered over it."""
     made = reports(MOST)
@@ -334,6 +335,7 @@ KILLED = textwrap.dedent("""
 """)
 
 
+@pytest.mark.slow
 def test_a_killed_run_leaves_the_older_result(covenant, tmp_path):
     """kill -9 while scoring: the older result stays whole, and a new run is not disturbed by what was left."""
     made = reports(90)

@@ -43,6 +43,7 @@ def unstated(bloc):
     return evolve(bloc, reports=tuple(evolve(report, stated={}) for report in bloc.reports))
 
 
+@pytest.mark.slow
 @SOME
 @given(BLOCS, st.booleans())
 def test_a_frame_gives_what_the_exact_fold_gives(bloc, stated):
@@ -53,6 +54,7 @@ def test_a_frame_gives_what_the_exact_fold_gives(bloc, stated):
         assert same(expected(bloc), got(scores))
 
 
+@pytest.mark.slow
 @SOME
 @given(BLOCS)
 def test_a_frame_refuses_what_a_report_is_refused_for(bloc):
@@ -71,6 +73,7 @@ def test_a_frame_refuses_what_a_report_is_refused_for(bloc):
     assert {(one.found.code, units[one.row - 1]) for one in cr.score(bloc, long).bad} == wanted
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("folder", REAL)
 def test_real_sheets_equal_the_exact_fold_line_by_line(folder):
     """The sheets of public documents give the same over columns, in wide and in long form."""
@@ -312,6 +315,7 @@ def read(column, quantity, kind=Kind.MEASURE):
     return found, {row: why.code for row, _, why in cells.wrong}
 
 
+@pytest.mark.slow
 @settings(max_examples=200, deadline=None)
 @given(COLUMNS, KINDS, st.integers(0, 3))
 def test_a_column_is_read_as_its_cells_are(column, quantity, start):
@@ -344,6 +348,7 @@ def test_a_mark_is_a_yes_or_a_reason():
     assert read([1, 0, 2], SWITCH, Kind.WAIVER) == ([1, 0, None], {2: "E156"})
 
 
+@pytest.mark.slow
 @given(st.lists(st.tuples(st.integers(-(10**9), 10**9), st.sampled_from([1, 2, 3, 5, 7, 8, 40, 1000, 2**18, 5**18])), min_size=1), st.booleans())
 @settings(deadline=None)
 def test_text_of_results_is_exact(pairs, many):

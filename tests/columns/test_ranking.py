@@ -3,6 +3,7 @@
 from fractions import Fraction
 
 import polars as pl
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from tests.support.standings import rank
@@ -60,6 +61,7 @@ def table_of(units, ranking):
     return pl.DataFrame({"bloc": blocs, RANKED: True, LOW: ends[0], HIGH: ends[1], f"{TIE}0": ties[0], f"{TIE}1": ties[1]})
 
 
+@pytest.mark.slow
 @settings(max_examples=100, deadline=None)
 @given(st.lists(UNITS, min_size=1, max_size=9), st.sampled_from(Method), st.sampled_from([None, 0, 1]), st.booleans())
 def test_ranks_are_those_of_standing(units, method, decimals, listed):

@@ -10,6 +10,8 @@ from fuzz.kinds import KINDS
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.slow
+
 HERE = Path(__file__).parent
 LESSONS = tomllib.loads((HERE / "lessons.toml").read_text(encoding="utf-8"))
 EACH = 3

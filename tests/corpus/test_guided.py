@@ -10,6 +10,8 @@ from fuzz.blocs import ROOT
 from fuzz.guided import changed, seeds, split
 from fuzz.kinds import KINDS
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def atheris(monkeypatch):

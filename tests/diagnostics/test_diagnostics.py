@@ -128,6 +128,7 @@ def test_every_code_has_a_folder_or_a_reason() -> None:
     assert covered | ELSEWHERE.keys() == {code for code in catalogue() if code[0] in "EW"}
 
 
+@pytest.mark.slow
 def test_the_command_line_prints_every_place(capsys: pytest.CaptureFixture[str]) -> None:
     """`check` of a folder of folders names every error of all of them in one run, and fails."""
     assert run(["check", str(HERE), "--lang", "vi"]) == 1

@@ -55,6 +55,7 @@ CASES = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("folder", "way"), CASES)
 def test_a_remedy_mends_what_it_was_told_for(folder: Path, way: str, tmp_path: Path) -> None:
     """What was told is gone, nothing new is told, and only those totals change that are meant to."""

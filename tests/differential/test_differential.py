@@ -6,6 +6,8 @@ import pytest
 
 from .covenants import differences, draw
 
+pytestmark = pytest.mark.slow
+
 COVENANTS, ROWS, PART = 60, 203, 15
 
 

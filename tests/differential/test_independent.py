@@ -7,10 +7,13 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 import polars as pl
+import pytest
 from tests.differential.independent import Unit, score
 from tests.differential.random_blocs import Writer
 
 import covenant_rules as cr
+
+pytestmark = pytest.mark.slow
 
 COLUMNS = ("unit", "measure", "value", "note")
 YEARS = 8  # reports for each sheet: a sheet takes longer to read than to score

@@ -14,6 +14,8 @@ from covenant_rules.sheet.bloc import fill
 
 from .covenants import ends_of, known_of
 
+pytestmark = pytest.mark.slow
+
 SPECS = Path(__file__).parents[2] / "specs"
 FOLDERS = sorted(path.parent for path in SPECS.rglob("covenant.yaml"))
 

@@ -6,6 +6,8 @@ import pytest
 
 from .pages import DOCS, Reader, blocks
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("name", ["columns.md", "vi/theo-cot.md"])
 def test_the_page_about_columns_is_true(tmp_path, monkeypatch, name):

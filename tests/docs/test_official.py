@@ -6,6 +6,8 @@ import pytest
 from .official import do, steps
 from .pages import DOCS, Reader
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("name", ["one-year.md", "vi/mot-nam-thi-dua.md"])
 def test_the_year_of_an_official_is_true(name, tmp_path):

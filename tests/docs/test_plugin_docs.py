@@ -18,6 +18,8 @@ from covenant_rules.text.diagnostics import CovenantError, catalogue
 
 from .pages import DOCS, ROOT, Reader, blocks
 
+pytestmark = pytest.mark.slow
+
 PAGES = [*DOCS.glob("*.md"), *(DOCS / "vi").glob("*.md")]
 REFERENCE = (DOCS / "plugin-reference.md").read_text(encoding="utf-8")
 CODE = re.compile(r"`([^`]+)`")

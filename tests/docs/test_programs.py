@@ -12,6 +12,8 @@ import pytest
 
 from .pages import ROOT
 
+pytestmark = pytest.mark.slow
+
 PROJECT = """
 import json, sys
 from pathlib import Path

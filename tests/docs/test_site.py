@@ -15,6 +15,8 @@ from covenant_rules.text.diagnostics import catalogue
 
 from .pages import DOCS, Reader, blocks
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from attrs import evolve
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -26,6 +27,7 @@ HEAD = ("TT", "Nội dung", "Điểm chuẩn", "Thưởng", "Trừ", "Cách ch�
 ROWS = st.lists(st.tuples(*map(st.sampled_from, (NUMBERS, WORDS, POINTS, CELLS, CELLS, WAYS))), min_size=1, max_size=15)
 
 
+@pytest.mark.slow
 @settings(max_examples=40, deadline=None)
 @given(ROWS)
 def test_a_draft_of_any_rows_loads(tmp_path_factory, rows):

@@ -160,6 +160,7 @@ def test_numbers_say_what_stands_under_what(numbers, around):
     assert " ".join(found(top)).replace("1.1.", "1.") == around.replace("_", " ")
 
 
+@pytest.mark.slow
 def test_the_real_table(tmp_path, capsys):
     folder = imported(shared_file(REAL), tmp_path / "khoi")
     covenant = load(folder).covenant
@@ -187,6 +188,7 @@ def test_the_real_table(tmp_path, capsys):
     assert sum(str(cell).startswith("CHƯA RÕ: ") for row in rows for cell in row) == 7
 
 
+@pytest.mark.slow
 def test_the_yaml_for_those_who_ask_for_it_says_the_same(tmp_path):
     """The sheet is that of the workbook; its comments are the remarks."""
     found, written = (
@@ -197,6 +199,7 @@ def test_the_yaml_for_those_who_ask_for_it_says_the_same(tmp_path):
     assert (tmp_path / "yaml/covenant.yaml").read_text(encoding="utf-8").count("CHƯA RÕ: ") == 7
 
 
+@pytest.mark.slow
 def test_a_form_of_the_real_table_scores_as_by_hand(tmp_path):
     answers = {
         "a1.1": 2, "a1.2": 2,  # 2 × 0.5 + 2 × 0.5 = 2, at most 1.5
@@ -214,6 +217,7 @@ def test_a_form_of_the_real_table_scores_as_by_hand(tmp_path):
     )
 
 
+@pytest.mark.slow
 def test_a_landscape_table_with_merged_heads(tmp_path, capsys):
     folder = imported(tables.landscape(tmp_path / "bang.docx"), tmp_path / "khoi")
 
@@ -319,6 +323,7 @@ def test_what_a_cell_holds_writes_no_yaml(tmp_path):
     assert second.title.vi == "yes"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["import.md", "vi/nhap-bang-diem.md"])
 def test_the_pages_about_tables_are_true(tmp_path, monkeypatch, name):
     monkeypatch.chdir(tmp_path)

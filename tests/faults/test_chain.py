@@ -18,6 +18,8 @@ from covenant_rules.records.replay import make
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import SpecError
 
+pytestmark = pytest.mark.slow
+
 WRITERS, EACH = 8, 12
 WRITER = """
 import sys

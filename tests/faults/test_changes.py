@@ -10,6 +10,8 @@ from fuzz.blocs import put_bloc
 from covenant_rules.cli import run
 from covenant_rules.columns.scorer import Scorer
 
+pytestmark = pytest.mark.slow
+
 ILLUSTRATION = Path(__file__).parents[2] / "specs" / "kien-giang" / "khoi-1" / "2017-illustration"
 
 

@@ -5,6 +5,8 @@ import re
 import pytest
 from fuzz import commands
 
+pytestmark = pytest.mark.slow
+
 
 def test_commands_agree_on_random_bloc_years(capsys: pytest.CaptureFixture[str]) -> None:
     """What one command says of a bloc-year, no other contradicts, and none ends as a defect."""

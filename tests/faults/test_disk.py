@@ -11,6 +11,8 @@ from fuzz.blocs import put_bloc
 
 from covenant_rules.cli import run
 
+pytestmark = pytest.mark.slow
+
 LIMITED = """
 import resource, signal, sys
 sys.dont_write_bytecode = True  # half a file of bytecode would break every later process

@@ -15,6 +15,8 @@ import pytest
 from fuzz.blocs import HEAD, put_bloc
 from tests.support.patience import SECONDS
 
+pytestmark = pytest.mark.slow
+
 MEGABYTES, LETTERS = 500, 4_000
 SIZE = 1_950_000  # bytes of a table: about what an honest one of 5,000 units has
 

@@ -14,6 +14,8 @@ from covenant_rules.records import record as form
 from covenant_rules.records.chain import read_record, records_of
 from covenant_rules.records.record import LARGEST, RecordError, read, write
 
+pytestmark = pytest.mark.slow
+
 SIZE = LARGEST - 100_000  # of what a stranger fills in; the rest of a record is small
 
 

@@ -17,6 +17,8 @@ from covenant_rules.cli import run
 from covenant_rules.output.data.standings import safe
 from covenant_rules.records.record import read, write
 
+pytestmark = pytest.mark.slow
+
 LIVE = ["=1+1", "+1+1", "-1+1", "@SUM(A1:A9)", "\t=1+1", "\r=1+1", "=cmd|' /C calc'!A0", "=HYPERLINK(A1)", "＝1+1"]
 STARTERS = tuple("=+-@\t\r\n＝＋－＠")
 

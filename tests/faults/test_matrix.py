@@ -7,6 +7,8 @@ import pytest
 from fuzz.blocs import ROOT
 from fuzz.matrix import QUICK, compare
 
+pytestmark = pytest.mark.slow
+
 
 def test_one_digest_in_every_surrounding():
     """Other hash seeds, locales, time zones and -O change no byte of any output."""

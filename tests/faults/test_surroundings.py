@@ -18,6 +18,8 @@ from covenant_rules.files.loader import load
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.standing import score
 
+pytestmark = pytest.mark.slow
+
 SOURCE = ROOT / "src" / "covenant_rules"
 COMMAND = "import sys; from covenant_rules.cli import main; sys.exit(main())"
 

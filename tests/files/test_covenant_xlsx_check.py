@@ -81,6 +81,7 @@ def test_a_sheet_that_excel_saved_is_still_right(folder):
     assert "80" in str(line)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("cells", "code", "place"),
     [
@@ -103,6 +104,7 @@ def test_an_error_is_told_by_its_cell(folder, cells, code, place):
     assert (code, f"Bảng điểm!{place}") in edited(folder, **cells)
 
 
+@pytest.mark.slow
 def test_columns_may_be_moved_and_remarks_added(folder):
     """The first row, which is hidden, says what a column holds; one without a key is passed over."""
     before = inspect(Files.of(folder), CORE).bloc.covenant.contents
@@ -176,6 +178,7 @@ def award(condition):
     return {SORT: "Khen thưởng", TITLE: "Cờ", "Điều kiện": condition, "Số suất": "không giới hạn"}
 
 
+@pytest.mark.slow
 def test_names_alone_make_units_and_awards(folder):
     """Whoever has no ids is called by name; a commune that was merged in July has its day and its parts."""
     units = [

@@ -50,6 +50,7 @@ def there_and_back(texts, registry, folder, language="vi"):
     return found
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("bloc", "language"),
     [(path, language) for path in BLOCS for language in ("vi", "en")[: 1 + (path / PARTS[2]).exists()]],
@@ -61,6 +62,7 @@ def test_every_real_bloc_is_the_same_in_a_workbook(bloc, language, tmp_path):
     assert first == second == third
 
 
+@pytest.mark.slow
 @settings(max_examples=examples(300), deadline=None)
 @given(some.covenants())
 def test_every_sheet_is_the_same_in_a_workbook(tmp_path_factory, covenant):

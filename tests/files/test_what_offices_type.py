@@ -191,6 +191,7 @@ def test_a_decimal_comma_parts_no_number(folder, door, text):
     assert answer(folder, rows, door) == ["E507"]
 
 
+@pytest.mark.slow
 @every_door
 @both_forms
 @pytest.mark.parametrize(

@@ -42,6 +42,7 @@ def test_what_decides_on_a_class_is_asked_too():
     assert [row.key for row in last.rows if row.kind == "measure"] == ["assigned", "done", "beyond"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("locale", ["vi_VN.UTF-8", "en_US.UTF-8", "C"])
 def test_papers_are_vietnamese_on_every_machine(folder, tmp_path, monkeypatch, locale):
     """Forms, workbooks of results and minutes are Vietnamese unless --lang en is said."""

@@ -194,6 +194,7 @@ def other_workbook() -> bytes:
     return person.saved(book)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [*OF_FILE, *OF_FORM])
 def test_damage_is_told_at_its_cell(folder, blank, name):
     """Each damage gives its own diagnostics at the very sheet and cell, and no other error."""

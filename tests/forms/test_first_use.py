@@ -60,6 +60,7 @@ def forms(tmp_path_factory):
     return folder
 
 
+@pytest.mark.slow
 def test_forms_give_what_the_table_gives(forms, capsys):
     """Six filled forms are the same report as the table of the bloc: same points, ranks, bonuses and penalties."""
     assert run(["score", str(BLOC), "--format", "csv"]) == 0
@@ -68,6 +69,7 @@ def test_forms_give_what_the_table_gives(forms, capsys):
     assert capsys.readouterr().out == from_table
 
 
+@pytest.mark.slow
 def test_the_papers_of_the_meeting(forms, tmp_path, capsys):
     """Page, workbook and minutes are written from the forms, and name the first place as the source prints it."""
     for kind in ("html", "xlsx", "docx"):
@@ -82,6 +84,7 @@ def test_the_papers_of_the_meeting(forms, tmp_path, capsys):
     assert "- Cờ thi đua của UBND tỉnh: Công an tỉnh Kiên Giang" in [one.text for one in minutes.paragraphs]
 
 
+@pytest.mark.slow
 def test_a_stated_figure_is_named_and_keeps_its_digits_in_line(forms, tmp_path, capsys):
     """Points that three reports state for content 3 are named as such; their mark does not shift the digits."""
     assert run(["score", str(BLOC), "--reports", str(forms), "--lang", "vi", "--out", str(tmp_path / "b.docx")]) == 0
@@ -108,6 +111,7 @@ def test_rows_grow_with_what_is_typed(kind, tmp_path, capsys):
     assert not [page for page in pages if b"customHeight" in page]
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(shutil.which("soffice") is None, reason="LibreOffice is not there")
 def test_a_form_that_libreoffice_saved_is_read(tmp_path):
     """A form that LibreOffice opened and saved anew holds the same figures at the same cells."""

@@ -22,6 +22,7 @@ def type_in(path, text):
     book.save(path)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["forms.md", "vi/bieu-mau.md"])
 def test_the_pages_about_forms_are_true(tmp_path, monkeypatch, name):
     """Forms are made, filled and read as the page shows, in its language."""

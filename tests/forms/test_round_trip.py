@@ -5,6 +5,7 @@ from __future__ import annotations
 import tempfile
 from pathlib import Path
 
+import pytest
 from attrs import evolve
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -49,6 +50,7 @@ def read_back(bloc: Bloc, data: bytes) -> dict[str, Report]:
     return again.at("final")
 
 
+@pytest.mark.slow
 @SOME
 @given(st.data(), some.blocs(complete=False), st.sampled_from(["vi", "en"]))
 def test_what_is_filled_in_beforehand_comes_back(data, bloc, language):
@@ -63,6 +65,7 @@ def test_what_is_filled_in_beforehand_comes_back(data, bloc, language):
     assert again == {report.unit: report for report in reports}
 
 
+@pytest.mark.slow
 @SOME
 @given(st.data(), some.blocs(complete=False), st.sampled_from(["vi", "en"]))
 def test_what_a_person_fills_in_comes_back(data, bloc, language):

@@ -138,6 +138,7 @@ def test_known_roots(value: str, degree: int, decimals: int, printed: str) -> No
     assert root(Fraction(value), degree, decimals) == Fraction(printed)
 
 
+@pytest.mark.slow
 @given(values=st.lists(POSITIVE, min_size=2, max_size=6), decimals=DECIMALS)
 @example(values=[LEAST, 1 - LEAST, Fraction(1), 1 + LEAST, MOST], decimals=3)
 def test_neither_function_ever_falls(values: list[Fraction], decimals: int) -> None:

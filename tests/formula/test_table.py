@@ -177,6 +177,7 @@ def test_a_decision_table_with_otherwise_is_complete_in_any_size():
     assert coverage(made, dict.fromkeys(columns, PERCENT), in_order=True).uncovered == ()
 
 
+@pytest.mark.slow
 def test_a_table_of_one_column_is_proved_in_any_length():
     """Ten thousand bands are read in the order of their values; the one that is missing is named."""
     count, missing = Quantity("count", low=0, high=10_000), 7_777

@@ -108,6 +108,7 @@ def test_conditions_are_told_as_people_say_them():
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bloc", ["rule-forms", "kien-giang", "tien-giang"])
 def test_every_answer_has_one_worth_and_it_is_the_score(bloc):
     """At, beside and between all limits the pieces give what the formula gives; no answer is in two of them."""

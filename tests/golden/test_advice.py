@@ -12,6 +12,7 @@ GOLDEN = Path(__file__).parent / "advice"
 ASKED = ("--gains", "--reasons", "--goal-total", "930", "--goal-rank", "1")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("unit", ["cong-an-tinh", "toa-an"])
 @pytest.mark.parametrize("language", ["vi", "en"])
 def test_advice_is_read_as_committed(unit, language, capsys):
@@ -25,6 +26,7 @@ def test_advice_is_read_as_committed(unit, language, capsys):
     assert whole.removeprefix(account).lstrip("\n") == expected
 
 
+@pytest.mark.slow
 def test_advice_for_programs_stands_beside_the_account(capsys):
     """The JSON document has the account and, where asked for, gains, goals and reasons; else none."""
     assert run(["explain", str(FOLDER), "toa-an", "--format", "json", *ASKED]) == 0

@@ -61,6 +61,7 @@ def test_what_is_told(case: str, language: Language, update_golden: bool) -> Non
     assert text == golden.read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("folder", sorted({folder for folder, *_ in CASES.values()}))
 def test_what_is_concluded_is_recorded_and_verified(folder: str) -> None:
     """The record of every folder, with its awards, is computed again from itself alone."""
@@ -147,6 +148,7 @@ def test_what_cannot_be_answered_is_said(
     assert f"[{code}]" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_a_record_holds_the_conclusions(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """`record` keeps who gets what; `verify` recomputes it, and names what differs."""
     from covenant_rules.records.record import Record, read, write

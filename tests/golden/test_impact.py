@@ -60,6 +60,7 @@ def test_three_differences_of_the_demo_are_named_and_carry_every_moved_point(edi
     assert [change["points"] for change in found["changes"][1]["moves"].values()].count("-2") >= 5
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["vi", "en"])
 def test_the_table_names_the_changes_within_80_columns(edited, capsys, language):
     """A reader sees each change with both values, in either language, and the order that decides."""

@@ -78,6 +78,7 @@ def test_check_finds_no_error_and_names_the_missing_ten_points(folder):
     assert scale.message("en") == "the contents add up to 950 (bonus 40), the scale says 1000"
 
 
+@pytest.mark.slow
 def test_targets_that_no_document_prints_are_all_that_registrations_lack():
     """Each target left open is named with its unit: the pupils' programme ("vượt 20%"), and 887 of 997 cases."""
 

@@ -45,6 +45,7 @@ def month_of(who: str, month: int) -> F:
     return common + 70 * sum(parts) / len(parts)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("who", "months"),
     [
@@ -98,6 +99,7 @@ def test_the_gap_of_article_8_is_named() -> None:
     assert "70" in found.message("en")
 
 
+@pytest.mark.slow
 def test_the_slip_of_the_year_is_ready_to_sign(tmp_path: Path) -> None:
     """Form 02 of Appendix II: twelve months, the mean, and the class ticked; a month of illness says why it is left out."""
     out = tmp_path / "phieu.docx"
@@ -156,6 +158,7 @@ def test_the_account_cites_article_document_and_edition() -> None:
     assert "Tháng 6" not in account
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("total", "class_"),
     [("90", "hoan-thanh-xuat-sac"), ("89.99", "hoan-thanh-tot"), ("70", "hoan-thanh-tot"), ("69.99", "hoan-thanh"), ("50", "hoan-thanh"), ("49.99", "khong-hoan-thanh")],
@@ -165,6 +168,7 @@ def test_classes_of_people_at_their_limits(total: str, class_: str) -> None:
     assert rated({"x": total, **dict.fromkeys("abcde", "80")})["x"] == class_
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("good", "best"), [(4, 0), (5, 1), (9, 1), (10, 2)])
 def test_the_share_of_the_best(good: int, best: int) -> None:
     """Article 20.5 a: of so many rated good at most 20 % are excellent; who is cut is good as well, and counted."""
@@ -172,6 +176,7 @@ def test_the_share_of_the_best(good: int, best: int) -> None:
     assert [*found.values()].count("hoan-thanh-xuat-sac") == best
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["suy-thoai", "ky-luat", "tham-nhung"])
 def test_what_bars_from_every_class_above_the_last(kind: str) -> None:
     """Article 20.4 b to d, whatever the points."""
@@ -179,6 +184,7 @@ def test_what_bars_from_every_class_above_the_last(kind: str) -> None:
     assert found["x"] == "khong-hoan-thanh"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("body", "class_"),
     [("to-chuc-xuat-sac", "hoan-thanh-xuat-sac"), ("to-chuc-tot", "hoan-thanh-tot"), ("to-chuc-khac", "hoan-thanh"), ("to-chuc-khong-hoan-thanh", "khong-hoan-thanh")],

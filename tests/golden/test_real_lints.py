@@ -3,6 +3,8 @@
 from fractions import Fraction
 from pathlib import Path
 
+import pytest
+
 import covenant_rules as cr
 from covenant_rules.files.loader import check
 from covenant_rules.rules.registry import Registry
@@ -27,6 +29,7 @@ def test_tien_giang_prints_penalties_without_a_floor_and_a_bonus_limit_out_of_re
     assert found("tien-giang/moi-truong/mau") == {*below_zero, ("W307", "d2")}
 
 
+@pytest.mark.slow
 def test_the_decree_judges_people_and_leaves_a_gap_for_bodies() -> None:
     """The common criteria are judged throughout, and Article 8 has units without a class."""
     assert found("nghi-dinh-335/2026/cong-chuc") == {("W316", "1")}
@@ -39,6 +42,7 @@ def test_kien_giang_judges_its_second_content() -> None:
     assert sheet_alone == {("W316", "2")}
 
 
+@pytest.mark.slow
 def test_kien_giang_has_criteria_that_separate_nobody() -> None:
     """With all scores final, criteria that every district or agency meets in full are named."""
     for folder, nodes in (("cum-1", {"1", "3"}), ("khoi-1", {"1", "2"})):

@@ -108,6 +108,7 @@ def test_the_page_names_no_folder(hostile):
     assert str(SPECS) not in text
 
 
+@pytest.mark.slow
 def test_the_page_is_of_moderate_size():
     """The demo's page can be sent by mail."""
     written = page(cr.score(cr.load(SPECS / "2017-illustration")), "vi")

@@ -7,6 +7,8 @@ from axe_playwright_python.sync_playwright import Axe
 from pypdf import PdfReader
 from tests.output.blocs import ATTACKS
 
+pytestmark = pytest.mark.external
+
 NAMES = ("demo", "pending", "hostile")
 OPEN_ALL = "document.querySelectorAll('details').forEach(fold => fold.open = true)"
 ONE_OPEN = """

@@ -64,6 +64,7 @@ def test_the_workbook_is_the_standings(completed):
     assert rows[0][9] == "Nội dung 3: điểm ghi sẵn, không tính từ số liệu"
 
 
+@pytest.mark.slow
 def test_a_content_has_a_column_for_every_unit(tmp_path):
     """Also the hundredth and last unit of a large bloc has its points beside each criterion."""
     units = "".join(f"  - {{unit: u{n}, title: {{vi: Đơn vị {n}, en: Unit {n}}}}}\n" for n in range(101))
@@ -102,6 +103,7 @@ def test_an_account_for_each_unit_adds_up(completed):
     assert round(sum(steps), 6) == total == 978.85
 
 
+@pytest.mark.slow
 def test_awards_have_their_sheet(completed, printed):
     """Who is proposed and who is elected stands with the reasons, met and not met."""
     rows = table(workbook(completed, "vi"), "Khen thưởng")[1:]
@@ -194,6 +196,7 @@ def texts(data: bytes) -> tuple[list[str], list[list[list[str]]]]:
     return [paragraph.text for paragraph in document.paragraphs], tables
 
 
+@pytest.mark.slow
 def test_the_minutes_have_the_standings_as_a_table(completed):
     """The table of the minutes is the standings, at the decimals of the sheet."""
     _, tables = texts(minutes(completed, "vi"))
@@ -229,6 +232,7 @@ def test_the_minutes_follow_the_form_of_a_vietnamese_document(completed):
     assert (round(section.left_margin.mm), round(section.right_margin.mm)) == (30, 15)
 
 
+@pytest.mark.slow
 def test_many_contents_stand_in_tables_of_their_own():
     """A sheet of eight contents has its totals first, then the points of each, six to a table."""
     standings = score(load(SPECS / "tien-giang" / "moi-truong" / "mau"))

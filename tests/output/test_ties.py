@@ -53,11 +53,13 @@ def recorded(folder, units):
     return record(load(tied(folder, units), registry=CORE), registry=CORE)
 
 
+@pytest.mark.slow
 def test_the_record_of_1200_equal_communes_is_read_back(tmp_path):
     """It was larger than a record may be, since every commune named all others."""
     assert len(verify(recorded(tmp_path, 1200), registry=CORE).standings) == 1200
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("paper", PAPERS)
 def test_twice_as_many_equals_take_twice_the_paper(paper, tmp_path):
     """What is the same for all is not told to each."""

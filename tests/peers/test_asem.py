@@ -11,6 +11,8 @@ from blocs import bloc_of, published
 
 from covenant_rules import Standings, score
 
+pytestmark = pytest.mark.slow
+
 # The published numbers are doubles from 0 to 100, computed in doubles: below 128 neighbouring
 # doubles lie 2^-46 apart. 64 such steps leave room for the rounding of every operation behind one
 # number (at most a scale and three means over 49 indicators), and are under 10^-12.

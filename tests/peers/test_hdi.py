@@ -11,6 +11,8 @@ from blocs import REGISTRY, bloc_of, published, report, sheet_named
 from covenant_rules import Standings, score
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 
+pytestmark = pytest.mark.slow
+
 MEASURES = ("le", "eys", "mys", "gnipc")
 
 

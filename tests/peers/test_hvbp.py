@@ -11,6 +11,8 @@ from blocs import REGISTRY, Row, bloc_of, published, report, sheet_named
 from covenant_rules import Bloc, score
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 
+pytestmark = pytest.mark.slow
+
 DOMAINS = ("clinical", "engagement", "safety", "efficiency")
 TOTAL = "total_performance_score"
 DECIMALS = 12  # of the published scores

@@ -11,6 +11,8 @@ import pytest
 
 from covenant_rules.testing.checks import CHECKS
 
+pytestmark = pytest.mark.slow
+
 FAULTY = Path(__file__).parent / "faulty"
 OTHER_STATUS = {"P142": "conflicting", "P145": "incompatible"}
 # What a formula said when its fingerprint was committed.

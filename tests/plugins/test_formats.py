@@ -6,6 +6,8 @@ import pytest
 
 from covenant_rules.cli import run
 
+pytestmark = pytest.mark.slow
+
 DEMO = Path(__file__).parents[2] / "specs/kien-giang/khoi-1/2017-illustration"
 PLACES = """
     from covenant_rules.output.formats import Format

@@ -33,6 +33,8 @@ from covenant_rules.rules.rule import Origin
 from covenant_rules.rules.sector import load_sector
 from covenant_rules.testing import checks
 
+pytestmark = pytest.mark.slow
+
 FAULTY = Path(__file__).parent / "faulty"
 WRONG_WAY = "K07 wrong_way.share"
 

@@ -15,6 +15,8 @@ from covenant_rules.cli.plugins import scaffold
 from covenant_rules.rules.registry import ALLOWED, STRICT
 from covenant_rules.text.diagnostics import CovenantError
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[2]
 QUIET = ("-q", "-p", "no:cacheprovider")
 

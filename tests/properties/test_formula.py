@@ -54,6 +54,8 @@ from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.rule import Origin, build
 from covenant_rules.text.language import Text
 
+pytestmark = pytest.mark.slow
+
 MANY = settings(max_examples=examples(1000), deadline=None)
 FEW = settings(max_examples=examples(100), deadline=None)
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from fractions import Fraction as F
 from functools import cache
 
+import pytest
 from attrs import evolve
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
@@ -16,6 +17,8 @@ from covenant_rules.analysis.goals import Goal, seek
 from covenant_rules.analysis.reasons import reasons
 from covenant_rules.scoring.scorecard import score_units
 from covenant_rules.scoring.standing import score
+
+pytestmark = pytest.mark.slow
 
 many = settings(
     max_examples=examples(300),

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from fractions import Fraction
 
+import pytest
 from attrs import evolve
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
@@ -12,6 +13,8 @@ from tests.support import strategies as some
 
 from covenant_rules.analysis.impact import impact
 from covenant_rules.sheet.covenant import Line
+
+pytestmark = pytest.mark.slow
 
 MANY = settings(max_examples=examples(60), deadline=None, suppress_health_check=[HealthCheck.too_slow, HealthCheck.data_too_large])
 NUMBERS = st.fractions(0, 20, max_denominator=4)

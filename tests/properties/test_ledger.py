@@ -6,12 +6,15 @@ from collections.abc import Mapping
 from fractions import Fraction
 from typing import Any
 
+import pytest
 from hypothesis import HealthCheck, given, settings
 from tests.properties.effort import examples
 from tests.support import strategies
 
 from covenant_rules.scoring.scorecard import Status
 from covenant_rules.scoring.standing import score
+
+pytestmark = pytest.mark.slow
 
 many = settings(
     max_examples=examples(300), deadline=None, suppress_health_check=[HealthCheck.too_slow, HealthCheck.data_too_large]

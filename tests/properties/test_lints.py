@@ -23,6 +23,8 @@ from covenant_rules.files.loader import check
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import Diagnostic
 
+pytestmark = pytest.mark.slow
+
 CORE = Registry.of()
 Sheet = dict[str, Any]
 

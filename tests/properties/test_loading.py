@@ -12,6 +12,7 @@ from io import StringIO
 import pandas
 import polars
 import pyarrow
+import pytest
 from attrs import evolve
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -28,6 +29,8 @@ from covenant_rules.sheet.caps import Limits
 from covenant_rules.sheet.covenant import Combine, Line
 
 from . import writing
+
+pytestmark = pytest.mark.slow
 
 MANY = settings(max_examples=examples(1000), deadline=None)
 SMALL = some.covenants(largest=1)

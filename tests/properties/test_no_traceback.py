@@ -22,6 +22,8 @@ from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.standing import score
 from covenant_rules.text.diagnostics import CovenantError
 
+pytestmark = pytest.mark.slow
+
 CORE = Registry.of()
 
 SHEET = """covenant: vi-du

@@ -20,6 +20,8 @@ from covenant_rules.records.record import Record, RecordError, read, write
 from covenant_rules.records.replay import make, recompute
 from covenant_rules.rules.registry import Registry
 
+pytestmark = pytest.mark.slow
+
 CORE = Registry.of()
 
 HEAD = """covenant: thu

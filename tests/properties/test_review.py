@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from itertools import pairwise
 
+import pytest
 from attrs import evolve
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
@@ -12,6 +13,8 @@ from tests.support import strategies
 
 from covenant_rules.analysis.review import review
 from covenant_rules.formula.interval import Interval
+
+pytestmark = pytest.mark.slow
 
 many = settings(
     max_examples=examples(120), deadline=None, suppress_health_check=[HealthCheck.too_slow, HealthCheck.data_too_large]

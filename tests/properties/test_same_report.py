@@ -31,6 +31,8 @@ from covenant_rules.sheet.bloc import Report, Waiver
 
 from .effort import examples
 
+pytestmark = pytest.mark.slow
+
 SHEET = """\
 measures:
   files: {title: {vi: Hồ sơ, en: Files}, unit: count, low: 0, high: 2000000}

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from fractions import Fraction
 
+import pytest
 from attrs import evolve
 from hypothesis import HealthCheck, assume, given, settings
 from hypothesis import strategies as st
@@ -33,6 +34,8 @@ from covenant_rules.sheet.switches import Role, at_period, role_of
 from covenant_rules.text.language import Text
 
 from .reference import reference, round_by
+
+pytestmark = pytest.mark.slow
 
 MANY = settings(max_examples=examples(1000), deadline=None, suppress_health_check=[HealthCheck.too_slow, HealthCheck.data_too_large])
 COMPLETE = some.blocs(complete=True)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from fractions import Fraction
 from itertools import pairwise
 
+import pytest
 from attrs import evolve
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -27,6 +28,8 @@ from covenant_rules.sheet.covenant import (
     TieBreaker,
 )
 from covenant_rules.text.language import Text
+
+pytestmark = pytest.mark.slow
 
 MANY = settings(max_examples=examples(1000), deadline=None)
 TIES = st.integers(0, 3).map(lambda n: Fraction(n, 2))

@@ -83,6 +83,7 @@ def test_public_names():
         covenant_rules.scores
 
 
+@pytest.mark.slow
 def test_no_float_in_the_arithmetic():
     """No module writes a float literal, but the one whose machine numbers have proved errors."""
     floats = [

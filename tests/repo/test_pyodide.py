@@ -9,6 +9,8 @@ import pytest
 
 import covenant_rules as cr
 
+pytestmark = pytest.mark.external
+
 ROOT = Path(__file__).parents[2]
 
 

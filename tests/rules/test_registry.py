@@ -92,6 +92,7 @@ def test_a_faulty_plugin_is_named_with_its_own_error(name, install):
     assert (found.origin.package, found.origin.version) == ("covenant-rules-wards", "1.0")
 
 
+@pytest.mark.slow
 def test_a_plugin_that_blocks_is_given_up(install, monkeypatch):
     """A plugin that waits for ever is failed after the time it is given; the others load."""
     monkeypatch.setenv("COVENANT_RULES_PLUGIN_SECONDS", "1")
@@ -109,6 +110,7 @@ while True:
 """
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(os.name != "posix", reason="alarms of POSIX")
 def test_a_plugin_that_passes_over_every_error_is_given_up(install, monkeypatch, capfd):
     """A loop that tries again whatever happens is ended too, and nothing is said but why."""

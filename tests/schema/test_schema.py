@@ -88,6 +88,7 @@ def said(name: str, value, *, core: bool = False) -> list[str]:
 REAL = [path for name in NAMES for path in sorted((ROOT / "specs").rglob(f"{name}.yaml"))]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", REAL, ids=lambda path: str(path.relative_to(ROOT / "specs")))
 def test_every_real_file_is_accepted(path: Path) -> None:
     """No sheet and no registration of a real bloc is underlined in an editor."""
@@ -100,6 +101,7 @@ def faults(folder: Path, name: str) -> set[str]:
     return {code for code, place, *_ in map(str.split, lines) if place.startswith(f"{name}.yaml") and code[0] == "E"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_what_is_wrong_in_shape_is_refused_and_nothing_else(name: str) -> None:
     """Of the corpus of broken files, an editor underlines those whose shape is wrong."""
@@ -131,6 +133,7 @@ MANY = settings(
 )
 
 
+@pytest.mark.slow
 @MANY
 @given(strategies.covenants())
 def test_a_generated_sheet_is_accepted(covenant) -> None:
@@ -163,6 +166,7 @@ def changed(data, value):
         around[path[-1]] = deepcopy(data.draw(st.sampled_from(OTHERS)))  # later draws change what is inside
 
 
+@pytest.mark.slow
 @MANY
 @given(strategies.covenants(), st.data())
 def test_schema_and_loader_judge_a_changed_sheet_alike(tmp_path, covenant, data) -> None:
@@ -240,6 +244,7 @@ def test_the_policy_of_every_key_uses_every_key() -> None:
     assert keys - written == {"at_most"} - written
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("section", SECTIONS)
 def test_schema_and_loader_judge_every_change_of_a_policy_alike(section) -> None:
     """Each value of the policy of every key taken away, and changed into each of some others: both judge alike."""

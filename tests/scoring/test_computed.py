@@ -212,6 +212,7 @@ def test_a_median_of_dozens_of_marks_is_refused(marks: int) -> None:
     assert [one.code for one in refused.value.diagnostics] == ["E259"]
 
 
+@pytest.mark.slow
 def test_measures_computed_from_computed_ones_have_an_end() -> None:
     """A thousand means, each of the one before, are refused where they become too deep."""
     chain = "".join(f"  m{n + 1}: {{title: m, from: {{mean: [m{n}, late]}}}}\n" for n in range(1000))
