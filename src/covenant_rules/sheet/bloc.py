@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from fractions import Fraction
+from functools import cached_property
 from hashlib import sha256
 from typing import TYPE_CHECKING
 
@@ -13,10 +14,12 @@ from attrs import evolve, field, frozen
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Exact, Measure, Quantity, exact
 from covenant_rules.sheet.covenant import Combine, Covenant, Criterion, Dates, Item, Line, lines_of
+from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic, did_you_mean
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text, exact_text, unmarked
+from covenant_rules.text.memo import once_per_value
 
 if TYPE_CHECKING:
     from covenant_rules.sheet.policy import Policy
@@ -32,11 +35,13 @@ class Waiver:
 
 def _numbers(given: Mapping[str, Exact]) -> Mapping[str, Fraction]:
     """Return what a program put into a report as exact numbers."""
+    if set(map(type, given.values())) <= {Fraction}:
+        return FrozenDict(given)  # type: ignore[arg-type]
     return FrozenDict({name: exact(value) for name, value in given.items()})
 
 
 @frozen
-class Report:
+class Report(AddedFields):
     """The evidence of one unit at one stage.
 
     Attributes:
@@ -49,6 +54,7 @@ class Report:
         places: where each of these stands, as `file:line`, by the name in the column of the measure.
         self_scores: the points that the unit gives itself, by criterion: no evidence, never counted.
         agreed: which of the *stated* points a meeting agreed on beyond what the sheet gives, and who decided.
+        bloc: the bloc that the report names for its unit.
     """
 
     unit: str
@@ -64,6 +70,7 @@ class Report:
         factory=dict, hash=False, converter=_numbers, kw_only=True
     )
     agreed: Mapping[str, str] = field(factory=dict, hash=False, kw_only=True)
+    bloc: str | None = field(default=None, kw_only=True)
 
     def __repr__(self) -> str:
         """Return whose report it is, of which stage, and how much it says."""
@@ -79,6 +86,8 @@ class Report:
         rows += [f"invalid:{key}={reason}" for key, reason in self.invalid.items()]
         rows += [f"waiver:{key}={w.authority}|{w.reason}" for key, w in self.waivers.items()]
         rows += [f"not_applicable:{key}={reason}" for key, reason in self.not_applicable.items()]
+        if self.bloc:
+            rows.append(f"bloc:={self.bloc}")
         return "\n".join([f"{self.unit} {self.stage}", *sorted(rows)])
 
 
@@ -106,7 +115,7 @@ class Filling:
 
 
 @frozen
-class Registration:
+class Registration(AddedFields):
     """A unit of the bloc with what it signed.
 
     Attributes:
@@ -117,6 +126,9 @@ class Registration:
         active: the days on which the unit existed.
         merged_from: the units that were merged into it; *former_names* are their titles, where they are known.
         places: where each target stands, as `file:line`.
+        bloc: the bloc within which it is ranked, where several blocs share the covenant.
+        posts: the post that it holds, by period; under None where the year has no periods.
+        shares: the per cent that it took over of each former unit that was divided.
     """
 
     unit: str
@@ -130,15 +142,25 @@ class Registration:
     merged_from: tuple[str, ...] = ()
     former_names: Mapping[str, Text] = field(factory=dict, hash=False)
     places: Mapping[tuple[str, str], str] = field(factory=dict, eq=False, repr=False)
+    bloc: str | None = field(default=None, kw_only=True)
+    posts: Mapping[str | None, str] = field(factory=FrozenDict, hash=False, kw_only=True)
+    shares: Mapping[str, Fraction] = field(factory=FrozenDict, hash=False, kw_only=True)
 
 
 def fill(covenant: Covenant, registration: Registration) -> Covenant:
     """Return the sheet as one unit signed it: its slots filled with what it registered."""
     if not registration.slots:
         return covenant
+    return _filled(covenant, tuple(registration.slots.items()))
+
+
+@once_per_value
+def _filled(covenant: Covenant, slots: tuple[tuple[str, Filling], ...]) -> Covenant:
+    """Return the sheet with *slots* filled; units that filled them alike share it, and so its formula."""
+    fillings = dict(slots)
 
     def filled(criterion: Criterion) -> Criterion:
-        filling = registration.slots.get(criterion.id)
+        filling = fillings.get(criterion.id)
         if filling is None:
             return criterion
         return evolve(
@@ -258,6 +280,11 @@ class Bloc:
         """Return the sheet, the number of units, and which stages have reports."""
         units, stages = len(self.registrations), ", ".join(self.stages) or None
         return f"Bloc({self.covenant.id!r}, {self.covenant.edition!r}, {units} units, reports: {stages})"
+
+    @cached_property
+    def _memo(self) -> dict[object, object]:
+        """What `once_per_value` keeps; neither a copy nor a pickle has it."""
+        return {}
 
     @property
     def stages(self) -> tuple[str, ...]:

@@ -22,6 +22,7 @@ from covenant_rules.formula.rounding import RoundingMode  # read by cattrs
 from covenant_rules.formula.tree import Node, Symbol, symbols
 from covenant_rules.sheet.caps import NO_LIMITS, Limits
 from covenant_rules.sheet.switches import Role, role_of
+from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import SpecError, diagnostic
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text  # read by cattrs
@@ -392,7 +393,7 @@ class Period:
 
 
 @frozen
-class Covenant:
+class Covenant(AddedFields):
     """A whole sheet.
 
     Attributes:
@@ -404,6 +405,8 @@ class Covenant:
         tasks: the lists of tasks, by id.
         source: the document that the sheet is written from.
         digest: the hash of the sheet's text.
+        posts: for each post, the contents and criteria that apply only to those who hold it.
+        jurors: the measures that are marks of jurors, each with the unit that gives it, or empty for an outsider.
     """
 
     id: str
@@ -423,11 +426,18 @@ class Covenant:
     tasks: Mapping[str, TaskList] = field(factory=FrozenDict, hash=False)
     source: str | None = None
     digest: str = ""
+    posts: Mapping[str, tuple[str, ...]] = field(factory=FrozenDict, hash=False, kw_only=True)
+    jurors: Mapping[str, str] = field(factory=FrozenDict, hash=False, kw_only=True)
 
     def __repr__(self) -> str:
         """Return id, edition and size."""
         criteria = sum(1 for _ in self.criteria)
         return f"Covenant({self.id!r}, {self.edition!r}, {criteria} criteria)"
+
+    @cached_property
+    def _memo(self) -> dict[object, object]:
+        """What `once_per_value` keeps; neither a copy nor a pickle has it."""
+        return {}
 
     @property
     def period_ids(self) -> tuple[str | None, ...]:

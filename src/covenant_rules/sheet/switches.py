@@ -26,6 +26,7 @@ class Role(StrEnum):
     ABSENT = "absent"  # line whose evidence counts as nothing
     STATED = "points"  # criterion or content whose points a report states
     SLOT = "slot"  # criterion, part: a slot that the unit has not filled
+    PRESENT = "present"  # measure: whether the juror who gives this mark has a say
     BLOC = "bloc"  # aggregate, measure
 
 
@@ -51,7 +52,9 @@ def _named_at(period: str, node: Node) -> Node:
     role, key = role_of(node.name)
     if role is Role.BLOC:
         return switch(Role.BLOC, key[0], at_period(key[1], period), quantity=node.quantity)
-    return evolve(node, name=at_period(node.name, period)) if role is None else node
+    if role in (None, Role.PRESENT):
+        return evolve(node, name=at_period(node.name, period))
+    return node
 
 
 def at_period(measure: str, period: str | None) -> str:
