@@ -5,13 +5,20 @@ from __future__ import annotations
 from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
-__all__ = ["ConformanceFailure", "conformance"]
+__all__ = ["BlocYear", "ConformanceFailure", "bloc_years", "conformance"]
 
 if TYPE_CHECKING:
     from covenant_rules.testing.kit import conformance
     from covenant_rules.testing.subject import ConformanceFailure
+    from covenant_rules.testing.years.strategy import bloc_years
+    from covenant_rules.testing.years.year import BlocYear
 
-_HOMES = {"conformance": "kit", "ConformanceFailure": "subject"}
+_HOMES = {
+    "BlocYear": "years.year",
+    "bloc_years": "years.strategy",
+    "conformance": "kit",
+    "ConformanceFailure": "subject",
+}
 
 
 def __getattr__(name: str) -> Any:

@@ -1,0 +1,1 @@
+"""Random bloc-years, drawn as the files that an office would write."""

@@ -1,0 +1,202 @@
+"""A random `covenant.yaml`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from fractions import Fraction
+
+from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.formula.rounding import RoundingMode
+from covenant_rules.testing.years.drawing import COVENANT_ID, Drawing
+from covenant_rules.testing.years.lines import WEIGHTS, draw_combination, draw_scoring
+from covenant_rules.testing.years.sources import COUNT, draw_measure
+from covenant_rules.testing.years.year import TASK_LIST, Document
+
+ROUNDING_MODES = tuple(mode.value for mode in RoundingMode)
+HALF_YEARS = {
+    "h1": {"from": "2026-01-01", "to": "2026-06-30"},
+    "h2": {"from": "2026-07-01", "to": "2026-12-31"},
+}
+
+
+def draw_covenant(drawing: Drawing, largest: int) -> Document:
+    """Return a covenant of up to *largest* contents, each of up to *largest* criteria."""
+    tape = drawing.tape
+    combine = draw_combination(drawing)
+    contents = [
+        _draw_content(drawing, str(number + 1), combine, largest)
+        for number in range(1 + tape.below(largest))
+    ]
+    covenant: Document = {
+        "covenant": COVENANT_ID,
+        "edition": "2026",
+        "title": {"vi": "Giao ước thi đua", "en": "Emulation covenant"},
+        "year": {"from": "2026-01-01", "to": "2026-12-31"},
+        "registration_due": "2026-02-15",
+        "rounding": {
+            "decimals": tape.below(3),
+            "mode": tape.of(ROUNDING_MODES),
+            "at": tape.of(("total", "content", "criterion", "line")),
+        },
+        "when_missing": tape.of(drawing.treatments),
+        "combine": combine,
+        "contents": contents,
+        **_draw_limits(drawing),
+    }
+    if drawing.uses("tasks", 6):
+        _add_task_list(drawing, covenant)
+    if tape.chance(4):
+        covenant["periods"] = _draw_periods(drawing)
+    if drawing.uses("shorthand", 3):
+        covenant["scale"] = standard_points(contents, combine)
+        covenant |= drawing.source()
+    covenant["ranking"] = _draw_ranking(drawing, covenant)
+    covenant["measures"] = dict(drawing.measures)
+    return covenant
+
+
+def nodes_of(parent: Document) -> Iterator[Document]:
+    """Yield every content and criterion under *parent*, without the headings between them."""
+    for node in parent.get("contents") or parent.get("criteria") or ():
+        if "contents" in parent or "criteria" not in node:
+            yield node
+        yield from nodes_of(node)
+
+
+def standard_points(children: Sequence[Document], combine: str) -> Fraction:
+    """Return the standard points of a node that combines *children*."""
+    points = [child["points"] for child in children]
+    return Fraction(sum(points) if combine == "sum" else max(points))
+
+
+def _draw_periods(drawing: Drawing) -> list[Document]:
+    is_dated = drawing.uses("leave") and not drawing.tape.chance(4)
+    periods = []
+    for name, days in HALF_YEARS.items():
+        period = {"id": name, "title": f"Kỳ {name}", "weight": drawing.tape.of((1, 2))}
+        if is_dated:
+            period["valid"] = days
+        periods.append(period)
+    return periods
+
+
+def _add_task_list(drawing: Drawing, covenant: Document) -> None:
+    tape = drawing.tape
+    rules = {"each_fault": tape.of((25, 50)), "none_assigned": tape.of((0, 100))}
+    covenant["tasks"] = {TASK_LIST: {"title": "Nhiệm vụ", **rules}}
+    share = tape.of(("quantity", "quality", "progress"))
+    criterion = {
+        "id": "T.1",
+        "title": "Kết quả nhiệm vụ",
+        "points": 4,
+        "rule": "core.proportional",
+        "with": {"target": 100, "exceed": "stop"},
+        "from": {"actual": f"{TASK_LIST}.{share}"},
+    }
+    content = {"id": "T", "title": "Thực hiện nhiệm vụ", "points": 4, "criteria": [criterion]}
+    covenant["contents"].append(content)
+
+
+def _draw_ranking(drawing: Drawing, covenant: Document) -> Document:
+    tape = drawing.tape
+    method = tape.of(("dense", "competition", "ordinal"))
+    node = tape.of([node["id"] for node in nodes_of(covenant)])
+    breakers: list[str | Document] = drawing.subset(
+        [
+            {"points": node},
+            {"bonus": node} if tape.chance(2) else "bonus",
+            {"penalty": node} if tape.chance(2) else "penalty",
+        ],
+        once_in=3,
+    )
+    if "periods" not in covenant and drawing.uses("computed", 5):
+        breakers.append({tape.of(("highest", "lowest")): draw_measure(drawing, COUNT).source})
+    return {
+        "method": method,
+        "precision": tape.of(("rounded", "exact", 0, 1)),
+        "ties": "listed" if method == "ordinal" else "shared",
+        "tie_breakers": breakers,
+    }
+
+
+def _draw_limits(drawing: Drawing) -> Document:
+    tape = drawing.tape
+    if not tape.chance(3):
+        return {}
+    floor = tape.number(-2, 3)
+    limits = drawing.optional(
+        bonus=[tape.number(0, 4)],
+        penalty=[tape.number(0, 4)],
+        floor=[floor],
+        ceiling=[max(floor, Fraction(0)) + tape.number(0, 4)],
+    )
+    net = drawing.optional(low=[tape.number(-4, 0)], high=[tape.number(0, 4)])
+    if net:
+        limits["net"] = net
+    return {"limits": limits} if limits else {}
+
+
+def _draw_node(drawing: Drawing, name: str, around: Sequence[str]) -> Document:
+    """Return what contents and criteria share; *around* is how their ancestors combine, top first."""
+    node: Document = {"id": name, "title": {"vi": f"Mục {name}", "en": f"Item {name}"}}
+    exemptions = ["full", "zero", "drop"]
+    if around[-1] == "sum":  # only points that are added can be scaled up
+        exemptions.append("rescale")
+    if set(around) == {"sum"}:
+        exemptions.append("rescale_sheet")
+    if around[-1] == "mean":
+        node["weight"] = drawing.tape.of(WEIGHTS)
+    if drawing.uses("shorthand"):
+        node |= drawing.source()
+    return node | drawing.optional(not_applicable=exemptions) | _draw_limits(drawing)
+
+
+def _draw_content(drawing: Drawing, name: str, around: str, largest: int) -> Document:
+    content = _draw_node(drawing, name, [around])
+    content |= drawing.optional(when_missing=drawing.treatments)
+    return content | _draw_children(drawing, name, [around], largest)
+
+
+def _draw_children(drawing: Drawing, parent: str, around: Sequence[str], largest: int) -> Document:
+    combine = draw_combination(drawing)
+    criteria: list[Document] = []
+    for number in range(1 + drawing.tape.below(largest)):
+        name = f"{parent}.{number + 1}"
+        if criteria and "rule" in criteria[-1] and drawing.tape.chance(3):
+            criteria.append(_repeat_criterion(drawing, name, criteria[-1]))
+        else:
+            criteria.append(_draw_criterion(drawing, name, [*around, combine]))
+    if combine == "sum":
+        for level in ("a", "b"):
+            if drawing.uses("nesting", 5):
+                start = drawing.tape.below(len(criteria))
+                criteria[start:] = [_heading(f"{parent}.{level}", criteria[start:])]
+    return {"points": standard_points(criteria, combine), "combine": combine, "criteria": criteria}
+
+
+def _heading(name: str, criteria: list[Document]) -> Document:
+    points = standard_points(criteria, "sum")
+    return {"id": name, "title": f"Nhóm {name}", "points": points, "criteria": criteria}
+
+
+def _repeat_criterion(drawing: Drawing, name: str, model: Document) -> Document:
+    if model["id"] in drawing.targets:
+        drawing.targets[name] = drawing.targets[model["id"]]
+    return {"id": name, "title": f"Mục {name}", "points": model["points"], "like": model["id"]}
+
+
+def _draw_criterion(drawing: Drawing, name: str, around: Sequence[str]) -> Document:
+    tape = drawing.tape
+    criterion = _draw_node(drawing, name, around)
+    points = Fraction(1 + tape.below(5))
+    criterion["points"] = points
+    criterion |= drawing.optional(8, owner=["Văn phòng"])
+    if tape.chance(6):
+        floors = drawing.optional(2, floors=[{"target": tape.number(0, 5)}])
+        return criterion | {"registered": {"unfilled": tape.of(drawing.treatments), **floors}}
+    if drawing.uses("shorthand", 5):
+        step = tape.of((Fraction(1), Fraction(1, 2), Fraction(1, 4)))
+        drawing.quantities[name] = Quantity(Unit.POINTS, 0, points, None, step=step)
+        criterion |= drawing.optional(2, when_missing=["pending"])
+        return criterion | {"graded": step, "when_invalid": tape.of(drawing.treatments)}
+    return criterion | draw_scoring(drawing, name, points, dated="not_applicable" in criterion)

@@ -1,0 +1,81 @@
+"""What the parts of one bloc-year share while they are drawn."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any, Literal, TypeVar
+
+from attrs import field, frozen
+
+from covenant_rules.formula.quantity import Quantity
+from covenant_rules.rules.registry import Registry
+from covenant_rules.testing.samples import Tape
+from covenant_rules.testing.years.year import Document
+
+T = TypeVar("T")
+
+Feature = Literal[
+    "awards",
+    "blocs",
+    "computed",
+    "forfeits",
+    "juries",
+    "leave",
+    "mergers",
+    "nesting",
+    "posts",
+    "shorthand",
+    "tasks",
+]
+
+COVENANT_ID = "sheet"
+SOURCE = "Quy chế thi đua"
+REASON = "theo quyết định của khối"
+
+
+@frozen
+class Drawing:
+    """The source of choices, and what the parts drawn so far have declared.
+
+    Attributes:
+        without: the features that this year does not use.
+        measures: the declaration of every measure, reported or computed.
+        quantities: the values that a unit may report, by measure.
+        targets: the settings that a unit registers, by line.
+        penalties: the lines that can be waived.
+    """
+
+    tape: Tape
+    registry: Registry
+    without: frozenset[Feature]
+    measures: dict[str, Document] = field(factory=dict)
+    quantities: dict[str, Quantity] = field(factory=dict)
+    targets: dict[str, dict[str, Quantity]] = field(factory=dict)
+    penalties: list[str] = field(factory=list)
+
+    def uses(self, feature: Feature, once_in: int = 1) -> bool:
+        """Decide whether to use *feature* at this place."""
+        return feature not in self.without and self.tape.chance(once_in)
+
+    def optional(self, once_in: int = 3, /, **options: Sequence[Any]) -> Document:
+        """Return some of the keys, each with one of its options."""
+        return {
+            key: self.tape.of(values)
+            for key, values in options.items()
+            if self.tape.chance(once_in)
+        }
+
+    def source(self) -> Document:
+        """Return the key `source`, now and then."""
+        return self.optional(6, source=[SOURCE])
+
+    def subset(self, items: Sequence[T], once_in: int = 2) -> list[T]:
+        """Return some of *items*, in their order."""
+        return [item for item in items if self.tape.chance(once_in)]
+
+    @property
+    def treatments(self) -> tuple[str, ...]:
+        """What the covenant may say about evidence that is missing."""
+        if "forfeits" in self.without:
+            return ("pending",)
+        return ("pending", "zero", "not_classified")

@@ -1,0 +1,69 @@
+"""Random facts of a year, as they stand under `facts:` in `awards.yaml`."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from covenant_rules.testing.years.drawing import REASON, Drawing
+from covenant_rules.testing.years.year import Document
+
+MEMBERS = 9
+
+
+def draw_facts(drawing: Drawing, units: Sequence[str]) -> Document:
+    """Return what is on record about *units*."""
+    tape = drawing.tape
+    north = drawing.subset(units)
+    south = [unit for unit in units if unit not in north and not tape.chance(4)]
+    received = {unit: tape.of(("2026-12-15", "2026-12-16")) for unit in drawing.subset(units)}
+    facts: Document = {
+        "registered": {"flag": drawing.subset(units)},
+        "violations": [
+            {"unit": unit, "kind": "ky-luat", **drawing.optional(note=[REASON]), **drawing.source()}
+            for unit in drawing.subset(units, 8)
+        ],
+        "earlier": [
+            {"unit": unit, "award": "flag", "year": year, **drawing.source()}
+            for year in (2024, 2025)
+            for unit in drawing.subset(units, 4)
+        ],
+        "reports": {"summary": received},
+        "groups": {"north": north, "south": south},
+        "staff": {unit: 1 + tape.below(3) for unit in units},
+        **drawing.optional(6, illustrative=[True]),
+    }
+    for section in drawing.subset(("withdrawn", "disqualified"), 5):
+        out = {"unit": tape.of(units), "because": REASON, "from": tape.of(("all", "flag"))}
+        facts[section] = [out | drawing.source()]
+    return facts
+
+
+def draw_people(drawing: Drawing, units: Sequence[str]) -> list[Document]:
+    """Return a few people of *units*."""
+    return [
+        {
+            "person": f"person-{number}",
+            "title": f"Người {number}",
+            "unit": drawing.tape.of(units),
+            "leader": drawing.tape.chance(2),
+        }
+        for number in (1, 2, 3)
+    ]
+
+
+def draw_count(drawing: Drawing, ballot: Document, units: Sequence[str], seats: int) -> Document:
+    """Return a possible result of *ballot*, in which a voter marks at most *seats* names."""
+    tape = drawing.tape
+    count = drawing.optional(6, illustrative=[True]) | drawing.source()
+    if tape.chance(5):
+        return count | {"stated": [tape.of(units)]}
+    papers = MEMBERS - 1 - tape.below(4)
+    count["present"] = papers
+    if ballot["written"]:
+        count["written"] = 1
+    votes_left = papers * seats
+    count["votes"] = {}
+    for unit in units:
+        count["votes"][unit] = tape.below(min(papers, votes_left) + 1)
+        votes_left -= count["votes"][unit]
+    return count

@@ -1,0 +1,194 @@
+"""Random lines of a criterion: a rule with evidence, settings, caps, gates and dates."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from fractions import Fraction
+from functools import partial
+from typing import Any
+
+from covenant_rules.formula.quantity import IN_WORDS, Quantity, like
+from covenant_rules.formula.reading import Parameter, ParameterKind, Shape
+from covenant_rules.formula.table import EVERYTHING, Table
+from covenant_rules.rules.rule import Rule
+from covenant_rules.testing import samples
+from covenant_rules.testing.years.drawing import Drawing
+from covenant_rules.testing.years.sources import draw_evidence
+from covenant_rules.testing.years.year import Document
+
+COMBINATIONS = ("sum", "mean", "best_of")
+EFFECTS = ("award", "bonus", "penalty", "veto")
+WEIGHTS = (1, 2, Fraction(1, 2))
+VALIDITIES = (
+    {"from": "2026-01-01", "to": "2026-06-30"},
+    {"from": "2026-07-01"},
+    {"to": "2025-12-31"},
+)
+
+
+def draw_combination(drawing: Drawing) -> str:
+    """Return a way to combine points, mostly the sum."""
+    return drawing.tape.of(COMBINATIONS) if drawing.tape.chance(3) else "sum"
+
+
+def draw_scoring(drawing: Drawing, name: str, points: Fraction, *, dated: bool) -> Document:
+    """Return the keys that say how the criterion or slot *name* is scored.
+
+    With *dated*, all of its award lines may be out of force.
+    """
+    tape = drawing.tape
+    scoring = drawing.optional(when_missing=drawing.treatments)
+    scoring["when_invalid"] = tape.of(drawing.treatments)
+    if drawing.uses("shorthand", 3):
+        rule = _draw_rule(drawing, "award")
+        scoring["rule"] = rule.id
+        scoring |= drawing.optional(round_to=[Fraction(1, 4)])
+        return scoring | _draw_arguments(drawing, rule, name, "award")
+
+    combine = draw_combination(drawing)
+    effects = ["award"] * tape.of((1, 1, 1, 0, 2))
+    effects += [tape.of(EFFECTS) for _ in range(tape.below(3) if effects else 1)]
+    if combine == "sum" and effects.count("award") > 1:
+        points /= 2
+    lines = {}
+    for number, effect in enumerate(effects, start=1):
+        draw = _draw_group if tape.chance(6) else _draw_line
+        line = draw(drawing, f"{name}/{number}", effect, points, dated=dated or effect != "award")
+        if combine == "mean" and effect == "award":
+            line["weight"] = tape.of(WEIGHTS)
+        lines[line.get("id", f"{name}/{number}")] = line
+    _add_gates(drawing, lines)
+    return scoring | {"combine": combine, "lines": list(lines.values())}
+
+
+def draw_number(drawing: Drawing, quantity: Quantity, least: int = 0) -> str | Fraction:
+    """Return a setting or a target within *quantity*; *least* stands in for a missing lower limit."""
+    if quantity.unit in IN_WORDS:
+        return samples.written(drawing.tape.value(quantity), quantity)
+    low = Fraction(least) if quantity.low is None else quantity.low
+    high = low + 4 if quantity.high is None else quantity.high
+    if quantity.grain is not None:
+        return drawing.tape.value(quantity.within(low, high))
+    return drawing.tape.number(low, high)
+
+
+def _draw_rule(drawing: Drawing, effect: str) -> Rule:
+    rules = list(drawing.registry.rules.values())
+    if (
+        effect != "award"
+    ):  # only of core rules do we know which settings keep them from going below 0
+        rules = [rule for rule in rules if rule.id.startswith("core.")]
+    return drawing.tape.of(rules)
+
+
+def _draw_group(
+    drawing: Drawing, name: str, effect: str, points: Fraction, *, dated: bool
+) -> Document:
+    combine = drawing.tape.of(COMBINATIONS)
+    members = [_draw_line(drawing, f"{name}.{n}", effect, points, dated=dated) for n in (1, 2)]
+    if combine == "mean":
+        members[0]["weight"] = drawing.tape.of(WEIGHTS)
+    group: Document = {combine: members}
+    if effect != "veto" and drawing.tape.chance(3):
+        group["at_most"] = drawing.tape.number(0, 4)
+    return group
+
+
+def _draw_line(
+    drawing: Drawing, name: str, effect: str, points: Fraction, *, dated: bool
+) -> Document:
+    tape = drawing.tape
+    rule = _draw_rule(drawing, effect)
+    line: Document = {effect: rule.id, "title": f"Dòng {name}"}
+    if drawing.uses("shorthand", 6):
+        name = name.replace("/", "-")
+        line["id"] = name
+        line |= drawing.source()
+    if effect in ("penalty", "veto"):
+        drawing.penalties.append(name)
+    if effect == "award" or rule.takes_points:
+        line["points"] = points
+    line |= _draw_arguments(drawing, rule, name, effect)
+    line |= drawing.optional(when_missing=drawing.treatments, when_invalid=drawing.treatments)
+    if effect != "veto":
+        line |= drawing.optional(at_most=[tape.number(0, 4)])
+        limits = (points if effect == "award" else 0, line.get("at_most", 0))
+        step = tape.of((Fraction(1, 4), Fraction(3, 10)))
+        if not any(limit % step for limit in limits):
+            line |= drawing.optional(round_to=[step])
+    if dated:
+        line |= drawing.optional(5, valid=VALIDITIES)
+    return line
+
+
+def _add_gates(drawing: Drawing, lines: Mapping[str, Document]) -> None:
+    """Let some lines wait for a sibling, which may not itself wait for anything."""
+    gates = ["full", *(name for name, line in lines.items() if "award" in line)]
+    penalties = {name: line for name, line in lines.items() if "penalty" in line}
+    for line in penalties.values():
+        line.update(drawing.optional(only_if=gates))
+    gates += [name for name, line in penalties.items() if "only_if" not in line]
+    for line in lines.values():
+        if "bonus" in line or "veto" in line:
+            line.update(drawing.optional(only_if=gates))
+
+
+def _draw_arguments(drawing: Drawing, rule: Rule, line: str, effect: str) -> Document:
+    """Return `from` and `with` of a line."""
+    names = [parameter.name for parameter in rule.evidence]
+    if rule.takes_every_evidence:
+        names = ["one", "two"][: 1 + drawing.tape.below(2)]
+    evidence = {name: draw_evidence(drawing, rule, rule.quantity_of(name)) for name in names}
+    quantities = {name: piece.quantity for name, piece in evidence.items()}
+    least = -3 if effect == "award" else 0
+    return {
+        "from": {name: piece.source for name, piece in evidence.items()},
+        "with": {
+            parameter.name: _draw_setting(drawing, parameter, quantities, line, least)
+            for parameter in rule.settings
+        },
+    }
+
+
+def _draw_setting(
+    drawing: Drawing, parameter: Parameter, evidence: Mapping[str, Quantity], line: str, least: int
+) -> Any:
+    tape = drawing.tape
+    if parameter.kind is ParameterKind.CHOICE:
+        return tape.of(parameter.choices)
+    if parameter.table is not None:
+        columns = {name: evidence[name] for name in parameter.table.evidence or evidence}
+        table = samples.table(tape, columns, (least, 3), parameter.table.shape)
+        return write_table(table, parameter.table.shape, columns)
+    quantity = parameter.quantity
+    if parameter.name == "step" and quantity.grain is None:
+        return tape.of((1, Fraction(1, 2)))  # whole marks lie on either step
+    if parameter.like is not None:
+        quantity = like(quantity, evidence[parameter.like]) or quantity
+    if quantity.low is not None and quantity.high is not None and tape.chance(4):
+        drawing.targets.setdefault(line, {})[parameter.name] = quantity
+        return "registered"
+    return draw_number(drawing, quantity, least)
+
+
+def write_table(table: Table, shape: Shape, columns: Mapping[str, Quantity]) -> Any:
+    """Return *table* as a covenant writes it under `with:`."""
+    rows: list[Document] = []
+    for row in table.rows:
+        bands = {
+            name: band.written(partial(samples.written, quantity=columns[name]))
+            for name, band in zip(columns, row.bands, strict=True)
+            if band != EVERYTHING
+        }
+        rows.append({"when": bands, "points": row.points})
+    rest = {} if table.otherwise is None else {"otherwise": table.otherwise}
+    if shape is Shape.DECISION:
+        return [*rows, rest] if rest else rows
+    nested: Document = {}
+    for entry in rows:
+        outer, *inner = entry["when"].values()
+        if inner:
+            nested.setdefault(outer, {})[inner[0]] = entry["points"]
+        else:
+            nested[outer] = entry["points"]
+    return nested | rest

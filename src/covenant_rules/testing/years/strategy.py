@@ -1,0 +1,87 @@
+"""The strategy for whole bloc-years."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from functools import partial
+from random import Random
+from typing import get_args
+
+from hypothesis import strategies as st
+
+from covenant_rules.rules.registry import Registry
+from covenant_rules.rules.sector import Sector
+from covenant_rules.testing.samples import Tape, drawn
+from covenant_rules.testing.years.covenant import draw_covenant
+from covenant_rules.testing.years.drawing import Drawing, Feature
+from covenant_rules.testing.years.policy import draw_policy
+from covenant_rules.testing.years.registrations import draw_registrations
+from covenant_rules.testing.years.reports import draw_reports
+from covenant_rules.testing.years.withholding import withhold
+from covenant_rules.testing.years.year import BlocYear
+
+
+def bloc_years(
+    *sectors: Sector,
+    units: int | None = None,
+    complete: bool = True,
+    without: Collection[Feature] = (),
+) -> st.SearchStrategy[BlocYear]:
+    """Return a Hypothesis strategy for small bloc-years in which all features of the files meet.
+
+    Every year loads without an error. Its numbers are small, so ties and thresholds are met often.
+
+    Args:
+        sectors: sectors whose rules and profiles are drawn beside those of `core`.
+        units: how many units a year has; by default two to four.
+        complete: whether everything is there. Otherwise figures, targets, slots, reports and
+            ballots are withheld at random.
+        without: features to leave out, such as `awards` or `mergers`.
+
+    Raises:
+        ValueError: *without* names no feature, or *units* is below one.
+
+    >>> from hypothesis import given, settings
+    >>> import covenant_rules as cr
+    >>> @settings(max_examples=3, deadline=None, database=None)
+    ... @given(bloc_years(units=2))
+    ... def test_every_unit_has_a_result(year):
+    ...     assert len(cr.score(year.load())) == 2
+    >>> test_every_unit_has_a_result()
+    """
+    features = get_args(Feature)
+    if not set(without) <= set(features):
+        raise ValueError(f"`without` is {without!r}; it takes a list of: {', '.join(features)}")
+    if units is not None and units < 1:
+        raise ValueError(f"`units` is {units}; a bloc has at least one")
+    registry = Registry.of(*sectors)
+    return drawn(
+        partial(draw_year, registry=registry, units=units, complete=complete, without=without)
+    )
+
+
+def draw_year(
+    tape: Tape,
+    registry: Registry,
+    *,
+    units: int | None = None,
+    complete: bool = True,
+    without: Collection[Feature] = (),
+    largest: int = 2,
+) -> BlocYear:
+    """Draw one year of `bloc_years`, of up to *largest* contents of up to *largest* criteria."""
+    drawing = Drawing(tape, registry, frozenset(without))
+    covenant = draw_covenant(drawing, largest)
+    registrations = draw_registrations(drawing, covenant, units or 2 + tape.below(3))
+    rows, tasks = draw_reports(drawing, covenant, registrations["units"])
+    awards = None
+    if drawing.uses("awards", 2):
+        awards = draw_policy(drawing, covenant, registrations["units"])
+    year = BlocYear(covenant, registrations, awards, rows, tasks, registry)
+    return year if complete else withhold(tape, year)
+
+
+def seeded_tape(seed: int | str) -> Tape:
+    """Return a tape whose choices follow from *seed*, for campaigns that run outside Hypothesis."""
+    dice = Random(seed)  # noqa: S311  (test data, no secret)
+    return Tape(lambda *_, **__: dice.randbytes(96))  # type: ignore[arg-type]

@@ -1,0 +1,118 @@
+"""A drawn bloc-year: plain values that can be loaded as they are, or written as a folder."""
+
+from __future__ import annotations
+
+import csv
+from collections import defaultdict
+from collections.abc import Sequence
+from fractions import Fraction
+from pathlib import Path
+from typing import Any
+
+from attrs import field, frozen
+
+from covenant_rules.files import loader
+from covenant_rules.files.documents.in_memory import scalar_text, written
+from covenant_rules.rules.registry import Registry
+from covenant_rules.sheet.bloc import Bloc
+from covenant_rules.sheet.switches import at_period
+
+Document = dict[str, Any]
+Row = dict[str, str]
+
+TASK_LIST = "work"
+
+
+@frozen
+class BlocYear:
+    """The files of one bloc-year, as values in the shape of their YAML and CSV.
+
+    Attributes:
+        covenant: the content of `covenant.yaml`.
+        registrations: the content of `registrations.yaml`.
+        awards: the content of `awards.yaml`, if the year has one.
+        rows: the reports as a long table, without the task lists.
+        tasks: the rows of the task lists.
+        registry: the rules that the covenant may name.
+
+    >>> from hypothesis import find
+    >>> from covenant_rules.testing import bloc_years
+    >>> year = find(bloc_years(units=3), lambda year: True)
+    >>> len(year.load().registrations)
+    3
+    """
+
+    covenant: Document
+    registrations: Document
+    awards: Document | None
+    rows: list[Row]
+    tasks: list[Row]
+    registry: Registry = field(repr=False, eq=False)
+
+    @property
+    def reports(self) -> list[Row]:
+        """All reports as one long table, in which a task list appears as its weighted sums."""
+        if not self.tasks:
+            return self.rows
+        fault = Fraction(self.covenant["tasks"][TASK_LIST]["each_fault"], 100)
+        return [*self.rows, *_sum_tasks(self.tasks, fault)]
+
+    def load(self) -> Bloc:
+        """Load the year from memory."""
+        return loader.load(
+            self.covenant,
+            registry=self.registry,
+            registrations=self.registrations,
+            reports=self.reports or None,
+            awards=self.awards,
+        )
+
+    def write(self, folder: Path) -> Path:
+        """Write the files of the year into *folder*, and return it."""
+        folder.mkdir(parents=True, exist_ok=True)
+        documents = {
+            loader.COVENANT: self.covenant,
+            loader.REGISTRATIONS: self.registrations,
+            loader.AWARDS: self.awards,
+        }
+        for name, document in documents.items():
+            if document is not None:
+                (folder / name).write_text(written(document), encoding="utf-8")
+        write_rows(folder / "reports" / "figures.csv", self.rows)
+        write_rows(folder / "reports" / "tasks.csv", self.tasks)
+        return folder
+
+
+def report_row(unit: str, measure: str, value: str | Fraction, note: str = "") -> Row:
+    """Return one row of a long table of reports."""
+    return {"unit": unit, "measure": measure, "value": scalar_text(value), "note": note}
+
+
+def write_rows(path: Path, rows: Sequence[Row]) -> None:
+    """Write *rows* as CSV; without rows there is no file."""
+    if not rows:
+        return
+    path.parent.mkdir(exist_ok=True)
+    with path.open("w", encoding="utf-8", newline="") as stream:
+        writer = csv.DictWriter(stream, list(rows[0]))
+        writer.writeheader()
+        writer.writerows(rows)
+
+
+def _sum_tasks(tasks: Sequence[Row], fault: Fraction) -> list[Row]:
+    """Sum task lists without the reader's code, so that a test can hold the reader against it."""
+    sums = defaultdict[tuple[str, str], Fraction](Fraction)
+    for task in tasks:
+        assigned = Fraction(task["assigned"])
+        done = Fraction(task["done"])
+        counts = {
+            "assigned": assigned,
+            "done": done,
+            "undone": assigned - done,
+            "good": done - fault * int(task["defects"]),
+            "timely": done - fault * int(task["late"]),
+        }
+        for name, count in counts.items():
+            measure = at_period(f"{TASK_LIST}.{name}", task.get("period"))
+            sums[task["unit"], measure] += Fraction(task["coefficient"]) * max(count, Fraction(0))
+    return [report_row(unit, measure, total) for (unit, measure), total in sums.items()]

@@ -1,0 +1,327 @@
+"""The seven invariants of docs/correctness.md, each a check of one complete bloc-year.
+
+A check changes the year in a way that it takes from a tape, and compares the two results.
+"""
+
+from collections import Counter
+from copy import deepcopy
+from fractions import Fraction
+from functools import cached_property
+from pathlib import Path
+from random import Random
+from tempfile import TemporaryDirectory
+
+import polars as pl
+from attrs import evolve
+
+import covenant_rules as cr
+from covenant_rules.files.documents.in_memory import Given
+from covenant_rules.files.loader import Files, inspect
+from covenant_rules.scoring.scorecard import reach
+from covenant_rules.testing.years.covenant import nodes_of
+from covenant_rules.testing.years.reports import existed
+from covenant_rules.testing.years.withholding import withhold
+from covenant_rules.testing.years.year import report_row, write_rows
+
+
+class Run:
+    """A bloc-year and what comes of it, each step computed once."""
+
+    def __init__(self, year, bloc=None):
+        self.year = year
+        self.bloc = bloc or load_without_lints(year)
+
+    @cached_property
+    def standings(self):
+        return cr.score(self.bloc)
+
+    @cached_property
+    def conclusions(self):
+        return cr.conclude(self.standings)
+
+    @property
+    def units(self):
+        return self.year.registrations["units"]
+
+    @property
+    def decisions(self):
+        return {(verdict.who, verdict.name): verdict.state for verdict in self.conclusions.verdicts}
+
+    @property
+    def scores(self):
+        return {
+            result.unit: (result.status, result.card.total.low, result.card.total.high, result.rank)
+            for result in self.standings
+        }
+
+    @property
+    def outcome(self):
+        return self.scores | self.decisions
+
+
+def load_without_lints(year):
+    """Load a year without the advice on its covenant, which is slow and has tests of its own."""
+    parts = {name: getattr(year, name) for name in ("covenant", "registrations", "reports", "awards")}
+    files = Files(**{name: Given(name, part) for name, part in parts.items() if part})
+    return inspect(files, year.registry, doubts=False).sound()
+
+
+def assert_same(expected, actual, what):
+    differences = {key: (value, actual.get(key)) for key, value in expected.items() if actual.get(key) != value}
+    assert not differences, f"{what}: {differences}"
+
+
+def is_diagnosed(run, year):
+    """Say whether *year* is refused, or gets a warning that *run* did not."""
+    try:
+        warnings = load_without_lints(year).warnings
+    except cr.CovenantError:
+        return True
+    before = Counter(warning.message("en") for warning in run.bloc.warnings)
+    return bool(Counter(warning.message("en") for warning in warnings) - before)
+
+
+def with_rows(year, *rows):
+    """Return *year* with *rows* in place of what it says about the same units and measures."""
+    merged = {(row["unit"], row["measure"]): row for row in (*year.rows, *rows)}
+    return evolve(year, rows=list(merged.values()))
+
+
+def assessed_units(run):
+    return [unit for unit in run.units if run.standings[unit["unit"]].card.is_classified]
+
+
+def ranges_hold(run, tape):
+    """1. The year must be drawn without `forfeits`, by which a covenant settles what is missing."""
+    early = Run(withhold(tape, run.year))
+    for shown in early.standings:
+        final = run.standings[shown.unit]
+        if not final.card.is_classified:
+            continue
+        assert final.card.total.within(shown.card.total), f"total left its range: {shown} {final}"
+        if final.rank is not None:
+            assert shown.position.best is not None, f"rank was denied: {shown} {final}"
+            assert shown.position.best <= final.rank <= shown.position.worst, f"rank left its range: {shown} {final}"
+    decided = {key: state for key, state in early.decisions.items() if state != "open"}
+    assert_same(decided, run.decisions, "decision taken back")
+
+
+def nothing_stays_open(run, tape):
+    """2. Only what the policy itself leaves to the body may be open."""
+    for result in run.standings:
+        if result.card.is_classified:
+            assert result.total is not None, f"open total: {result} {result.card.missing}"
+            assert not result.card.open_vetoes, f"open veto: {result}"
+        if result.status == "final":
+            assert result.rank is not None, f"open rank: {result}"
+    policy = run.conclusions.policy
+    leaves_ties = any(rule.quota and rule.quota.ties == "undecided" for rule in policy.decisions)
+    waits = any(rule.get("pending") for rule in (run.year.awards or {}).get("unclassified", ()))
+    if not leaves_ties and not waits:
+        undecided = [key for key, state in run.decisions.items() if state == "open"]
+        assert not undecided, f"open decision: {undecided}"
+
+
+def values_are_validated(run, tape):
+    """3."""
+    possible = reach(run.bloc)
+    overruled = {row["unit"] for row in run.year.rows if row["measure"].startswith(("agreed:", "not_applicable:", "waiver:"))}
+    if not overruled and "'zero'" not in str(run.year):  # `reach` assumes no decision and no forfeit
+        for result in run.standings:
+            if result.card.is_classified:
+                assert result.card.total.within(possible), f"total outside the covenant: {result} {possible}"
+    changes = dict(impossible_values(run))
+    if changes:
+        kind = tape.of(list(changes))
+        assert is_diagnosed(run, changes[kind]), f"impossible {kind} value accepted"
+
+
+def impossible_values(run):
+    """Yield the year with one value beyond its limits, by the way in which the value comes about."""
+    year = run.year
+    assessed = assessed_units(run)
+    for row in year.rows:
+        measure = year.covenant["measures"].get(row["measure"].partition("@")[0], {})
+        if "high" not in measure or measure["unit"] == "date":
+            continue
+        yield "reported", with_rows(year, row | {"value": str(int(measure["high"]) + 1)})
+        for unit in assessed:
+            if row["unit"] in unit.get("merged_from", ()) and measure.get("merge") == "sum":
+                parts = (row | {"unit": part, "value": measure["high"]} for part in unit["merged_from"])
+                yield "merged", with_rows(year, *parts)
+    if not assessed:
+        return
+    unit = assessed[0]["unit"]
+    marks = {row["measure"].partition(":")[2].partition("@")[0] for row in year.rows if row["unit"] == unit}
+    content = year.covenant["contents"][0]["id"]
+    if content not in marks:
+        yield "agreed", with_rows(year, report_row(unit, f"agreed:{content}", "999999", "họp khối"))
+    if "periods" not in year.covenant and year.awards:
+        yield "computed", with_part_over_whole(year, unit)
+
+
+def with_part_over_whole(year, unit):
+    """Return *year* with 4 of 3 tasks done, in a share that only an award looks at."""
+    count = {"unit": "count", "low": 0, "high": 9}
+    share = {"ratio": {"of": "part", "to": "whole", "if_zero": 0}, "low": 0, "high": 100}
+    covenant = deepcopy(year.covenant)
+    covenant["measures"] |= {
+        "part": {"title": "Phần", **count},
+        "whole": {"title": "Toàn bộ", **count},
+        "share": {"title": "Tỷ lệ", "from": share},
+    }
+    year = with_award(evolve(year, covenant=covenant), {"measure": {"of": "share", "is": 100}})
+    return with_rows(year, report_row(unit, "part", "4"), report_row(unit, "whole", "3"))
+
+
+def with_award(year, condition, **keys):
+    awards = deepcopy(year.awards)
+    awards["awards"].append({"id": "extra", "title": "Extra", "when": [condition], "quota": {"at_most": "none"}, **keys})
+    return evolve(year, awards=awards)
+
+
+def bystanders_change_nothing(run, tape):
+    """4."""
+    year = run.year
+    signed = {key: value for key, value in run.units[0].items() if key in ("slots", "targets", "profile", "bloc", "post")}
+    bystander = {"unit": "bystander", "title": "Ngoài cuộc", **signed}
+    periods = year.covenant.get("periods", ())
+    criteria = [node for node in nodes_of(year.covenant) if "criteria" not in node]
+    exempt = []
+    if periods and "valid" in periods[0]:
+        exempt = [f"@{period['id']}" for period in periods]
+    elif all("not_applicable" in node for node in criteria):
+        exempt = [node["id"] for node in criteria]
+    else:
+        bystander["active"] = {"to": "2025-12-31"}
+    year = with_rows(year, *(report_row("bystander", f"not_applicable:{name}", "yes", "nghỉ") for name in exempt))
+    awards = deepcopy(year.awards)
+    if awards and tape.chance(2):
+        awards["facts"]["groups"]["north"].append("bystander")
+        awards["facts"]["violations"].append({"unit": "bystander", "kind": "ky-luat"})
+    registrations = year.registrations | {"units": [bystander, *run.units]}
+    larger = Run(evolve(year, registrations=registrations, awards=awards))
+    assert larger.standings["bystander"].position.best is None, "bystander has a rank"
+    states = {state for (who, _), state in larger.decisions.items() if who == "bystander"}
+    assert states <= {"refused"}, "bystander has a class or an award"
+    assert_same(run.outcome, larger.outcome, "bystander changed others")
+
+
+def order_changes_nothing(run, tape):
+    """5. Lists keep their order only where the files say that it decides."""
+    dice = Random(tape.below(256))
+
+    def shuffled(items):
+        return dice.sample(list(items), len(items))
+
+    year = run.year
+    if year.awards and tape.chance(2):
+        awards = deepcopy(year.awards)
+        awards["facts"]["groups"]["overlap"] = [run.units[0]["unit"]]
+        year = evolve(year, awards=awards)
+        run = Run(year)
+    awards = deepcopy(year.awards)
+    if awards:
+        groups = awards["facts"]["groups"]
+        awards["facts"]["groups"] = {name: shuffled(groups[name]) for name in reversed(groups)}
+        awards["awards"].reverse()
+    is_listed = "'listed'" in str((year.covenant["ranking"], awards))
+    registrations = year.registrations | {"units": run.units if is_listed else shuffled(run.units)}
+    rows = shuffled(year.rows)
+    cut = tape.below(len(rows) + 1)
+    year = evolve(year, registrations=registrations, awards=awards, rows=rows[:cut], tasks=shuffled(year.tasks))
+    with TemporaryDirectory() as name:
+        folder = year.write(Path(name))
+        write_rows(folder / "reports" / tape.of(("a.csv", "z.csv")), rows[cut:])
+        bloc = inspect(Files.of(folder), year.registry, doubts=False).sound()
+    assert_same(run.outcome, Run(year, bloc).outcome, "order decided")
+
+
+def routes_agree(run, tape, route=None):
+    """6. The year was loaded from dicts; it goes once more by one of the other routes."""
+    route = route or tape.of(list(ROUTES))
+    if tape.chance(3):
+        run = Run(withhold(tape, run.year))
+    if run.year.reports:
+        with TemporaryDirectory() as name:
+            ROUTES[route](run, Path(name))
+
+
+def by_folder(run, folder):
+    bloc = cr.load(run.year.write(folder), registry=run.year.registry)
+    assert_same(run.outcome, Run(run.year, bloc).outcome, "folder differs")
+
+
+def by_form(run, folder):
+    form = folder / "form.xlsx"
+    cr.write_form(run.bloc, form, prefill="final")
+    files = Files.of(run.year.write(folder), reports=form)
+    bloc = inspect(files, run.year.registry, doubts=False).sound()
+    assert_same(run.outcome, Run(run.year, bloc).outcome, "form differs")
+
+
+def by_frame(run, folder):
+    table = pl.DataFrame(cr.score(run.bloc, pl.DataFrame(run.year.reports)))
+    assert_same(run.scores, scores_of(table), "frame differs")
+
+
+def by_batch(run, folder):
+    write_rows(folder / "in.csv", run.year.reports)
+    cr.batch(run.bloc, folder / "in.csv", folder / "out.parquet", strict=True)
+    assert_same(run.scores, scores_of(pl.read_parquet(folder / "out.parquet")), "batch differs")
+
+
+def scores_of(table):
+    scores = {}
+    for row in table.iter_rows(named=True):
+        low, high = (None if row[end] is None else Fraction(row[end]) for end in ("low", "high"))
+        scores[row["unit"]] = (row["status"], low, high, row["rank"])
+    return scores
+
+
+ROUTES = {"folder": by_folder, "form": by_form, "frame": by_frame, "batch": by_batch}
+
+
+def input_is_never_ignored(run, tape):
+    """7."""
+    changes = dict(stray_input(run))
+    kind = tape.of(list(changes))
+    assert is_diagnosed(run, changes[kind]), f"{kind} ignored"
+
+
+def stray_input(run):
+    """Yield the year with one piece of input that can have no effect, by its kind."""
+    year = run.year
+    first = run.units[0]["unit"]
+    yield "unknown measure", with_rows(year, report_row(first, "nowhere", "1"))
+    numeric = [(name, measure["low"]) for name, measure in year.covenant["measures"].items() if "low" in measure]
+    for unit in run.units:
+        for period in year.covenant.get("periods", ()):
+            if numeric and not existed(unit, period):
+                name, value = numeric[0]
+                yield "figure of an idle period", with_rows(year, report_row(unit["unit"], f"{name}@{period['id']}", value))
+    if not year.awards:
+        return
+    awards = deepcopy(year.awards)
+    awards["facts"]["violations"].append({"unit": first, "kind": "ky-luatt"})
+    yield "misspelt violation", with_award(evolve(year, awards=awards), {"not": {"violation": "any"}})
+    awards = deepcopy(year.awards)
+    awards["facts"].setdefault("proposed", {})["flag"] = [first]
+    if awards["awards"][0]["quota"].get("order") != "listed":
+        yield "proposal of a unit", evolve(year, awards=awards)
+    if "people" in awards["facts"]:
+        yield "personal award asked of a unit", with_award(year, {"award": "merit"})
+        yield "unit's award asked of a person", with_award(year, {"award": "flag"}, to="people")
+        if "classes" in awards:
+            yield "class asked of a person", with_award(year, {"not": {"class": "poor"}}, to="people")
+
+
+INVARIANTS = {
+    1: ranges_hold,
+    2: nothing_stays_open,
+    3: values_are_validated,
+    4: bystanders_change_nothing,
+    5: order_changes_nothing,
+    6: routes_agree,
+    7: input_is_never_ignored,
+}
