@@ -27,6 +27,7 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
     bad: Path | None = None,
     stage: str | None = None,
     registrations: Registrations = None,
+    progress: Annotated[bool | None, Parameter(negative="--no-progress")] = None,
     lang: Lang = None,
 ) -> int:
     """Score a file of evidence (.parquet, .csv, .arrow) into a file of scores, whatever its size.
@@ -49,12 +50,15 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
         The file of wrong rows; otherwise beside the scores, ending in .bad.csv.
     stage
         The stage to score, where the evidence has a column for it.
+    progress
+        Show the progress although there is no terminal, or not although there is one.
     """
     language = language_of(lang)
     with opened(Files.of(path, registrations=registrations).without_reports) as bloc:
         pass
     screen = Console(stderr=True)
-    with Progress(console=screen, transient=True, disable=not screen.is_terminal) as bar:
+    is_shown = screen.is_terminal if progress is None else progress
+    with Progress(console=screen, transient=screen.is_terminal, disable=not is_shown) as bar:
         task = bar.add_task(say("commands.step_score", language), total=None)
         done = batch(
             bloc, in_, out, stage=stage, ledger=ledger, strict=strict, bad=bad, language=language,

@@ -8,7 +8,7 @@ what ranks compare.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 from shutil import move
@@ -18,6 +18,7 @@ import polars as pl
 from attrs import evolve, frozen
 
 from covenant_rules.columns.cells import BadCell
+from covenant_rules.columns.progress import Watch
 from covenant_rules.columns.scorer import STATUS, Roll, Scorer
 from covenant_rules.columns.tables import (
     ROW,
@@ -43,7 +44,6 @@ from covenant_rules.text.language import LIVE, Language, word
 MOST_TOLD = 20
 # So that nobody who reads the scores alone misses a row.
 SETTLED = pl.col(STATUS).fill_null("refused")
-Watch = Callable[[int, int], None]  # told how many rows were scored, and how many there are
 
 
 @frozen(eq=False)
@@ -119,7 +119,7 @@ def score_file(  # noqa: PLR0913  (each is a decision of the caller)
     strict: bool,
     side: Path,
     language: Language,
-    watch: Watch | None,
+    watch: Watch,
 ) -> Batch:
     """Score the file *source* into *target*, its refused cells into *side*; see `covenant_rules.batch`."""
     kinds = [kind_of(path) for path in (source, target, side)]
@@ -153,8 +153,7 @@ def score_file(  # noqa: PLR0913  (each is a decision of the caller)
                 scored.rows.write_ipc(parts / f"{number:06}.arrow")
                 bad.append(as_table(scored.bad, language))
                 read += scored.read
-                if watch is not None:
-                    watch(read, count)
+                watch(read, count)
         units = pl.scan_ipc(parts)
         compared = units.select(BLOC, STATUS, pl.col("^#.*$")).collect()
         ranked = pl.concat([units, scorer.ranked(compared).lazy()], how="horizontal")

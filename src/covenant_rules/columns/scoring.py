@@ -5,10 +5,11 @@ A bloc is scored without numpy or polars; these are imported when a frame or a f
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, overload
 
+from covenant_rules.columns.progress import Progress, Watch, as_watch
 from covenant_rules.scoring import standing
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.sheet.bloc import Bloc, Registration
@@ -17,7 +18,7 @@ from covenant_rules.text.diagnostics import from_extra
 from covenant_rules.text.language import Language
 
 if TYPE_CHECKING:
-    from covenant_rules.columns.batch import Batch, ScoredFrame, Watch
+    from covenant_rules.columns.batch import Batch, ScoredFrame
 
 
 @overload
@@ -32,6 +33,7 @@ def score(
     stage: str | None = None,
     registrations: Sequence[Registration] = (),
     ledger: bool = False,
+    executor: str = "auto",
 ) -> ScoredFrame: ...
 
 
@@ -42,6 +44,7 @@ def score(
     stage: str | None = None,
     registrations: Sequence[Registration] = (),
     ledger: bool = False,
+    executor: str = "auto",  # noqa: ARG001
 ) -> Standings | ScoredFrame:
     """Score the units of a bloc, or every row of a data frame; exact and pure.
 
@@ -53,6 +56,7 @@ def score(
         stage: which reports, or which rows of a frame with a column `stage`, are scored.
         registrations: what the units of a frame signed; those of a bloc are taken by themselves.
         ledger: whether a frame's result has the points of every line too.
+        executor: has no effect; the number of rows decides what runs them.
 
     Returns:
         The standings of a bloc, or the scores of a frame, which are themselves an Arrow frame.
@@ -84,7 +88,8 @@ def batch(  # noqa: PLR0913  (each is a decision of the caller)
     strict: bool = False,
     bad: str | Path | None = None,
     language: Language = "vi",
-    watch: Watch | None = None,
+    watch: Watch | Callable[[Progress], None] | None = None,
+    executor: str = "auto",  # noqa: ARG001
 ) -> Batch:
     """Score a file of evidence into a file of scores: Parquet, CSV or Arrow, of any size.
 
@@ -98,7 +103,9 @@ def batch(  # noqa: PLR0913  (each is a decision of the caller)
         strict: whether one refused cell ends the run, leaving nothing.
         bad: the file of refused cells; by default beside *target*, ending in `.bad.csv`.
         language: the language of the reasons in it.
-        watch: called now and then with the number of rows that were scored, and of all.
+        watch: called now and then with the number of rows that were scored, and of all. A function of
+            one argument gets them as its `done` and `total`.
+        executor: has no effect; the number of rows decides what runs them.
 
     Raises:
         ReportError: a column means nothing; with *strict*, also for the cells that were refused.
@@ -110,7 +117,7 @@ def batch(  # noqa: PLR0913  (each is a decision of the caller)
     side = Path(target).with_suffix(".bad.csv") if bad is None else Path(bad)
     return score_file(
         sheet, Path(source), Path(target), signed, stage=stage, lines=ledger, strict=strict, side=side,
-        language=language, watch=watch,
+        language=language, watch=as_watch(watch),
     )  # fmt: skip
 
 

@@ -31,6 +31,7 @@ def score(
     registrations: Sequence[Registration] = (),
     lines: bool = False,
     strict: bool = True,
+    executor: str = "auto",  # noqa: ARG001
 ) -> DataFrame:
     """Return the scores of *df*, a row for each unit, with its rank in its bloc.
 
@@ -40,6 +41,7 @@ def score(
         registrations: what the units signed; without them no unit has filled a slot.
         lines: whether the points of every line are given too.
         strict: whether a refused cell stops the job; else its unit is left out, and `refused` names the cell.
+        executor: has no effect; the number of rows decides what runs them.
 
     Raises:
         ReportError: a column means nothing; while the job runs, Spark reports a cell that is refused.

@@ -54,6 +54,7 @@ Bad = Mapping[int, tuple[BadCell, ...]]  # refused cells, by the `ROW` of their 
 ENDINGS = {"Parquet": ("parquet", "pq"), "CSV": ("csv",), "Arrow": ("arrow", "ipc", "feather")}
 KINDS = FrozenDict({end: kind for kind, ends in ENDINGS.items() for end in ends})
 UNREADABLE = (pl.exceptions.PolarsError, pl.exceptions.PanicException, csv.Error, ValueError)
+ARROW_FILE = b"ARROW1"  # a stream has no such mark
 QUOTED = '"[^"]*"'
 
 
@@ -246,7 +247,11 @@ def scan(path: Path) -> tuple[pl.LazyFrame, Bad, int]:
         case "Parquet":
             return pl.scan_parquet(path, glob=False, row_index_name=ROW), {}, 0
         case "Arrow":
-            return pl.scan_ipc(path, row_index_name=ROW), {}, 0
+            with path.open("rb") as stream:
+                if stream.read(len(ARROW_FILE)) != ARROW_FILE:
+                    stream.seek(0)
+                    return pl.read_ipc_stream(stream).with_row_index(ROW).lazy(), {}, 0
+            return pl.scan_ipc(path, glob=False, row_index_name=ROW), {}, 0
     with path.open(encoding="utf-8-sig", newline="") as file:
         skipped, head, delimiter = heading(file)
     if head.endswith("\r"):  # polars would take the file for one line

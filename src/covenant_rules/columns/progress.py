@@ -1,0 +1,38 @@
+"""How `batch` tells its caller how far it is."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from inspect import signature
+from time import monotonic
+
+from attrs import frozen
+
+Watch = Callable[[int, int], None]  # gets how many rows were scored, and how many there are
+
+
+@frozen
+class Progress:
+    """What a watcher of one argument gets: *done* of *total* rows were scored in *seconds*."""
+
+    step: str
+    done: int
+    total: int
+    rows: int
+    seconds: float
+
+
+def as_watch(watcher: Callable[..., None] | None) -> Watch:
+    """Return a function of two counts that calls *watcher* with as many arguments as it takes."""
+    if watcher is None:
+        return lambda _done, _total: None
+    try:
+        signature(watcher).bind(0, 0)
+    except TypeError:
+        start = monotonic()
+        return lambda done, total: watcher(
+            Progress("score", done, total, done, monotonic() - start)
+        )
+    except ValueError:  # a built-in without a signature
+        pass
+    return watcher

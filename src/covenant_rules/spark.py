@@ -1,0 +1,5 @@
+"""Score a Spark data frame; see docs/spark.md."""
+
+from covenant_rules.columns.spark import refused, score
+
+__all__ = ["refused", "score"]
