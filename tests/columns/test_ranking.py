@@ -51,13 +51,13 @@ def card(number, ends, bonus, penalty):
 
 
 def table_of(units, ranking):
-    """Return what is compared of units, in blocs `b0`, `b1`, …"""
+    """Return what is compared of units."""
     ends = [folded_column([ends[n] for _, ends, _, _ in units], None) for n in (0, 1)]
     if ranking.decimals is not None:
         ends = [rounded(end, ranking.decimals, RoundingMode.HALF_UP) for end in ends]
     penalties = [None if unit[3] is None else -unit[3] for unit in units]
     ties = [folded_column(values, None) for values in ([unit[2] for unit in units], penalties)]
-    blocs = [f"b{bloc}" for bloc, _, _, _ in units]
+    blocs = [bloc for bloc, _, _, _ in units]
     return pl.DataFrame({"bloc": blocs, RANKED: True, LOW: ends[0], HIGH: ends[1], f"{TIE}0": ties[0], f"{TIE}1": ties[1]})
 
 
@@ -78,6 +78,6 @@ def test_ranks_are_those_of_standing(units, method, decimals, listed):
 def test_a_known_order_by_hand():
     """Two blocs mixed: 9, 7, 7, 5 are 1, 2, 2, 3 densely and 1, 2, 2, 4 in competition."""
     totals = pl.Series([7, 1, 9, 2, 7, 5])
-    table = pl.DataFrame({"bloc": ["x", "y", "x", "y", "x", "x"], RANKED: True, LOW: totals, HIGH: totals})
+    table = pl.DataFrame({"bloc": [0, 1, 0, 1, 0, 0], RANKED: True, LOW: totals, HIGH: totals})
     for method, wanted in ((Method.DENSE, [2, 2, 1, 1, 2, 3]), (Method.COMPETITION, [2, 2, 1, 1, 2, 4])):
         assert ranks(table, Ranking(method, rounded=True))["rank"].to_list() == wanted

@@ -12,9 +12,10 @@ from tests.support import trees, units
 from tests.support.lines import Writer
 
 from covenant_rules.columns import plan as columns
-from covenant_rules.columns.known import LEAST, MOST, Known
+from covenant_rules.columns.known import Known
 from covenant_rules.columns.plan import Plan, plan
 from covenant_rules.formula.direction import tight_ranges
+from covenant_rules.formula.ends import LEAST, MOST
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Constant, Symbol, arrange, evaluate, substitute

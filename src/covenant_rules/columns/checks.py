@@ -9,11 +9,11 @@ from typing import TYPE_CHECKING
 from attrs import evolve, frozen
 
 from covenant_rules.columns.evidence import AT
-from covenant_rules.columns.known import MOST
 from covenant_rules.columns.plan import Plan
 from covenant_rules.columns.results import comparable, exact_column
 from covenant_rules.files.tabular.cells import STATED
 from covenant_rules.formula import tree
+from covenant_rules.formula.ends import MOST
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.tree import Op, Symbol, substitute, symbols

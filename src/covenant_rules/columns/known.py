@@ -13,12 +13,10 @@ from attrs import evolve, frozen
 
 from covenant_rules.columns.lowering import COUNT, ENDLESS, Shape
 from covenant_rules.columns.program import Ints
-from covenant_rules.formula.direction import OPPOSITE
+from covenant_rules.formula.ends import LEAST, MOST, UNBOUNDED
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import ANY, Quantity
 from covenant_rules.formula.tree import Symbol
-
-LEAST, MOST = "<", ">"  # behind the name of a symbol or result: the ends between which it lies
 
 
 @frozen(eq=False)
@@ -41,34 +39,28 @@ class Known:
         names = [symbol.name for symbol in symbols if symbol.name not in self.same]
         return [name for name in names if self.table[name].null_count()]
 
-    def filled(self, values: Mapping[str, Fraction]) -> Known:
-        """Return the same with a number for what is missing of some symbols."""
-        scales = {n: lcm(self.scales[n], value.denominator) for n, value in values.items()}
-        table = self.table.with_columns(
-            (pl.col(n).cast(pl.Int128) * (scale // self.scales[n])).fill_null(
-                int(values[n] * scale)
-            )
-            for n, scale in scales.items()
-        )
-        return evolve(self, table=table, scales={**self.scales, **scales})
-
-    def sides(self, symbols: Iterable[Symbol]) -> list[Known]:
-        """Return the same twice, for the least and for the greatest values of formulas that are `parted`.
-
-        What is missing of *symbols* has opposite ends in them.
-        """
-        table, scales, ends = self.table, dict(self.scales), {}
+    def with_ends(self, symbols: Iterable[Symbol]) -> Known:
+        """Return the same with the two ends of each of *symbols*, as `end_formulas` names them."""
+        columns = {column.name: column for column in self.table}
+        scales = dict(self.scales)
         for symbol in symbols:
-            name, quantity = symbol.name.removesuffix(OPPOSITE), symbol.quantity
-            if name not in self.same:
-                marks = [mark for mark in ("", COUNT) if name + mark in table.columns]
-                table = table.with_columns(table[name + m].alias(symbol.name + m) for m in marks)
-                scales[symbol.name] = scales[name]
-                pair = (quantity.low or Fraction(0), quantity.high or Fraction(0))
-                ends[symbol.name] = pair if name == symbol.name else pair[::-1]
-        both = evolve(self, table=table, scales=scales)
-        gaps = [name for name in ends if table[name].null_count()]
-        return [both.filled({name: ends[name][side] for name in gaps}) for side in (0, 1)]
+            name = symbol.name
+            limits = {LEAST: symbol.quantity.low, MOST: symbol.quantity.high}
+            bounded = [limit for limit in limits.values() if limit is not None]
+            scale = lcm(scales[name], *(limit.denominator for limit in bounded))
+            for side, limit in limits.items():
+                end = columns.get(name + side, columns[name])
+                if limit is None:
+                    columns[name + side + UNBOUNDED] = end.is_null().cast(pl.Int64)
+                    scales[name + side + UNBOUNDED] = 1
+                filler = int((sum(bounded) if limit is None else limit) * scale)
+                if scale != scales[name] or abs(filler) > np.iinfo(np.int64).max:
+                    end = end.cast(pl.Int128) * pl.Series([scale // scales[name]], dtype=pl.Int128)
+                columns[name + side] = end.fill_null(filler) if end.null_count() else end
+                scales[name + side] = scale
+                if name + COUNT in columns:
+                    columns[name + side + COUNT] = columns[name + COUNT]
+        return evolve(self, table=pl.DataFrame(columns), scales=scales)
 
     def arrays(self, names: Iterable[str]) -> dict[str, Ints]:
         """Return columns as arrays: of int64, or of Python's integers where 64 bits are too few."""
@@ -84,12 +76,13 @@ class Known:
     def shapes(self, symbols: Iterable[Symbol]) -> dict[str, Shape | Fraction]:
         """Return what is known of *symbols* before any row of them."""
         found: dict[str, Shape | Fraction] = {}
+        columns = set(self.table.columns)
         for name, quantity in ((symbol.name, symbol.quantity) for symbol in symbols):
             if name in self.same:
                 found[name] = self.same[name]
                 continue
             found[name] = shape(quantity, self.scales[name], self.table[name])
-            if name + COUNT in self.table.columns:
+            if name + COUNT in columns:
                 found[name + COUNT] = shape(ANY.within(1, None), 1, self.table[name + COUNT])
         return found
 

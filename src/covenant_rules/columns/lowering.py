@@ -192,7 +192,7 @@ class _Lowering:
             case RoundingMode.CEILING:
                 found = self.multiply(self.floor(opposite), minus)
             case RoundingMode.HALF_EVEN:
-                return self.foreign(limit, decimals)
+                found = self.nearest_even(value)
             case _:  # away from zero at a half, or cut off towards it
                 more = self.constant(Fraction(int(mode is RoundingMode.HALF_UP), 2))
                 size = self.joint(Code.MAXIMUM, value, opposite)
@@ -201,6 +201,14 @@ class _Lowering:
                 sign = self.at_least(value, self.zero)
                 found = self.select(sign, size, self.multiply(size, minus))
         return self.multiply(found, self.constant(Fraction(1, 10**decimals)))
+
+    def nearest_even(self, value: Ratio) -> Ratio:
+        """Return the nearest whole number; of two, the even one."""
+        half = self.constant(Fraction(1, 2))
+        raised = self.joint(Code.ADD, value, half)
+        nearest = self.floor(raised)
+        even = self.multiply(self.floor(self.multiply(nearest, half)), self.constant(Fraction(2)))
+        return self.select(self.equal(raised, nearest), even, nearest)
 
     def foreign(self, limit: Interval, decimals: int) -> Ratio:
         """Return a number that only the exact fold can compute, so that it runs the whole program."""

@@ -1,42 +1,46 @@
 """Plans: formulas ready to be run for many units at a time, as exactly as the fold of one.
 
-Rows in which everything is known are run as columns: compiled where there are many, else as Python's
-integers. Where evidence is missing, a result that is proved to rise or fall with it has its ends where that
-has its own, so it is run twice. All other rows are folded one by one.
+Rows are run as columns: compiled where there are many, else by numpy. Where evidence is missing, the formulas
+of the two ends are run. Only rows whose range the fold narrows by trying values are folded one by one.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
 from fractions import Fraction
-from functools import cached_property
 from math import lcm
-from typing import Any
+from typing import Any, TypeVar
 
 import numpy as np
 import polars as pl
 from attrs import define, evolve, field
 
 from covenant_rules.columns.cells import FINEST
-from covenant_rules.columns.known import LEAST, MOST, Known, shape
+from covenant_rules.columns.known import Known, shape
 from covenant_rules.columns.lowering import COUNT, ENDLESS, Shape, lower
 from covenant_rules.columns.program import BeyondError, Mask, Numbers, Program
 from covenant_rules.columns.results import PLACES, exact_column, folded_column
-from covenant_rules.formula.direction import MOST_TRIED, parted, tight_ranges
+from covenant_rules.formula.direction import needs_trial, tight_ranges
+from covenant_rules.formula.ends import LEAST, MOST, UNBOUNDED, UNDECIDED, end_formulas
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.ranges import ranges
-from covenant_rules.formula.tree import Apply, Calculation, Node, Symbol, arrange, symbols
+from covenant_rules.formula.tree import Calculation, Node, Symbol, symbols
 from covenant_rules.scoring.scorecard import criteria_under
 from covenant_rules.scoring.whole import whole
 from covenant_rules.sheet.covenant import Covenant
 from covenant_rules.sheet.switches import Role, role_of
-from covenant_rules.text.diagnostics import from_extra
+from covenant_rules.text.diagnostics import RuleError, from_extra
 from covenant_rules.text.language import decimal_places
 
 FEW = 16  # rows that are folded sooner than a program is made of the formulas; measured
-MANY = 30_000  # rows from which on it pays to compile it; 20,000 to 100,000 were measured
-ROW, GAP = "#row", "#gap"
+MANY = 1_000_000  # rows from which on it pays to compile it
+WIDE_COST = 50  # how much slower numpy is where numbers need more than 64 bits
+MAX_KEPT = 256  # programs and proofs of one plan
+ROW = "#row"
+MAY_BE_MISSING = (None, Role.TARGET, Role.SLOT, Role.BLOC)
+SHAPING = (Role.APPLIES, Role.IN_FORCE)
+Made = TypeVar("Made")
+Results = Mapping[str, Numbers]
 Places = Mapping[str, int | None]  # how many decimals write a result; None: it may be a fraction
 
 
@@ -47,21 +51,33 @@ class Plan:
     results: dict[str, Node]
     _seen: int = field(default=0, init=False, repr=False)
     _made: dict[Any, Any] = field(factory=dict, init=False, repr=False)
-    _parts: dict[Node, str] = field(factory=dict, init=False, repr=False)
-
-    @cached_property
-    def _inner(self) -> Plan:
-        """The parts of the results that were cut out of them, by the names of the symbols in their place."""
-        return Plan({})
 
     def symbols(self, names: Collection[str] | None = None) -> tuple[Symbol, ...]:
         """Return what a run of some results needs, or of all; `switches.role_of` tells what each stands for."""
-        return symbols(*(self.results[name] for name in (self.results if names is None else names)))
+        wanted = tuple(self.results if names is None else names)
+        return self._once(
+            ("symbols", wanted), lambda: symbols(*map(self.results.__getitem__, wanted))
+        )
+
+    def _once(self, key: Hashable, build: Callable[[], Made]) -> Made:
+        """Return what *build* gave for *key* before, or gives now."""
+        made: Made | None = self._made.get(key)
+        if made is None:
+            if len(self._made) >= MAX_KEPT:
+                self._made.clear()
+            made = self._made.setdefault(key, build())
+        return made
 
     def places(
         self, names: Collection[str], same: Mapping[str, Fraction], scales: Mapping[str, int]
     ) -> dict[str, int | None]:
         """Return how many decimals write every value of some results, None where some value has no such end."""
+        key = ("places", tuple(names), tuple(same.items()), tuple(scales.items()))
+        return self._once(key, lambda: self._places(names, same, scales))
+
+    def _places(
+        self, names: Collection[str], same: Mapping[str, Fraction], scales: Mapping[str, int]
+    ) -> dict[str, int | None]:
         shapes: dict[str, Shape | Fraction] = {}
         for symbol in self.symbols(names):
             name, quantity = symbol.name, symbol.quantity
@@ -88,175 +104,139 @@ class Plan:
             ColumnNotFoundError: a symbol of these results has no column.
             MissingPackageError: there are many rows, and LLVM is not installed.
         """
-        known = evolve(known, table=known.table.with_row_index(ROW))
-        rows, gaps, found = known.table, known.gaps(self.symbols(places)), []
-        self._seen += len(rows)
-        is_compiled = self._seen >= MANY
-        if self._seen > FEW:
-            with suppress(BeyondError):
-                whole = known
-                if gaps:
-                    missing = pl.sum_horizontal(pl.col(name).is_null() for name in gaps)
-                    halves, folded = self._halves(places, known, missing)
-                    part = evolve(known, table=rows.filter((missing > 0) & ~folded))
-                    sides = part.sides(halves.symbols())
-                    found.append(halves.columns(places, sides, compiled=is_compiled))
-                    whole = evolve(known, table=rows.filter(missing == 0))
-                if len(whole.table) or not found:
-                    found.append(self.columns(places, [whole], compiled=is_compiled))
-        if sum(map(len, found)) < len(rows) or not found:
-            left = rows.join(pl.concat(found), on=ROW, how="anti") if found else rows
-            found.append(self._folded(evolve(known, table=left), gaps, places))
-        return (found[0] if len(found) == 1 else pl.concat(found).sort(ROW)).drop(ROW)
+        needed = self.symbols(places)
+        has_gaps = bool(known.gaps(needed))
+        self._seen += len(known.table)
+        if self._seen <= FEW or known.table.is_empty():
+            return self._folded(known, places)
+        try:
+            if has_gaps:
+                numbers, doubtful = self._ranges(places, known)
+            else:
+                numbers, doubtful = self.values(places, known, self._seen)
+            columns = _columns(places, numbers, doubtful)
+        except BeyondError:
+            return self._folded(known, places)
+        if not doubtful.any():
+            return columns
+        folded = self._folded(evolve(known, table=known.table.filter(doubtful)), places)
+        return pl.concat([columns, folded])[np.argsort(np.argsort(doubtful, kind="stable"))]
 
-    def columns(self, places: Places, sides: Sequence[Known], *, compiled: bool) -> pl.DataFrame:
-        """Return the ends of results, without the rows that only the fold can decide.
-
-        *sides* is what is known for the least and for the greatest results, or for both at once.
-        """
-        doubtful, found = np.zeros(len(sides[0].table), bool), []
-        for known in sides:
-            numbers, doubts = self.values(places, known, compiled=compiled)
-            found.append({n: exact_column(*numbers[n], decimals) for n, decimals in places.items()})
-            doubtful |= doubts
-        columns = {ROW: sides[0].table[ROW]}
-        for name in places:
-            columns |= {name: found[0][name], name + MOST: found[-1][name]}
-        table = pl.DataFrame(columns)
-        return table.filter(~doubtful) if doubtful.any() else table
-
-    def values(
-        self, names: Collection[str], known: Known, *, compiled: bool
-    ) -> tuple[dict[str, Numbers], Mask]:
+    def values(self, names: Collection[str], known: Known, seen: int) -> tuple[Results, Mask]:
         """Return results where everything is known, and which rows only the fold can decide.
 
+        *seen* is how many rows were run so far, which tells whether compiling pays.
+
         Raises:
-            BeyondError: it must decide all of them.
+            BeyondError: the fold must decide all rows.
         """
-        program, rows = self.program(names, known), len(known.table)
-        columns, run = known.arrays(program.inputs), program.run
-        if compiled and all(column.dtype != object for column in columns.values()):
-            if program not in self._made:
-                self._made[program] = _compiled(program)
-            run = self._made[program]
+        shapes = known.shapes(self.symbols(names))
+        key = ("program", *names, *shapes.values())
+        program = self._once(key, lambda: lower({n: self.results[n] for n in names}, shapes))
+        if program.beyond:
+            raise BeyondError
+        rows = len(known.table)
+        columns = known.arrays(program.inputs)
+        run = program.run
+        pays = seen * (WIDE_COST if program.is_wide else 1) >= MANY
+        if pays and all(column.dtype != object for column in columns.values()):
+            run = self._once(program, lambda: _compiled(program))
         found, doubtful = run(columns, rows)
         return program.numbers(found, rows), doubtful
 
-    def program(self, names: Collection[str], known: Known) -> Program:
-        """Return the program of some results for what is known; see `values`."""
-        shapes = known.shapes(self.symbols(names))
-        key = (*names, *shapes.values())
-        if key not in self._made:
-            self._made[key] = lower({name: self.results[name] for name in names}, shapes)
-        program: Program = self._made[key]
-        if program.beyond:
-            raise BeyondError
-        return program
+    def _ranges(self, names: Collection[str], known: Known) -> tuple[Results, Mask]:
+        """Return both ends of results, and which rows only the fold can decide."""
+        varying = [symbol for symbol in self.symbols(names) if symbol.name not in known.same]
+        # All that could be missing counts as open, so that one program serves all rows of a file.
+        opened = [symbol for symbol in varying if role_of(symbol.name)[0] in MAY_BE_MISSING]
+        key = ("ends", *names, *known.same.items())
+        ends = self._once(key, lambda: self._ends(names, known.same, opened))
+        numbers, doubtful = ends.values(ends.results, known.with_ends(opened), self._seen)
+        doubtful |= numbers[UNDECIDED][0] != 0
+        switches = [s.name for s in varying if role_of(s.name)[0] in SHAPING]
+        doubtful |= self._rows_to_try(names, known, switches)
+        return numbers, doubtful
 
-    def _halves(self, places: Places, known: Known, missing: pl.Expr) -> tuple[Plan, pl.Expr]:
-        """Return the plan of the results `parted`, and which rows must be folded.
+    def _ends(
+        self, names: Collection[str], same: Mapping[str, Fraction], opened: Sequence[Symbol]
+    ) -> Plan:
+        roots = {name: self.results[name] for name in names}
+        limits = _limits([*roots.values()], same)
+        return Plan(end_formulas(roots, limits, {symbol.name for symbol in opened}))
 
-        These are the rows in which something is missing with which a result turns; and those in which it is
-        needed at both ends, unless all else is known and it has so many values that the fold tries none.
+    def _rows_to_try(self, names: Collection[str], known: Known, switches: Sequence[str]) -> Mask:
+        """Return the rows that lack something whose values the fold may try one by one.
+
+        More is proved of a formula once its *switches* are set, so rows that share them are asked again.
         """
-        key = ("halves", *places, *known.same.items())
-        if key not in self._made:
-            nodes = [self.results[name] for name in places]
-            same = {name: Interval.point(value) for name, value in known.same.items()}
-            found = parted(nodes, ranges(nodes, same))
-            turning = set(found.turning)
-            for name, quantity in ((s.name, s.quantity) for s in self.symbols(places)):
-                low, high, grain = quantity.low, quantity.high, quantity.grain
-                if low is None or high is None:
-                    turning.add(name)
-                    continue
-                if name in found.loose and grain and high - low <= grain * MOST_TRIED:
-                    turning.add(name)
-            halves = Plan(dict(zip(places, found.roots, strict=True)))
-            self._made[key] = halves, turning, found.loose
-        halves, turning, loose = self._made[key]
-        names = [name for name in known.table.columns if name in known.scales]
-        never = [name for name in names if name in turning or name + LEAST in known.table.columns]
-        alone = [name for name in names if name in loose]
-        turned, bound = (
-            pl.any_horizontal(pl.lit(value=False), *(pl.col(name).is_null() for name in own))
-            for own in (never, alone)
+        roots = [self.results[name] for name in names]
+        partly_known = frozenset(n[:-1] for n in known.table.columns if n.endswith(LEAST))
+        key = ("trial", partly_known, *names, *known.same.items())
+        tried = self._once(
+            key, lambda: needs_trial(roots, _limits(roots, known.same), partly_known)
         )
-        return halves, turned | (bound & (missing > 1))
+        lacking = np.zeros(len(known.table), bool)
+        for name in tried:
+            lacking |= known.table[name].is_null().to_numpy()
+        if not (switches and lacking.any()):
+            return lacking
+        candidates = known.table.with_row_index(ROW).filter(lacking)
+        for settings, rows in candidates.partition_by(switches, as_dict=True).items():
+            if len(rows) > 1:
+                same = {**known.same, **dict(zip(switches, map(Fraction, settings), strict=True))}
+                alike = evolve(known, table=rows, same=same)
+                lacking[rows[ROW].to_numpy()] = self._rows_to_try(names, alike, ())
+        return lacking
 
-    def _folded(self, known: Known, gaps: Collection[str], places: Places) -> pl.DataFrame:
-        """Return the ends of results row by row, as the exact fold gives them.
-
-        What no gap of a row bears on is run as columns before, where there are more than a few.
-        """
-        nodes, table = tuple(self.results[name] for name in places), known.table
-        marks = [
-            pl.lit(value=False).alias(GAP),
-            *(pl.col(n).is_null().alias(GAP + n) for n in gaps),
-        ]
-        cuts = dict.fromkeys(table.select(marks).unique().rows(), nodes)
-        if len(table) > FEW and gaps:
-            missing = {
-                row: {n for n, gone in zip(gaps, row[1:], strict=True) if gone} for row in cuts
-            }
-            cut = {row: self._cut(nodes, names) for row, names in missing.items()}
-            with suppress(BeyondError, OverflowError):  # numbers beyond 128 bits
-                known, cuts = self._with_parts(known, gaps), cut
-        rows: list[int] = []
-        found: list[Sequence[Interval]] = []
-        marked = known.table.with_columns(marks)
-        for row, part in marked.partition_by(GAP, *(GAP + n for n in gaps), as_dict=True).items():
-            opened, calculation = symbols(*cuts[row]), Calculation.of(cuts[row])
-            names = [symbol.name for symbol in opened]
-            own = evolve(known, table=part)
-            columns = [own.ranges(symbol) for symbol in opened]
-            rows.extend(part[ROW])
-            found += [
-                _fold(cuts[row], dict(zip(names, limits, strict=True)), calculation)
-                for limits in (zip(*columns, strict=True) if names else [()] * len(part))
-            ]
-        results = [pl.Series(ROW, rows, pl.UInt32)]
+    def _folded(self, known: Known, places: Places) -> pl.DataFrame:
+        """Return the ends of results row by row, as the exact fold gives them."""
+        nodes = [self.results[name] for name in places]
+        calculation = self._once(("calculation", *places), lambda: Calculation.of(nodes))
+        columns = {symbol.name: known.ranges(symbol) for symbol in self.symbols(places)}
+        rows = [*zip(*columns.values(), strict=True)] if columns else [()] * len(known.table)
+        answers = {
+            row: _fold(nodes, dict(zip(columns, row, strict=True)), calculation)
+            for row in dict.fromkeys(rows)
+        }
+        found = [answers[row] for row in rows]
+        results = {}
         for place, (name, decimals) in enumerate(places.items()):
-            ends = [one[place] for one in found]
-            results += [
-                folded_column([end.low for end in ends], decimals, high=False).alias(name),
-                folded_column([end.high for end in ends], decimals, high=True).alias(name + MOST),
-            ]
-        return pl.DataFrame(results).sort(ROW)
+            ends = [row[place] for row in found]
+            results[name] = folded_column([end.low for end in ends], decimals, high=False)
+            results[name + MOST] = folded_column([end.high for end in ends], decimals, high=True)
+        return pl.DataFrame(results)
 
-    def _cut(self, roots: Collection[Node], missing: Collection[str]) -> tuple[Node, ...]:
-        """Return *roots* with a symbol for every part on which nothing that is missing bears."""
-        done: dict[Node, Node] = {}  # what is open
 
-        def part(node: Node) -> Node:
-            if node in done or not isinstance(node, Apply):
-                return done.get(node, node)
-            if node not in self._parts:
-                self._parts[node] = f"={len(self._parts)}"
-                self._inner.results[self._parts[node]] = node
-            return Symbol(self._parts[node])
+def _limits(roots: Sequence[Node], same: Mapping[str, Fraction]) -> dict[Node, Interval]:
+    try:
+        return ranges(roots, {name: Interval.point(value) for name, value in same.items()})
+    except RuleError as error:
+        raise BeyondError from error
 
-        for node in arrange(roots):
-            if isinstance(node, Symbol) and node.name in missing:
-                done[node] = node
-            elif isinstance(node, Apply) and any(arg in done for arg in node.args):
-                done[node] = evolve(node, args=tuple(map(part, node.args)))
-        return tuple(map(part, roots))
 
-    def _with_parts(self, known: Known, gaps: Collection[str]) -> Known:
-        """Return *known* with the values of all parts that were cut out."""
-        some = {s.name: s.quantity.low or s.quantity.high or Fraction(0) for s in self.symbols()}
-        filled = known.filled({name: some[name] for name in gaps})
-        numbers, doubtful = self._inner.values(self._inner.results, filled, compiled=False)
-        if doubtful.any():
-            raise BeyondError
-        scales, columns = dict(known.scales), []
-        for name, (tops, bottoms) in numbers.items():
-            scales[name] = bottoms if isinstance(bottoms, int) else 1
-            columns.append(pl.Series(name, tops.tolist(), pl.Int128))
-            if not isinstance(bottoms, int):
-                columns.append(pl.Series(name + COUNT, bottoms.tolist(), pl.Int128))
-        return evolve(known, table=known.table.hstack(columns), scales=scales)
+def _columns(places: Places, numbers: Results, left_out: Mask) -> pl.DataFrame:
+    """Return the ends of results as exact columns, without the rows that are *left_out*."""
+    kept = ~left_out if left_out.any() else slice(None)
+
+    def column(name: str, decimals: int | None) -> pl.Series:
+        tops, bottoms = numbers[name]
+        if not isinstance(bottoms, int):
+            bottoms = bottoms[kept]
+        values = exact_column(tops[kept], bottoms, decimals)
+        if name + UNBOUNDED not in numbers:
+            return values
+        is_bounded = pl.Series(numbers[name + UNBOUNDED][0][kept] == 0)
+        return values.zip_with(is_bounded, values.clear(len(values)))
+
+    columns = {}
+    for name, decimals in places.items():
+        if name in numbers:
+            columns[name] = column(name, decimals)
+            columns[name + MOST] = columns[name]
+        else:
+            columns[name] = column(name + LEAST, decimals)
+            columns[name + MOST] = column(name + MOST, decimals)
+    return pl.DataFrame(columns)
 
 
 def _fold(

@@ -8,6 +8,7 @@ from __future__ import annotations
 import operator
 from collections.abc import Callable, Mapping
 from enum import Enum, auto
+from functools import cached_property
 from itertools import product
 from typing import Any
 
@@ -87,22 +88,47 @@ class Program:
         return tuple(n for n in ends if self.bounds[n][0] != self.bounds[n][1])
 
     def run(self, columns: Mapping[str, Ints], rows: int) -> tuple[dict[int, Ints], Mask]:
-        """Return the outputs, and which rows have no result here; computed with Python's integers of any size."""
+        """Return the outputs, and which rows have no result here.
+
+        A step is computed in 64 bits where its bounds allow it, else with Python's integers.
+        """
         found: dict[int, Ints] = {}
         doubtful = np.zeros(rows, bool)
-        for number, step in self.steps.items():
-            if step.code is Code.INPUT:
-                found[number] = columns[str(step.data)].astype(object)
-            elif step.code is Code.CONSTANT:
-                found[number] = np.array(step.data, object)
-            else:
-                found[number] = _STEPS[step.code](*(found[arg] for arg in step.args))
         for name, number in self.inputs.items():
             low, high = self.bounds[number]
-            doubtful |= (columns[name] < low) | (columns[name] > high)
+            found[number] = columns[name]
+            outside = (columns[name] < low) | (columns[name] > high)
+            if outside.any():
+                doubtful |= outside
+                found[number] = np.where(outside, np.array(low, object), columns[name])
+        for number, step, kind, spent in self._schedule:
+            if step.code is Code.CONSTANT:
+                found[number] = np.array([step.data], kind)
+            elif step.code is not Code.INPUT:
+                args = [found[arg].astype(kind, copy=False) for arg in step.args]
+                found[number] = _STEPS[step.code](*args)
+            for arg in spent:
+                del found[arg]
         for number in self.required:
             doubtful |= found[number] == 0
         return {number: _narrow(found[number]) for number in self.outputs}, doubtful
+
+    @cached_property
+    def is_wide(self) -> bool:
+        """Whether some step needs more than 64 bits."""
+        return any(kind is object for _, _, kind, _ in self._schedule)
+
+    @cached_property
+    def _schedule(self) -> list[tuple[int, Step, type, set[int]]]:
+        """Each step with the type that holds it, and the arguments that no later step needs."""
+        needed = {*self.outputs, *self.required}
+        schedule: list[tuple[int, Step, type, set[int]]] = []
+        for number, step in reversed([*self.steps.items()]):
+            size = max(abs(end) for own in (number, *step.args) for end in self.bounds[own])
+            kind = np.int64 if size <= np.iinfo(np.int64).max else object
+            schedule.append((number, step, kind, set(step.args) - needed))
+            needed.update(step.args)
+        return schedule[::-1]
 
     def numbers(self, found: Mapping[int, Ints], rows: int) -> dict[str, Numbers]:
         """Return the results of a run, given its outputs."""
@@ -116,7 +142,7 @@ class Program:
 
 def _narrow(values: Ints) -> Ints:
     try:
-        return values.astype(np.int64)
+        return values.astype(np.int64, copy=False)
     except OverflowError:
         return values
 

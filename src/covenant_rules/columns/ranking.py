@@ -7,9 +7,12 @@ still possible; a unit whose evidence was refused counts there as one of which n
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import cast
 
+import numpy as np
 import polars as pl
 
+from covenant_rules.columns.program import Ints
 from covenant_rules.columns.results import comparable
 from covenant_rules.files.tabular.cells import BLOC
 from covenant_rules.sheet.covenant import Method, Ranking
@@ -17,74 +20,94 @@ from covenant_rules.sheet.covenant import Method, Ranking
 RANKS = ("rank", "rank_best", "rank_worst")
 LOW, HIGH, TIE = "#low", "#high", "#tie"  # the ends of the total, and each tie-breaker
 RANKED = "#ranked"
-PLACE = "#place"
 
 
 def ranks(table: pl.DataFrame, ranking: Ranking) -> pl.DataFrame:
     """Return for each row its rank, and the best and the worst place that are possible.
 
     Args:
-        table: for each unit its `bloc`, whether it is `RANKED`, and exact numbers: `LOW` and `HIGH` for
+        table: for each unit the number of its `bloc`, whether it is `RANKED`, and exact numbers: `LOW` and `HIGH` for
             the ends between which its total lies, null where one is open, and `TIE` with a number for
             each tie-breaker, null where it is not known.
         ranking: how the sheet ranks.
     """
-    low, high = comparable([table[LOW], table[HIGH]])
-    ties = [f"{TIE}{number}" for number, _ in enumerate(ranking.tie_breakers)]
-    keys = table.select(pl.col(BLOC).rank("dense"), low.alias(LOW), high.alias(HIGH), *ties, RANKED)
-    keys = keys.with_row_index(PLACE).filter(RANKED).drop(RANKED)
-    known = pl.all_horizontal(*(pl.col(t).is_not_null() for t in ties), pl.lit(value=True))
-    known |= pl.struct(BLOC, LOW).is_unique()  # there is no tie to break
-    known &= pl.col(LOW) == pl.col(HIGH)
-    closed = keys.select(known.fill_null(value=False).all().over(BLOC)).to_series()
-    found = [_decided(keys.filter(closed), ties, ranking), _possible(keys.filter(~closed), ranking)]
-    places = table.select(pl.int_range(pl.len(), dtype=pl.UInt32).alias(PLACE))
-    return places.join(pl.concat(found), on=PLACE, how="left", maintain_order="left").select(RANKS)
+    ranked = table[RANKED].to_numpy()
+    places = np.zeros((len(RANKS), len(table)), np.int32)  # 0 is no place
+    if ranked.all() and len(table):
+        places = _places(table, ranking)
+    elif ranked.any():
+        places[:, ranked] = _places(table.filter(RANKED), ranking)
+    columns = pl.DataFrame(dict(zip(RANKS, places, strict=True)))
+    return columns if places.all() else columns.select(pl.all().replace(0, None))
 
 
-def _decided(table: pl.DataFrame, ties: Sequence[str], ranking: Ranking) -> pl.DataFrame:
-    """Return the ranks of blocs in which everything is known."""
-    if ties:  # they are looked at where totals are equal
-        tied = table.filter(pl.struct(BLOC, LOW).is_duplicated())
-        codes = tied.select(PLACE, *(comparable([tied[name]])[0].alias(name) for name in ties))
-        table = table.select(PLACE, BLOC, LOW).join(codes, on=PLACE, how="left")
-    keys = [BLOC, LOW, *ties]
-    best_first = [key != BLOC for key in keys]
-    order = table.sort(keys, descending=best_first, maintain_order=ranking.listed_last)
-    new_bloc, *_ = changes = [pl.col(key).ne_missing(pl.col(key).shift()) for key in keys]
-    new_key, row = pl.any_horizontal(changes), pl.int_range(pl.len())
-    number = new_key.cum_sum() if ranking.method is Method.DENSE else row
-    first, ahead = (pl.when(new).then(number).forward_fill() for new in (new_bloc, new_key))
-    rank = ahead - first + 1
-    if ranking.listed_last:
-        rank += row - pl.when(new_key).then(row).forward_fill()
-    return order.select(PLACE, *(rank.cast(pl.Int32).alias(name) for name in RANKS))
-
-
-def _possible(table: pl.DataFrame, ranking: Ranking) -> pl.DataFrame:
-    """Return the places that units may still take, whatever the missing evidence will be."""
-    ahead = _beyond(table, pl.col(HIGH), pl.col(LOW))
-    behind = _beyond(table, -pl.col(LOW), -pl.col(HIGH))
-    if ranking.method is Method.DENSE:
-        ahead = ahead.clip(upper_bound=1)
-    return table.select(
-        PLACE,
-        pl.lit(None, pl.Int32).alias("rank"),
-        (ahead + 1).cast(pl.Int32).alias("rank_best"),
-        (pl.len().over(BLOC) - behind).cast(pl.Int32).alias("rank_worst"),
+def _places(table: pl.DataFrame, ranking: Ranking) -> Ints:
+    """Return the three `RANKS` of units that all compete, as one array."""
+    blocs = table[BLOC].to_numpy().astype(np.int64)
+    (low, high), worst = _scores(table[LOW], table[HIGH])
+    # One key orders by bloc, and within it from the best total to the worst.
+    at_worst = blocs * (worst + 1) + low.fill_null(worst).to_numpy()
+    at_best = blocs * (worst + 1) + high.fill_null(0).to_numpy()
+    is_open = at_best != at_worst
+    keys = [at_best]
+    if ranking.tie_breakers:
+        is_tied = pl.Series(at_best).is_duplicated()
+        for number, _ in enumerate(ranking.tie_breakers):
+            (breaker,), _ = _scores(table[f"{TIE}{number}"])
+            is_open |= (is_tied & breaker.is_null()).to_numpy()
+            keys.append(breaker.fill_null(0).to_numpy())
+    if not is_open.any():
+        return np.stack([_decided(blocs, keys, ranking)] * len(RANKS))
+    waits = (np.bincount(blocs, is_open) > 0)[blocs]
+    places = np.zeros((len(RANKS), len(table)), np.int32)
+    places[:, ~waits] = _decided(blocs[~waits], [key[~waits] for key in keys], ranking)
+    places[1, waits], places[2, waits] = _possible(
+        blocs[waits], at_best[waits], at_worst[waits], ranking
     )
+    return places
 
 
-def _beyond(table: pl.DataFrame, own: pl.Expr, others: pl.Expr) -> pl.Series:
-    """Return for each unit how many *others* of its bloc are surely greater than its *own* number.
+def _scores(*columns: pl.Series) -> tuple[list[pl.Series], int]:
+    """Return exact numbers as small whole ones that fall as they rise, above 0 and below the second result."""
+    numbers = pl.concat([column.to_physical() for column in comparable(columns)])
+    narrow = numbers.cast(pl.Int32, strict=False)
+    if narrow.null_count() > numbers.null_count():
+        narrow = numbers.rank("dense")
+    least = cast("int", narrow.min() or 0)
+    most = cast("int", narrow.max() or 0)
+    falling = most + 1 - narrow.cast(pl.Int64)
+    rows = len(columns[0])
+    return [falling.slice(n * rows, rows) for n in range(len(columns))], most - least + 2
 
-    An open end is greater than nothing, and nothing is greater than it.
-    """
-    ends = [
-        table.select(BLOC, PLACE, end.alias("end"), pl.lit(counts).alias("counts"))
-        for end, counts in ((own, 0), (others, 1))
-    ]
-    ends[1] = ends[1].drop_nulls("end")
-    order = pl.concat(ends).sort(BLOC, "end", "counts", descending=[False, True, False])
-    found = order.with_columns(pl.col("counts").cum_sum().over(BLOC).alias("before"))
-    return found.filter(pl.col("counts") == 0).sort(PLACE)["before"]
+
+def _starts(blocs: Ints) -> Ints:
+    """Return for each unit how many units the blocs before its own have."""
+    sizes = np.bincount(blocs)
+    return cast("Ints", (np.cumsum(sizes) - sizes)[blocs])
+
+
+def _decided(blocs: Ints, keys: Sequence[Ints], ranking: Ranking) -> Ints:
+    """Return the ranks of blocs in which everything is known."""
+    order = np.lexsort(keys[::-1])  # stable, so equals keep the order of the list
+    row = np.arange(len(order))
+    is_new = row == 0
+    for key in keys:
+        is_new[1:] |= np.diff(key[order]) != 0
+    first_equal = np.maximum.accumulate(row * is_new)
+    ahead = np.cumsum(is_new) if ranking.method is Method.DENSE else first_equal
+    rank = ahead - ahead[_starts(blocs[order])] + 1
+    if ranking.listed_last:
+        rank += row - first_equal
+    in_given_order = np.empty(len(order), np.int32)
+    in_given_order[order] = rank
+    return in_given_order
+
+
+def _possible(blocs: Ints, at_best: Ints, at_worst: Ints, ranking: Ranking) -> tuple[Ints, Ints]:
+    """Return the best and the worst place that units may still take, whatever the missing evidence will be."""
+    starts = _starts(blocs)
+    ahead = np.searchsorted(np.sort(at_worst), at_best) - starts
+    not_behind = np.searchsorted(np.sort(at_best), at_worst, side="right") - starts
+    if ranking.method is Method.DENSE:
+        ahead = np.minimum(ahead, 1)
+    return ahead + 1, not_behind

@@ -15,8 +15,9 @@ from math import ceil, floor
 
 import numpy as np
 import polars as pl
+import pyarrow as pa
 
-from covenant_rules.columns.program import Ints
+from covenant_rules.columns.program import BeyondError, Ints
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.text.language import exact_text
 
@@ -30,6 +31,10 @@ def exact_column(tops: Ints, bottoms: int | Ints, decimals: int | None) -> pl.Se
     if object in (tops.dtype, np.asarray(bottoms).dtype):
         every = np.broadcast_to(bottoms, tops.shape).tolist()
         return folded_column(list(map(Fraction, tops.tolist(), every)), decimals)
+    if decimals is not None and isinstance(bottoms, int) and 10**decimals % bottoms == 0:
+        factor = 10**decimals // bottoms
+        if factor == 1 or int(np.abs(tops).max(initial=0)) * factor <= np.iinfo(np.int64).max:
+            return _decimal_column(tops * factor, decimals)
     if decimals is None:
         common = np.gcd(tops, bottoms)
         tops, bottoms = tops // common, bottoms // common
@@ -42,8 +47,17 @@ def exact_column(tops: Ints, bottoms: int | Ints, decimals: int | None) -> pl.Se
         fraction = pl.format("{}/{}", pl.col("top"), bottom)
         written = pl.when(10**places % bottom == 0).then(text).otherwise(fraction)
     elif np.any(10**places % bottoms) and rows.select((top % bottom != 0).any()).item():
-        raise ArithmeticError("a result is no decimal of the places that were proved")
+        raise BeyondError  # the end of a range lies between two decimals
     return rows.select(written.alias("")).to_series()
+
+
+def _decimal_column(digits: Ints, decimals: int) -> pl.Series:
+    """Return whole numbers as decimals with the same digits; any cast of polars would multiply in 128 bits."""
+    words = np.empty((len(digits), 2), np.int64)
+    words[:, 0] = digits
+    words[:, 1] = digits >> 63
+    kind = pa.decimal128(DIGITS, decimals)
+    return pl.Series(pa.Array.from_buffers(kind, len(digits), [None, pa.py_buffer(words)]))
 
 
 def folded_column(

@@ -14,7 +14,6 @@ from attrs import define, evolve, field, frozen
 from covenant_rules.columns.cells import FINEST, BadCell, Wrong, read_cells
 from covenant_rules.columns.checks import Check, checks, impossible
 from covenant_rules.columns.evidence import AT, Evidence, aggregates, signed
-from covenant_rules.columns.known import MOST
 from covenant_rules.columns.names import MARKS, Kind, Vocabulary, vocabulary
 from covenant_rules.columns.plan import Plan, plan
 from covenant_rules.columns.ranking import HIGH, LOW, RANKED, RANKS, TIE, ranks
@@ -22,6 +21,7 @@ from covenant_rules.columns.results import DIGITS, rounded
 from covenant_rules.columns.tables import ROW, Table
 from covenant_rules.files.tabular.cells import BLOC, STAGE, UNIT
 from covenant_rules.files.tabular.plausibility import MOST_RELATED, Share, held_as_fractions
+from covenant_rules.formula.ends import MOST
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.scoring.evidence import MERGES
 from covenant_rules.scoring.scorecard import Status
@@ -170,7 +170,9 @@ class Scorer:
     def ranked(self, rows: pl.DataFrame) -> pl.DataFrame:
         """Return the ranks of all scored rows; of these, `bloc`, `status` and what ranks compare are needed."""
         competes = pl.col(STATUS).is_in([Status.FINAL.value, Status.PENDING.value])
-        table = rows.with_columns(competes.fill_null(value=True).alias(RANKED))
+        table = rows.with_columns(
+            competes.fill_null(value=True).alias(RANKED), pl.col(BLOC).rank("dense")
+        )
         return ranks(table, self.roll.forms[0].ranking)
 
     def _compared(self) -> Compared | None:

@@ -10,15 +10,15 @@ from collections.abc import Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from enum import Enum
 from fractions import Fraction
+from functools import lru_cache, reduce
 from itertools import pairwise, product
 from math import ceil, floor, prod
-
-from attrs import evolve, frozen
+from operator import and_
 
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import ANY
-from covenant_rules.formula.ranges import ranges
-from covenant_rules.formula.table import Table
+from covenant_rules.formula.ranges import holds, ranges
+from covenant_rules.formula.table import Table, regions_of
 from covenant_rules.formula.tree import Apply, Calculation, Node, Op, Symbol
 
 MOST_TRIED = 400  # values of evidence without a direction, together
@@ -156,18 +156,47 @@ def along(table: Table, column: int, move: Direction, within: Sequence[Interval]
         ANY.within(own.low, own.high).probes([x for row in table.rows for x in row.bands[n].limits])
         for n, own in enumerate(within)
     ]
-    own = axes.pop(column)
-    if prod(map(len, axes)) > MOST_TRIED:
+    if prod(len(axis) for n, axis in enumerate(axes) if n != column) > MOST_TRIED:
         return UNKNOWN
+    if len(axes) == 1:
+        rows = (table.find([value]) for value in axes[0])
+        line = (table.otherwise if row is None else row.points for row in rows)
+        order = _order_of([*pairwise(value for value in line if value is not None)])
+    else:
+        # Values that no row tells apart are alike, so most reports ask the same question.
+        holding = tuple(
+            tuple(_rows_holding(table, n, value) for value in axis) for n, axis in enumerate(axes)
+        )
+        order = _order_along(column, holding, (*(r.points for r in table.rows), table.otherwise))
+    if order is UNKNOWN:
+        return UNKNOWN
+    return move if order is RISING else -move
+
+
+def _rows_holding(table: Table, column: int, value: Fraction) -> int:
+    """Return a bit for each row that allows *value* in *column*, and a last one for `otherwise`."""
+    rows = (n for n, row in enumerate(table.rows) if row.bands[column].holds(value))
+    return sum(1 << n for n in (*rows, len(table.rows)))
+
+
+@lru_cache(maxsize=4096)
+def _order_along(
+    column: int, holding: tuple[tuple[int, ...], ...], points: tuple[Fraction | None, ...]
+) -> Direction:
+    """Return how the points of a table run along *column*, given `_rows_holding` of every probe."""
     pairs: list[tuple[Fraction, Fraction]] = []
-    for others in product(*axes):
-        rows = (table.find([*others[:column], value, *others[column:]]) for value in own)
-        points = [table.otherwise if row is None else row.points for row in rows]
+    for others in product(*holding[:column], *holding[column + 1 :]):
+        rows = (reduce(and_, others, own) for own in holding[column])
+        line = (points[(bits & -bits).bit_length() - 1] for bits in rows)  # the first row counts
         # Where there are no points, there is a value of no measure.
-        pairs += pairwise([value for value in points if value is not None])
+        pairs += pairwise(value for value in line if value is not None)
+    return _order_of(pairs)
+
+
+def _order_of(pairs: Sequence[tuple[Fraction, Fraction]]) -> Direction:
     if all(a <= b for a, b in pairs):
-        return move
-    return -move if all(a >= b for a, b in pairs) else UNKNOWN
+        return RISING
+    return FALLING if all(a >= b for a, b in pairs) else UNKNOWN
 
 
 def tight_range(root: Node, known: Mapping[str, Interval]) -> Interval:
@@ -181,6 +210,8 @@ def tight_ranges(roots: Sequence[Node], known: Mapping[str, Interval]) -> dict[N
     Exact too where those without one can take few values. What the roots share is looked at once.
     """
     limits = ranges(roots, known)
+    if all(limits[root].exact is not None for root in roots):
+        return {root: limits[root] for root in roots}
     opened = {n.name: n for n in limits if isinstance(n, Symbol) and limits[n].exact is None}
     moves = _moves(limits, opened.keys())
     found: dict[Node, Interval] = {}
@@ -198,47 +229,79 @@ def tight_ranges(roots: Sequence[Node], known: Mapping[str, Interval]) -> dict[N
     return found
 
 
-OPPOSITE = "~"  # behind the name of a symbol: it stands where a formula falls when the symbol rises
+def needs_trial(
+    roots: Sequence[Node],
+    limits: Mapping[Node, Interval],
+    partly_known: AbstractSet[str] = frozenset(),
+) -> set[str]:
+    """Return the symbols without which `tight_ranges` may be narrower than `ranges`.
 
+    The two agree where all open symbols have a direction, and where those without one have too many values
+    to try. They also agree where a symbol turns at a single node whose own range is exact.
 
-@frozen
-class Parted:
-    """Formulas in which each symbol is two: one with which they only rise, one with which they only fall.
-
-    With the two at opposite ends of a range, a formula has the very ends that the range fold gives it.
-
-    Attributes:
+    Args:
         roots: the formulas.
-        turning: symbols of which some part of the formulas neither rises nor falls.
-        loose: symbols that are needed at both ends at once, so that directions prove nothing of them.
+        limits: the `ranges` of all their nodes, which hold for every report.
+        partly_known: symbols that may lie between narrower ends than their limits.
     """
+    # For each node and symbol: the node at which the symbol turned last, and the direction since.
+    paths: dict[Node, dict[Symbol, tuple[Node, Direction]]] = {}
+    under: dict[Node, set[Symbol]] = {}
+    any_values = {
+        node.name: Interval.point(_some_value(limit))
+        for node, limit in limits.items()
+        if isinstance(node, Symbol)
+    }
+    for node, limit in limits.items():
+        paths[node] = {}
+        under[node] = set()
+        if limit.exact is not None:
+            continue
+        if not isinstance(node, Apply):
+            assert isinstance(node, Symbol)
+            under[node] = {node}
+            if node.name in partly_known or _axes({node.name: UNKNOWN}, {node.name: node}, limits):
+                paths[node] = {node: (node, RISING)}
+            continue
+        ends = [limits[arg] for arg in node.args]
+        if node.op is Op.WHEN and holds(ends[0]) is not None:
+            branch = node.args[1 if holds(ends[0]) else 2]
+            paths[node] = paths[branch]
+            under[node] = under[branch]
+            continue
+        under[node] = set().union(*(under[arg] for arg in node.args))
+        for symbol in {symbol for arg in node.args for symbol in paths[arg]}:
+            below = [paths[arg].get(symbol) for arg in node.args]
+            turns = [path[0] for path in below if path]
+            move = _apply(node, [path[1] if path else STEADY for path in below], ends)
+            if move is not UNKNOWN and len(set(turns)) == 1:
+                paths[node][symbol] = (turns[0], move)
+                continue
+            if symbol.name not in partly_known and under[node] == {symbol}:
+                is_exact = tight_range(node, {**any_values, symbol.name: limits[symbol]}) == limit
+            else:
+                is_exact = len(turns) == 1 and _turns_exactly(node, symbol)
+            paths[node][symbol] = (node, RISING if is_exact else UNKNOWN)
+    return {s.name for root in roots for s, (_, move) in paths[root].items() if move is UNKNOWN}
 
-    roots: Sequence[Node]
-    turning: AbstractSet[str]
-    loose: AbstractSet[str]
+
+def _some_value(limit: Interval) -> Fraction:
+    return next(end for end in (limit.low, limit.high, Fraction(0)) if end is not None)
 
 
-def parted(roots: Sequence[Node], limits: Mapping[Node, Interval]) -> Parted:
-    """Return *roots* parted; *limits* are the `ranges` of all nodes."""
-    moves = _moves(limits, {node.name for node in limits if isinstance(node, Symbol)})
-    unknown = {name for root in roots for name, move in moves[root].items() if move is UNKNOWN}
-    halves: dict[Node, tuple[Node, Node]] = {}  # that rises, and that falls
-    turning: set[str] = set()
-    for node in limits:
-        halves[node] = (node, node)
-        if isinstance(node, Symbol) and limits[node].exact is None:
-            halves[node] = (node, evolve(node, name=node.name + OPPOSITE))
-        elif isinstance(node, Apply):
-            args, ends = [], [limits[arg] for arg in node.args]
-            for number, arg in enumerate(node.args):
-                alone = [RISING if n == number else STEADY for n, _ in enumerate(ends)]
-                way = _apply(node, alone, ends)
-                args.append(halves[arg][::-1] if way is FALLING else halves[arg])
-                if way is UNKNOWN or node.op is Op.TABLE:
-                    turning |= unknown & moves[arg].keys()
-            rising, falling = (tuple(own) for own in zip(*args, strict=True))
-            halves[node] = evolve(node, args=rising), evolve(node, args=falling)
-    return Parted([halves[root][0] for root in roots], turning, unknown - turning)
+def _turns_exactly(node: Apply, symbol: Symbol) -> bool:
+    """Say whether values of *symbol*, an argument of *node*, reach both ends that `ranges` gives the node."""
+    grain = symbol.quantity.grain
+    if symbol not in node.args or grain is None:
+        return False
+    if not isinstance(node.data, Table):
+        return node.op is Op.RATIO
+    bands = [region.bands[node.args.index(symbol)] for region in regions_of(node.data)]
+    return all(
+        any(map(band.holds, symbol.quantity.probes(band.limits)))
+        for band in bands
+        if band.meets(symbol.quantity.range)
+    )
 
 
 # A symbol with the values that decide a range: each for the least result, and for the greatest.

@@ -18,10 +18,11 @@ from itertools import product
 from math import prod
 from typing import TYPE_CHECKING
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from covenant_rules.formula.interval import Interval
 from covenant_rules.text.diagnostics import NumberError, SpecError, diagnostic
+from covenant_rules.text.semantics import undone
 
 if TYPE_CHECKING:
     from covenant_rules.formula.quantity import Quantity
@@ -61,6 +62,22 @@ class Band:
             other.high is not None and (other.high, other.with_high) <= (self.high, self.with_high)
         )
         return begins and ends
+
+    def _split(self, other: Band) -> tuple[Band | None, list[Band]]:
+        """Return the part of the band inside *other*, if any, and the parts outside it."""
+        inside = self
+        outside = []
+        if not Band(low=other.low, with_low=other.with_low).covers(self):
+            outside.append(evolve(self, high=other.low, with_high=not other.with_low))
+            inside = evolve(inside, low=other.low, with_low=other.with_low)
+        if not Band(high=other.high, with_high=other.with_high).covers(self):
+            outside.append(evolve(self, low=other.high, with_low=not other.with_high))
+            inside = evolve(inside, high=other.high, with_high=other.with_high)
+        if inside.low is None or inside.high is None:
+            return inside, outside
+        if self._reaches(inside.low, inside.high, inside.with_low and inside.with_high):
+            return inside, outside
+        return None, [self]
 
     @staticmethod
     def _reaches(lower: Fraction, upper: Fraction, limit_included: bool) -> bool:  # noqa: FBT001
@@ -130,6 +147,21 @@ class Band:
 
 
 EVERYTHING = Band()
+MAX_REGIONS = 500  # rows that overlap in many columns can part a table into exponentially many
+Bands = tuple[Band, ...]
+
+
+def _split_region(region: Bands, row: Bands) -> tuple[Bands | None, list[Bands]]:
+    """Return the part of *region* in which *row* holds, if any, and the parts in which it does not."""
+    inside: list[Band] = []
+    outside: list[Bands] = []
+    for column, band in enumerate(region):
+        shared, rest = band._split(row[column])  # noqa: SLF001  (no part of what authors see)
+        if shared is None:
+            return None, [region]
+        outside += [(*inside, part, *region[column + 1 :]) for part in rest]
+        inside.append(shared)
+    return tuple(inside), outside
 
 
 @frozen
@@ -210,6 +242,20 @@ class Table:
         """The rows in the order of their values; None where the table has several columns."""
         return Axis.of([row.bands[0] for row in self.rows]) if len(self.columns) == 1 else None
 
+    @cached_property
+    def _regions(self) -> tuple[Row, ...]:
+        regions: list[Row] = []
+        uncovered: list[Bands] = [(EVERYTHING,) * len(self.columns)]
+        for row in self.rows:
+            parts = [_split_region(region, row.bands) for region in uncovered]
+            regions += [Row(inside, row.points) for inside, _ in parts if inside is not None]
+            uncovered = [region for _, outside in parts for region in outside]
+            if len(regions) + len(uncovered) > MAX_REGIONS:
+                return ()
+        if self.otherwise is not None:
+            regions += [Row(region, self.otherwise) for region in uncovered]
+        return tuple(regions)
+
     def find(self, values: Sequence[Fraction]) -> Row | None:
         """Return the first row that holds for *values*."""
         number, _ = self._holding(values)
@@ -243,14 +289,21 @@ class Table:
         known = [value for value in exact if value is not None]
         if len(known) == len(values):
             return (self.points(known),)
-        found = [
+        rows = self._regions
+        if not rows or undone("table-ranges-exact"):
+            rows = self.rows
+            if self.otherwise is not None:
+                rows += (Row((EVERYTHING,) * len(self.columns), self.otherwise),)
+        return tuple(
             row.points
-            for row in self.rows
+            for row in rows
             if all(band.meets(v) for band, v in zip(row.bands, values, strict=True))
-        ]
-        if self.otherwise is not None:
-            found.append(self.otherwise)
-        return tuple(found)
+        )
+
+
+def regions_of(table: Table) -> tuple[Row, ...]:
+    """Return *table* as rows that do not overlap, `otherwise` among them; none where they are too many."""
+    return table._regions  # noqa: SLF001  (no part of what authors see)
 
 
 MOST_PROBES = 200_000

@@ -18,8 +18,8 @@ from attrs import field, frozen
 from covenant_rules.files.documents.problems import visible
 from covenant_rules.files.tabular.grid import Box, CellNumber  # noqa: F401
 from covenant_rules.formula.quantity import IN_WORDS, SWITCH, Quantity, Unit
-from covenant_rules.text.diagnostics import Diagnostic, NumberError, Span, diagnostic
-from covenant_rules.text.language import Text, normalise, unmarked, word
+from covenant_rules.text.diagnostics import NumberError, Span, diagnostic
+from covenant_rules.text.language import Text, unmarked, word
 
 UNIT, STAGE, MEASURE, VALUE, NOTE = "unit", "stage", "measure", "value", "note"
 TASK = "task"  # a table with this column lists tasks
