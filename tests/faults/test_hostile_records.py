@@ -12,11 +12,11 @@ from tests.support.patience import SECONDS
 from covenant_rules.cli import run
 from covenant_rules.records import record as form
 from covenant_rules.records.chain import read_record, records_of
-from covenant_rules.records.record import LARGEST, RecordError, read, write
+from covenant_rules.records.record import RecordError, read, write
 
 pytestmark = pytest.mark.slow
 
-SIZE = LARGEST - 100_000  # of what a stranger fills in; the rest of a record is small
+SIZE = 32_000_000  # of what a stranger fills in; the rest of a record is small
 
 
 @pytest.fixture(scope="module")

@@ -7,7 +7,7 @@ from datetime import date
 from pathlib import Path
 from typing import Annotated
 
-from attrs import define, evolve, field
+from attrs import evolve
 from cyclopts import Group, Parameter
 from cyclopts.validators import LimitedChoice
 
@@ -18,10 +18,9 @@ from covenant_rules.output.atomic_write import write_whole
 from covenant_rules.records import signing
 from covenant_rules.records.chain import append, contents, read_record, records_of
 from covenant_rules.records.record import Record, RecordError, broken_link, lost_beginning, write
-from covenant_rules.records.replay import Verification, make, recompute
-from covenant_rules.records.signing import PublicKey
-from covenant_rules.rules.registry import Registry
-from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic, told
+from covenant_rules.records.replay import make
+from covenant_rules.records.verdicts import Verdicts
+from covenant_rules.text.diagnostics import diagnostic, told
 from covenant_rules.text.language import Language, word
 
 _ONE_PLACE = Group(validator=LimitedChoice(1, 1))
@@ -106,7 +105,7 @@ def verify_command(
     signer = None if key is None else signing.public_key(contents(key), str(key))
     given = () if previous is None else _records(previous)
     asked = [file for one in (path, *later) for file in _records(one)]
-    found = [_Found.of(file) for file in (*given, *asked)]
+    found = [Verdicts.of(file) for file in (*given, *asked)]
     known = [(one.name, one.record) for one in found if one.record is not None]
     # One record may be checked alone, or after the one before it; a chain is there from its beginning.
     is_chain = (previous or path).is_dir() or (previous is None and len(found) > 1)
@@ -119,61 +118,14 @@ def verify_command(
         link = broken_link(known, number) if len(known) == len(found) else None
         one.problems += [] if link is None else [link]
         if number >= len(given):
-            one.recompute(one.record, registry, signer)
+            one.check(one.record, registry, signer)
     for number, one in enumerate(found):
         before = found[number - 1].name if number else None
         if one.problems or number >= len(given):
-            one.tell(before, signer, language)
+            for problem in told(one.problems, language):
+                sys.stderr.write(problem + "\n\n")
+            screen.write("".join(f"{line}\n" for line in one.lines(before, language)))
     return screen.ERRORS if any(one.problems for one in found) else screen.CLEAN
-
-
-@define
-class _Found:
-    """What is known of one record while it is verified."""
-
-    name: str
-    record: Record | None = None
-    problems: list[Diagnostic] = field(factory=list)
-    verdict: Verification | None = None
-
-    @classmethod
-    def of(cls, path: Path) -> _Found:
-        try:
-            return cls(str(path), read_record(path))
-        except CovenantError as error:
-            return cls(str(path), problems=[*error.diagnostics])
-
-    def recompute(self, record: Record, registry: Registry, signer: PublicKey | None) -> None:
-        """Check the signature, then the results."""
-        if signer is not None:
-            wrong = signer.check(record.hash, record.signature, self.name)
-            self.problems += [] if wrong is None else [wrong]
-        try:
-            self.verdict = recompute(record, registry, self.name)
-        except RecordError as error:
-            self.problems += error.diagnostics
-
-    def tell(self, before: str | None, signer: PublicKey | None, language: Language) -> None:
-        """Write what is wrong to stderr and the verdict to stdout."""
-        for problem in told(self.problems, language):
-            sys.stderr.write(problem + "\n\n")
-        verdict = self.verdict
-        if self.problems or verdict is None:
-            _say("not", language, self.name, len(self.problems))
-            return
-        record = verdict.record
-        _say("same", language, self.name, len(verdict.standings), verdict.rules)
-        _say("hash", language, record.hash)
-        then, now = verdict.recorded_with, verdict.recomputed_with
-        _say("version" if then == now else "versions", language, then, now)
-        if record.previous is None:
-            _say("first", language)
-        else:
-            _say("alone" if before is None else "continues", language, before or record.previous)
-        if record.signature is None:
-            _say("unsigned", language)
-        else:
-            _say("unchecked" if signer is None else "signed", language, signer and signer.shown)
 
 
 def _say(key: str, language: Language, *values: object) -> None:

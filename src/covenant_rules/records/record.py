@@ -16,17 +16,19 @@ from typing import Any, NoReturn
 
 from attrs import frozen
 
-from covenant_rules.files.documents.problems import LARGEST_FILE
-from covenant_rules.files.reports.readers import LARGEST_TEXT, TABLE
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Span, diagnostic
 from covenant_rules.text.language import Language, Text, normalise, say, word, words
 
-FORMAT = "covenant-rules-record/1"
+FORMAT = "covenant-rules-record/2"
+FORMAT_1 = "covenant-rules-record/1"
+SINCE_FORMAT_2 = ("sectors", "semantics")
 INPUTS = ("covenant.yaml", "registrations.yaml", "reports.csv", "awards.yaml")
 REQUIRED = ("covenant.yaml", "decision", "engine", "plugins", "previous", "results", "rules")
 LONGEST_SHOWN = 80
-LARGEST = 32_000_000  # bytes of a file
-DEEPEST = 12
+LARGEST = (
+    256_000_000  # bytes: twice what 3,321 communes with 100 criteria, notes and two stages take
+)
+DEEPEST = 20
 MOST_NAMED = 500  # rules, and packages
 LONGEST_NAME = 1_000
 SMALL = 1_000_000  # bytes of a file that is read whatever its form, to say best what is wrong
@@ -91,7 +93,11 @@ def digest(value: Json) -> str:
 
 
 def _whole(hashes: Mapping[str, Json]) -> str:
-    return digest({"format": FORMAT, "parts": hashes})
+    return digest({"format": _format_of(hashes), "parts": hashes})
+
+
+def _format_of(parts: Mapping[str, Json]) -> str:
+    return FORMAT if "semantics" in parts else FORMAT_1
 
 
 def plain(value: object) -> Json:
@@ -122,7 +128,7 @@ def write(record: Record) -> bytes:
     """
     parts = {name: _sealed(value) for name, value in record.parts.items()}
     document = {
-        "format": FORMAT,
+        "format": _format_of(parts),
         "hash": _whole({name: part["sha256"] for name, part in parts.items()}),
         "parts": parts,
         "signature": _sealed(record.signature),
@@ -189,9 +195,7 @@ def _read(data: bytes, shown: str) -> Record:
     if odd is not None:  # a hash that is right proves nothing about what it is of
         raise _Refused("part", odd)
     # Another spacing or escape would be the same JSON, but not this file.
-    unspaced = data
-    for depth in range(DEEPEST + 1, -1, -1):
-        unspaced = unspaced.replace(b"\n" + b"  " * depth, b"")
+    unspaced = re.sub(rb"\n *", b"", data)
     same = json.dumps(document, ensure_ascii=False, sort_keys=True, separators=(",", ": "))
     if not formed or unspaced != same.encode():
         raise RecordError(diagnostic("E704", _first_change(data, _written(document), shown)))
@@ -269,23 +273,21 @@ def _depth(value: Json) -> int:
 def _check_shape(document: Json) -> None:
     if not isinstance(document, dict) or set(document) != {"format", "hash", "parts", "signature"}:
         raise _Refused("shape")
-    if document["format"] != FORMAT:
+    if document["format"] not in (FORMAT, FORMAT_1):
         raise _Refused("form", str(document["format"]))
     parts = document["parts"]
     if not isinstance(parts, dict) or not isinstance(document["hash"], str):
         raise _Refused("shape")
-    absent = [name for name in REQUIRED if name not in parts]
+    is_format_1 = document["format"] == FORMAT_1
+    required = REQUIRED if is_format_1 else REQUIRED + SINCE_FORMAT_2
+    absent = [name for name in required if name not in parts]
     if absent:
         raise _Refused("absent", absent[0])
     for name, part in (*parts.items(), ("signature", document["signature"])):
-        if name not in PARTS:
+        if name not in PARTS or (is_format_1 and name in SINCE_FORMAT_2):
             raise _Refused("unknown", name)
         whole = isinstance(part, dict) and set(part) == {"sha256", "value"}
         if not whole or not isinstance(part["sha256"], str):
-            raise _Refused("part", name)
-        # What no loader takes is not even hashed.
-        most = LARGEST_TEXT if name == TABLE else LARGEST_FILE
-        if name in INPUTS and _is_text(part["value"]) and len(part["value"]) > most:
             raise _Refused("part", name)
 
 
@@ -311,6 +313,11 @@ PARTS: Mapping[str, Callable[[Json], bool]] = {
     "decision": lambda value: _is_words(value) and set(value) in ({"stage"}, {"stage", "at"}),
     "previous": lambda value: value is None or _is_name(value),
     "results": lambda value: isinstance(value, dict),
+    "sectors": lambda value: value is None or isinstance(value, dict),
+    # Versions 1 and 2 were never written down, so a record that names one is not honest.
+    "semantics": lambda value: (
+        _is_text(value) and bool(re.fullmatch("[3-9]|[1-9][0-9]{1,3}", value))
+    ),
     "signature": lambda value: (
         value is None or (_is_words(value) and set(value) == {"algorithm", "key", "value"})
     ),
@@ -397,6 +404,8 @@ def first_difference(
     recorded: Json, recomputed: Json, path: tuple[str, ...] = ()
 ) -> Difference | None:
     """Return the first difference: units in order, in each the criteria before what they add up to."""
+    if recorded == recomputed:
+        return None
     if isinstance(recorded, dict) and isinstance(recomputed, dict):
         every = {**recomputed, **recorded}
         keys = dict.fromkeys([*(key for key in _FIRST if key in every), *every])
@@ -404,8 +413,6 @@ def first_difference(
     elif isinstance(recorded, list) and isinstance(recomputed, list):
         both = enumerate(zip_longest(recorded, recomputed, fillvalue=_ABSENT))
         pairs = [(_name(a if b is _ABSENT else b, i), a, b) for i, (a, b) in both]
-    elif recorded == recomputed and type(recorded) is type(recomputed):
-        return None
     else:
         return Difference(path, _shown(recorded), _shown(recomputed))
     inner = (first_difference(a, b, (*path, key)) for key, a, b in pairs)

@@ -1,0 +1,209 @@
+"""Reproducing the results of a record: as the program scores today, or else as its release did.
+
+A difference counts as explained only if one whole earlier version of the scoring semantics gives exactly the recorded
+results. No mixture of versions is accepted, since no release ever computed so.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+
+from attrs import evolve, frozen
+
+from covenant_rules.compat.corrections import Correction, corrections_since, decisive_corrections
+from covenant_rules.files.documents.in_memory import Given
+from covenant_rules.files.loader import Files, inspect
+from covenant_rules.records.installed import compare_sectors, missing_rules, versions_of
+from covenant_rules.records.record import INPUTS, Difference, Json, Record, cut, first_difference
+from covenant_rules.records.results import comparable, results_of
+from covenant_rules.records.sectors import MALFORMED, applied_rules, edition_name, restore_sectors
+from covenant_rules.rules.registry import Registry
+from covenant_rules.rules.rule import Rule
+from covenant_rules.scoring.standing import Standings, score
+from covenant_rules.sheet.bloc import Bloc
+from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Severity, diagnostic
+from covenant_rules.text.language import Text
+from covenant_rules.text.semantics import SEMANTICS, undoing
+
+DOES_NOT_LOAD = "E713"
+OTHER_RULES = "E714"
+RESULT_DIFFERS = "E715"
+MALFORMED_SECTORS = "E730"
+WRONG_FINGERPRINT = "E731"
+CORRECTED = "W730"
+NOT_REPRODUCIBLE = "W733"
+LATER_SEMANTICS = "W734"
+DIFFERS_TODAY = "W735"
+REFUSED_TODAY = "W736"
+
+# Both releases that wrote format 1 called themselves 0.1.0, so a record does not say which of them made it.
+SEMANTICS_OF_FORMAT_1 = (2, 1)
+
+
+@frozen
+class Reproduction:
+    """What came of recomputing a record.
+
+    Attributes:
+        standings: the recorded results, computed again; None where that failed.
+        corrections: the names of the corrections that had to be undone for it.
+        results_today: what the same files give with these corrections, if they are still accepted.
+    """
+
+    diagnostics: tuple[Diagnostic, ...]
+    standings: Standings | None = None
+    corrections: tuple[str, ...] = ()
+    results_today: Json = None
+
+    @property
+    def errors(self) -> list[Diagnostic]:
+        """The diagnostics by which the record does not verify."""
+        return [problem for problem in self.diagnostics if problem.severity is Severity.ERROR]
+
+
+@frozen
+class _Attempt:
+    """One replay: its results and where they first differ from the record, or why the files were refused."""
+
+    standings: Standings | None = None
+    results: Json = None
+    difference: Difference | None = None
+    refusals: tuple[Diagnostic, ...] = ()
+
+    @property
+    def matches(self) -> bool:
+        return self.standings is not None and self.difference is None
+
+
+def load_texts(texts: Mapping[str, str], registry: Registry, prefix: str = "") -> Bloc:
+    """Load the texts of a record by the ordinary loader; diagnostics put *prefix* before their names.
+
+    Raises:
+        SpecError: with every error of the texts.
+    """
+    parts = {name: Given(prefix + name, texts[name].encode()) for name in INPUTS if name in texts}
+    registrations, reports, awards = map(parts.get, INPUTS[1:])
+    files = Files(parts[INPUTS[0]], registrations, reports, awards)
+    return inspect(files, registry, doubts=False).sound()
+
+
+def reproduce(record: Record, installed: Registry, file: str) -> Reproduction:
+    """Recompute *record* with the rules that it holds, or with the *installed* ones if it holds none."""
+    versions = versions_of(record, installed)
+    if record.parts.get("sectors") is None:
+        rules: dict[str, Rule] = {}
+        missing = tuple(missing_rules(record, installed, rules))
+        if missing:
+            return Reproduction(missing)
+        registry = installed.holding(sorted(rules.values(), key=lambda rule: rule.edition))
+        fingerprints = {edition_name(rule): rule.fingerprint for rule in rules.values()}
+        return _Replay(record, registry, fingerprints, file, *versions).run()
+
+    malformed = Reproduction((diagnostic(MALFORMED_SECTORS, file=file),))
+    embedded = restore_sectors(record.parts["sectors"])
+    if embedded is None:
+        return malformed
+    try:
+        reproduction = _Replay(record, embedded, record.parts["rules"], file, *versions).run()
+    except MALFORMED:
+        return malformed
+    differences = compare_sectors(record, embedded, installed)
+    return evolve(reproduction, diagnostics=(*differences, *reproduction.diagnostics))
+
+
+@frozen
+class _Replay:
+    """A record, the rules to compute it with, and the fingerprints that the applied ones must have."""
+
+    record: Record
+    registry: Registry
+    fingerprints: Mapping[str, str]
+    file: str
+    recorded_with: str
+    installed: str
+
+    def run(self) -> Reproduction:
+        today = self._attempt([])
+        if today.matches:
+            return Reproduction(tuple(self._check_rules(today)), today.standings)
+        closest = today
+        for semantics in self._claimed_semantics():
+            corrections = corrections_since(semantics)
+            if not corrections:
+                continue
+            earlier = self._attempt(corrections)
+            if earlier.matches:
+                return self._explain(earlier, today, corrections)
+            if closest is today and earlier.standings is not None:
+                closest = earlier
+        return Reproduction((*self._check_rules(closest), *self._describe_failure(closest)))
+
+    def _claimed_semantics(self) -> tuple[int, ...]:
+        stated = self.record.parts.get("semantics")
+        return SEMANTICS_OF_FORMAT_1 if stated is None else (int(stated),)
+
+    def _attempt(self, undone: Iterable[Correction]) -> _Attempt:
+        parts = self.record.parts
+        try:
+            with undoing(correction.name for correction in undone):
+                bloc = load_texts(parts, self.registry, f"{self.file}/")
+                standings = score(bloc, stage=parts["decision"]["stage"])
+                results = results_of(standings)
+        except CovenantError as error:
+            return _Attempt(refusals=error.diagnostics)
+        return _Attempt(standings, results, first_difference(comparable(parts["results"]), results))
+
+    def _check_rules(self, attempt: _Attempt) -> Iterator[Diagnostic]:
+        if attempt.standings is None:
+            return
+        applied = applied_rules(attempt.standings.bloc)
+        unshared = applied.keys() ^ self.fingerprints.keys()
+        if unshared:
+            yield self._with_versions(OTHER_RULES, rules=cut(", ".join(sorted(unshared))))
+        for name, rule in applied.items():
+            if name not in unshared and rule.fingerprint != self.fingerprints[name]:
+                yield diagnostic(WRONG_FINGERPRINT, file=self.file, rule=name)
+
+    def _explain(
+        self, earlier: _Attempt, today: _Attempt, corrections: list[Correction]
+    ) -> Reproduction:
+        decisive = decisive_corrections(corrections, lambda undone: self._attempt(undone).matches)
+        diagnostics = list(self._check_rules(earlier))
+        diagnostics += [
+            diagnostic(CORRECTED, name=correction.name, description=correction.description)
+            for correction in decisive
+        ]
+        if today.difference is not None:
+            diagnostics.append(self._describe_difference(DIFFERS_TODAY, today.difference))
+        else:
+            refusal = today.refusals[0]
+            reason = Text.each(refusal.message)
+            diagnostics.append(diagnostic(REFUSED_TODAY, refusal=refusal.code, reason=reason))
+        names = tuple(correction.name for correction in decisive)
+        return Reproduction(tuple(diagnostics), earlier.standings, names, today.results)
+
+    def _describe_failure(self, attempt: _Attempt) -> Iterator[Diagnostic]:
+        if attempt.difference is not None:
+            yield self._describe_difference(RESULT_DIFFERS, attempt.difference)
+        else:
+            yield self._with_versions(DOES_NOT_LOAD, file=self.file)
+            yield from attempt.refusals
+        claimed = self._claimed_semantics()
+        if max(claimed) > SEMANTICS:
+            yield diagnostic(LATER_SEMANTICS, recorded=max(claimed), installed=SEMANTICS)
+        irreproducible = {
+            f"`{correction.name}`"
+            for semantics in claimed
+            for correction in corrections_since(semantics)
+            if not correction.reproduced
+        }
+        if irreproducible:
+            yield diagnostic(NOT_REPRODUCIBLE, names=", ".join(sorted(irreproducible)))
+
+    def _describe_difference(self, code: str, difference: Difference) -> Diagnostic:
+        return self._with_versions(
+            code, where=difference.where, stated=difference.recorded, found=difference.recomputed
+        )
+
+    def _with_versions(self, code: str, **values: Json) -> Diagnostic:
+        return diagnostic(code, recorded=self.recorded_with, installed=self.installed, **values)

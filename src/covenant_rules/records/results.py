@@ -1,0 +1,70 @@
+"""The part `results` of a record: what was decided."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from covenant_rules.awards.conclude import conclude
+from covenant_rules.output.data.standings import awards_recorded, standings_data
+from covenant_rules.records.record import Json, plain
+from covenant_rules.scoring.standing import Standings
+
+# What a record of this form says; whatever later engines add to their documents stays out of it.
+HEAD = ("covenant", "edition", "stage", "illustrative")
+UNIT = (
+    "unit", "title", "status", "total", "low", "high", "rank", "rank_best", "rank_worst", "tied_with",
+    "broken_by", "bonus", "penalty", "contents", "content_ranges", "criteria", "stated", "missing",
+    "vetoes", "open_vetoes", "because", "awards",
+)  # fmt: skip
+CRITERION = ("points", "bonus", "penalty", "status", "low", "high", "stated", "applies")
+
+
+def results_of(standings: Standings) -> Json:
+    """Return points, ranks, classes and awards as a record holds them."""
+    document = standings_data(standings)
+    units = [_only(unit, UNIT) for unit in document["units"]]
+    for unit in units:
+        unit["criteria"] = {name: _only(c, CRITERION) for name, c in unit["criteria"].items()}
+    results = {**_only(document, HEAD), "units": list(_tied_once(units))}
+    if standings.bloc.awards is not None:
+        results["awards"] = awards_recorded(conclude(standings))
+    return plain(results)
+
+
+def comparable(results: Json) -> Json:
+    """Return recorded results as they are written today.
+
+    The first records held the reasons for awards, and in a tie every unit named all others.
+    """
+    if isinstance(results.get("units"), list):
+        results = {**results, "units": list(_tied_once(results["units"]))}
+    awards = results.get("awards")
+    if not isinstance(awards, dict) or not isinstance(awards.get("decisions"), list):
+        return results
+    decisions = [_without(decision, "facts") for decision in awards["decisions"]]
+    return {**results, "awards": {**_without(awards, "engines"), "decisions": decisions}}
+
+
+def _without(value: Json, unwanted: str) -> Json:
+    if not isinstance(value, dict):
+        return value
+    return {key: inner for key, inner in value.items() if key != unwanted}
+
+
+def _only(found: Mapping[str, Any], keys: tuple[str, ...]) -> dict[str, Any]:
+    return {key: found[key] for key in keys if key in found}
+
+
+def _tied_once(units: list[Json]) -> Iterator[Json]:
+    """Yield recorded units; of those that name the same tie, all but the first name only the first."""
+    firsts: dict[frozenset[str], Json] = {}
+    for unit in units:
+        others = unit.get("tied_with") if isinstance(unit, dict) else None
+        if isinstance(others, list) and len(others) > 1:
+            tie = frozenset(map(str, [unit.get("unit"), *others]))
+            if tie in firsts:
+                yield {**unit, "tied_with": [firsts[tie]]}
+                continue
+            firsts[tie] = unit.get("unit")
+        yield unit

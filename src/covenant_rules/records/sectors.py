@@ -1,0 +1,287 @@
+"""The part `sectors` of a record: the rules, measures and profiles that a decision used, as data."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator, Mapping
+from datetime import date
+from fractions import Fraction
+from functools import cache
+from typing import Any
+
+from attrs import evolve, frozen
+from cattrs import Converter
+
+from covenant_rules.files.documents.yaml_parser import parse_yaml
+from covenant_rules.formula.quantity import Measure, Quantity
+from covenant_rules.formula.reading import EVERY, Parameter, Reading, Yield
+from covenant_rules.formula.tree import symbols
+from covenant_rules.records.formulas import (
+    MAX_PRECISION,
+    StoredNode,
+    restore_formula,
+    store_formula,
+)
+from covenant_rules.records.record import MOST_NAMED, Json, canonical
+from covenant_rules.rules.loading import Plugin
+from covenant_rules.rules.registry import Registry
+from covenant_rules.rules.rule import Better, Origin, Rule
+from covenant_rules.rules.sector import IDENTIFIER, LoadedSector, Profile
+from covenant_rules.sheet.bloc import Bloc
+from covenant_rules.text.diagnostics import CovenantError, Span
+from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.language import Text
+
+MAX_BYTES = 4_000_000
+
+# What data of the wrong shape raises, in cattrs or later in the engine, which trusts its rules.
+MALFORMED = (
+    ArithmeticError,
+    AttributeError,
+    LookupError,
+    RecursionError,
+    StopIteration,
+    TypeError,
+    ValueError,
+)
+
+
+@frozen
+class _StoredFormula:
+    nodes: tuple[StoredNode, ...]
+    choices: tuple[str, ...] = ()
+
+
+@frozen
+class _StoredRule:
+    id: str
+    edition: int
+    title: Text
+    parameters: tuple[Parameter, ...]
+    promise: Yield
+    formulas: tuple[_StoredFormula, ...]
+    better: Better | None = None
+    formerly: tuple[str, ...] = ()
+
+
+@frozen
+class _StoredSector:
+    title: Text
+    origin: Origin
+    rules: tuple[_StoredRule, ...] = ()
+    measures: tuple[Measure, ...] = ()
+    profiles: tuple[Profile, ...] = ()
+
+
+def edition_name(rule: Rule) -> str:
+    """Return the name of *rule* in a record: `sector.rule@edition`."""
+    return f"{rule.id}@{rule.edition}"
+
+
+def applied_rules(bloc: Bloc) -> dict[str, Rule]:
+    """Return the rules of the covenant's lines and of what units registered, by `sector.rule@edition`."""
+    lines = list(bloc.covenant.lines)
+    for registration in bloc.registrations:
+        for filling in registration.slots.values():
+            lines.extend(filling.lines)
+    return {edition_name(line.rule): line.rule for line in lines}
+
+
+def needed_registry(bloc: Bloc, registry: Registry) -> Registry:
+    """Return as much of *registry* as the texts of *bloc* need in order to load."""
+    rules = applied_rules(bloc)
+    rule_names = {*rules, *_rules_for_floors(bloc, rules, registry)}
+    profile_names = set(_named_profiles(bloc, registry))
+    names = {*rule_names, *profile_names, *bloc.covenant.measures}
+    plugins = []
+    for sector_id in sorted({name.partition(".")[0] for name in names if "." in name}):
+        sector = registry.sector(sector_id)
+        if sector is None:  # a covenant's own measures may have a dot, too
+            continue
+        plugins.append(
+            _plugin(
+                sector_id,
+                sector.title,
+                sector.origin,
+                [rule for name, rule in sector.editions.items() if name in rule_names],
+                [m for name, m in sector.measures.items() if name in bloc.covenant.measures],
+                [p for p in sector.profiles.values() if f"{sector_id}.{p.id}" in profile_names],
+            )
+        )
+    return Registry(tuple(plugins))
+
+
+def _rules_for_floors(bloc: Bloc, applied: Mapping[str, Rule], registry: Registry) -> Iterator[str]:
+    """Yield a rule for each floor that no applied rule has as a setting: the loader wants to know of one."""
+    slots = [criterion.slot for criterion in bloc.covenant.criteria if criterion.slot]
+    floors = {name for slot in slots for name in slot.floors}
+    floors -= {setting.name for rule in applied.values() for setting in rule.settings}
+    for floor in floors:
+        for rule in registry.rules.values():
+            if any(setting.name == floor for setting in rule.settings):
+                yield edition_name(rule)
+                break
+
+
+def _named_profiles(bloc: Bloc, registry: Registry) -> Iterator[str]:
+    """Yield `sector.profile` for each profile that a unit names; a loaded registration no longer knows it."""
+    text = bloc.texts.get("registrations.yaml", "").removeprefix("\ufeff")
+    if "profile" not in text:
+        return
+    document: Any = parse_yaml(text, "registrations.yaml").value
+    names = {unit["profile"].text for unit in document["units"] if unit.get("profile")}
+    if not names:
+        return
+    for sector in registry.sectors.values():
+        for profile_id in sector.profiles:
+            if names & {profile_id, f"{sector.id}.{profile_id}"}:
+                yield f"{sector.id}.{profile_id}"
+
+
+def _plugin(
+    sector_id: str,
+    title: Text,
+    origin: Origin,
+    rules: list[Rule],
+    measures: list[Measure],
+    profiles: list[Profile],
+) -> Plugin:
+    oldest_first = sorted(rules, key=lambda rule: (rule.id, rule.edition))
+    sector = LoadedSector(
+        sector_id,
+        title,
+        origin,
+        rules=FrozenDict({rule.id: rule for rule in oldest_first}),
+        measures=FrozenDict({measure.id: measure for measure in measures}),
+        profiles=FrozenDict({profile.id: profile for profile in profiles}),
+        editions=FrozenDict({edition_name(rule): rule for rule in oldest_first}),
+    )
+    return Plugin.of(sector)
+
+
+def store_sectors(registry: Registry) -> Json:
+    """Return *registry* as a record holds it, or None where it could not be read back.
+
+    A plugin may hold a formula beyond the limits. Its years can still be recorded; such a record needs the plugin.
+    """
+    stored = {}
+    for sector in registry.sectors.values():
+        stored_sector = _StoredSector(
+            sector.title,
+            sector.origin,
+            tuple(map(_store_rule, sector.editions.values())),
+            tuple(sector.measures.values()),
+            tuple(evolve(p, slots=tuple(as_written(p.slots))) for p in sector.profiles.values()),
+        )
+        stored[sector.id] = _converter().unstructure(stored_sector)
+    restored = restore_sectors(stored)
+    if restored is None or _fingerprints(restored) != _fingerprints(registry):
+        return None
+    return stored
+
+
+def _fingerprints(registry: Registry) -> dict[str, str]:
+    sectors = registry.sectors.values()
+    return {name: rule.fingerprint for sector in sectors for name, rule in sector.editions.items()}
+
+
+def as_written(value: object) -> Json:
+    """Return the slots of a profile as the loader sees them, with every scalar as its text."""
+    if isinstance(value, Mapping):
+        return {str(key): as_written(inner) for key, inner in value.items()}
+    if isinstance(value, list | tuple):
+        return [as_written(inner) for inner in value]
+    return str(value).lower() if isinstance(value, bool) else str(value)
+
+
+def _store_rule(rule: Rule) -> _StoredRule:
+    formulas = rule.reading.formulas.items()
+    return _StoredRule(
+        rule.id,
+        rule.edition,
+        rule.title,
+        rule.parameters,
+        rule.reading.promise,
+        tuple(_StoredFormula(store_formula(formula), choices) for choices, formula in formulas),
+        rule.better,
+        rule.formerly,
+    )
+
+
+def restore_sectors(stored: Json) -> Registry | None:
+    """Return the registry that a record holds, or None where it is malformed or beyond the limits."""
+    if len(stored) > MOST_NAMED or len(canonical(stored)) > MAX_BYTES:
+        return None
+    try:
+        return Registry(tuple(_restore_sector(name, sector) for name, sector in stored.items()))
+    except (CovenantError, *MALFORMED):
+        return None
+
+
+def _restore_sector(sector_id: str, stored: Json) -> Plugin:
+    sector = _converter().structure(stored, _StoredSector)
+    ids = [rule.id for rule in sector.rules]
+    ids += [measure.id for measure in sector.measures]
+    ids += [f"{sector_id}.{profile.id}" for profile in sector.profiles]
+    for owner, _, name in (full_id.partition(".") for full_id in ids):
+        if owner != sector_id or not IDENTIFIER.fullmatch(name):
+            raise ValueError("no id of this sector")
+    if not IDENTIFIER.fullmatch(sector_id):
+        raise ValueError("no id of a sector")
+    rules = [_restore_rule(rule, sector.origin) for rule in sector.rules]
+    return _plugin(
+        sector_id, sector.title, sector.origin, rules, [*sector.measures], [*sector.profiles]
+    )
+
+
+def _restore_rule(rule: _StoredRule, origin: Origin) -> Rule:
+    formulas = {formula.choices: restore_formula(formula.nodes) for formula in rule.formulas}
+    names = {EVERY, *(parameter.name for parameter in rule.parameters)}
+    if any(symbol.name not in names for symbol in symbols(*formulas.values())):
+        raise ValueError("a symbol is no parameter")
+    reading = Reading(rule.parameters, rule.promise, FrozenDict(formulas), Span(rule.id, 1, 1))
+    return Rule(rule.id, rule.title, reading, origin, "", rule.better, rule.edition, rule.formerly)
+
+
+@cache
+def _converter() -> Converter:
+    """Return the converter between the stored classes and JSON without numbers."""
+    converter = Converter(
+        omit_if_default=True,
+        forbid_extra_keys=True,
+        detailed_validation=False,
+        unstruct_collection_overrides={tuple: list},
+    )
+    for kind in (int, Fraction, date):
+        converter.register_unstructure_hook(kind, str)
+    converter.register_unstructure_hook(bool, bool)
+    converter.register_structure_hook(bool, lambda value, _: value is True)
+    converter.register_structure_hook(date, lambda text, _: date.fromisoformat(text))
+    converter.register_structure_hook(int, lambda text, _: int(_matching(r"[0-9]{1,9}", text)))
+    converter.register_structure_hook(
+        Fraction, lambda text, _: Fraction(_matching(r"-?[0-9]{1,40}(/[0-9]{1,40})?", text))
+    )
+    # A record sorts its keys, but in a slot their order counts: it is that of the columns and rows of tables.
+    slot_type = Mapping[str, Any]
+    converter.register_unstructure_hook_func(
+        lambda kind: kind == slot_type, lambda slot: json.dumps(slot, ensure_ascii=False)
+    )
+    converter.register_structure_hook_func(
+        lambda kind: kind == slot_type, lambda text, _: as_written(dict(json.loads(text)))
+    )
+    structure_quantity = converter.get_structure_hook(Quantity)
+
+    def bounded_quantity(stored: Json, kind: type) -> Any:
+        if int(stored.get("decimals") or 0) > MAX_PRECISION:
+            raise ValueError("precision beyond the limit")
+        return structure_quantity(stored, kind)
+
+    converter.register_structure_hook(Quantity, bounded_quantity)
+    return converter
+
+
+def _matching(pattern: str, text: str) -> str:
+    if not re.fullmatch(pattern, text):
+        raise ValueError("no number, or too long a one")
+    return text

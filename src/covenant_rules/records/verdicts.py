@@ -1,0 +1,158 @@
+"""The three verdicts on a record (intact, signed, recomputed) and what it decided, as lines for an auditor."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator
+from pathlib import Path
+
+from attrs import define, field
+
+from covenant_rules.awards.evaluate import State
+from covenant_rules.records.chain import read_record
+from covenant_rules.records.installed import versions_of
+from covenant_rules.records.record import LONGEST_NAME, Json, Record, cut
+from covenant_rules.records.reproduction import Reproduction, reproduce
+from covenant_rules.records.signing import PublicKey
+from covenant_rules.rules.registry import Registry
+from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Severity
+from covenant_rules.text.language import Language, say
+
+MAX_UNITS_SHOWN = 200  # more than the communes of any province
+
+
+@define
+class Verdicts:
+    """What is known of one file while it is verified; *record* is None where it is not intact."""
+
+    name: str
+    record: Record | None = None
+    problems: list[Diagnostic] = field(factory=list)
+    signer: PublicKey | None = None
+    signature_fits: bool = False
+    reproduction: Reproduction | None = None
+    versions: tuple[str, str] = ("", "")
+
+    @classmethod
+    def of(cls, path: Path) -> Verdicts:
+        """Read the file and check its hashes."""
+        try:
+            return cls(str(path), read_record(path))
+        except CovenantError as error:
+            return cls(str(path), problems=[*error.diagnostics])
+
+    def check(self, record: Record, registry: Registry, signer: PublicKey | None) -> None:
+        """Check the signature and the results, each whatever comes of the other."""
+        self.signer = signer
+        if signer is not None:
+            problem = signer.check(record.hash, record.signature, self.name)
+            if problem is None:
+                self.signature_fits = True
+            else:
+                self.problems.append(problem)
+        self.versions = versions_of(record, registry)
+        self.reproduction = reproduce(record, registry, self.name)
+        self.problems += self.reproduction.errors
+
+    def lines(self, previous_name: str | None, language: Language) -> Iterator[str]:
+        """Yield the report; *previous_name* is the file that stands before this one in a chain."""
+        record = self.record
+        reproduction = self.reproduction
+        if self.problems or record is None or reproduction is None:
+            yield say("verify.not", language, self.name, len(self.problems))
+        else:
+            key = "verify.corrected" if reproduction.corrections else "verify.same"
+            unit_count = len(record.parts["results"]["units"])
+            yield say(key, language, self.name, unit_count, len(record.parts["rules"]))
+        if record is None:
+            yield say("verify.not_intact", language)
+            return
+        yield say("verify.intact", language, record.hash)
+        if reproduction is None:
+            return
+        yield from self._signature_lines(record, language)
+        yield from _reproduction_lines(record, reproduction, language)
+        then, now = self.versions
+        yield say("verify.version" if then == now else "verify.versions", language, then, now)
+        if record.previous is None:
+            yield say("verify.first", language)
+        elif previous_name is None:
+            yield say("verify.alone", language, record.previous)
+        else:
+            yield say(
+                "verify.continues", language, record.previous if self.problems else previous_name
+            )
+        yield from _decision_lines(record, reproduction.results_today, language)
+
+    def _signature_lines(self, record: Record, language: Language) -> Iterator[str]:
+        if self.signer is not None:
+            key = "verify.signed" if self.signature_fits else "verify.wrongly_signed"
+            yield say(key, language, self.signer.shown)
+            return
+        yield say("verify.unsigned" if record.signature is None else "verify.unchecked", language)
+        yield say("verify.unproved", language)
+
+
+def _reproduction_lines(
+    record: Record, reproduction: Reproduction, language: Language
+) -> Iterator[str]:
+    if reproduction.standings is None:
+        yield say("verify.not_recomputed", language)
+    elif record.parts.get("sectors") is None:
+        yield say("verify.recomputed_installed", language)
+    else:
+        yield say("verify.recomputed", language)
+    for note in reproduction.diagnostics:
+        if note.severity is Severity.WARNING:
+            yield f"    {_one_line(note.message(language))} [{note.code}]"
+
+
+def _decision_lines(record: Record, results_today: Json, language: Language) -> Iterator[str]:
+    results = record.parts["results"]
+    heading = [results.get("covenant"), results.get("edition"), *record.parts["decision"].values()]
+    yield say("verify.decided", language, ", ".join(map(_text, heading)))
+    decided = _outcomes(results, language)
+    today = decided if results_today is None else _outcomes(results_today, language)
+    hidden_count = 0
+    for index, unit in enumerate({**decided, **today}):
+        changed = decided.get(unit) != today.get(unit)
+        if index >= MAX_UNITS_SHOWN and not changed:
+            hidden_count += 1
+            continue
+        yield f"    - {_text(unit)}: {decided.get(unit, '—')}"
+        if changed:
+            yield say("verify.today", language, today.get(unit, "—"))
+    if hidden_count:
+        yield say("verify.more", language, hidden_count)
+
+
+def _outcomes(results: Json, language: Language) -> dict[str, str]:
+    """Return rank, total, class and awards by unit or person; *results* of a forged record may have any shape."""
+    outcomes = defaultdict[str, list[str]](list)
+    for unit in _objects(results, "units"):
+        total = _text(unit.get("total"))
+        if unit.get("total") is None:
+            total = f"{_text(unit.get('low'))}..{_text(unit.get('high'))}"
+        outcome = say("verify.outcome", language, _text(unit.get("rank")), total)
+        outcomes[str(unit.get("unit"))].append(outcome)
+    for decision in _objects(results.get("awards"), "decisions"):
+        award = _text(decision.get("award"))
+        if decision.get("state") != State.GIVEN:
+            award = say("verify.undecided", language, award)
+        outcomes[str(decision.get("unit"))].append(award)
+    return {unit: _one_line("; ".join(parts)) for unit, parts in outcomes.items()}
+
+
+def _objects(holder: Json, key: str) -> list[Json]:
+    if not isinstance(holder, dict) or not isinstance(holder.get(key), list):
+        return []
+    return [item for item in holder[key] if isinstance(item, dict)]
+
+
+def _text(value: Json) -> str:
+    return _one_line(cut(value)) if isinstance(value, str) else "—"
+
+
+def _one_line(text: str) -> str:
+    """Return *text* so that nothing in it can pass for a line of the report."""
+    return " ".join(text[:LONGEST_NAME].split())
