@@ -360,6 +360,15 @@ def old(folder, said, install):
     return Path("old.json")
 
 
+def strip_formulas(path):
+    """Make the file a record of format 1, which needs its plugins."""
+    from tests.records.test_record import in_format_1
+
+    from covenant_rules.records.record import read, write
+
+    path.write_bytes(write(in_format_1(read(path.read_bytes(), path.name))))
+
+
 def total(name):
     parts = json.loads(Path(name).read_text(encoding="utf-8"))["parts"]
     return parts["results"]["value"]["units"][0]["total"]
@@ -377,9 +386,12 @@ def test_an_older_edition_is_recomputed_with_that_edition(old, said, install):
     assert said("verify", "new.json")[0] == 0
 
 
-def test_an_edition_that_is_gone_is_refused(old, said, install):
+def test_an_edition_that_is_gone_is_needed_by_format_1_only(old, said, install):
     """Version 3.0 without edition 1: what is missing, what it was made with, what is installed."""
     install("3.0", SECOND)
+    code, out, _ = said("verify", "old.json")
+    assert (code, "different or absent in covenant-rules-zztrial 3.0" in out) == (0, True)
+    strip_formulas(old)
     code, out, err = said("verify", "old.json")
     assert (code, "NOT VERIFIED" in out) == (1, True)
     assert (
@@ -396,9 +408,12 @@ def test_an_edition_that_was_changed_in_secret_is_refused(old, said, install):
     assert (code, "rule `zztrial.share@1` has changed without a new edition" in err) == (1, True)
 
 
-def test_a_plugin_that_is_gone_or_broken_is_refused(old, said, install):
+def test_a_plugin_that_is_gone_or_broken_is_needed_by_format_1_only(old, said, install):
     """A missing package is named with its version; a broken one with the reason too."""
     install()
+    code, out, _ = said("verify", "old.json")
+    assert (code, "not available: zztrial" in out) == (0, True)
+    strip_formulas(old)
     code, _, err = said("verify", "old.json")
     assert code == 1
     assert "sector `zztrial` is missing; the record was made with covenant-rules-zztrial 1.0" in err

@@ -73,6 +73,10 @@ ELSEWHERE = {
         ("E701", "E702", "E703", "E704", "E705", "E706", "E707", "E708", "E709", "E710", "E711", "E712", "E713", "E714", "E715", "E716", "E717", "E718", "E719", "E720", "E721", "E722", "E723", "E724", "E725", "E726"),
         "speaks of a decision record or its keys: made in the tests of records",
     ),
+    **dict.fromkeys(
+        ("E730", "E731", "E732", *(f"W{n}" for n in range(730, 737))),
+        "speaks of what a record holds and of later corrections: made in the tests of records",
+    ),
     **dict.fromkeys(("E827", "E828"), "speaks of a frame of Spark: made in the tests of Spark"),
     **dict.fromkeys(
         ("E825", "E826", *(f"E{n}" for n in (830, 831, 833, 834, 835, 837, 840, 841, 842, 844, 846, 847))),

@@ -65,7 +65,7 @@ def test_a_package_that_is_only_named_is_not_loaded(record, install, tmp_path, c
     assert run(["verify", str(file), "--lang", "en"]) == 0
     assert "zz_wards" not in sys.modules
     file.write_bytes(
-        write(forged(record, rules={"parks.trees@1": "x"}, plugins={"parks": "parks 2"}))
+        write(forged(record, sectors=None, rules={"parks.trees@1": "x"}, plugins={"parks": "parks 2"}))
     )
     assert run(["verify", str(file), "--lang", "en"]) == 1
     assert "sector `parks` is missing; the record was made with parks 2" in capsys.readouterr().err

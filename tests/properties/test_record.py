@@ -162,7 +162,7 @@ def flipped(data: bytes, at: int, mask: int) -> bytes:
 MASKS = (0x01, 0x02, 0x20, 0x29, 0x80)  # other characters and cases, a space as tab, no UTF-8
 PARTS = (
     "awards.yaml", "covenant.yaml", "decision", "engine", "plugins", "previous", "registrations.yaml",
-    "reports.csv", "results", "rules", "signature",
+    "reports.csv", "results", "rules", "sectors", "semantics", "signature",
 )  # fmt: skip
 
 

@@ -74,6 +74,11 @@ def changed(record, **parts):
     return read(write(evolve(record, parts={**record.parts, **parts})), "R.json")
 
 
+def in_format_1(record):
+    """Return the record as the releases wrote it, which held no formulas."""
+    return Record({name: part for name, part in record.parts.items() if name not in ("sectors", "semantics")})
+
+
 def problems(record, registry):
     """Return all that recomputing a record finds wrong."""
     try:
@@ -120,9 +125,9 @@ def test_what_the_engine_says_is_exact_and_composed():
 
 def test_the_hash_of_the_whole_is_that_of_form_and_parts():
     """An auditor can compute the hash of a record by hand from the hashes of its parts."""
-    record = Record({"previous": None, "x": "1"})
+    record = Record({"previous": None, "semantics": "1"})
     null, one = (sha256(text).hexdigest() for text in (b"null", b'"1"'))
-    text = f'{{"format":"{FORMAT}","parts":{{"previous":"sha256:{null}","x":"sha256:{one}"}}}}'
+    text = f'{{"format":"{FORMAT}","parts":{{"previous":"sha256:{null}","semantics":"sha256:{one}"}}}}'
     assert record.hash == f"sha256:{sha256(text.encode()).hexdigest()}"
 
 
@@ -320,7 +325,7 @@ def test_a_sheet_may_ask_for_an_older_edition(tmp_path):
 
 def test_a_missing_edition_is_refused_by_name(old):
     """Where edition 1 is gone, the refusal says what is missing, what is there, and the version then."""
-    (problem,) = problems(old, trial(e2=second))
+    (problem,) = problems(in_format_1(old), trial(e2=second))
     told = problem.message("en")
     assert problem.code == "E711"
     assert "`trial.reply@1` is missing" in told
@@ -332,13 +337,14 @@ def test_a_changed_formula_of_the_same_edition_is_refused(old):
     """The same edition with another fingerprint is named with both fingerprints."""
     (problem,) = problems(old, trial(e1=second))
     assert problem.code == "E712"
+    assert codes(problems(in_format_1(old), trial(e1=second))) == ["E712"]
     assert old.parts["rules"]["trial.reply@1"] in problem.message("en")
     assert trial(e1=second)["trial.reply"].fingerprint in problem.message("en")
 
 
 def test_a_missing_plugin_is_refused_by_name(old):
     """Without the sector, the refusal names it and the package that the record was made with."""
-    (problem,) = problems(old, CORE)
+    (problem,) = problems(in_format_1(old), CORE)
     assert problem.code == "E710"
     assert "sector `trial` is missing" in problem.message("en")
     assert old.parts["plugins"]["trial"] in problem.message("en")
@@ -521,9 +527,9 @@ def test_what_is_no_record_says_why(record):
 
 
 def test_a_file_too_large_is_not_even_parsed():
-    """A record has at most 32 MB."""
-    assert LARGEST == 32_000_000
-    assert "more than 32 MB" in refusal(b" " * (LARGEST + 1)).message("en")
+    """A record has at most 256 MB."""
+    assert LARGEST == 256_000_000
+    assert "more than 256 MB" in refusal(b" " * (LARGEST + 1)).message("en")
 
 
 @pytest.mark.parametrize(
