@@ -23,7 +23,7 @@ from covenant_rules.text.language import Text
 
 pyspark = pytest.importorskip("pyspark", reason="the extra [spark] is not installed")
 
-pytestmark = pytest.mark.filterwarnings("ignore:PySpark does not yet fully support pandas:FutureWarning")
+pytestmark = [pytest.mark.external, pytest.mark.filterwarnings("ignore:PySpark does not yet fully support pandas:FutureWarning")]
 CORE = Registry.of()
 SHEET = """\
 covenant: thu

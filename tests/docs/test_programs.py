@@ -92,6 +92,7 @@ def test_the_page_is_true_with_sqlite(tmp_path):
     follow("program.md", tmp_path, {"ENGINE": "django.db.backends.sqlite3", "NAME": ":memory:"})
 
 
+@pytest.mark.external
 def test_the_page_is_true_with_postgresql(tmp_path, postgresql):
     """The same on a server, where bytes of a column come as a view of memory."""
     follow("vi/lap-trinh.md", tmp_path, postgresql)

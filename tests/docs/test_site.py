@@ -32,6 +32,7 @@ def pages(site, kind):
     return {page.stem for page in (site / "generated" / kind).glob("*.html")} - {"index"}
 
 
+@pytest.mark.external
 def test_everything_that_has_a_name_has_its_page(site):
     """Every diagnostic, rule of `core`, rule form, command, word of the algebra and hook has a page, and nothing else has."""
     assert pages(site, "diagnostics") == set(catalogue())
@@ -42,6 +43,7 @@ def test_everything_that_has_a_name_has_its_page(site):
     assert pages(site, "commands") >= set(COMMANDS)
 
 
+@pytest.mark.external
 def test_a_page_of_a_form_holds_its_sheet_and_its_account(site):
     """R1 shows the sheet, and both languages of the account of its first case."""
     text = (site / "generated" / "forms" / "R1.html").read_text(encoding="utf-8")
@@ -63,6 +65,7 @@ VIETNAMESE = re.compile(r"[ăđơưạảấầẩẫậắằẳẵặẹẻẽ
         ("hooks", HOOK, "hàm nối duy nhất", "the one hook"),
     ],
 )
+@pytest.mark.external
 def test_pages_of_names_speak_both_languages(site, kind, name, vi, en):
     """Whatever has a name is told in both languages on its page."""
     told = text_of(site / "generated" / kind / f"{name}.html")
@@ -84,6 +87,7 @@ def text_of(page):
     return " ".join(html.unescape(plain).split())
 
 
+@pytest.mark.external
 def test_both_languages_begin_at_the_front(site):
     """The front page leads to the first pages of both languages."""
     text = (site / "index.html").read_text(encoding="utf-8")
