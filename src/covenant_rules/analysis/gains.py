@@ -30,8 +30,8 @@ from covenant_rules.formula.tree import (
     substitute,
     symbols,
 )
+from covenant_rules.scoring.compiled import Compiled, compile_covenant
 from covenant_rules.scoring.evidence import BlocEvidence, known_values, reported_sources
-from covenant_rules.scoring.scorecard import Compiled, compile_covenant
 from covenant_rules.scoring.whole import SHEET, Step, step_symbols
 from covenant_rules.sheet.bloc import Bloc, Registration, Report, fill
 from covenant_rules.sheet.caps import CAPS

@@ -38,8 +38,9 @@ from covenant_rules.analysis.assumptions import (
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.table import Band
 from covenant_rules.formula.tree import Calculation, Node, Symbol, arrange, put_in, symbols
+from covenant_rules.scoring.evaluation import values_of
 from covenant_rules.scoring.evidence import BlocEvidence, known_values
-from covenant_rules.scoring.scorecard import Scorecard, Status, score_units, values_of
+from covenant_rules.scoring.scorecard import Scorecard, Status, score_units
 from covenant_rules.scoring.standing import Position, choose_stage, rank
 from covenant_rules.scoring.whole import whole
 from covenant_rules.sheet.bloc import Bloc, Report, unknown_unit
@@ -288,7 +289,7 @@ def _units(
         if card.status not in (Status.FINAL, Status.PENDING):
             continue
         sheet, weights = symbolic(card.filled, given), factors(card.filled, given)
-        formula = whole(sheet, frozenset(card.stated), weights)
+        formula = whole(sheet, frozenset(every.of(card.unit).report.stated), weights)
         roots: tuple[Node, ...] = (formula.sheet.points, formula.total, *formula.ties)
         known = known_values(card.filled, symbols(*roots), every.of(card.unit))
         fixed = {

@@ -11,7 +11,6 @@ from collections.abc import Callable, Mapping
 from decimal import ROUND_HALF_EVEN, Context, Decimal
 from enum import StrEnum
 from fractions import Fraction
-from math import ceil, floor
 
 from covenant_rules.text.frozen import FrozenDict
 
@@ -30,19 +29,28 @@ class RoundingMode(StrEnum):
     FLOOR = "floor"
     CEILING = "ceiling"
 
+    __hash__ = str.__hash__  # every rounding looks its mode up
 
-HALF = Fraction(1, 2)
-_MODES: Mapping[RoundingMode, Callable[[Fraction], int]] = FrozenDict(
+
+def _half_up(top: int, bottom: int) -> int:
+    size = (2 * abs(top) + bottom) // (2 * bottom)
+    return size if top >= 0 else -size
+
+
+_MODES: Mapping[RoundingMode, Callable[[int, int], int]] = FrozenDict(
     {
-        RoundingMode.HALF_UP: lambda value: (
-            floor(value + HALF) if value >= 0 else ceil(value - HALF)
-        ),
-        RoundingMode.HALF_EVEN: round,
-        RoundingMode.DOWN: int,
-        RoundingMode.FLOOR: floor,
-        RoundingMode.CEILING: ceil,
+        RoundingMode.HALF_UP: _half_up,
+        RoundingMode.HALF_EVEN: lambda top, bottom: round(Fraction(top, bottom)),
+        RoundingMode.DOWN: lambda top, bottom: top // bottom if top >= 0 else -(-top // bottom),
+        RoundingMode.FLOOR: lambda top, bottom: top // bottom,
+        RoundingMode.CEILING: lambda top, bottom: -(-top // bottom),
     }
 )
+
+
+def round_quotient(top: int, bottom: int, mode: RoundingMode) -> int:
+    """Return *top* over a positive *bottom*, rounded to a whole number by *mode*."""
+    return _MODES[mode](top, bottom)
 
 
 def round_exact(value: Fraction, decimals: int, mode: RoundingMode) -> Fraction:
@@ -54,7 +62,7 @@ def round_exact(value: Fraction, decimals: int, mode: RoundingMode) -> Fraction:
     Fraction(-1, 1)
     """
     scale = 10**decimals
-    return Fraction(_MODES[mode](value * scale), scale)
+    return Fraction(round_quotient(value.numerator * scale, value.denominator, mode), scale)
 
 
 def root(value: Fraction, degree: int, decimals: int) -> Fraction:

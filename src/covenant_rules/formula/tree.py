@@ -5,14 +5,15 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Iterable, Mapping, MutableMapping, Sequence
 from enum import StrEnum
 from fractions import Fraction
-from math import floor, prod
 from operator import is_not, itemgetter
 from typing import Any
 
 from attrs import field, frozen
 
+from covenant_rules.formula import rationals
 from covenant_rules.formula.quantity import ANY, Quantity
-from covenant_rules.formula.rounding import RoundingMode, logarithm, root, round_exact
+from covenant_rules.formula.rationals import Pair
+from covenant_rules.formula.rounding import RoundingMode, logarithm, root
 from covenant_rules.text.diagnostics import Span
 from covenant_rules.text.frozen import FrozenDict
 
@@ -133,27 +134,31 @@ Values = Sequence[Fraction]
 NO, YES = Fraction(0), Fraction(1)  # the values of a condition, and of an empty sum and product
 
 
-_EXACT: Mapping[Op, Callable[[Values, Any], Fraction]] = FrozenDict(
+Operator = Callable[[Sequence[Pair], Any], Pair]
+_FALSE = rationals.ZERO
+_TRUE = rationals.ONE
+
+_EXACT: Mapping[Op, Operator] = FrozenDict(
     {
-        Op.ADD: lambda v, _: sum(v[1:], v[0]) if v else NO,
-        Op.SUBTRACT: lambda v, _: v[0] - v[1],
-        Op.MULTIPLY: lambda v, _: prod(v[1:], start=v[0]) if v else YES,
-        Op.DIVIDE: lambda v, _: v[0] / v[1],
-        Op.RATIO: lambda v, _: v[0] / v[1] if v[1] else v[2],
-        Op.MINIMUM: lambda v, _: min(v),
-        Op.MAXIMUM: lambda v, _: max(v),
-        Op.AT_LEAST: lambda v, _: YES if v[0] >= v[1] else NO,
-        Op.MORE: lambda v, _: YES if v[0] > v[1] else NO,
-        Op.EQUAL: lambda v, _: YES if v[0] == v[1] else NO,
-        Op.ALL: lambda v, _: YES if all(v) else NO,
-        Op.ANY: lambda v, _: YES if any(v) else NO,
-        Op.NOT: lambda v, _: NO if v[0] else YES,
-        Op.WHEN: lambda v, _: v[1] if v[0] else v[2],
-        Op.STEPS: lambda v, _: max(NO, Fraction(floor((v[0] - v[1]) / v[2]))),
-        Op.ROUND: lambda v, data: round_exact(v[0], *data),
-        Op.ROOT: lambda v, data: root(v[0], *data),
-        Op.LOGARITHM: lambda v, data: logarithm(v[0], data),
-        Op.TABLE: lambda v, table: table.points(v),
+        Op.ADD: rationals.add,
+        Op.SUBTRACT: rationals.subtract,
+        Op.MULTIPLY: rationals.multiply,
+        Op.DIVIDE: rationals.divide,
+        Op.RATIO: lambda v, _: v[2] if v[1] == _FALSE else rationals.divide(v),
+        Op.MINIMUM: rationals.minimum,
+        Op.MAXIMUM: rationals.maximum,
+        Op.AT_LEAST: rationals.at_least,
+        Op.MORE: rationals.more,
+        Op.EQUAL: lambda v, _: _TRUE if v[0] == v[1] else _FALSE,
+        Op.ALL: lambda v, _: _FALSE if _FALSE in v else _TRUE,
+        Op.ANY: lambda v, _: _FALSE if v.count(_FALSE) == len(v) else _TRUE,
+        Op.NOT: lambda v, _: _TRUE if v[0] == _FALSE else _FALSE,
+        Op.WHEN: lambda v, _: v[2] if v[0] == _FALSE else v[1],
+        Op.STEPS: rationals.steps,
+        Op.ROUND: rationals.rounded,
+        Op.ROOT: lambda v, data: root(Fraction(*v[0]), *data).as_integer_ratio(),
+        Op.LOGARITHM: lambda v, data: logarithm(Fraction(*v[0]), data).as_integer_ratio(),
+        Op.TABLE: lambda v, table: table.points([Fraction(*x) for x in v]).as_integer_ratio(),
         Op.LABEL: lambda v, _: v[0],
     }
 )
@@ -165,7 +170,7 @@ def compute(op: Op, values: Values, data: Hashable = None) -> Fraction:
     Raises:
         ZeroDivisionError: a division by zero; a formula that was proved never raises.
     """
-    return _EXACT[op](values, data)
+    return Fraction(*_EXACT[op]([value.as_integer_ratio() for value in values], data))
 
 
 _NONE: Mapping[Node, Fraction] = FrozenDict({})
@@ -181,12 +186,16 @@ class Calculation:
         steps: for each operator, in working order, its place, what computes it, what takes its arguments
             from the list, and its data.
         results: the places of the formulas.
+        nodes: the node at each place.
+        arguments: the places of the arguments of each operator, by its own place.
     """
 
-    start: Sequence[Fraction]
+    start: Sequence[Pair | None]
     symbols: Sequence[tuple[int, str]]
-    steps: Sequence[tuple[int, Callable[[Values, Any], Fraction], Callable[..., Values], Hashable]]
+    steps: Sequence[tuple[int, Operator, Callable[..., Any], Hashable]]
     results: Sequence[int]
+    nodes: Sequence[Node]
+    arguments: Mapping[int, Sequence[int]]
 
     @classmethod
     def of(cls, roots: Sequence[Node], known: Mapping[Node, Fraction] = _NONE) -> Calculation:
@@ -196,15 +205,17 @@ class Calculation:
         given = {node: known[node] for node in places if node in known}
         given |= {node: node.value for node in places if isinstance(node, Constant)}
         steps = []
+        arguments = {}
         for node, place in places.items():
             if isinstance(node, Apply) and node not in given:
                 args = [places[arg] for arg in node.args]
+                arguments[place] = args
                 # A getter of several places gives a tuple; of one place or none a slice does.
                 few = slice(args[0], args[0] + 1) if args else slice(0)
                 getter = itemgetter(*args) if len(args) > 1 else itemgetter(few)
                 steps.append((place, _EXACT[node.op], getter, node.data))
         return cls(
-            [given.get(node, NO) for node in places],
+            [given[node].as_integer_ratio() if node in given else None for node in places],
             [
                 (place, node.name)
                 for node, place in places.items()
@@ -212,6 +223,8 @@ class Calculation:
             ],
             steps,
             [places[root] for root in roots],
+            list(places),
+            arguments,
         )
 
     def __call__(self, values: Mapping[str, Fraction]) -> tuple[Fraction, ...]:
@@ -220,12 +233,67 @@ class Calculation:
         Raises:
             KeyError: a symbol of the formulas has no value.
         """
-        found = [*self.start]
+        numbers: list[Any] = [*self.start]
         for place, name in self.symbols:
-            found[place] = values[name]
-        for place, exact, arguments, data in self.steps:
-            found[place] = exact(arguments(found), data)
-        return tuple([found[place] for place in self.results])
+            numbers[place] = values[name].as_integer_ratio()
+        self.run(numbers, has_gaps=False)
+        return tuple([Fraction(*numbers[place]) for place in self.results])
+
+    def run(self, numbers: list[Pair | None], *, has_gaps: bool) -> None:
+        """Fill in *numbers*, a copy of `start` with the symbols in place.
+
+        With *has_gaps* some symbols are None, and so stays all that depends on them: not a branch that is
+        not taken, nor a product with zero.
+        """
+        if not has_gaps:
+            for place, operator, take, data in self.steps:
+                numbers[place] = operator(take(numbers), data)
+            return
+        choose = _EXACT[Op.WHEN]
+        for place, operator, take, data in self.steps:
+            args = take(numbers)
+            if all(args) or (operator is choose and args[0]):
+                numbers[place] = operator(args, data)
+            elif operator is rationals.multiply and rationals.ZERO in args:
+                numbers[place] = rationals.ZERO
+
+    def remaining(self, places: Iterable[int], numbers: Sequence[Pair | None]) -> dict[int, Node]:
+        """Return what remains of the formulas at open *places* after a `run`, by place."""
+        needed: dict[int, Sequence[int]] = {}
+        waiting = list(places)
+        while waiting:
+            place = waiting.pop()
+            if place not in needed:
+                needed[place] = self._deciding(place, numbers)
+                waiting += [arg for arg in needed[place] if numbers[arg] is None]
+        formulas: dict[int, Node] = {}
+        for place in sorted(needed):
+            node = self.nodes[place]
+            if isinstance(node, Apply):
+                node = _rebuilt(node, [numbers[arg] or formulas[arg] for arg in needed[place]])
+            formulas[place] = node
+        return formulas
+
+    def _deciding(self, place: int, numbers: Sequence[Pair | None]) -> Sequence[int]:
+        """Return the places of the arguments that matter: of a choice that is made, its branch alone."""
+        node = self.nodes[place]
+        args = self.arguments.get(place, ())
+        if isinstance(node, Apply) and node.op is Op.WHEN and numbers[args[0]]:
+            return [args[2] if numbers[args[0]] == _FALSE else args[1]]
+        return args
+
+
+def _rebuilt(node: Apply, args: list[Pair | Node]) -> Node:
+    """Return an operator with other arguments, of which some are numbers."""
+    if node.op is Op.ADD:
+        known = rationals.add([arg for arg in args if isinstance(arg, tuple)])
+        args = [arg for arg in args if not isinstance(arg, tuple)]
+        if known != rationals.ZERO:
+            args.append(known)
+    nodes = tuple([Constant(Fraction(*arg)) if isinstance(arg, tuple) else arg for arg in args])
+    if len(nodes) == 1 and node.op is Op.WHEN:
+        return nodes[0]
+    return Apply(node.op, nodes, node.data, node.place)
 
 
 def evaluate(roots: Sequence[Node], values: Mapping[str, Fraction]) -> tuple[Fraction, ...]:

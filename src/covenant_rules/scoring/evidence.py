@@ -14,19 +14,35 @@ from attrs import evolve, field, frozen
 
 from covenant_rules.formula.direction import tight_range
 from covenant_rules.formula.interval import End, Interval, maximum, minimum
-from covenant_rules.formula.tree import Symbol, symbols
-from covenant_rules.sheet.bloc import FACT_LIMITS, Bloc, Registration, Report, existed, facts
-from covenant_rules.sheet.covenant import ALWAYS, Covenant, Dates, Line, Unknown
+from covenant_rules.formula.tree import Calculation, Node, Symbol, symbols
+from covenant_rules.scoring.participation import Participation, is_marked, participation_of
+from covenant_rules.sheet.bloc import (
+    FACT_LIMITS,
+    FACTS,
+    PERIODS_WORKED,
+    Bloc,
+    Registration,
+    Report,
+    facts,
+    fill,
+)
+from covenant_rules.sheet.covenant import Covenant, Line, Unknown
+from covenant_rules.sheet.roster import roster_of
 from covenant_rules.sheet.switches import Role, at_period, in_period, role_of
 from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.names import name_key
+from covenant_rules.text.semantics import undone
 
 if TYPE_CHECKING:
     from covenant_rules.sheet.covenant import Source
 
 ON, OFF = Interval.of(1, 1), Interval.of(0, 0)
 
-Ranks = Callable[[Interval], Interval]
-Aggregates = dict[tuple[str, str], Interval | Ranks]
+WHOLE_SHARE = Fraction(100)
+
+Ranks = Callable[[Interval | None], Interval]
+Aggregates = dict[tuple[str | None, str, str], Interval | Ranks | None]
 
 
 @frozen(eq=False)
@@ -36,6 +52,7 @@ class BlocEvidence:
     bloc: Bloc
     stage: str
     aggregates: Aggregates = field(factory=dict, init=False)
+    units: dict[str, UnitEvidence] = field(factory=dict, init=False, repr=False)
 
     @cached_property
     def reports(self) -> Mapping[str, Report]:
@@ -45,7 +62,42 @@ class BlocEvidence:
     @cached_property
     def registrations(self) -> Mapping[str, Registration]:
         """The registrations by unit."""
-        return {one.unit: one for one in self.bloc.registrations}
+        return roster_of(self.bloc).registrations
+
+    @cached_property
+    def _reported_blocs(self) -> Mapping[str, str]:
+        """The bloc that reports of any stage name for a unit, or else for its predecessors."""
+        named = {report.unit: report.bloc for report in self.bloc.reports if report.bloc}
+        successors = roster_of(self.bloc).successors
+        inherited: dict[str, dict[str, str]] = {}
+        for former, name in named.items():
+            for unit in successors.get(former, ()):
+                inherited.setdefault(unit, {})[name_key(name)] = name
+        agreed = {unit: min(names.values()) for unit, names in inherited.items() if len(names) == 1}
+        return agreed | named
+
+    @cached_property
+    def bloc_names(self) -> Mapping[str, str]:
+        """One spelling of each bloc that shares the covenant, by its `name_key`."""
+        reported = sorted(set(self._reported_blocs.values()), reverse=True)
+        registered = roster_of(self.bloc).bloc_names
+        return {**{name_key(name): name for name in reported}, **registered}
+
+    def bloc_of(self, registration: Registration) -> str | None:
+        """Return the bloc within which a unit is ranked and compared; where only one is named, all are in it."""
+        names = self.bloc_names
+        if len(names) <= 1:
+            return next(iter(names.values()), None)
+        name = registration.bloc or self._reported_blocs.get(registration.unit)
+        return names.get(name_key(name), name) if name else None
+
+    @cached_property
+    def members(self) -> Mapping[str | None, list[str]]:
+        """The units of each bloc."""
+        members: dict[str | None, list[str]] = {}
+        for unit, registration in self.registrations.items():
+            members.setdefault(self.bloc_of(registration), []).append(unit)
+        return members
 
     def of(self, unit: str) -> UnitEvidence:
         """Return the evidence of a registered unit; one without a report has reported nothing.
@@ -53,79 +105,185 @@ class BlocEvidence:
         Raises:
             KeyError: no such unit is registered.
         """
-        report = self.reports.get(unit) or Report(unit, self.stage)
-        return UnitEvidence(self, self.registrations[unit], report)
+        if unit not in self.units:
+            report = self.reports.get(unit) or Report(unit, self.stage)
+            self.units[unit] = UnitEvidence(self, self.registrations[unit], report)
+        return self.units[unit]
 
 
-@frozen
+@once_per_value
+def evidence_of(bloc: Bloc, stage: str, /) -> BlocEvidence:
+    """Return the evidence of *bloc* at *stage*, the same for all who ask."""
+    return BlocEvidence(bloc, stage)
+
+
 class UnitEvidence:
-    """Everything from which the symbols of one unit take their values."""
+    """Everything from which the symbols of one unit take their values.
 
-    every: BlocEvidence
-    registration: Registration
-    report: Report
+    Attributes:
+        covenant: the covenant as the unit signed it.
+        figures: its values by measure: what it reported and nobody rejected, or else what its predecessors did.
+    """
 
-    @property
-    def bloc(self) -> Bloc:
-        """The bloc of the unit."""
-        return self.every.bloc
+    def __init__(self, every: BlocEvidence, registration: Registration, report: Report) -> None:
+        self.every = every
+        self.bloc = every.bloc
+        self.registration = registration
+        self.report = report
+        self.covenant = fill(every.bloc.covenant, registration)
+        self.figures = _accepted(report)
+        if registration.merged_from:
+            self.figures = {**self.merged_figures, **self.figures}
+
+    @cached_property
+    def participation(self) -> Participation:
+        """The periods and criteria that count for the unit."""
+        return participation_of(self.covenant, self.registration, self.report)
 
     @cached_property
     def facts(self) -> Mapping[str, Fraction]:
-        """What the engine itself knows of the registration."""
-        return facts(self.bloc.covenant, self.registration)
+        """What the engine itself knows of the unit."""
+        worked = len(self.participation.worked) if self.covenant.periods else 0
+        return {**facts(self.bloc.covenant, self.registration), PERIODS_WORKED: Fraction(worked)}
 
-    def in_force(self, valid: Dates) -> bool:
-        """Say whether what is valid on some days counts for the unit."""
-        return existed(valid, self.bloc.covenant, self.registration)
-
-    @cached_property
+    @property
     def idle(self) -> tuple[str, ...]:
         """The marks of the periods that do not count for the unit; no measure has an end like theirs."""
-        return tuple(
-            one.mark
-            for one in self.bloc.covenant.periods
-            if one.valid != ALWAYS
-            and (one.mark in self.report.not_applicable or not self.in_force(one.valid))
-        )
+        return self.participation.idle
+
+    @cached_property
+    def merged_figures(self) -> Mapping[str, Fraction]:
+        """What all its predecessors reported, put together in the way that each measure declares."""
+        formers = self.registration.merged_from
+        parts = [_accepted(self.every.reports.get(former)) for former in formers]
+        shares = [self.registration.shares.get(former, WHOLE_SHARE) for former in formers]
+        merged = {}
+        for name in dict.fromkeys(name for part in parts for name in part):
+            measure = self.covenant.measures.get(name.partition("@")[0])
+            if measure and measure.merge and all(name in part for part in parts):
+                merged[name] = merged_value(measure.merge, [part[name] for part in parts], shares)
+        return merged
 
     def of_measure(self, measure: str) -> Interval | None:
         """Return the value of a measure, or None where it is missing or was rejected."""
-        value = self.facts.get(measure.partition("@")[0])  # a fact holds in every period
+        name = measure.partition("@")[0]  # a fact holds in every period
+        value = self.facts.get(name) if name in FACTS else None
         if value is None:
-            value = _reported(self.report, measure)
-        if value is not None:
-            return Interval.point(value)
-        return self._merged(measure) if self.registration.merged_from else None
+            value = self.figures.get(measure)
+        return None if value is None else Interval.point(value)
 
-    def _merged(self, measure: str) -> Interval | None:
-        """Put together what the merged units reported, in the way that the measure declares."""
-        merged = map(self.every.reports.get, self.registration.merged_from)
-        parts = [_reported(report, measure) for report in merged]
-        declared = self.bloc.covenant.measures.get(measure.partition("@")[0])
-        known = [Interval.point(value) for value in parts if value is not None]
-        if declared is None or declared.merge is None or len(known) < len(parts):
-            return None
-        return _MERGE[declared.merge](known)
-
-    def of_bloc(self, aggregate: str, measure: str) -> Interval:
-        """Return an aggregate of a measure over all units of the bloc, an interval while some lack it."""
-        key = (aggregate, measure)
-        declared = self.bloc.covenant.measures.get(measure.partition("@")[0])
-        limits = FACT_LIMITS if declared is None else declared.quantity.range
-        known = self.every.aggregates
-        if key not in known:
-            units = map(self.every.of, self.every.registrations)
-            known[key] = _AGGREGATE[aggregate]([one.of_measure(measure) or limits for one in units])
-        of_all = known[key]
-        return (
-            of_all if isinstance(of_all, Interval) else of_all(self.of_measure(measure) or limits)
+    def is_excused(self, measure: str, period: str | None) -> bool:
+        """Say whether *measure* is the mark of a juror who is absent, or is the unit itself."""
+        juror = self.covenant.jurors.get(measure)
+        if juror is None:
+            return False
+        return juror == self.registration.unit or is_marked(
+            self.report.not_applicable, measure, period
         )
 
+    def treatments(self, line: Line, period: str | None) -> set[Unknown]:
+        """Return what the missing and the rejected evidence of *line* in *period* calls for."""
+        treatments = set()
+        for measure in line.measures:
+            name = at_period(measure, period)
+            if name in self.figures or self.of_measure(name) or self.is_excused(measure, period):
+                continue
+            if not name.endswith(self.idle):
+                rejected = name in self.report.invalid
+                treatments.add((line.when_invalid if rejected else None) or line.when_missing)
+        return treatments
 
-def _reported(report: Report | None, measure: str) -> Fraction | None:
-    """Return what *report* says of *measure*, unless an appraisal rejected it."""
-    return None if report is None or measure in report.invalid else report.values.get(measure)
+    def is_compared(self, measure: str) -> bool:
+        """Say whether the unit counts in the aggregates of *measure* over its bloc."""
+        if undone("aggregates-of-participants"):
+            return True
+        name, _, period = measure.partition("@")
+        if not self.participation.counting or measure.endswith(self.idle):
+            return False
+        lines = self.participation.lines_using(name, period or None)
+        if lines is None:
+            return True
+        if measure in self.report.invalid and measure not in self.figures:
+            # Where the rejection is final, no other figure will come.
+            return any(
+                (line.when_invalid or line.when_missing) is Unknown.PENDING for line in lines
+            )
+        return bool(lines)
+
+    def of_bloc(self, aggregate: str, measure: str) -> Interval | None:
+        """Return an aggregate of a measure over the units that take part, an interval while some lack it."""
+        every = self.every
+        bloc = every.bloc_of(self.registration)
+        key = (bloc, aggregate, measure)
+        if key not in every.aggregates:
+            units = map(every.of, every.members.get(bloc, ()))
+            values = [value_of(measure, unit) for unit in units if unit.is_compared(measure)]
+            every.aggregates[key] = _AGGREGATE[aggregate](values) if values else None
+        of_all = every.aggregates[key]
+        if of_all is None or isinstance(of_all, Interval):
+            return of_all
+        return of_all(value_of(measure, self) if self.is_compared(measure) else None)
+
+    def of_symbol(self, role: Role | None, key: tuple[str, ...]) -> Interval | None:
+        """Return what is known of a symbol, or None where it may be all that its quantity allows."""
+        switch = _SWITCHES.get(role)
+        if switch is not None:
+            name, _, period = key[0].partition("@")
+            return ON if switch(self, name, period or None) else OFF
+        if role is None:
+            return self.of_measure(key[0])
+        if role is Role.TARGET:
+            target = self.registration.targets.get((key[0], key[1]))
+            return None if target is None else Interval.point(target)
+        if role is Role.STATED:
+            return Interval.point(self.report.stated[key[0]])
+        return self.of_bloc(key[0], key[1]) if role is Role.BLOC else None
+
+
+def _applies(evidence: UnitEvidence, node: str, period: str | None) -> bool:
+    if not node:
+        return period in evidence.participation.counting
+    return not is_marked(evidence.participation.exempt, node, period)
+
+
+def _in_force(evidence: UnitEvidence, line: str, period: str | None) -> bool:
+    return evidence.participation.in_force_by_name[at_period(line, period)]
+
+
+def _absent(evidence: UnitEvidence, line: str, period: str | None) -> bool:
+    return Unknown.ZERO in evidence.treatments(evidence.participation.lines[line], period)
+
+
+_SWITCHES: Mapping[Role | None, Callable[[UnitEvidence, str, str | None], bool]] = FrozenDict(
+    {
+        Role.APPLIES: _applies,
+        Role.IN_FORCE: _in_force,
+        Role.ABSENT: _absent,
+        Role.WAIVED: lambda evidence, line, period: is_marked(
+            evidence.report.waivers, line, period
+        ),
+        Role.PRESENT: lambda evidence, measure, period: not evidence.is_excused(measure, period),
+    }
+)
+
+
+def _accepted(report: Report | None) -> Mapping[str, Fraction]:
+    """Return the values of *report* that no appraisal rejected."""
+    if report is None:
+        return {}
+    if not report.invalid:
+        return report.values
+    return {name: value for name, value in report.values.items() if name not in report.invalid}
+
+
+def merged_value(merge: str, values: Sequence[Fraction], shares: Sequence[Fraction]) -> Fraction:
+    """Return the figure of a merged unit from those of its predecessors, and the per cent it took of each."""
+    if merge in ("maximum", "minimum"):
+        return max(values) if merge == "maximum" else min(values)
+    weighted = sum(
+        (value * share for value, share in zip(values, shares, strict=True)), Fraction(0)
+    )
+    return weighted / (WHOLE_SHARE if merge == "sum" else sum(shares))
 
 
 def _sum(values: Iterable[Interval]) -> Interval:
@@ -149,7 +307,9 @@ def _ranks(turned: Callable[[Interval], Interval], values: list[Interval]) -> Ra
     lows = sorted(one.low for one in ends if one.low is not None)
     highs = sorted(one.high for one in ends if one.high is not None)
 
-    def rank(value: Interval) -> Interval:
+    def rank(value: Interval | None) -> Interval:
+        if value is None:  # who is not compared stands behind all who are
+            return Interval.of(len(ends) + 1, len(ends) + 1)
         own = turned(value)
         surely_above = 0 if own.high is None else len(lows) - bisect_right(lows, own.high)
         never_above = 0 if own.low is None else bisect_right(highs, own.low)
@@ -179,50 +339,13 @@ MERGES, AGGREGATES = tuple(_MERGE), tuple(_AGGREGATE)
 
 
 def known_values(
-    covenant: Covenant, symbols: Sequence[Symbol], evidence: UnitEvidence
+    _covenant: Covenant, symbols: Sequence[Symbol], evidence: UnitEvidence
 ) -> dict[str, Interval]:
     """Return the value of every symbol of one unit, or the range that it may still take."""
-    lines = {line.id: line for line in covenant.lines}
-    periods = {period.mark: period.valid for period in covenant.periods}
-    found: dict[str, Interval] = {}
-    for symbol in symbols:
-        value = _value(symbol, evidence, covenant, lines, periods)
-        found[symbol.name] = symbol.quantity.range if value is None else value
-    return found
-
-
-def _value(
-    symbol: Symbol,
-    evidence: UnitEvidence,
-    covenant: Covenant,
-    lines: Mapping[str, Line],
-    periods: Mapping[str, Dates],
-) -> Interval | None:
-    registration, report = evidence.registration, evidence.report
-    role, key = role_of(symbol.name)
-    match role:
-        case None:
-            return evidence.of_measure(key[0])
-        case Role.TARGET:
-            target = registration.targets.get((key[0], key[1]))
-            return None if target is None else Interval.point(target)
-        case Role.APPLIES:
-            return OFF if key[0] in report.not_applicable else ON
-        case Role.IN_FORCE:
-            valid = periods.get(key[0]) or lines[key[0]].valid
-            return ON if evidence.in_force(valid) else OFF
-        case Role.WAIVED:
-            return ON if key[0] in report.waivers else OFF
-        case Role.ABSENT:
-            line, at, period = key[0].partition("@")
-            found = unknowns(lines[line], evidence, covenant, at + period)
-            return ON if Unknown.ZERO in found else OFF
-        case Role.STATED:
-            return Interval.point(report.stated[key[0]])
-        case Role.BLOC:
-            return evidence.of_bloc(key[0], key[1])
-        case Role.SLOT:
-            return None
+    return {
+        symbol.name: evidence.of_symbol(*role_of(symbol.name)) or symbol.quantity.range
+        for symbol in symbols
+    }
 
 
 def value_of(measure: str, evidence: UnitEvidence) -> Interval:
@@ -232,8 +355,20 @@ def value_of(measure: str, evidence: UnitEvidence) -> Interval:
         declared = covenant.measures.get(name)
         limits = FACT_LIMITS if declared is None else declared.quantity.range
         return evidence.of_measure(measure) or limits
-    node = in_period(covenant.computed[name].source.clamped, period or None)
-    return tight_range(node, known_values(covenant, symbols(node), evidence))
+    node, needed, calculation = _computed(covenant, name, period or None)
+    known = known_values(covenant, needed, evidence)
+    exact = {symbol: value.exact for symbol, value in known.items() if value.exact is not None}
+    if len(exact) == len(known):
+        return Interval.point(calculation(exact)[0])
+    return tight_range(node, known)
+
+
+@once_per_value
+def _computed(
+    covenant: Covenant, name: str, period: str | None
+) -> tuple[Node, tuple[Symbol, ...], Calculation]:
+    node = in_period(covenant.computed[name].source.clamped, period)
+    return node, symbols(node), Calculation.of([node])
 
 
 def reported_sources(covenant: Covenant) -> Iterator[Source]:
@@ -248,19 +383,3 @@ def reported_sources(covenant: Covenant) -> Iterator[Source]:
 def measures_of(line: Line, covenant: Covenant) -> list[str]:
     """Return the measures that *line* needs, in every period."""
     return [at_period(measure, p) for p in covenant.period_ids for measure in line.measures]
-
-
-def unknowns(line: Line, evidence: UnitEvidence, covenant: Covenant, at: str = "") -> set[Unknown]:
-    """Return the treatments that the missing and the rejected evidence of *line* call for.
-
-    *at* is the end of the measures of one period, such as `@h1`; without it, those of all count.
-    """
-    found: set[Unknown] = set()
-    for measure in measures_of(line, covenant):
-        if not measure.endswith(at) or measure.endswith(evidence.idle):
-            continue
-        if evidence.of_measure(measure) is not None:
-            continue
-        rejected = measure in evidence.report.invalid
-        found.add((line.when_invalid if rejected else None) or line.when_missing)
-    return found

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import lru_cache
 from itertools import pairwise
@@ -15,8 +15,9 @@ from covenant_rules.formula.quantity import BARE
 from covenant_rules.formula.tree import Calculation, Symbol, arrange, symbols
 from covenant_rules.formula.words import arithmetic
 from covenant_rules.scoring import text as render
-from covenant_rules.scoring.evidence import BlocEvidence, UnitEvidence, known_values
-from covenant_rules.scoring.scorecard import Scorecard, values_of
+from covenant_rules.scoring.evaluation import values_of
+from covenant_rules.scoring.evidence import UnitEvidence, evidence_of, known_values
+from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.subtotals import subtotals
 from covenant_rules.scoring.whole import SHEET, Step, whole
 from covenant_rules.sheet.bloc import FACTS, Bloc
@@ -24,6 +25,7 @@ from covenant_rules.sheet.caps import CAPS
 from covenant_rules.sheet.covenant import Content, Covenant, Criterion, Effect, Line
 from covenant_rules.sheet.switches import Role, at_period, role_of
 from covenant_rules.text.language import Language, Text, environment_language, word
+from covenant_rules.text.memo import once_per_value
 
 
 @frozen
@@ -162,8 +164,7 @@ class Accounts:
     """The accounts of a bloc at one stage; what its units have in common is worked out once for all."""
 
     def __init__(self, bloc: Bloc, stage: str) -> None:
-        self.bloc, self.evidence = bloc, BlocEvidence(bloc, stage)
-        self._common: dict[frozenset[str], _Steps] = {}
+        self.bloc, self.evidence = bloc, evidence_of(bloc, stage)
 
     def of(self, card: Scorecard) -> Ledger:
         """Return the account of the unit that *card* is about.
@@ -172,25 +173,35 @@ class Accounts:
             KeyError: the card is of another bloc.
         """
         evidence = self.evidence.of(card.unit)
-        account = _Writer(self._steps(card, frozenset(evidence.report.stated)), evidence)
+        steps = _steps(card.filled, evidence.participation.stated, _silent_lines(evidence))
+        account = _Writer(steps, evidence)
         title = self.bloc.covenant.title
         return Ledger(card, title, tuple(account.nodes(card)), tuple(account.entries()))
 
-    def _steps(self, card: Scorecard, stated: frozenset[str]) -> _Steps:
-        """Return the steps of a sheet; one that a unit filled in itself is no other's."""
-        if card.filled is not self.bloc.covenant:
-            return _Steps(card.filled, stated)
-        if stated not in self._common:
-            self._common[stated] = _Steps(card.filled, stated)
-        return self._common[stated]
+
+@once_per_value
+def _steps(covenant: Covenant, stated: frozenset[str], silent: frozenset[str]) -> _Steps:
+    return _Steps(covenant, stated, silent)
+
+
+def _silent_lines(evidence: UnitEvidence) -> frozenset[str]:
+    """Return the lines, as `LINE@PERIOD`, of criteria that are derived from evidence in other periods only."""
+    derived = {
+        period: {line.id for criterion in criteria for line in criterion.lines}
+        for period, criteria in evidence.participation.derived.items()
+    }
+    ever = set[str]().union(*derived.values())
+    return frozenset(
+        at_period(line, period) for period in derived for line in ever - derived[period]
+    )
 
 
 class _Steps:
     """The steps of a sheet as formulas, in the order in which they are worked out for a unit."""
 
-    def __init__(self, covenant: Covenant, stated: frozenset[str]) -> None:
+    def __init__(self, covenant: Covenant, stated: frozenset[str], silent: frozenset[str]) -> None:
         self.covenant = covenant
-        self.ways = whole(covenant, stated).steps
+        self.ways = whole(covenant, stated, silent=silent).steps
         self.roots = tuple(dict.fromkeys(step.points for way in self.ways.values() for step in way))
         self.symbols, self.calculation = symbols(*self.roots), Calculation.of(self.roots)
         self.orders = {
@@ -246,7 +257,9 @@ class _Writer:
     def __init__(self, sheet: _Steps, evidence: UnitEvidence) -> None:
         self.sheet, self.covenant, self.steps = sheet, sheet.covenant, sheet.ways
         self.registration, self.report = evidence.registration, evidence.report
+        self.evidence = evidence
         self.idle = evidence.idle
+        self.exempt = evidence.participation.exempt_throughout
         self.known = known_values(sheet.covenant, sheet.symbols, evidence)
         self.values = values_of(sheet.roots, sheet.calculation, self.known)
 
@@ -300,7 +313,7 @@ class _Writer:
         values = [self.values[step.points] for step in way]
         last = way[-1].kind
         name = of[-1] if of else ""
-        replaced = last in ("stated", "slot") or name in self.report.not_applicable
+        replaced = last in ("stated", "slot") or name in self.exempt
         unknown_inside = any(e.points.exact is None for e in inner)
         if replaced or (values[-1].exact is not None and unknown_inside):
             kind = last if replaced else "settled"
@@ -308,7 +321,10 @@ class _Writer:
             return
         yield from inner
         for step, change in _changes(way, values):
-            if change is not NOTHING:
+            has_reason = step.kind == "not_applicable" and _reasons(
+                self.report.not_applicable, name
+            )
+            if change is not NOTHING or has_reason or step.kind == "stated_in_period":
                 yield self._step(of, step.kind, change)
 
     def _line(self, of: tuple[str, ...], line: Line) -> Iterator[Entry]:
@@ -335,6 +351,8 @@ class _Writer:
         for symbol, role, fact in self.sheet.facts[line.id]:
             if fact.name.endswith(self.idle):
                 continue  # of a period that does not count
+            if self.evidence.is_excused(symbol.name, fact.name.partition("@")[2] or None):
+                continue
             place = None
             if role is None:
                 place = self.report.places.get(fact.name)
@@ -360,11 +378,16 @@ class _Writer:
         """Return what a step did, with the authority and the reason where somebody decided it."""
         text = word(f"caps.{kind}_took" if kind in CAPS else f"ledger.step_{kind}")
         waiver = self.report.waivers.get(name)
-        reason = self.report.not_applicable.get(name)
         if kind == "waived" and waiver is not None:
             told = f"{waiver.authority}: {waiver.reason}"
-        elif kind == "not_applicable" and reason is not None:
-            told = reason
+        elif kind == "waived":
+            waivers = {key: f"{w.authority}: {w.reason}" for key, w in self.report.waivers.items()}
+            told = _reasons(waivers, name)
+        elif kind == "not_applicable":
+            told = _reasons(self.report.not_applicable, name)
+        elif kind == "stated_in_period":
+            notes = {key: self.report.notes.get(f"points:{key}", "") for key in self.report.stated}
+            told = _reasons({**notes, **self.report.agreed}, name)
         elif kind == "stated" and name in self.report.agreed:
             return word("ledger.step_agreed").filled(self.report.agreed[name])
         elif kind == "stated":
@@ -372,6 +395,16 @@ class _Writer:
         else:
             return text
         return Text.same("{} ({})").filled(text, told) if told else text
+
+
+def _reasons(marks: Mapping[str, str], name: str) -> str:
+    """Return the reasons of the marks on *name*, each after its period where it has one."""
+    reasons = []
+    for mark, reason in marks.items():
+        marked, _, period = mark.partition("@")
+        if marked == name:
+            reasons.append(": ".join(filter(None, (period, reason))))
+    return "; ".join(sorted(reasons))
 
 
 def _changes(way: Sequence[Step], values: Sequence[Interval]) -> Iterator[tuple[Step, Interval]]:

@@ -15,6 +15,7 @@ from covenant_rules.formula import tree
 from covenant_rules.formula.tree import ONE, ZERO, Node
 from covenant_rules.sheet.caps import Limits, Parts, limit_steps
 from covenant_rules.sheet.covenant import Combine, Item, NotApplicable
+from covenant_rules.text.semantics import undone
 
 
 def _each(change: Callable[..., Node], *parts: Parts, applies: Node = ONE) -> Parts:
@@ -149,6 +150,8 @@ def scaled(parts: Parts, factor: Node) -> Parts:
 
 def made_up(parts: Parts, factor: Node) -> Parts:
     """Return *parts* with awards scaled up for standard points that left; bonus and penalty have no standard."""
+    if undone("rescale-keeps-bonus"):
+        return scaled(parts, factor)
     award = tree.multiply(factor, parts.award)
     more = tree.multiply(tree.subtract(factor, ONE), parts.award)
     return evolve(parts, award=award, points=tree.add(parts.points, more))

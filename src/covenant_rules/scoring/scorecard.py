@@ -2,29 +2,30 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from enum import StrEnum
+from typing import TYPE_CHECKING
 
 from attrs import evolve, field, frozen
 
-from covenant_rules.formula.direction import tight_range, tight_ranges
+from covenant_rules.formula.direction import tight_range
 from covenant_rules.formula.interval import Interval, hull
-from covenant_rules.formula.tree import Calculation, Node, Symbol
-from covenant_rules.scoring.evidence import (
-    BlocEvidence,
-    UnitEvidence,
-    known_values,
-    measures_of,
-    unknowns,
-)
+from covenant_rules.formula.tree import Node
+from covenant_rules.scoring.compiled import Compiled, compile_covenant
+from covenant_rules.scoring.evaluation import Evaluation, Formulas
+from covenant_rules.scoring.evidence import BlocEvidence, UnitEvidence, evidence_of, known_values
+from covenant_rules.scoring.gaps import missing_evidence, unfilled_slots, why_unclassified
+from covenant_rules.scoring.periods import terms_of
 from covenant_rules.scoring.text import AccountRow, points_text, table
-from covenant_rules.scoring.whole import Whole, open_symbols, step_symbols, whole
+from covenant_rules.scoring.whole import step_symbols, whole
 from covenant_rules.sheet.bloc import Bloc, Registration, Report, fill
-from covenant_rules.sheet.covenant import Covenant, Criterion, Line, Unknown
-from covenant_rules.sheet.switches import Role, role_of
+from covenant_rules.sheet.covenant import Covenant, Criterion, Unknown
+from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.former import was_called
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text, environment_language, word
+from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.semantics import undone
 
 
 class Status(StrEnum):
@@ -55,8 +56,23 @@ class Earned:
         return Status.PENDING if self.points.exact is None else Status.FINAL
 
 
+class _LazyDetails(AddedFields):
+    """Fills in a field of a card when it is first read: ranks need the total alone."""
+
+    __slots__ = ("_details",)
+
+    if not TYPE_CHECKING:
+
+        def __getattr__(self, name: str) -> object:
+            if name not in _DETAILS or not hasattr(self, "_details"):
+                return super().__getattr__(name)
+            value = _DETAILS[name](self._details)
+            object.__setattr__(self, name, value)
+            return value
+
+
 @frozen
-class Scorecard:
+class Scorecard(_LazyDetails):
     """The result of one unit at one stage.
 
     Attributes:
@@ -68,6 +84,9 @@ class Scorecard:
         missing: measures, targets, slots and bloc aggregates that are not known.
         because: why the unit is excluded or not classified.
         filled: the sheet as the unit signed it.
+        bloc: the bloc within which it is ranked, where registrations or reports name one.
+        periods: the total of each period, and of the quarters `q1` to `q4` and the half-years `h1` and `h2`
+            that consist of periods; None where the unit is not assessed in it.
     """
 
     unit: str
@@ -87,6 +106,8 @@ class Scorecard:
     missing: tuple[str, ...] = ()
     because: Text | None = None
     filled: Covenant = field(repr=False, eq=False, kw_only=True)
+    bloc: str | None = field(default=None, kw_only=True)
+    periods: Mapping[str, Interval | None] = field(factory=FrozenDict, eq=False, kw_only=True)
 
     def __repr__(self) -> str:
         """Return unit, stage, and the total or its range."""
@@ -138,52 +159,39 @@ class Scorecard:
         return table("scorecard", self.title.in_(language), [*rows, total, *because], language)
 
 
-@frozen
-class Compiled:
-    """A whole covenant with what every evaluation of it needs."""
-
-    covenant: Covenant
-    formula: Whole
-    symbols: tuple[Symbol, ...]
-    roots: tuple[Node, ...]
-    calculation: Calculation
-
-
-def compile_covenant(covenant: Covenant, stated: frozenset[str]) -> Compiled:
-    """Return *covenant* as a formula, the points of the nodes in *stated* being given."""
-    formula = whole(covenant, stated)
-    parts = (formula.sheet, *formula.nodes.values())
-    roots = (
-        formula.total,
-        *(node for part in parts for node in (part.points, part.bonus, part.penalty)),
-        *formula.lines.values(),
-        *formula.vetoes.values(),
-        *formula.ties,
-    )
-    unique = tuple(dict.fromkeys(roots))
-    return Compiled(covenant, formula, open_symbols(formula), unique, Calculation.of(unique))
-
-
-def score_units(bloc: Bloc, stage: str) -> tuple[Scorecard, ...]:
+@once_per_value
+def score_units(bloc: Bloc, stage: str, /) -> tuple[Scorecard, ...]:
     """Return the scorecard of every registered unit at *stage*, in the order of registration."""
-    return tuple(_card(compiled, evidence) for compiled, evidence in _units(bloc, stage))
+    every = evidence_of(bloc, stage)
+    return tuple(_card(every.of(unit)) for unit in every.registrations)
 
 
 def scorecard_of(bloc: Bloc, unit: str, stage: str) -> Scorecard:
     """Return the scorecard of one registered unit at *stage*, without those of the others."""
-    evidence = BlocEvidence(bloc, stage).of(unit)
-    covenant, stated = fill(bloc.covenant, evidence.registration), frozenset(evidence.report.stated)
-    return _card(compile_covenant(covenant, stated), evidence)
+    return _card(evidence_of(bloc, stage).of(unit))
 
 
 def reach(bloc: Bloc) -> Interval:
     """Return between which totals the units of a bloc can end, whatever is reported."""
-    sheets: dict[int, tuple[Node, dict[tuple[Interval, ...], dict[str, Interval]]]] = {}
-    for compiled, evidence in _units(evolve(bloc, reports=()), "final"):
-        known = known_values(compiled.covenant, compiled.symbols, evidence)
-        _, several = sheets.setdefault(id(compiled), (compiled.formula.total, {}))
-        several[tuple(known.values())] = known
-    return hull(_reach(total, list(several.values())) for total, several in sheets.values())
+    every = BlocEvidence(evolve(bloc, reports=()), "final")
+    sheets: dict[Compiled, dict[object, dict[str, Interval]]] = {}
+    for evidence in map(every.of, every.registrations):
+        compiled = _with_usual_slots(evidence.covenant)
+        several = sheets.setdefault(compiled, {})
+        signed = evidence.registration
+        alike = (evidence.participation, signed.signed, signed.bloc, *signed.targets.items())
+        if alike not in several:
+            several[alike] = known_values(compiled.covenant, compiled.symbols, evidence)
+    return hull(
+        _reach(one.formula.total, list(several.values())) for one, several in sheets.items()
+    )
+
+
+@once_per_value
+def _with_usual_slots(covenant: Covenant) -> Compiled:
+    if any(criterion.slot and not criterion.items for criterion in covenant.criteria):
+        return Compiled(covenant, whole(covenant, usual_slots=True))
+    return compile_covenant(covenant, frozenset())
 
 
 def _reach(total: Node, several: Sequence[Mapping[str, Interval]]) -> Interval:
@@ -198,23 +206,12 @@ def _reach(total: Node, several: Sequence[Mapping[str, Interval]]) -> Interval:
     return found
 
 
-def _units(bloc: Bloc, stage: str) -> Iterator[tuple[Compiled, UnitEvidence]]:
-    """Yield the formula and the evidence of every unit; units that signed the same sheet share its formula."""
-    every, compiled = BlocEvidence(bloc, stage), dict[tuple[int, frozenset[str]], Compiled]()
-    filled = [fill(bloc.covenant, registration) for registration in bloc.registrations]
-    for covenant, evidence in zip(filled, map(every.of, every.registrations), strict=True):
-        key = (id(covenant), frozenset(evidence.report.stated))
-        if key not in compiled:
-            compiled[key] = compile_covenant(covenant, key[1])
-        yield compiled[key], evidence
-
-
 def compiled_for(
     bloc: Bloc, registration: Registration, report: Report, stated: frozenset[str]
 ) -> tuple[Compiled, dict[str, Interval]]:
     """Return the formula of one unit's sheet, and what is known of all symbols of its steps."""
     compiled = compile_covenant(fill(bloc.covenant, registration), stated)
-    evidence = UnitEvidence(BlocEvidence(bloc, report.stage), registration, report)
+    evidence = UnitEvidence(evidence_of(bloc, report.stage), registration, report)
     every = dict.fromkeys((*compiled.symbols, *step_symbols(compiled.formula)))
     return compiled, known_values(compiled.covenant, tuple(every), evidence)
 
@@ -223,68 +220,120 @@ def limits_of_stated(
     bloc: Bloc, registration: Registration, report: Report
 ) -> Mapping[str, Interval]:
     """Return, for every node whose points *report* states, what the sheet and the evidence allow."""
-    compiled, known = compiled_for(bloc, registration, report, frozenset())
-    nodes = compiled.formula.nodes
-    return {node: tight_range(nodes[node].points, known) for node in report.stated if node in nodes}
+    evidence = UnitEvidence(evidence_of(bloc, report.stage), registration, report)
+    return {
+        mark: Evaluation(_derived_points(evidence.covenant, mark), evidence).values()[0]
+        for mark in report.stated
+    }
 
 
-def _card(compiled: Compiled, evidence: UnitEvidence) -> Scorecard:
-    known = known_values(compiled.covenant, compiled.symbols, evidence)
-    values = values_of(compiled.roots, compiled.calculation, known)
-    formula, covenant = compiled.formula, compiled.covenant
-    stated = evidence.report.stated
+@once_per_value
+def _derived_points(covenant: Covenant, mark: str) -> Formulas:
+    """Return the points that evidence gives a node, in the year or, as `NODE@PERIOD`, in one period."""
+    node, _, period = mark.partition("@")
+    formula = _with_usual_slots(covenant).formula
+    nodes = formula.periods[period].nodes if period else formula.nodes
+    return Formulas([nodes[node].points])
 
-    def score(node: str) -> Earned:
-        parts = formula.nodes[node]
-        applies = node not in evidence.report.not_applicable
-        points, bonus, penalty = (values[n] for n in (parts.points, parts.bonus, parts.penalty))
-        return Earned(points, bonus, penalty, node in stated, applies)
 
-    vetoes = {line: values[node] for line, node in formula.vetoes.items()}
-    struck = tuple(k for k, v in vetoes.items() if v.low is not None and v.low > 0)
-    given = criteria_under(covenant, [*stated, *evidence.report.not_applicable])
-    blockers = _unclassified(covenant, evidence, given)
-    total = values[formula.total]
-    status = Status.FINAL if total.exact is not None else Status.PENDING
-    because: Text | None = None
-    if not evidence.registration.ranked:
-        status = Status.EXCLUDED
-        because = Text.same(evidence.registration.unranked_because or "")
-    if blockers:
+class _Details:
+    """Works out the parts of one unit's card."""
+
+    __slots__ = ("compiled", "evaluation", "evidence", "sections")
+
+    def __init__(self, evidence: UnitEvidence) -> None:
+        self.evidence = evidence
+        self.compiled = compile_covenant(evidence.covenant, evidence.participation.stated)
+        formulas, self.sections = self.compiled.points
+        self.evaluation = Evaluation(formulas, evidence)
+
+    def values(self, section: str) -> list[Interval]:
+        return self.evaluation.values(self.sections[section])
+
+    def earned(self, section: str) -> Mapping[str, Earned]:
+        stated = self.evidence.participation.stated_nodes
+        exempt = self.evidence.participation.exempt_throughout
+        values = self.values(section)
+        rows = zip(
+            self.compiled.node_ids[section], values[::3], values[1::3], values[2::3], strict=True
+        )
+        return FrozenDict(
+            {
+                node: Earned(points, bonus, penalty, node in stated, node not in exempt)
+                for node, points, bonus, penalty in rows
+            }
+        )
+
+    def lines(self) -> Mapping[str, Interval]:
+        stated = criteria_under(self.compiled.covenant, self.evidence.report.stated)
+        silent = {line.id for criterion in stated.values() for line in criterion.lines}
+        values = Evaluation(self.compiled.lines, self.evidence).values()
+        lines = zip(self.compiled.formula.lines, values, strict=True)
+        return FrozenDict({line: points for line, points in lines if line not in silent})
+
+    def periods(self) -> Mapping[str, Interval | None]:
+        participation = self.evidence.participation
+        assessed = set() if participation.lacks_post else set(participation.counting)
+        totals = Evaluation(self.compiled.terms, self.evidence).values()
+        terms = zip(terms_of(self.compiled.covenant).items(), totals, strict=True)
+        return FrozenDict(
+            {
+                name: None if assessed.isdisjoint(term.periods) else total
+                for (name, term), total in terms
+            }
+        )
+
+
+_DETAILS: Mapping[str, Callable[[_Details], object]] = {
+    "bonus": lambda details: details.values("bonus")[0],
+    "penalty": lambda details: details.values("penalty")[0],
+    "contents": lambda details: details.earned("contents"),
+    "criteria": lambda details: details.earned("criteria"),
+    "lines": _Details.lines,
+    "periods": _Details.periods,
+    "missing": lambda details: missing_evidence(details.compiled, details.evidence),
+}
+
+
+def _card(evidence: UnitEvidence) -> Scorecard:
+    details = _Details(evidence)
+    formula = details.compiled.formula
+    registration = evidence.registration
+    total, unrounded, *others = details.values("standing")
+    vetoes = dict(zip(formula.vetoes, others[len(formula.ties) :], strict=True))
+    struck = [line for line, value in vetoes.items() if value.low is not None and value.low > 0]
+    undecided = [
+        line for line, value in vetoes.items() if value.exact is None and line not in struck
+    ]
+    if not undone("unfilled-slot-is-open"):
+        undecided += unfilled_slots(evidence, Unknown.PENDING)  # a filling may bring a veto
+    because = why_unclassified(details.compiled, evidence)
+    if because is not None:
         status = Status.NOT_CLASSIFIED
-        because = word("standings.unclassified").filled(", ".join(blockers))
-    silent = {line.id for one in criteria_under(covenant, stated).values() for line in one.lines}
-    return Scorecard(
-        unit=evidence.registration.unit,
-        title=evidence.registration.title,
-        stage=evidence.report.stage,
-        status=status,
-        total=total,
-        unrounded=values[formula.sheet.points],
-        bonus=values[formula.sheet.bonus],
-        penalty=values[formula.sheet.penalty],
-        contents=FrozenDict({c.id: score(c.id) for c in covenant.contents}),
-        criteria=FrozenDict({c.id: score(c.id) for c in covenant.criteria}),
-        lines=FrozenDict({k: values[v] for k, v in formula.lines.items() if k not in silent}),
-        ties=tuple(values[node] for node in formula.ties),
-        vetoes=struck,
-        open_vetoes=tuple(k for k, v in vetoes.items() if v.exact is None and k not in struck),
-        missing=_missing(compiled, known, evidence, given),
-        because=because,
-        filled=covenant,
-    )
-
-
-def values_of(
-    roots: tuple[Node, ...], calculation: Calculation, known: Mapping[str, Interval]
-) -> dict[Node, Interval]:
-    """Return the value of each of *roots*, or its range; *calculation* is theirs."""
-    exact = {name: value.exact for name, value in known.items()}
-    numbers = {name: value for name, value in exact.items() if value is not None}
-    if len(numbers) == len(exact):
-        found = calculation(numbers)
-        return {root: Interval.point(v) for root, v in zip(roots, found, strict=True)}
-    return tight_ranges(roots, known)
+    elif not registration.ranked:
+        status = Status.EXCLUDED
+        because = Text.same(registration.unranked_because or "")
+    else:
+        status = Status.FINAL if total.exact is not None else Status.PENDING
+    fields = {
+        "unit": registration.unit,
+        "title": registration.title,
+        "stage": evidence.report.stage,
+        "status": status,
+        "total": total,
+        "unrounded": unrounded,
+        "ties": tuple(others[: len(formula.ties)]),
+        "vetoes": tuple(struck),
+        "open_vetoes": tuple(undecided),
+        "because": because,
+        "filled": evidence.covenant,
+        "bloc": evidence.every.bloc_of(registration),
+        "_details": details,
+    }
+    card = object.__new__(Scorecard)  # the fields of `_DETAILS` stay unset
+    for name, value in fields.items():
+        object.__setattr__(card, name, value)
+    return card
 
 
 def criteria_under(covenant: Covenant, nodes: Iterable[str]) -> dict[str, Criterion]:
@@ -296,58 +345,3 @@ def criteria_under(covenant: Covenant, nodes: Iterable[str]) -> dict[str, Criter
         for criterion in content.criteria
         if {content.id, criterion.id} & named
     }
-
-
-def _live(
-    lines: Iterable[Line], evidence: UnitEvidence, given: Mapping[str, Criterion]
-) -> Iterator[Line]:
-    """Return those of *lines* whose evidence matters: neither in what is *given*, nor out of force, nor waived."""
-    silent = {line.id for criterion in given.values() for line in criterion.lines}
-    silent |= evidence.report.waivers.keys()
-    return (line for line in lines if line.id not in silent and evidence.in_force(line.valid))
-
-
-def _unclassified(
-    covenant: Covenant, evidence: UnitEvidence, given: Mapping[str, Criterion]
-) -> list[str]:
-    """Return the lines and slots without which the sheet does not classify a unit."""
-    treatment = Unknown.NOT_CLASSIFIED
-    lines = (one for one in covenant.lines if treatment in (one.when_missing, one.when_invalid))
-    slots = [c for c in covenant.criteria if c.slot and not c.items and c.id not in given]
-    return [
-        *(
-            line.id
-            for line in _live(lines, evidence, given)
-            if treatment in unknowns(line, evidence, covenant)
-        ),
-        *(c.id for c in slots if c.slot and c.slot.unfilled is treatment),
-    ]
-
-
-def _missing(
-    compiled: Compiled,
-    known: Mapping[str, Interval],
-    evidence: UnitEvidence,
-    given: Mapping[str, Criterion],
-) -> tuple[str, ...]:
-    """Return the names of the evidence that is not known although a line that counts needs it."""
-    unknown = (name for name, value in known.items() if value.exact is None)
-    opened = [name for name in unknown if not name.endswith(evidence.idle)]
-    if not opened:
-        return ()
-    silent = {line.id for criterion in given.values() for line in criterion.lines}
-    live = list(_live(compiled.covenant.lines, evidence, given))
-    needed = {m for line in live for m in measures_of(line, compiled.covenant)}
-    compared = {one for line in live for one in line.roles}
-    found = []
-    for name in opened:
-        role, key = role_of(name)
-        if role is None and key[0] in needed:
-            found.append(key[0])
-        elif role is Role.TARGET and key[0] not in silent:
-            found.append(name)
-        elif role is Role.SLOT and key[0] not in given:
-            found.append(f"slot:{key[0]}")
-        elif role is Role.BLOC and (role, (key[0], key[1].partition("@")[0])) in compared:
-            found.append(name)
-    return tuple(dict.fromkeys(found))

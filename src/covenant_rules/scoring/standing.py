@@ -8,17 +8,22 @@ from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import cached_property
 from itertools import groupby
+from math import ceil, floor
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any
 
 from attrs import evolve, field, frozen
 
 from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.rounding import round_exact
+from covenant_rules.scoring.periods import for_period
 from covenant_rules.scoring.scorecard import Scorecard, Status, score_units, scorecard_of
 from covenant_rules.scoring.text import AccountRow, points_text, table
 from covenant_rules.sheet.bloc import Bloc, digest, unknown_unit
 from covenant_rules.sheet.covenant import Covenant, Method, Ranking
+from covenant_rules.sheet.roster import roster_of
+from covenant_rules.sheet.switches import at_period
 from covenant_rules.text.diagnostics import (
     Diagnostic,
     NumberError,
@@ -30,6 +35,7 @@ from covenant_rules.text.diagnostics import (
 )
 from covenant_rules.text.former import was_called
 from covenant_rules.text.language import Text, environment_language, say
+from covenant_rules.text.memo import once_per_value
 from covenant_rules.version import engine
 
 if TYPE_CHECKING:
@@ -229,18 +235,21 @@ def choose_stage(bloc: Bloc, stage: str | None) -> str:
     return stage
 
 
-def score(bloc: Bloc, *, stage: str | None = None) -> Standings:
+def score(bloc: Bloc, *, stage: str | None = None, period: str | None = None) -> Standings:
     """Score every unit of *bloc* and rank them. Exact and pure.
 
     Args:
         bloc: the sheet with its registrations and reports.
         stage: which reports to take; see `choose_stage`.
+        period: a part of the year to score alone; see `for_period`. Classes and awards are of the year only.
 
     Raises:
         ReportError: the stage has no reports, or is not clear; or a report that a program changed has a value
             beyond the limits of its measure.
     """
     chosen = _sound(bloc, stage)
+    if period is not None:
+        bloc = evolve(bloc, covenant=for_period(bloc.covenant, period), awards=None)
     cards = score_units(bloc, chosen)
     sheets = {id(card.filled): card.filled for card in cards}  # most units sign the same
     rules = {line.rule.id: line.rule.fingerprint for one in sheets.values() for line in one.lines}
@@ -266,12 +275,14 @@ def score_unit(bloc: Bloc, unit: str, *, stage: str | None = None) -> Scorecard:
     >>> str(cr.score_unit(bloc, "cong-an-tinh").total.exact)
     '3925/4'
     """
-    chosen, units = _sound(bloc, stage), {one.unit: one.title for one in bloc.registrations}
-    if unit not in units:
+    chosen = _sound(bloc, stage)
+    if unit not in roster_of(bloc).registrations:
+        units = {one.unit: one.title for one in bloc.registrations}
         raise UnknownUnitError(unknown_unit(str(unit), units))
     return scorecard_of(bloc, unit, chosen)
 
 
+@once_per_value
 def _sound(bloc: Bloc, stage: str | None) -> str:
     """Return the stage to score, whose reports must be ones that a file could have."""
     chosen = choose_stage(bloc, stage)
@@ -283,34 +294,61 @@ def _sound(bloc: Bloc, stage: str | None) -> str:
 
 def _beyond_limits(bloc: Bloc, stage: str) -> Iterator[Diagnostic]:
     """Yield what no file could say, but a program put into a report: formulas hold within the limits only."""
-    quantities = {name: one.quantity for name, one in bloc.covenant.measures.items()}
-    limits = {name: (one.range.low, one.range.high) for name, one in quantities.items()}
+    limits = _whole_limits(bloc.covenant)
     for unit, report in bloc.at(stage).items():
         for name, value in report.values.items():
-            measure = name.partition("@")[0]
-            low, high = limits.get(measure, (None, None))
-            if (low is not None and value < low) or (high is not None and value > high):
+            if name not in limits:
+                continue
+            low, high, quantity = limits[name]
+            top, bottom = value.as_integer_ratio()
+            if (low is None or low * bottom <= top) and (high is None or top <= high * bottom):
+                continue
+            if not quantity.range.contains(value):
                 place = Span("reports", 1, 1, path=f"{unit}.{name}")
                 try:
-                    quantities[measure].check(value)
+                    quantity.check(value)
                 except NumberError as error:
                     yield from (evolve(found, span=place) for found in error.diagnostics)
 
 
+@once_per_value
+def _whole_limits(covenant: Covenant) -> dict[str, tuple[int | None, int | None, Quantity]]:
+    """Return whole numbers within the limits of each measure, since they are quick to compare with."""
+    limits = {}
+    for name, measure in covenant.measures.items():
+        allowed = measure.quantity.range
+        low = None if allowed.low is None else ceil(allowed.low)
+        high = None if allowed.high is None else floor(allowed.high)
+        for period in (None, *covenant.period_ids):
+            limits[at_period(name, period)] = (low, high, measure.quantity)
+    return limits
+
+
 def ranked(bloc: Bloc, cards: Sequence[Scorecard]) -> tuple[Result, ...]:
-    """Return *cards* with their places, best first."""
+    """Return *cards* with their places, bloc by bloc and best first."""
     places = zip(cards, rank(cards, bloc.covenant), strict=True)
     results = [Result(card, place, bloc) for card, place in places]
-    results.sort(key=lambda result: (result.position.rank is None, result.position.rank or 0))
+    results.sort(key=lambda result: (result.card.bloc or "", result.rank is None, result.rank or 0))
     return tuple(results)
 
 
 def rank(cards: Sequence[Scorecard], covenant: Covenant) -> tuple[Position, ...]:
-    """Return the position of every card, in their order.
+    """Return the position of every card within its bloc, in their order.
 
     While something that decides a place is missing, only the places still possible are given.
     """
-    ranked = [card for card in cards if card.status in (Status.FINAL, Status.PENDING)]
+    blocs: dict[str | None, list[Scorecard]] = {}
+    for card in cards:
+        if card.status in (Status.FINAL, Status.PENDING):
+            blocs.setdefault(card.bloc, []).append(card)
+    places: dict[str, Position] = {}
+    for members in blocs.values():
+        places |= _places(members, covenant)
+    return tuple(places.get(card.unit) or Position(card.unit, None) for card in cards)
+
+
+def _places(ranked: Sequence[Scorecard], covenant: Covenant) -> dict[str, Position]:
+    """Return the positions of the ranked units of one bloc."""
     totals = [_compared(card, covenant) for card in ranked]
     having = Counter(total.exact for total in totals)
     keys = []
@@ -320,10 +358,8 @@ def rank(cards: Sequence[Scorecard], covenant: Covenant) -> tuple[Position, ...]
         keys.append(tuple(v.exact for v in (total, *ties) if v.exact is not None))
     units = [card.unit for card in ranked]
     if all(len(key) == 1 + len(card.ties) for card, key in zip(ranked, keys, strict=True)):
-        places = _decided(units, keys, covenant.ranking)
-    else:
-        places = _possible(units, totals, covenant.ranking)
-    return tuple(places.get(card.unit, Position(card.unit, None)) for card in cards)
+        return _decided(units, keys, covenant.ranking)
+    return _possible(units, totals, covenant.ranking)
 
 
 def _compared(card: Scorecard, covenant: Covenant) -> Interval:

@@ -18,6 +18,7 @@ from covenant_rules.formula.quantity import POINTS, STATED_POINTS
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.formula.tree import ONE, ZERO, Node, Op, Symbol, symbols
+from covenant_rules.scoring.participation import is_marked
 from covenant_rules.scoring.parts import (
     NOTHING,
     STAYS,
@@ -52,6 +53,7 @@ from covenant_rules.sheet.covenant import (
 )
 from covenant_rules.sheet.switches import Role, at_period, in_period, switch
 from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.semantics import undone
 
 
 @frozen
@@ -68,6 +70,7 @@ class Whole:
         steps: for each line, content and criterion, and under `SHEET` for the sheet, how its points
             came about: a running value after every step. Differences of neighbours are what a
             ledger enters, so a ledger sums by construction.
+        periods: the formula of each period; under None where the year is scored as one.
     """
 
     total: Node
@@ -77,6 +80,16 @@ class Whole:
     vetoes: Mapping[str, Node]
     ties: tuple[Node, ...]
     steps: Mapping[tuple[str, str], tuple[Step, ...]]
+    periods: Mapping[str | None, PeriodFormula]
+
+
+@frozen
+class PeriodFormula:
+    """The points of one period, its weight in the year, and the parts of its contents and criteria."""
+
+    points: Node
+    weight: Node
+    nodes: Mapping[str, Parts]
 
 
 @frozen
@@ -95,16 +108,24 @@ def whole(
     covenant: Covenant,
     stated: frozenset[str] = frozenset(),
     factors: Mapping[str, Node] = FrozenDict({}),
+    *,
+    silent: frozenset[str] = frozenset(),
+    usual_slots: bool = False,
 ) -> Whole:
     """Return *covenant* as one formula.
 
     For the contents and criteria in *stated* a report gives the points themselves. What a scenario
     weighs otherwise is multiplied by its factor, after its own caps and before those above it.
+    Lines in *silent*, as `LINE@PERIOD`, give nothing: an account leaves out what does not count anyway.
+    With *usual_slots* an unfilled slot keeps to its standard points and stated limits, as lints assume.
     """
-    periods: Sequence[Period | None] = covenant.periods or (None,)
-    built = [_Builder(covenant, stated, factors, p.id if p else None) for p in periods]
+    periods = [period for period in covenant.periods if period.weight]
+    period_ids: Sequence[str | None] = [period.id for period in periods] or [None]
+    usual_slots = usual_slots or undone("unfilled-slot-is-open")
+    built = [_Builder(covenant, stated, factors, p, silent, usual_slots) for p in period_ids]
     sheets = [builder.sheet() for builder in built]
-    weights = _weights(covenant)
+    counts = [_counts(covenant, period) for period in periods] or [ONE]
+    weights = _weights(periods, counts)
     sheet = mean_of(sheets, weights)
     total = sheet.points
     rounding = covenant.rounding
@@ -120,31 +141,56 @@ def whole(
     ties = []
     for breaker in covenant.ranking.tie_breakers:
         if breaker.source is not None:
-            here = [in_period(breaker.source.clamped, period) for period in covenant.period_ids]
+            here = [in_period(breaker.source.clamped, period) for period in period_ids]
             value = mean(here, weights)
             ties.append(value if breaker.what == "highest" else tree.subtract(ZERO, value))
             continue
         value = TIE_BREAKERS[breaker.what](sheet if breaker.node is None else nodes[breaker.node])
         ties.append(tree.when(around.get(breaker.node or "", ONE), value, ZERO))
+    if undone("idle-periods-veto-nobody"):
+        counts = [ONE] * len(built)
+    vetoes = {
+        line: tree.add(
+            *(tree.when(on, b.vetoes[line], ZERO) for on, b in zip(counts, built, strict=True))
+        )
+        for line in built[0].vetoes
+    }
+    by_period = {
+        builder.period: PeriodFormula(parts.points, weight, builder.nodes)
+        for builder, parts, weight in zip(built, sheets, weights, strict=True)
+    }
     return Whole(
         total,
         sheet,
         FrozenDict(nodes),
         FrozenDict({k: mean([b.lines[k] for b in built], weights) for k in built[0].lines}),
-        FrozenDict({k: tree.add(*(b.vetoes[k] for b in built)) for k in built[0].vetoes}),
+        FrozenDict(vetoes),
         tuple(ties),
         FrozenDict(steps),
+        FrozenDict(by_period),
     )
 
 
-def _weights(covenant: Covenant) -> list[Node]:
-    """Return how much each period counts; one that states its days, only for a unit that was there."""
-    whole, found = sum(period.weight for period in covenant.periods), []
-    for one in covenant.periods:
-        counts = (switch(Role.APPLIES, one.mark), switch(Role.IN_FORCE, one.mark))
-        here = ONE if one.valid == ALWAYS else tree.all_of(*counts)
-        found.append(tree.multiply(tree.constant(one.weight / whole), here))
-    return found or [ONE]
+def _counts(covenant: Covenant, period: Period) -> Node:
+    """Return the condition that a period counts: the unit was there, and has something to be assessed in."""
+    applies = switch(Role.APPLIES, period.mark)
+    if period.valid != ALWAYS:
+        return tree.all_of(applies, switch(Role.IN_FORCE, period.mark))
+    always_assessed = any(
+        criterion.points and criterion.not_applicable is None and content.not_applicable is None
+        for content in covenant.contents
+        for criterion in content.criteria
+    )
+    return ONE if always_assessed else applies
+
+
+def _weights(periods: Sequence[Period], counts: Sequence[Node]) -> list[Node]:
+    """Return how much each period weighs where it *counts*."""
+    if not periods:
+        return [ONE]
+    year = sum(period.weight for period in periods)
+    shares = [tree.constant(period.weight / year) for period in periods]
+    return list(map(tree.multiply, shares, counts))
 
 
 def _mean_steps(found: Sequence[list[Step]], weights: Sequence[Node]) -> tuple[Step, ...]:
@@ -166,6 +212,8 @@ class _Builder:
     stated: frozenset[str]
     factors: Mapping[str, Node]
     period: str | None
+    silent: frozenset[str]
+    usual_slots: bool
     nodes: dict[str, Parts] = field(factory=dict)
     lines: dict[str, Node] = field(factory=dict)
     vetoes: dict[str, Node] = field(factory=dict)
@@ -201,11 +249,13 @@ class _Builder:
         scales = (NotApplicable.RESCALE, NotApplicable.RESCALE_SHEET)
         gone = [Gone(c.standard, c.gone, c.treatment in scales) for c in contents if c.leaves]
         for content, around in zip(self.covenant.contents, contents, strict=True):
-            if content.combine is not Combine.SUM or content.id in self.stated:
+            if content.combine is not Combine.SUM or is_marked(
+                self.stated, content.id, self.period
+            ):
                 continue  # a mean or a choice is worth as much without one of its criteria
             absent = [tree.subtract(ONE, self.nodes[c.id].applies) for c in content.criteria]
             stays = any(c.not_applicable in STAYS for c in content.criteria)
-            empty = ZERO if stays else tree.all_of(*absent)
+            empty = ZERO if stays or undone("rescale-whole-content") else tree.all_of(*absent)
             for criterion, away in zip(content.criteria, absent, strict=True):
                 treatment = criterion.not_applicable
                 if treatment is NotApplicable.RESCALE:
@@ -238,7 +288,7 @@ class _Builder:
     def criterion(self, criterion: Criterion) -> Parts:
         """Return the parts of one criterion."""
         if criterion.slot and not criterion.items:
-            parts = _unfilled(criterion)
+            parts = _unfilled(criterion, usual=self.usual_slots)
             self._note(("node", criterion.id), "slot", parts.points)
             return self._settled(criterion, parts, ONE)
         by_effect = {
@@ -271,12 +321,13 @@ class _Builder:
     def _settled(self, node: Content | Criterion, parts: Parts, in_force: Node) -> Parts:
         """Apply stated points and the treatment of a node that does not apply; keep the result."""
         key = ("node", node.id)
+        in_this_period = at_period(node.id, self.period)
         if node.id in self.stated:
             self.steps[key] = []
             parts = Parts(switch(Role.STATED, node.id, quantity=STATED_POINTS))
             self._note(key, "stated", parts.points)
         elif node.not_applicable is not None:
-            applies = tree.all_of(switch(Role.APPLIES, node.id), in_force)
+            applies = tree.all_of(switch(Role.APPLIES, in_this_period), in_force)
             full = node.not_applicable is NotApplicable.FULL
             given = Parts(tree.amount(node.points)) if full else NOTHING
             parts = evolve(chosen(applies, parts, given), applies=applies)
@@ -285,6 +336,11 @@ class _Builder:
                     if line.effect is Effect.VETO:
                         self.vetoes[line.id] = tree.when(applies, self.vetoes[line.id], ZERO)
             self._note(key, "not_applicable", parts.points)
+        if any(mark.startswith(f"{node.id}@") for mark in self.stated):
+            if in_this_period in self.stated:
+                parts = Parts(switch(Role.STATED, in_this_period, quantity=STATED_POINTS))
+            # Noted in every period, since all periods must take the same steps.
+            self._note(key, "stated_in_period", parts.points)
         if node.id in self.factors:
             parts = scaled(parts, self.factors[node.id])
             self._note(key, "factor", parts.points)
@@ -350,13 +406,14 @@ class _Builder:
         """Return the points of a line before its gate, each step of its way noted."""
         key = ("line", line.id)
         self.steps[key] = []
-        value = in_period(line.formula, self.period)
+        in_this_period = at_period(line.id, self.period)
+        value = ZERO if in_this_period in self.silent else in_period(line.formula, self.period)
         self._note(key, "rule", value)
         if Unknown.ZERO in (line.when_missing, line.when_invalid):
-            value = tree.when(switch(Role.ABSENT, at_period(line.id, self.period)), ZERO, value)
+            value = tree.when(switch(Role.ABSENT, in_this_period), ZERO, value)
             self._note(key, "absent", value)
         if line.effect in (Effect.PENALTY, Effect.VETO):
-            value = tree.when(switch(Role.WAIVED, line.id), ZERO, value)
+            value = tree.when(switch(Role.WAIVED, in_this_period), ZERO, value)
             self._note(key, "waived", value)
         if line.at_most is not None:
             value = tree.at_most(value, line.at_most)
@@ -381,25 +438,30 @@ class _Builder:
         return ONE if item.valid == ALWAYS else switch(Role.IN_FORCE, item.id)
 
 
-def _unfilled(criterion: Criterion) -> Parts:
-    """Return what a slot may still give: anything that its limits allow, or nothing."""
+def _unfilled(criterion: Criterion, *, usual: bool) -> Parts:
+    """Return what a slot may still give: anything that its limits allow, or nothing.
+
+    A filling may have any rule, so only a floor and a ceiling bound what it awards.
+    """
     slot, limits = criterion.slot, criterion.limits
     if slot is None or slot.unfilled is Unknown.ZERO:
         return NOTHING
 
-    def open_part(name: str, high: Fraction) -> Node:
-        return (
-            switch(Role.SLOT, criterion.id, name, quantity=POINTS.within(0, high)) if high else ZERO
-        )
+    def open_part(name: str, low: Fraction | None, high: Fraction | None) -> Node:
+        if low == high == 0:
+            return ZERO
+        return switch(Role.SLOT, criterion.id, name, quantity=POINTS.within(low, high))
 
-    return limited(
-        Parts(
-            open_part("award", criterion.points),
-            open_part("bonus", limits.bonus or Fraction(0)),
-            open_part("penalty", limits.penalty or Fraction(0)),
-        ),
-        limits,
-    )
+    nothing = Fraction(0)
+    if usual:
+        award = open_part("award", nothing, criterion.points)
+        bonus = open_part("bonus", nothing, limits.bonus or nothing)
+        penalty = open_part("penalty", nothing, limits.penalty or nothing)
+    else:
+        award = open_part("award", None, None)
+        bonus = open_part("bonus", nothing, limits.bonus)
+        penalty = open_part("penalty", nothing, limits.penalty)
+    return limited(Parts(award, bonus, penalty), limits)
 
 
 def open_symbols(found: Whole) -> tuple[Symbol, ...]:

@@ -182,6 +182,7 @@ DAYS_LATE = "registration.days_late"
 UNFILLED = "registration.unfilled"
 BELOW_FLOOR = "registration.below_floor"
 PERIODS = "registration.periods"
+PERIODS_WORKED = "registration.periods_worked"
 FACT_LIMITS = Interval.of(0, 10_000)
 FACTS: Mapping[str, Measure] = {
     name: Measure(name, Text(vi=vi, en=en), Quantity(unit, low=0, high=FACT_LIMITS.high))
@@ -199,6 +200,12 @@ FACTS: Mapping[str, Measure] = {
             "count",
             "Số kỳ trong năm mà đơn vị tồn tại",
             "Periods of the year in which the unit existed",
+        ),
+        (
+            PERIODS_WORKED,
+            "count",
+            "Số kỳ được đánh giá trong năm",
+            "Periods of the year in which the unit is assessed",
         ),
     )
 }

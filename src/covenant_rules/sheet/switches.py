@@ -29,6 +29,8 @@ class Role(StrEnum):
     PRESENT = "present"  # measure: whether the juror who gives this mark has a say
     BLOC = "bloc"  # aggregate, measure
 
+    __hash__ = str.__hash__  # looked up for every switch of every unit
+
 
 def switch(role: Role, *key: str, quantity: Quantity = SWITCH) -> Symbol:
     """Return the symbol of *role* for *key*."""

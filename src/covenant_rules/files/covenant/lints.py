@@ -343,7 +343,7 @@ def lint_points(covenant: Covenant, problems: Problems) -> None:
     at = covenant.rounding.at if covenant.rounding.at is Stage.LINE else Stage.TOTAL
     covenant = evolve(covenant, periods=(), rounding=evolve(covenant.rounding, at=at))
     known = {switch(Role.APPLIES, node).name: Interval.of(1, 1) for node in covenant.nodes}
-    formula = whole(covenant)
+    formula = whole(covenant, usual_slots=True)
     nodes = [node for parts in formula.nodes.values() for node in (parts.award, parts.points)]
     lines = [*formula.lines.values(), *formula.vetoes.values()]
     found = tight_ranges([*lines, *nodes, formula.sheet.points], known)

@@ -5,13 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from attrs import evolve
-
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.output.docx.minutes import SMALL, Letter, centred
 from covenant_rules.output.wording.standings import interval_text
-from covenant_rules.scoring.evidence import BlocEvidence
-from covenant_rules.scoring.scorecard import scorecard_of
+from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.text.language import Language, say
 
 if TYPE_CHECKING:
@@ -68,12 +65,11 @@ def _parts(standings: Standings, unit: str, language: Language) -> Iterator[list
             shown = interval_text(points, covenant.rounding, language)
             yield [content.title.in_(language), shown, ""]
         return
-    evidence = BlocEvidence(bloc, standings.stage).of(unit)
+    evidence = evidence_of(bloc, standings.stage).of(unit)
     for one in covenant.periods:
-        if one.mark in evidence.idle:
+        total = standings[unit].card.periods.get(one.id)
+        if total is None:
             why = evidence.report.not_applicable.get(one.mark, say("minutes.slip_away", language))
             yield [one.title.in_(language), "—", why]
         else:
-            alone = evolve(bloc, covenant=evolve(covenant, periods=(one,)))
-            total = scorecard_of(alone, unit, standings.stage).total
             yield [one.title.in_(language), interval_text(total, covenant.rounding, language), ""]

@@ -1,0 +1,108 @@
+"""Exact arithmetic on pairs of integers, which costs a fraction of what `Fraction` objects cost.
+
+A pair is a numerator and a positive denominator in lowest terms, so equal numbers are equal pairs. Every
+operator takes its arguments and the data of its node, which lets a calculation call them all alike.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from math import gcd
+
+from covenant_rules.formula.rounding import RoundingMode, round_quotient
+
+Pair = tuple[int, int]
+ZERO: Pair = (0, 1)
+ONE: Pair = (1, 1)
+
+
+def add(terms: Sequence[Pair], _: object = None) -> Pair:
+    """Return the sum."""
+    top = 0
+    bottom = 1
+    for numerator, denominator in terms:
+        if denominator == bottom:
+            top += numerator
+        else:
+            top = top * denominator + numerator * bottom
+            bottom *= denominator
+    common = gcd(top, bottom)
+    return top // common, bottom // common
+
+
+def subtract(pairs: Sequence[Pair], _: object = None) -> Pair:
+    """Return the first number less the second."""
+    numerator, denominator = pairs[1]
+    return add((pairs[0], (-numerator, denominator)))
+
+
+def multiply(factors: Sequence[Pair], _: object = None) -> Pair:
+    """Return the product."""
+    top = 1
+    bottom = 1
+    for numerator, denominator in factors:
+        top *= numerator
+        bottom *= denominator
+    common = gcd(top, bottom)
+    return top // common, bottom // common
+
+
+def divide(pairs: Sequence[Pair], _: object = None) -> Pair:
+    """Return the first number over the second.
+
+    Raises:
+        ZeroDivisionError: the second is zero.
+    """
+    top = pairs[0][0] * pairs[1][1]
+    bottom = pairs[0][1] * pairs[1][0]
+    if not bottom:
+        raise ZeroDivisionError
+    common = gcd(top, bottom) if bottom > 0 else -gcd(top, bottom)
+    return top // common, bottom // common
+
+
+def minimum(pairs: Sequence[Pair], _: object = None) -> Pair:
+    """Return the least number."""
+    least = pairs[0]
+    for pair in pairs[1:]:
+        if pair[0] * least[1] < least[0] * pair[1]:
+            least = pair
+    return least
+
+
+def maximum(pairs: Sequence[Pair], _: object = None) -> Pair:
+    """Return the greatest number."""
+    greatest = pairs[0]
+    for pair in pairs[1:]:
+        if pair[0] * greatest[1] > greatest[0] * pair[1]:
+            greatest = pair
+    return greatest
+
+
+def at_least(pairs: Sequence[Pair], _: object = None) -> Pair:
+    """Return one where the first number is no less than the second, else zero."""
+    left, right = pairs
+    return ONE if left[0] * right[1] >= right[0] * left[1] else ZERO
+
+
+def more(pairs: Sequence[Pair], _: object = None) -> Pair:
+    """Return one where the first number is greater than the second, else zero."""
+    left, right = pairs
+    return ONE if left[0] * right[1] > right[0] * left[1] else ZERO
+
+
+def steps(pairs: Sequence[Pair], _: object = None) -> Pair:
+    """Return how many whole steps a value lies above a threshold."""
+    value, threshold, step = pairs
+    top, bottom = divide((subtract((value, threshold)), step))
+    return max(0, top // bottom), 1
+
+
+def rounded(pairs: Sequence[Pair], rounding: tuple[int, RoundingMode]) -> Pair:
+    """Return a number rounded to so many decimals by a mode."""
+    numerator, denominator = pairs[0]
+    decimals, mode = rounding
+    scale = 10**decimals
+    top = round_quotient(numerator * scale, denominator, mode)
+    common = gcd(top, scale)
+    return top // common, scale // common

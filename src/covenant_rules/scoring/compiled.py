@@ -1,0 +1,102 @@
+"""A covenant made ready for scoring, once for all units that signed it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import cached_property
+
+from attrs import frozen
+
+from covenant_rules.formula import tree
+from covenant_rules.formula.tree import Symbol
+from covenant_rules.scoring.evaluation import Formulas
+from covenant_rules.scoring.parts import mean
+from covenant_rules.scoring.periods import terms_of
+from covenant_rules.scoring.whole import Whole, open_symbols, whole
+from covenant_rules.sheet.covenant import Covenant, Stage, Unknown
+from covenant_rules.text.memo import once_per_value
+
+
+@frozen(eq=False)
+class Compiled:
+    """The formula of a covenant; each part of it is prepared when the first card needs it."""
+
+    covenant: Covenant
+    formula: Whole
+
+    @cached_property
+    def symbols(self) -> tuple[Symbol, ...]:
+        """Every symbol of the formula."""
+        return open_symbols(self.formula)
+
+    @cached_property
+    def node_ids(self) -> Mapping[str, tuple[str, ...]]:
+        """The ids of the `contents` and of the `criteria`."""
+        return {
+            "contents": tuple(content.id for content in self.covenant.contents),
+            "criteria": tuple(criterion.id for criterion in self.covenant.criteria),
+        }
+
+    @cached_property
+    def points(self) -> tuple[Formulas, Mapping[str, slice]]:
+        """The numbers of a card, and where each section of them stands.
+
+        `standing` is what ranks need; `contents` and `criteria` have points, bonus and penalty of each in turn.
+        """
+        formula = self.formula
+        sections = {
+            "standing": [
+                formula.total,
+                formula.sheet.points,
+                *formula.ties,
+                *formula.vetoes.values(),
+            ],
+            "bonus": [formula.sheet.bonus],
+            "penalty": [formula.sheet.penalty],
+        }
+        for section, ids in self.node_ids.items():
+            parts = [formula.nodes[node] for node in ids]
+            sections[section] = [
+                number for part in parts for number in (part.points, part.bonus, part.penalty)
+            ]
+        roots: list[tree.Node] = []
+        slices = {}
+        for section, numbers in sections.items():
+            slices[section] = slice(len(roots), len(roots) + len(numbers))
+            roots += numbers
+        return Formulas(roots), slices
+
+    @cached_property
+    def lines(self) -> Formulas:
+        """The points of every line."""
+        return Formulas(self.formula.lines.values())
+
+    @cached_property
+    def terms(self) -> Formulas:
+        """The total of every period, quarter and half-year, rounded as that of the year is."""
+        rounding = self.covenant.rounding
+        totals = []
+        for term in terms_of(self.covenant).values():
+            periods = [self.formula.periods[period] for period in term.periods]
+            total = mean(
+                [period.points for period in periods], [period.weight for period in periods]
+            )
+            if rounding.at is Stage.TOTAL:
+                total = tree.rounded(total, rounding.decimals, rounding.mode)
+            totals.append(total)
+        return Formulas(totals)
+
+    @cached_property
+    def required_lines(self) -> tuple[str, ...]:
+        """The lines without whose evidence a unit is not classified."""
+        return tuple(
+            line.id
+            for line in self.covenant.lines
+            if Unknown.NOT_CLASSIFIED in (line.when_missing, line.when_invalid)
+        )
+
+
+@once_per_value
+def compile_covenant(covenant: Covenant, stated: frozenset[str], /) -> Compiled:
+    """Return *covenant* as a formula, the points of the nodes in *stated* being given."""
+    return Compiled(covenant, whole(covenant, stated))

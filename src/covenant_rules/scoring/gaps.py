@@ -1,0 +1,80 @@
+"""The evidence that a unit lacks, and whether it can be classified without it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from covenant_rules.scoring.compiled import Compiled
+from covenant_rules.scoring.evidence import UnitEvidence
+from covenant_rules.scoring.participation import is_marked
+from covenant_rules.sheet.covenant import Line, Unknown
+from covenant_rules.sheet.switches import Role, at_period, role_of
+from covenant_rules.text.language import Text, word
+from covenant_rules.text.semantics import undone
+
+
+def _live_lines(evidence: UnitEvidence) -> Iterator[tuple[Line, str | None]]:
+    """Yield each line with each period in which its evidence matters."""
+    participation = evidence.participation
+    for period, criteria in participation.derived.items():
+        for criterion in criteria:
+            for line in criterion.lines:
+                waived = is_marked(evidence.report.waivers, line.id, period)
+                if participation.in_force_by_name[line.id] and not waived:
+                    yield line, period
+
+
+def why_unclassified(compiled: Compiled, evidence: UnitEvidence) -> Text | None:
+    """Return why a unit has no rank and no class, or None where it may have them."""
+    participation = evidence.participation
+    if not participation.counting and not undone("nothing-to-assess"):
+        return word("standings.nothing_to_assess")
+    if participation.lacks_post:
+        return word("standings.no_post")
+    blockers = []
+    if compiled.required_lines:
+        lacking = {
+            line.id
+            for line, period in _live_lines(evidence)
+            if Unknown.NOT_CLASSIFIED in evidence.treatments(line, period)
+        }
+        blockers = [line for line in compiled.required_lines if line in lacking]
+    blockers += unfilled_slots(evidence, Unknown.NOT_CLASSIFIED)
+    return word("standings.unclassified").filled(", ".join(blockers)) if blockers else None
+
+
+def unfilled_slots(evidence: UnitEvidence, treatment: Unknown) -> list[str]:
+    """Return the slots that a unit has not filled and that get *treatment* for it."""
+    criteria = evidence.participation.open_slots
+    return [node.id for node in criteria if node.slot and node.slot.unfilled is treatment]
+
+
+def missing_evidence(compiled: Compiled, evidence: UnitEvidence) -> tuple[str, ...]:
+    """Return the names of the evidence that is not known although a line that counts needs it."""
+    unknown = []
+    for symbol in compiled.symbols:
+        if symbol.name not in evidence.figures:
+            role, key = role_of(symbol.name)
+            if (evidence.of_symbol(role, key) or symbol.quantity.range).exact is None:
+                unknown.append(f"slot:{key[0]}" if role is Role.SLOT else symbol.name)
+    if not unknown:
+        return ()
+    needed = _needed(evidence)
+    return tuple(name for name in dict.fromkeys(unknown) if name in needed)
+
+
+def _needed(evidence: UnitEvidence) -> set[str]:
+    participation = evidence.participation
+    needed = {f"slot:{criterion.id}" for criterion in participation.open_slots}
+    for line, period in _live_lines(evidence):
+        for role, key in line.roles:
+            if role is None and not evidence.is_excused(key[0], period):
+                needed.add(at_period(key[0], period))
+            elif role is Role.BLOC:
+                needed.add(at_period(":".join((role, *key)), period))
+    # A target is owed even while its line is waived.
+    derived = {node.id: node for criteria in participation.derived.values() for node in criteria}
+    for criterion in derived.values():
+        for line in criterion.lines:
+            needed.update(":".join((role, *key)) for role, key in line.roles if role is Role.TARGET)
+    return needed
