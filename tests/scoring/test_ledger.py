@@ -102,7 +102,7 @@ contents:
     title: {vi: Hai, en: Two}
     points: 10
     criteria:
-      - {id: "2.1", title: {vi: Tự chọn, en: Own choice}, points: 10, registered: {unfilled: pending}}
+      - {id: "2.1", title: {vi: Tự chọn, en: Own choice}, points: 10, registered: {unfilled: pending}, limits: {floor: 0, ceiling: 10}}
   - id: "3"
     title: {vi: Ba, en: Three}
     points: 10

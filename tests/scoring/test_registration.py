@@ -2,10 +2,9 @@
 
 from datetime import date
 from fractions import Fraction
-from types import SimpleNamespace
 
 import pytest
-from attrs import evolve
+from attrs import evolve, make_class
 
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.sheet.bloc import (
@@ -37,9 +36,12 @@ def text(words):
     return Text.same(words)
 
 
+Signed = make_class("Signed", ["id", "settings"], eq=False)
+
+
 def line(name, **settings):
     """Return what the facts look at of a line: its name and what the filling fixed."""
-    return SimpleNamespace(id=name, settings={key: Fraction(value) for key, value in settings.items()})
+    return Signed(id=name, settings={key: Fraction(value) for key, value in settings.items()})
 
 
 def slot(name, **floors):

@@ -205,8 +205,8 @@ def test_a_target_below_the_floor(target, expected, tmp_path):
     ("unfilled", "expected", "status"),
     [
         ("zero", 8, Status.FINAL),
-        ("pending", Interval.of(8, 18), Status.PENDING),
-        ("not_classified", Interval.of(8, 18), Status.NOT_CLASSIFIED),
+        ("pending", Interval(None, None), Status.PENDING),
+        ("not_classified", Interval(None, None), Status.NOT_CLASSIFIED),
     ],
 )
 def test_an_unfilled_slot(unfilled, expected, status, tmp_path):

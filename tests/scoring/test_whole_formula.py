@@ -439,13 +439,13 @@ def test_a_slot_that_is_not_filled(unfilled):
     values = {"slot__n__award": 10, "slot__n__bonus": 4, "slot__n__penalty": 1}
     assert valued(found, **values)(*found.nodes["n"].numbers) == (10, 3, 1, 12)
     ranges = {s.name: (s.quantity.range.low, s.quantity.range.high) for s in open_symbols(found)}
-    assert ranges == {"slot:n:award": (0, 10), "slot:n:bonus": (0, 4), "slot:n:penalty": (0, 3)}
+    assert ranges == {"slot:n:award": (None, None), "slot:n:bonus": (0, 4), "slot:n:penalty": (0, 3)}
 
 
-def test_an_open_slot_without_caps_gives_an_award_only():
+def test_an_open_slot_without_caps_may_give_or_take_anything():
     """Where the sheet caps no bonus and no penalty of a slot there are none to come."""
     found = whole(sheet(content("c", criterion("n", slot=Slot(Unknown.PENDING)))))
-    assert {s.name for s in open_symbols(found)} == {"slot:n:award"}
+    assert {s.name for s in open_symbols(found)} == {"slot:n:award", "slot:n:bonus", "slot:n:penalty"}
     assert valued(found, slot__n__award=7)(*found.nodes["n"].numbers) == (7, 0, 0, 7)
 
 

@@ -60,6 +60,10 @@ def ready(loaded: Loaded) -> Bloc:
 
 def show_unread(loaded: Loaded, language: Language) -> None:
     """Write to stderr the warnings about reports, which decide points; those about the sheet `check` tells."""
-    unread = [found for found in loaded.diagnostics if found.code.startswith(("W306", "W5", "W9"))]
+    unread = [
+        found
+        for found in loaded.diagnostics
+        if found.code.startswith(("W306", "W43", "W5", "W64", "W65", "W9"))
+    ]
     if unread:
         show(unread, language)

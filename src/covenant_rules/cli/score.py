@@ -32,10 +32,11 @@ def _known_format(_: object, name: str) -> None:
         raise ValueError(say("commands.formats", environment_language(), names))
 
 
-def score_command(
+def score_command(  # noqa: PLR0913  (each is an option of the command)
     path: screen.Folder,
     *,
     stage: screen.Stage = None,
+    period: str | None = None,
     reports: screen.Reports = None,
     registrations: screen.Registrations = None,
     format: Annotated[str, Parameter(validator=_known_format)] = "table",  # noqa: A002
@@ -48,6 +49,8 @@ def score_command(
 
     Parameters
     ----------
+    period
+        A part of the year to score alone: a period, q1 to q4, h1, h2, or FIRST..LAST.
     format
         table for people, json or csv for programs, or what an installed package adds.
     out
@@ -63,9 +66,11 @@ def score_command(
     loaded = inspect(files, installed_rules(), concludes=concludes)
     bloc = ready(loaded)
     show_unread(loaded, language)
-    if write is not None and loaded.places is not None:  # files tell what results say of the sheet
-        bloc = evolve(bloc, warnings=(*bloc.warnings, *check_results(bloc, loaded.places)))
-    standings = score(bloc, stage=stage)
+    standings = score(bloc, stage=stage, period=period)
+    if write is not None and loaded.places is not None and period is None:
+        # Files tell what results say of the sheet.
+        warnings = (*bloc.warnings, *check_results(bloc, loaded.places))
+        standings = evolve(standings, bloc=evolve(bloc, warnings=warnings))
     seen.check()
     if write is not None:
         write(standings)

@@ -281,7 +281,9 @@ def _inspected(
     # Slots may bring measures of their own, which the sheet does not know.
     whole, computed = FrozenDict(scope.measures), FrozenDict(scope.computed)
     digest = _digest(document.text, *text)
-    covenant = evolve(covenant, measures=whole, computed=computed, digest=digest)
+    covenant = evolve(
+        covenant, measures=whole, computed=computed, jurors=FrozenDict(scope.jurors), digest=digest
+    )
     lints.check_sums(covenant, problems)
     bloc = Bloc(covenant, units)
     wanted = files.awards if concludes and not _errors(found) else None

@@ -17,9 +17,11 @@ from covenant_rules.formula.interval import End, Interval, maximum, minimum
 from covenant_rules.formula.tree import Calculation, Node, Symbol, symbols
 from covenant_rules.scoring.participation import Participation, is_marked, participation_of
 from covenant_rules.sheet.bloc import (
+    BELOW_FLOOR,
     FACT_LIMITS,
     FACTS,
     PERIODS_WORKED,
+    UNFILLED,
     Bloc,
     Registration,
     Report,
@@ -141,10 +143,28 @@ class UnitEvidence:
         return participation_of(self.covenant, self.registration, self.report)
 
     @cached_property
-    def facts(self) -> Mapping[str, Fraction]:
-        """What the engine itself knows of the unit."""
+    def facts(self) -> Mapping[str, Interval]:
+        """What the engine itself knows of the unit; a range where a registration that is awaited can change it."""
         worked = len(self.participation.worked) if self.covenant.periods else 0
-        return {**facts(self.bloc.covenant, self.registration), PERIODS_WORKED: Fraction(worked)}
+        values = {**facts(self.bloc.covenant, self.registration), PERIODS_WORKED: Fraction(worked)}
+        ranges = {name: Interval.point(value) for name, value in values.items()}
+        if undone("unfilled-slot-is-open"):
+            return ranges
+        for criterion in self.covenant.criteria:
+            if criterion.slot is None:
+                continue
+            is_awaited = (
+                criterion.slot.unfilled is not Unknown.ZERO
+                and criterion in self.participation.open_slots
+            )
+            if is_awaited:
+                ranges[UNFILLED] -= Interval.of(0, 1)
+            targets = {
+                key for line in criterion.lines for role, key in line.roles if role is Role.TARGET
+            }
+            if criterion.slot.floors and (is_awaited or targets - self.registration.targets.keys()):
+                ranges[BELOW_FLOOR] = Interval(values[BELOW_FLOOR], FACT_LIMITS.high)
+        return ranges
 
     @property
     def idle(self) -> tuple[str, ...]:
@@ -167,9 +187,9 @@ class UnitEvidence:
     def of_measure(self, measure: str) -> Interval | None:
         """Return the value of a measure, or None where it is missing or was rejected."""
         name = measure.partition("@")[0]  # a fact holds in every period
-        value = self.facts.get(name) if name in FACTS else None
-        if value is None:
-            value = self.figures.get(measure)
+        if name in FACTS and name in self.facts:
+            return self.facts[name]
+        value = self.figures.get(measure)
         return None if value is None else Interval.point(value)
 
     def is_excused(self, measure: str, period: str | None) -> bool:

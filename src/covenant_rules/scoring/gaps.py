@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from covenant_rules.scoring.compiled import Compiled
 from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.scoring.participation import is_marked
+from covenant_rules.sheet.bloc import BELOW_FLOOR, UNFILLED
 from covenant_rules.sheet.covenant import Line, Unknown
 from covenant_rules.sheet.switches import Role, at_period, role_of
 from covenant_rules.text.language import Text, word
@@ -68,6 +69,8 @@ def _needed(evidence: UnitEvidence) -> set[str]:
     needed = {f"slot:{criterion.id}" for criterion in participation.open_slots}
     for line, period in _live_lines(evidence):
         for role, key in line.roles:
+            if key[0] in (UNFILLED, BELOW_FLOOR):
+                continue  # the slot or target that they wait for is named
             if role is None and not evidence.is_excused(key[0], period):
                 needed.add(at_period(key[0], period))
             elif role is Role.BLOC:

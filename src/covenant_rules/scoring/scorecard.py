@@ -20,6 +20,7 @@ from covenant_rules.scoring.text import AccountRow, points_text, table
 from covenant_rules.scoring.whole import step_symbols, whole
 from covenant_rules.sheet.bloc import Bloc, Registration, Report, fill
 from covenant_rules.sheet.covenant import Covenant, Criterion, Unknown
+from covenant_rules.sheet.switches import Role, switch
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.former import was_called
 from covenant_rules.text.frozen import FrozenDict
@@ -225,6 +226,24 @@ def limits_of_stated(
         mark: Evaluation(_derived_points(evidence.covenant, mark), evidence).values()[0]
         for mark in report.stated
     }
+
+
+def limits_of_evidence(evidence: UnitEvidence, mark: str) -> Interval:
+    """Return the points that a unit's evidence allows for a node, `NODE` or `NODE@PERIOD`."""
+    return Evaluation(_derived_points(evidence.covenant, mark), evidence).values()[0]
+
+
+@once_per_value
+def limits_of_node(covenant: Covenant, mark: str, /) -> Interval:
+    """Return the points that a node can have, with nothing and its standard points among them."""
+    standard = covenant.nodes[mark.partition("@")[0]].points
+    (points,) = _derived_points(covenant, mark).roots
+    counting = {
+        switch(role, period.mark).name: Interval.of(1, 1)
+        for period in covenant.periods
+        for role in (Role.APPLIES, Role.IN_FORCE)
+    }
+    return hull([tight_range(points, counting), Interval.of(0, 0), Interval.point(standard)])
 
 
 @once_per_value

@@ -12,6 +12,7 @@ from attrs import evolve, fields
 from covenant_rules.files.covenant import shapes
 from covenant_rules.files.covenant.measures import source
 from covenant_rules.files.covenant.nesting import check_headings, scored_criteria, walk_criteria
+from covenant_rules.files.covenant.posts import check_posts
 from covenant_rules.files.documents.values import Plain, Scalar
 from covenant_rules.formula.quantity import Measure, Quantity, Unit
 from covenant_rules.sheet.caps import CAPS, NO_LIMITS, OF_MEASURES, TIE_BREAKERS, Limits
@@ -67,7 +68,7 @@ def sheet(shape: shapes.SheetShape, scope: LineScope) -> Covenant | None:
     for number, period in enumerate(shape.periods):
         _once(period.id, ("periods", number, "id"), seen, problems)
         _check_weight(period.weight, ("periods", number), problems)
-    return shapes.made(
+    covenant = shapes.made(
         Covenant,
         shape,
         id=shape.covenant,
@@ -77,7 +78,11 @@ def sheet(shape: shapes.SheetShape, scope: LineScope) -> Covenant | None:
         measures=FrozenDict(scope.measures),
         computed=FrozenDict(scope.computed),
         tasks=FrozenDict(shape.tasks or {}),
+        posts=FrozenDict(shape.posts or {}),
+        jurors=FrozenDict(scope.jurors),
     )
+    check_posts(covenant, problems)
+    return covenant
 
 
 def _size(criterion: shapes.CriterionShape, sizes: dict[str, int]) -> int:

@@ -67,6 +67,7 @@ class LineScope:
     Attributes:
         measures: declared measures by id.
         computed: those that the sheet computes from them.
+        jurors: those that are marks of jurors, with the unit that gives each.
         criteria: the criteria read so far, as they are written.
         used: the ids of the measures that some line takes evidence from.
         when_missing: the default of the node around, or None where none is declared.
@@ -76,6 +77,7 @@ class LineScope:
     problems: Problems
     measures: dict[str, Measure] = field(factory=dict)
     computed: dict[str, Computed] = field(factory=dict)
+    jurors: dict[str, str] = field(factory=dict)
     criteria: dict[str, CriterionShape] = field(factory=dict)
     used: set[str] = field(factory=set)
     when_missing: Unknown | None = None

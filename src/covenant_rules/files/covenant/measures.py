@@ -13,6 +13,8 @@ from typing import TYPE_CHECKING, Any
 
 from attrs import evolve
 
+from covenant_rules.files.covenant.juries import VERDICTS, jury_source
+from covenant_rules.files.covenant.shapes import text_of
 from covenant_rules.files.documents.values import Scalar
 from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import Measure, Quantity, Unit
@@ -34,7 +36,8 @@ if TYPE_CHECKING:
 
 MEASURE_ID = r"[A-Za-z0-9._-]*[A-Za-z0-9][A-Za-z0-9._-]*"
 LIMITS = ("low", "high", "decimals")
-REPORTED = ("unit", *LIMITS, "names", "merge")
+REPORTED = ("unit", *LIMITS, "names", "merge", "juror")
+LONE_JUROR = "E437"
 SUM_OF_TASKS = Quantity(Unit.NUMBER, low=0, high=1_000_000_000, decimals=None)
 DEEPEST = 300  # operators of a source, one on the other
 MOST_PERCENT = 100_000  # of what was assigned; tasks may be added later
@@ -64,6 +67,11 @@ def declare(shapes: Mapping[str, MeasureShape] | None, scope: LineScope) -> None
             with problems.taking(path):
                 quantity = _quantity(shape, shape.unit, path, problems)
                 scope.measures[name] = Measure(name, shape.title, quantity, shape.merge)
+            if shape.juror is not None:
+                with problems.taking((*path, "juror")):
+                    juror = text_of(shape.juror)
+                    if juror != "false":
+                        scope.jurors[name] = "" if juror == "true" else juror
 
 
 SHARES = {"quantity": "done", "quality": "good", "progress": "timely"}
@@ -118,11 +126,40 @@ def _quantity(shape: MeasureShape, unit: Unit, path: PathKey, problems: Problems
 
 def source(value: Plain, path: PathKey, scope: LineScope) -> Source | None:
     """Return the source that *value* writes, or None with the problems added."""
-    found = _source(value, path, scope)
+    verdict = _verdict_of_jury(value, scope)
+    found = _source(value, path, scope) if verdict is None else _jury(*verdict, path, scope)
     if found is not None and _depth(found.node) > DEEPEST:
         scope.problems.add("E259", path)
         return None
     return found
+
+
+def _is_juror(value: Plain, scope: LineScope) -> bool:
+    return isinstance(value, Scalar) and value.text in scope.jurors
+
+
+def _verdict_of_jury(value: Plain, scope: LineScope) -> tuple[str, list[Plain]] | None:
+    """Return how *value* combines which marks, where some of them are those of jurors."""
+    if isinstance(value, dict) and len(value) == 1:
+        ((verdict, items),) = value.items()
+        if verdict in VERDICTS and isinstance(items, list) and len(items) > 1:
+            return (verdict, items) if any(_is_juror(item, scope) for item in items) else None
+    return None
+
+
+def _jury(verdict: str, items: Sequence[Plain], path: PathKey, scope: LineScope) -> Source | None:
+    path = (*path, verdict)
+    marks = []
+    for number, item in enumerate(items):
+        inner = evolve(scope, jurors={}) if _is_juror(item, scope) else scope
+        mark = source(item, (*path, number), inner)
+        if mark is not None and None in (mark.quantity.range.low, mark.quantity.range.high):
+            scope.problems.add("E232", (*path, number))
+        elif mark is not None:
+            marks.append(mark)
+    if len(marks) < len(items) or not _alike(marks, path, scope):
+        return None
+    return jury_source(verdict, marks, scope.jurors)
 
 
 def _depth(root: Node) -> int:
@@ -174,6 +211,9 @@ def _source(value: Plain, path: PathKey, scope: LineScope) -> Source | None:
 
 
 def _measured(name: str, path: PathKey, scope: LineScope) -> Source | None:
+    if name in scope.jurors:
+        scope.problems.add(LONE_JUROR, path, measure=name)
+        return None
     if name in scope.computed:
         scope.used.add(name)
         return scope.computed[name].source
@@ -307,6 +347,8 @@ def _bloc(aggregate: str, name: str, path: PathKey, scope: LineScope) -> Source 
     if aggregate not in AGGREGATES:
         scope.problems.unknown("E216", (*path, "bloc"), word=aggregate, words=AGGREGATES)
         return None
+    if name in scope.jurors:
+        scope.problems.add(LONE_JUROR, (*path, "of"), measure=name)
     measure = scope.measure(name, (*path, "of"))
     if measure is None:
         return None

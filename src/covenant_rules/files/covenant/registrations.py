@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from attrs import evolve
 
+from covenant_rules.files.covenant.posts import read_posts
 from covenant_rules.files.covenant.shapes import (
     FillingShape,
     RegistrationsShape,
@@ -20,14 +21,24 @@ from covenant_rules.files.documents.values import Plain, Scalar
 from covenant_rules.files.tabular.plausibility import held_as_fractions
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.tree import Symbol, symbols
+from covenant_rules.scoring.evidence import WHOLE_SHARE
 from covenant_rules.sheet.bloc import Filling, Registration
 from covenant_rules.sheet.covenant import Covenant, Line
+from covenant_rules.sheet.roster import Roster
 from covenant_rules.sheet.switches import Role, role_of
 from covenant_rules.text.frozen import FrozenDict
-from covenant_rules.text.language import Text
+from covenant_rules.text.language import Text, exact_text
+from covenant_rules.text.names import clean_name
 
 if TYPE_CHECKING:
     from covenant_rules.files.covenant.lines import LineScope
+
+SHARE_OF_STRANGER = "E432"
+IMPOSSIBLE_SHARES = "E433"
+COUNTED_TWICE = "W434"
+NO_BLOC = "E435"
+UNKNOWN_JUROR = "E436"
+SHARES_AS_FRACTIONS = "W438"
 
 
 def registrations(
@@ -50,7 +61,33 @@ def registrations(
             problems.add("E411", (*path, "merged_from"), unit=unit.unit)
         found.append(_registration(unit, path, covenant, scope, asked))
     _doubt_shares(shape, found, asked, problems)
-    return tuple(found)
+    roster = Roster(covenant, tuple(found))
+    _check_divisions(roster, seen, problems)
+    if len(roster.bloc_names) > 1:
+        for name in roster.without_bloc:
+            problems.add(NO_BLOC, ("units", seen[name], "unit"), unit=name)
+    for measure, juror in scope.jurors.items():
+        if juror and juror not in seen:
+            problems.unknown(
+                UNKNOWN_JUROR, ("units",), key=True, unit=juror, units=seen, measure=measure
+            )
+    return roster.units
+
+
+def _check_divisions(roster: Roster, numbers: Mapping[str, int], problems: Problems) -> None:
+    """Report former units of which the successors together take more than the whole."""
+    for former, successors in roster.successors.items():
+        written = [roster.registrations[unit].shares.get(former) for unit in successors]
+        shares = [WHOLE_SHARE if share is None else share for share in written]
+        path = ("units", numbers[successors[-1]], "merged_from")
+        if len(written) == written.count(None) > 1:
+            problems.add(COUNTED_TWICE, path, unit=former, successors=", ".join(successors))
+        elif sum(shares) > WHOLE_SHARE or min(shares) <= 0:
+            problems.add(
+                IMPOSSIBLE_SHARES, path, unit=former, shares=" + ".join(map(exact_text, shares))
+            )
+        elif sum(shares) <= 1:
+            problems.add(SHARES_AS_FRACTIONS, path, unit=former, total=sum(shares))
 
 
 def _doubt_shares(
@@ -79,7 +116,7 @@ def _open_targets(lines: Iterable[Line]) -> Targets:
     for line in lines:
         roles = {symbol: role_of(symbol.name) for symbol in symbols(line.formula)}
         found[line.id] = {key[1]: s for s, (role, key) in roles.items() if role is Role.TARGET}
-    return found
+    return {line: targets for line, targets in found.items() if targets}
 
 
 def _registration(
@@ -97,6 +134,12 @@ def _registration(
         for setting in settings:
             if (line, setting) not in targets:
                 problems.add("W410", (*path, "unit"), unit=shape.unit, line=line, setting=setting)
+    for former in shape.shares or {}:
+        if former not in shape.merged_from:
+            here = (*path, "shares", former)
+            problems.unknown(
+                SHARE_OF_STRANGER, here, key=True, unit=former, units=shape.merged_from
+            )
     stands = {key: places.of((*path, "targets", *key)).noted for key in targets}
     return made(
         Registration,
@@ -106,6 +149,9 @@ def _registration(
         targets=FrozenDict(targets),
         former_names=FrozenDict(_former(shape, path, problems)),
         places=FrozenDict(stands),
+        bloc=shape.bloc and clean_name(shape.bloc),
+        posts=FrozenDict(read_posts(shape.post, covenant, (*path, "post"), problems)),
+        shares=FrozenDict(shape.shares or {}),
     )
 
 
@@ -123,6 +169,8 @@ def _slots(
     shape: UnitShape, path: PathKey, covenant: Covenant, scope: LineScope
 ) -> dict[str, Filling]:
     """Return what fills the slots: the registrations of a sector's profile, in order, and the unit's own."""
+    if not shape.slots and shape.profile is None:
+        return {}
     opened = {one.id: one for one in covenant.criteria if one.slot is not None}
     problems, given = scope.problems, shape.slots or {}
     found: dict[str, Filling] = {}

@@ -112,6 +112,7 @@ class MeasureShape:
     names: tuple[str, ...] = ()
     merge: str | None = None
     from_: Free | None = None
+    juror: Free | None = None
 
 
 @frozen
@@ -206,6 +207,7 @@ class SheetShape:
     when_missing: Unknown | None = None
     periods: tuple[Period, ...] = ()
     tasks: dict[str, TaskList] | None = None
+    posts: dict[str, tuple[Id, ...]] | None = None
     measures: dict[str, MeasureShape] | None = None
 
 
@@ -239,6 +241,9 @@ class UnitShape:
     active: Dates = ALWAYS
     merged_from: tuple[Id, ...] = ()
     former_names: dict[str, Text] | None = None
+    shares: dict[str, Fraction] | None = None
+    bloc: str | None = None
+    post: Free | None = None
 
 
 @frozen

@@ -19,7 +19,7 @@ from attrs import fields, has
 from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.files.reports.form_layout import YES, answers
-from covenant_rules.files.tabular.cells import MEASURE, NOTE, STAGE, UNIT, VALUE
+from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, STAGE, UNIT, VALUE
 from covenant_rules.files.tabular.csv_reader import DIGITS
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Quantity, Unit, day_text, unmistakable_text
@@ -34,6 +34,7 @@ if TYPE_CHECKING:
     from covenant_rules.text.diagnostics import Diagnostic
 
 _LISTED = ("stated", "missing", "vetoes", "open_vetoes", "because")
+MAX_TIE_LISTED = 50
 KNOWN = (Status.FINAL, Status.EXCLUDED)  # units whose total counts as such
 
 
@@ -107,10 +108,7 @@ def _unit(card: Scorecard, position: Position) -> dict[str, Any]:
         "rank": position.rank,
         "rank_best": position.best,
         "rank_worst": position.worst,
-        # The first of a tie names all others, each of them the first: so a tie stands once.
-        "tied_with": list(
-            position.tied_with if card.unit in position.tied[:1] else position.tied[:1]
-        ),
+        "tied_with": list(_tied_with(position)),
         "broken_by": position.broken_by,
         "bonus": plain(card.bonus.exact),
         "penalty": plain(card.penalty.exact),
@@ -122,7 +120,23 @@ def _unit(card: Scorecard, position: Position) -> dict[str, Any]:
         },
         "criteria": {node: _criterion(score) for node, score in card.criteria.items()},
         **_subtotals(card),
+        **({"bloc": card.bloc} if card.bloc else {}),
+        **({"periods": _periods(card)} if card.filled.periods else {}),
         **{name: plain(getattr(card, name)) for name in _LISTED},
+    }
+
+
+def _tied_with(position: Position) -> tuple[str, ...]:
+    """Return the others of a tie; in a large one only the first names all, and each of them the first."""
+    if len(position.tied) <= MAX_TIE_LISTED or position.unit == position.tied[0]:
+        return position.tied_with
+    return position.tied[:1]
+
+
+def _periods(card: Scorecard) -> dict[str, Any]:
+    return {
+        name: None if total is None else {"total": plain(total.exact), **_ends(total)}
+        for name, total in card.periods.items()
     }
 
 
@@ -234,7 +248,8 @@ def csv_text(standings: Standings, _language: Language = "vi") -> str:
     stream = StringIO()
     writer = csv.writer(stream, lineterminator="\n")
     head = ["unit", "title_vi", "status", "rank", "total", "low", "high", "bonus", "penalty"]
-    writer.writerow([*head, *(f"content_{name}" for name in contents), "stated", "vetoes"])
+    blocs = [BLOC] if any(result.card.bloc for result in standings) else []
+    writer.writerow([*head, *(f"content_{name}" for name in contents), "stated", "vetoes", *blocs])
     for result in standings:
         card, total = result.card, result.card.total
         points = [card.bonus, card.penalty, *(card.contents[name].points for name in contents)]
@@ -244,6 +259,7 @@ def csv_text(standings: Standings, _language: Language = "vi") -> str:
                 *(safe(card.unit), safe(card.title.vi), card.status, result.position.rank),
                 *map(plain, [*numbers, *(one.exact for one in points)]),
                 *(safe(" ".join(card.stated)), safe(" ".join(card.vetoes))),
+                *([safe(card.bloc or "")] if blocs else []),
             ]
         )
     return stream.getvalue()
@@ -256,13 +272,15 @@ def reports_csv(bloc: Bloc) -> str:
     # Beside a comma a note of digits only would be taken for the decimals of the value.
     delimiter = ";" if any(re.match(DIGITS, note) for note in notes) else ","
     writer = csv.writer(stream, delimiter=delimiter, lineterminator="\n")
-    writer.writerow([UNIT, STAGE, MEASURE, VALUE, NOTE])
+    has_blocs = any(report.bloc for report in bloc.reports)
+    writer.writerow([UNIT, STAGE, MEASURE, VALUE, NOTE, *([BLOC] if has_blocs else [])])
     for report in bloc.reports:
         said = answers(report) or {next(iter(bloc.covenant.measures), ""): (None, "")}
         for key, (value, note) in said.items():
             measure = bloc.covenant.measures.get(key.partition("@")[0])
             quantity = None if measure is None else measure.quantity
-            writer.writerow([report.unit, report.stage, key, spelt(value, quantity), note])
+            row = [report.unit, report.stage, key, spelt(value, quantity), note]
+            writer.writerow([*row, report.bloc] if has_blocs else row)
     return stream.getvalue()
 
 

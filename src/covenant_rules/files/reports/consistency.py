@@ -1,0 +1,132 @@
+"""Checks of what several cells say together, once every cell has been read."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from covenant_rules.files.reports.computed_values import check_computed_values
+from covenant_rules.files.reports.locating import Locate, keys_of
+from covenant_rules.files.reports.mergers import check_merged_values, check_predecessors
+from covenant_rules.files.reports.outliers import find_outliers
+from covenant_rules.files.tabular.cells import AGREED, NOT_APPLICABLE, STATED
+from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
+from covenant_rules.scoring.participation import is_marked
+from covenant_rules.scoring.scorecard import limits_of_evidence, limits_of_node
+from covenant_rules.sheet.bloc import Bloc, Report
+from covenant_rules.sheet.roster import roster_of
+from covenant_rules.sheet.switches import at_period
+from covenant_rules.text.diagnostics import Diagnostic, Severity, Span, diagnostic
+from covenant_rules.text.language import Text
+from covenant_rules.text.names import name_key
+
+IMPOSSIBLE_POINTS = "E522"
+TWO_BLOCS = "E641"
+NO_BLOC = "E642"
+AGREED_BEYOND_RANGE = "W645"
+IDLE_FIGURES = "W646"
+EXCUSED_MARK = "W647"
+NO_POST = "W648"
+POINTS_AND_EXEMPTION = "W649"
+MAX_UNITS_NAMED = 10
+
+
+def check_reports(bloc: Bloc, locate: Locate, problems: list[Diagnostic]) -> None:
+    """Add to *problems* what is impossible, unlikely or without effect in the reports of *bloc*."""
+    roster = roster_of(bloc)
+    reporting = {
+        (unit, report.stage): None
+        for report in bloc.reports
+        for unit in (report.unit, *roster.successors.get(report.unit, ()))
+        if unit in roster.registrations
+    }
+    units = [evidence_of(bloc, stage).of(unit) for unit, stage in reporting]
+    merged = [problem for unit in units for problem in check_merged_values(unit, locate)]
+    problems.extend(merged)
+    if any(problem.severity is Severity.ERROR for problem in merged):
+        return  # formulas have no value there
+    for evidence in units:
+        problems.extend(check_computed_values(evidence, locate))
+        problems.extend(_check_participation(evidence, locate))
+        if evidence.report.stated:
+            problems.extend(_check_stated(evidence, locate))
+    problems.extend(_check_blocs(bloc, locate))
+    problems.extend(check_predecessors(bloc, locate))
+    problems.extend(find_outliers(bloc, locate))
+
+
+def _first_cell(report: Report, locate: Locate) -> Span | None:
+    return next((locate(report.unit, report.stage, key) for key in keys_of(report)), None)
+
+
+def _check_stated(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
+    """Hold stated points against the evidence beside them, and agreed points against the covenant."""
+    report = evidence.report
+    exempt = evidence.participation.exempt
+    for mark, points in report.stated.items():
+        if mark in report.agreed:
+            key = f"{AGREED}:{mark}"
+            code = AGREED_BEYOND_RANGE
+            limits = limits_of_node(evidence.covenant, mark)
+        else:
+            key = f"{STATED}:{mark}"
+            code = IMPOSSIBLE_POINTS
+            limits = limits_of_evidence(evidence, mark)
+        node, _, period = mark.partition("@")
+        periods = [period] if period else evidence.participation.counting
+        if not limits.contains(points):
+            at = locate(report.unit, report.stage, key)
+            yield diagnostic(code, at, node=mark, value=points, range=limits)
+        elif any(is_marked(exempt, node, within) for within in periods):
+            at = locate(report.unit, report.stage, key)
+            yield diagnostic(POINTS_AND_EXEMPTION, at, node=mark, unit=report.unit)
+
+
+def _check_participation(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
+    """Name what a unit reports for periods and jurors that do not count, and a post that is not stated."""
+    report = evidence.report
+    covenant = evidence.covenant
+    if idle := evidence.idle:
+        unused = [key for key in keys_of(report) if key.endswith(idle)]
+        unused = [key for key in unused if not key.startswith(f"{NOT_APPLICABLE}:")]
+        if unused:
+            marks = {key[key.index("@") :] for key in unused}
+            titles = [period.title for period in covenant.periods if period.mark in marks]
+            at = locate(report.unit, report.stage, unused[0])
+            periods = Text.joined(", ", titles)
+            yield diagnostic(IDLE_FIGURES, at, unit=report.unit, measure=unused[0], periods=periods)
+    for measure in covenant.jurors:
+        for period in evidence.participation.counting:
+            name = at_period(measure, period)
+            if name in report.values and evidence.is_excused(measure, period):
+                at = locate(report.unit, report.stage, name)
+                yield diagnostic(EXCUSED_MARK, at, measure=name, unit=report.unit)
+    if evidence.participation.lacks_post:
+        posts = "; ".join(f"{post} ({', '.join(nodes)})" for post, nodes in covenant.posts.items())
+        yield diagnostic(NO_POST, _first_cell(report, locate), unit=report.unit, posts=posts)
+
+
+def _check_blocs(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
+    """Where several blocs share the covenant, every unit must be in exactly one."""
+    roster = roster_of(bloc)
+    naming = [report for report in bloc.reports if report.bloc]
+    if not naming:
+        return
+    first_names: dict[str, str] = {}
+    for report in naming:
+        name = report.bloc or ""
+        registration = roster.registrations.get(report.unit)
+        registered = registration.bloc if registration else None
+        first = first_names.setdefault(report.unit, registered or name)
+        if name_key(first) != name_key(name):
+            at = _first_cell(report, locate)
+            yield diagnostic(TWO_BLOCS, at, unit=report.unit, first=first, second=name)
+    every = evidence_of(bloc, naming[0].stage)
+    if len(every.bloc_names) > 1:
+        lacking = [
+            unit for unit in roster.without_bloc if not every.bloc_of(roster.registrations[unit])
+        ]
+        if lacking:
+            units = ", ".join(lacking[:MAX_UNITS_NAMED])
+            yield diagnostic(
+                NO_BLOC, _first_cell(naming[0], locate), units=units, count=len(lacking)
+            )

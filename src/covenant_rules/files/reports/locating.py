@@ -1,0 +1,35 @@
+"""How a check finds the cell that a finding is about."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+
+from covenant_rules.files.tabular.cells import AGREED, NOT_APPLICABLE, STATED, WAIVER
+from covenant_rules.scoring.evidence import UnitEvidence
+from covenant_rules.sheet.bloc import Report
+from covenant_rules.text.diagnostics import Span
+
+# From unit, stage, and a key such as `rate@h1` or `agreed:1.2`.
+Locate = Callable[[str, str, str], Span | None]
+
+
+def keys_of(report: Report) -> Iterator[str]:
+    """Yield the keys of the figures, points, waivers and exemptions of *report*."""
+    yield from report.values
+    for node in report.stated:
+        yield f"{AGREED if node in report.agreed else STATED}:{node}"
+    for line in report.waivers:
+        yield f"{WAIVER}:{line}"
+    for node in report.not_applicable:
+        yield f"{NOT_APPLICABLE}:{node}"
+
+
+def locate_any(evidence: UnitEvidence, keys: Iterable[str], locate: Locate) -> Span | None:
+    """Return the cell of the first of *keys* that a unit, or one of its predecessors, reported."""
+    registration = evidence.registration
+    for key in keys:
+        for unit in (registration.unit, *registration.merged_from):
+            report = evidence.every.reports.get(unit)
+            if report is not None and key in keys_of(report):
+                return locate(unit, report.stage, key)
+    return None
