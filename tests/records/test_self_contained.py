@@ -58,7 +58,7 @@ def raise_a_total(parts):
 
 
 def change_a_figure(parts):
-    row = "cong-an-tinh,final,emulation_plan,"
+    row = "toa-an,final,emulation_plan,"
     before, _, after = parts["reports.csv"].partition(row)
     parts["reports.csv"] = f"{before}{row}1,{after.partition(',')[2]}"
 
@@ -85,6 +85,7 @@ def test_a_forgery_fails_also_when_it_claims_an_older_version(forge, signed, key
     assert older_codes - {"W733"} == {"E723", "E712" if forge is change_a_formula else "E715"}
 
 
+@pytest.mark.slow
 def test_a_formula_that_is_not_the_installed_one_is_reported(signed):
     record = read(signed, "R.json")
     fingerprints = dict(record.parts["rules"])
@@ -95,8 +96,10 @@ def test_a_formula_that_is_not_the_installed_one_is_reported(signed):
 
 
 @pytest.mark.slow
-def test_a_measure_or_profile_may_differ_only_in_another_version(signed):
-    record = read(signed, "R.json")
+def test_a_measure_or_profile_may_differ_only_in_another_version():
+    data = cr.record(cr.load(BLOC_OF_2017.parents[2] / "bac-giang/noi-chinh/2019-illustration"))
+    assert cr.verify(data).warnings == ()
+    record = read(data, "R.json")
     police = record.parts["sectors"]["police"]
     police["measures"][0]["merge"] = "minimum"
     slots = police["profiles"][0]["slots"]
