@@ -14,6 +14,7 @@ standings = cr.score(bloc)
 
 from __future__ import annotations
 
+import sys
 from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
@@ -26,15 +27,25 @@ __all__ = [
     "Diagnostic",
     "Draws",
     "Format",
+    "Interval",
+    "Ledger",
     "Position",
     "Quantity",
+    "Registration",
     "Registry",
     "Report",
+    "ReportError",
     "Result",
     "Scorecard",
+    "ScoredFrame",
+    "Severity",
+    "SpecError",
     "Standings",
+    "Status",
     "Text",
+    "UnknownUnitError",
     "Verification",
+    "Watch",
     "batch",
     "check",
     "conclude",
@@ -61,15 +72,25 @@ _HOMES = {
     "Diagnostic": "text.diagnostics",
     "Draws": "analysis.assumptions",
     "Format": "output.formats",
+    "Interval": "formula.interval",
+    "Ledger": "scoring.ledger",
+    "Position": "scoring.standing",
     "Quantity": "formula.quantity",
+    "Registration": "sheet.bloc",
     "Registry": "rules.registry",
     "Report": "sheet.bloc",
+    "ReportError": "text.diagnostics",
     "Result": "scoring.standing",
     "Scorecard": "scoring.scorecard",
-    "Position": "scoring.standing",
+    "ScoredFrame": "columns.batch",
+    "Severity": "text.diagnostics",
+    "SpecError": "text.diagnostics",
     "Standings": "scoring.standing",
+    "Status": "scoring.scorecard",
     "Text": "text.language",
+    "UnknownUnitError": "text.diagnostics",
     "Verification": "records.replay",
+    "Watch": "compat.watch",
     "batch": "columns.scoring",
     "check": "files.loader",
     "conclude": "awards.conclude",
@@ -88,22 +109,35 @@ _HOMES = {
 }
 
 if TYPE_CHECKING:
+    from importlib.machinery import ModuleSpec
+
     from covenant_rules.analysis.assumptions import Assumption, Draws, steps
     from covenant_rules.analysis.whatif import what_if
     from covenant_rules.awards.conclude import Conclusions, conclude
+    from covenant_rules.columns.batch import ScoredFrame
     from covenant_rules.columns.scoring import batch, score
+    from covenant_rules.compat.watch import Watch
     from covenant_rules.files.loader import check, load, with_frame
     from covenant_rules.files.reports.form_layout import questions
+    from covenant_rules.formula.interval import Interval
     from covenant_rules.formula.quantity import Quantity
     from covenant_rules.output.formats import Format, render
     from covenant_rules.output.xlsx.form import write_form
     from covenant_rules.records.replay import Verification, record, verify
     from covenant_rules.rules.registry import Registry
-    from covenant_rules.scoring.scorecard import Scorecard
+    from covenant_rules.scoring.ledger import Ledger
+    from covenant_rules.scoring.scorecard import Scorecard, Status
     from covenant_rules.scoring.standing import Position, Result, Standings, rank, score_unit
-    from covenant_rules.sheet.bloc import Bloc, Report
+    from covenant_rules.sheet.bloc import Bloc, Registration, Report
     from covenant_rules.sheet.covenant import Covenant
-    from covenant_rules.text.diagnostics import CovenantError, Diagnostic
+    from covenant_rules.text.diagnostics import (
+        CovenantError,
+        Diagnostic,
+        ReportError,
+        Severity,
+        SpecError,
+        UnknownUnitError,
+    )
     from covenant_rules.text.language import Text
 
 
@@ -121,3 +155,17 @@ def __getattr__(name: str) -> Any:
 def __dir__() -> list[str]:
     """Return the public names."""
     return sorted(__all__)
+
+
+class _FormerModules:
+    """Finds the module paths of earlier releases. It stands last, so it is asked only for what no file answers."""
+
+    def find_spec(self, name: str, *_: object, **__: object) -> ModuleSpec | None:
+        if not name.startswith(f"{__name__}.") or name.startswith(f"{__name__}.compat"):
+            return None
+        from covenant_rules.compat.aliases import find_alias  # noqa: PLC0415
+
+        return find_alias(name)
+
+
+sys.meta_path.append(_FormerModules())

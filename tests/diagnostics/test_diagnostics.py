@@ -81,6 +81,10 @@ ELSEWHERE = {
         ("E730", "E731", "E732", *(f"W{n}" for n in range(730, 737))),
         "speaks of what a record holds and of later corrections: made in the tests of records",
     ),
+    **dict.fromkeys(
+        (*(f"E{n}" for n in (*range(601, 611), 829, 839, 845, *range(848, 869), 871, 896)), "W853"),
+        "speaks of audits, thresholds, limits of weights, inference or a Watch: made in the tests of compat",
+    ),
     **dict.fromkeys(("E827", "E828"), "speaks of a frame of Spark: made in the tests of Spark"),
     **dict.fromkeys(
         ("E825", "E826", *(f"E{n}" for n in (830, 831, 833, 834, 835, 837, 840, 841, 842, 844, 846, 847))),

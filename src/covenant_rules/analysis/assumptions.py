@@ -10,12 +10,13 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from enum import StrEnum
 from fractions import Fraction
-from itertools import islice
+from itertools import chain, islice
 from typing import Any, cast
 
 from attrs import evolve, field, frozen
 from attrs.converters import optional
 
+from covenant_rules.analysis.thresholds import as_choices, first_bad_move, limits_of
 from covenant_rules.formula import tree
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import ANY, Exact, Quantity, Unit, exact
@@ -37,6 +38,8 @@ from covenant_rules.text.diagnostics import (
 )
 
 MOST_VALUES = 100_000  # of one assumption
+NO_SUCH_LIMIT = "E850"
+BROKEN_TABLE = "E839"
 
 
 class Assumed(StrEnum):
@@ -47,6 +50,7 @@ class Assumed(StrEnum):
         "standard"  # the standard points of a content or criterion, and of lines that have the same
     )
     BAND = "band"  # the points of the row of a table
+    THRESHOLD = "threshold"  # a limit between rows of a table
     CAP = "cap"  # one of the limits of a content or criterion
     WEIGHT = "weight"  # a factor on a content or criterion; its weight where parts are averaged
     TARGET = "target"  # what a unit registered, or every unit
@@ -68,7 +72,7 @@ class Assumption:
     Attributes:
         where: the id of the line, content, criterion or measure.
         name: which setting, target or cap; empty where *where* says it all.
-        at: for a band a value that it holds.
+        at: for a band a value that it holds, for a threshold its present value.
         unit: whose evidence or target; None for the target of every unit that has it.
     """
 
@@ -212,7 +216,25 @@ def _line(line: Line, given: Named, standard_points: Symbol | None = None) -> Li
 
     sources = {name: source.clamped for name, source in line.sources.items()}
     formula = bind(line.rule, sources, bound)
-    return evolve(line, formula=rewrite(formula, banded) if rows else formula, **changed)
+    if rows:
+        formula = rewrite(formula, banded)
+    return evolve(line, formula=_with_thresholds(formula, own), **changed)
+
+
+def _with_thresholds(formula: Node, given: Named) -> Node:
+    """Return the *formula* of a line with symbols for the limits of its table that scenarios move."""
+    moved = {
+        assumption.at: symbol
+        for assumption, symbol in given.items()
+        if assumption.kind is Assumed.THRESHOLD and assumption.at is not None
+    }
+
+    def change(node: Node) -> Node:
+        if isinstance(node, Apply) and isinstance(node.data, Table) and len(node.args) == 1:
+            return as_choices(node.data, node.args[0], moved)
+        return node
+
+    return rewrite(formula, change) if moved else formula
 
 
 # What is wrong with assumptions
@@ -232,7 +254,9 @@ def faults(bloc: Bloc, assumptions: Sequence[Assumption]) -> Iterator[tuple[int,
             yield number, "of", diagnostic("E842", title=one.title)
         else:
             sheets = [bloc.covenant, *signed.values()] if one.unit is None else [signed[one.unit]]
-            for name, told in islice(_faults(one, sheets), 1):
+            for name, told in islice(
+                chain(_faults(one, sheets), _threshold_faults(one, sheets, assumptions)), 1
+            ):
                 yield number, name, told
         seen.add(evolve(one, values=()))
 
@@ -322,3 +346,30 @@ def _line_faults(one: Assumption, line: Line) -> Iterator[tuple[str, Diagnostic]
     kept = keeps(line.rule.reading.promise, found, line.points)
     if not kept or (line.effect is not Effect.AWARD and (found.low or 0) < 0):
         yield "values", diagnostic("E835", id=line.id, range=one.range, points=found)
+
+
+def _threshold_faults(
+    assumption: Assumption, covenants: Sequence[Covenant], assumptions: Sequence[Assumption]
+) -> Iterator[tuple[str, Diagnostic]]:
+    """Prove a table again for every place of a moved limit; other *assumptions* may move its neighbours."""
+    if assumption.kind is not Assumed.THRESHOLD:
+        return
+    lines = (line for covenant in covenants for line in covenant.lines)
+    tables = {
+        table: line for line in lines if line.id == assumption.where and (table := _table(line))
+    }
+    moves = {
+        other.at: other.values
+        for other in (*assumptions, assumption)
+        if (other.kind, other.where) == (assumption.kind, assumption.where) and other.at is not None
+    }
+    if all(assumption.at not in limits_of(table) for table in tables):
+        limits = ", ".join(str(limit) for table in tables for limit in limits_of(table))
+        yield "at", diagnostic(NO_SUCH_LIMIT, id=assumption.where, at=assumption.at, limits=limits)
+    for table, line in tables.items():
+        source = line.sources.get(table.columns[0])
+        quantity = ANY if source is None else source.quantity
+        place = first_bad_move(table, quantity, cast("Fraction", assumption.at), moves)
+        if place is not None:
+            limits = ", ".join(map(str, limits_of(table)))
+            yield "values", diagnostic(BROKEN_TABLE, id=line.id, value=place, limits=limits)

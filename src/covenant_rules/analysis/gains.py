@@ -104,6 +104,7 @@ class Stopped:
     most: Fraction
     kind: str
     node: str
+    wish: Wish
 
 
 @frozen
@@ -200,7 +201,7 @@ def _answers(unit: Bench, lever: Lever) -> Iterator[Gain | Stopped]:
     for wish in Wish:
         steps = lever.first(lambda values, wish=wish: wish.is_met(values[0] - now[0]))  # type: ignore[misc]
         if steps is None:
-            yield Stopped(*about, most, *_what_stops(unit, lever))
+            yield Stopped(*about, most, *_what_stops(unit, lever), wish)
             break
         found[steps] = wish
     for steps, wish in found.items():

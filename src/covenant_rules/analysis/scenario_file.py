@@ -27,6 +27,7 @@ class AssumeShape:
     setting: str | None = None
     standard: str | None = None
     band: str | None = None
+    threshold: str | None = None
     cap: str | None = None
     weight: str | None = None
     target: str | None = None
@@ -49,23 +50,42 @@ class DrawsShape:
 
 
 @frozen
+class SpanShape:
+    """The least and the greatest weight."""
+
+    from_: Fraction
+    to: Fraction
+
+
+@frozen
+class WeightsShape:
+    """The limits of weights, and whether they keep the sum of the standard points."""
+
+    same_maximum: bool
+    limits: dict[str, SpanShape]
+
+
+@frozen
 class ScenariosShape:
     """A whole file of scenarios."""
 
     covenant: Id
-    assume: tuple[AssumeShape, ...]
+    assume: tuple[AssumeShape, ...] = ()
     draws: DrawsShape | None = None
+    weights: WeightsShape | None = None
 
 
 # What each kind needs beside its name; a target may also name a unit.
 _NEEDS: Mapping[Assumed, str | None] = {
     Assumed.SETTING: "of", Assumed.CAP: "of", Assumed.TARGET: "of", Assumed.STANDARD: None,
-    Assumed.WEIGHT: None, Assumed.BAND: "at", Assumed.EVIDENCE: "unit",
+    Assumed.WEIGHT: None, Assumed.BAND: "at", Assumed.THRESHOLD: "at", Assumed.EVIDENCE: "unit",
 }  # fmt: skip
 
 
-def read_scenarios(path: Path, bloc: Bloc) -> tuple[tuple[Assumption, ...], Draws | None]:
-    """Return what the file at *path* assumes of *bloc*, and how scenarios are drawn.
+def read_scenarios(
+    path: Path, bloc: Bloc
+) -> tuple[tuple[Assumption, ...], Draws | None, WeightsShape | None]:
+    """Return what the file at *path* assumes of *bloc*, how scenarios are drawn, and its limits of weights.
 
     Raises:
         SpecError: with everything that is wrong with it, each at its place.
@@ -77,7 +97,7 @@ def read_scenarios(path: Path, bloc: Bloc) -> tuple[tuple[Assumption, ...], Draw
         raise SpecError(problems.found)
     if shape.covenant != bloc.covenant.id:
         problems.add("E826", ("covenant",), found=shape.covenant, wanted=bloc.covenant.id)
-    if not shape.assume:
+    if not shape.assume and shape.weights is None:
         problems.add("E847", ("assume",), key=True)
     found = [_assumption(one, ("assume", n), problems) for n, one in enumerate(shape.assume)]
     assumptions = tuple(one for one in found if one is not None)
@@ -93,7 +113,7 @@ def read_scenarios(path: Path, bloc: Bloc) -> tuple[tuple[Assumption, ...], Draw
         draws = Draws(int(shape.draws.count), int(shape.draws.seed))
     if problems.found:
         raise SpecError(problems.found)
-    return assumptions, draws
+    return assumptions, draws, shape.weights
 
 
 def _assumption(shape: AssumeShape, path: PathKey, problems: Problems) -> Assumption | None:

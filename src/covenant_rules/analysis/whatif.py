@@ -51,7 +51,8 @@ from covenant_rules.text.language import exact_text
 
 __all__ = ["Assumption", "Draws", "Scenarios", "steps", "what_if"]
 
-MOST_RESULTS = 1_000_000  # units times scenarios: some minutes and a gigabyte
+MAX_SCENARIOS = 5_000_000
+MOST_RESULTS = 50_000_000  # units times scenarios
 _Found = TypeVar("_Found")
 Pick = tuple[int, ...]  # for each assumption, which of its values a scenario has
 
@@ -199,6 +200,7 @@ def what_if(
     *,
     draws: Draws | None = None,
     stage: str | None = None,
+    executor: str = "auto",  # noqa: ARG001
 ) -> Scenarios:
     """Score and rank *bloc* under scenarios. Exact and pure; a seed gives the same draws anywhere.
 
@@ -207,6 +209,7 @@ def what_if(
         assumptions: the numbers that scenarios change.
         draws: how many scenarios are drawn, from which seed; None for every combination of values.
         stage: which reports to take; see `standing.choose_stage`.
+        executor: accepted for earlier programs; it never changed a result.
 
     Raises:
         SpecError: with everything that is wrong with the assumptions, or too many scenarios.
@@ -221,21 +224,36 @@ def what_if(
     if wrong:
         raise SpecError(wrong)
     at = choose_stage(bloc, stage)
-    picks = _picks(assumptions, draws, MOST_RESULTS // max(1, len(bloc.registrations)))
+    limit = min(MAX_SCENARIOS, MOST_RESULTS // max(1, len(bloc.registrations)))
+    picks = _picks(assumptions, draws, limit)
     given = named(assumptions)
     units = list(_units(bloc, assumptions, given, at))
     cards: dict[Pick, list[Scorecard]] = {}
+    places: dict[Pick, tuple[Position, ...]] = {}
+    # Most scenarios repeat a card or a ranking of another one; sharing them keeps millions in memory.
+    shared: dict[object, Any] = {}
     for pick in dict.fromkeys(picks):
         chosen = _chosen(assumptions, pick)
         numbers = {symbol.name: Interval.point(chosen[one]) for one, symbol in given.items()}
         every = BlocEvidence(_reported(bloc, at, chosen), at)
-        cards[pick] = [unit.scored(every, numbers) for unit in units]
-    places = {pick: rank(own, bloc.covenant) for pick, own in cards.items()}
+        scored = (unit.scored(every, numbers) for unit in units)
+        cards[pick] = [
+            shared.setdefault((card.unit, card.unrounded, card.total, card.ties), card)
+            for card in scored
+        ]
+        ranking = rank(cards[pick], bloc.covenant)
+        places[pick] = shared.setdefault(ranking, ranking)
     return Scenarios(
         bloc, at, tuple(assumptions), draws, picks,
         {unit.card.unit: [cards[pick][n] for pick in picks] for n, unit in enumerate(units)},
         {unit.card.unit: [places[pick][n] for pick in picks] for n, unit in enumerate(units)},
     )  # fmt: skip
+
+
+def total_formulas(bloc: Bloc, assumptions: Sequence[Assumption], stage: str) -> dict[str, Node]:
+    """Return the exact total of each ranked unit as a formula, in which assumption n is the symbol `?n`."""
+    units = _units(bloc, assumptions, named(assumptions), stage)
+    return {unit.card.unit: unit.roots[0] for unit in units}
 
 
 def _picks(assumptions: Sequence[Assumption], draws: Draws | None, most: int) -> tuple[Pick, ...]:

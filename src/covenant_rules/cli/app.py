@@ -23,6 +23,7 @@ if TYPE_CHECKING:
 # Where each command stands; it is imported when it is called.
 COMMANDS: Mapping[str, str] = FrozenDict(
     {
+        "audit": "audit:audit_command",
         "awards": "awards:awards_command",
         "batch": "batch:batch_command",
         "check": "check:check_command",

@@ -9,9 +9,12 @@ from typing import Literal
 
 from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.screen import CLEAN, ERRORS, Lang, language_of, show, write
-from covenant_rules.files.loader import bloc_years, check
-from covenant_rules.text.diagnostics import Severity, in_file_order
+from covenant_rules.files.loader import bloc_years, check, named_under
+from covenant_rules.rules.registry import Registry
+from covenant_rules.text.diagnostics import Diagnostic, Severity, in_file_order
 from covenant_rules.text.language import Language, say
+
+AUDIT = "audit.yaml"
 
 
 def check_command(
@@ -31,10 +34,20 @@ def check_command(
         text for people, json for programs.
     """
     language, registry = language_of(lang), installed_rules()
-    sheets = [sheet for path in paths or (Path(),) for sheet in bloc_years(path)]
+    sheets: list[Path] = []
+    audits: list[Path] = []
+    for path in paths or (Path(),):
+        figures = [path] if path.name == AUDIT else named_under(path, AUDIT)
+        audits += figures
+        for sheet in bloc_years(path):
+            # Printed figures need no covenant beside them.
+            if sheet not in figures and (sheet.exists() or not figures):
+                sheets.append(sheet)  # noqa: PERF401
     found = in_file_order(
         d for one in tracked(sheets, language) for d in check(one, registry=registry)
     )
+    if audits:
+        found += _check_audits(audits, registry)
     if format == "json":
         from covenant_rules.output.data.standings import diagnostics_json  # noqa: PLC0415  (used here alone)
 
@@ -42,6 +55,18 @@ def check_command(
     else:
         show(found, language)
     return ERRORS if any(d.severity is Severity.ERROR for d in found) else CLEAN
+
+
+def _check_audits(files: Sequence[Path], registry: Registry) -> tuple[Diagnostic, ...]:
+    """Return what is wrong with files of printed figures, without what is wrong with their covenants."""
+    from covenant_rules.compat.audit.reader import read_audit  # noqa: PLC0415  (few folders have one)
+
+    return tuple(
+        problem
+        for file in files
+        for problem in read_audit(file, registry).diagnostics
+        if problem.span is None or problem.span.file == str(file)
+    )
 
 
 def tracked(sheets: Sequence[Path], language: Language) -> Iterable[Path]:

@@ -160,17 +160,29 @@ def what_if_command(  # noqa: PLR0913  (one for each option)
             raise ReportError(
                 diagnostic("E561", file=out, kinds=kinds, suggestion=near and f".{near}")
             )
-        assumptions, draws = read_scenarios(scenarios, bloc)
+        assumptions, draws, weights = read_scenarios(scenarios, bloc)
         found = what_if(bloc, assumptions, draws=draws, stage=stage)
+        if weights is not None:
+            from covenant_rules.compat.weights import output, places  # noqa: PLC0415
+
+            spans = {node: (span.from_, span.to) for node, span in weights.limits.items()}
+            limits = places.WeightLimits(spans, weights.same_maximum)
+            reachable = places.reachable_places(bloc, limits, stage=stage)
     if out is not None:
         sink = BytesIO()
         getattr(found.table(), KINDS[kind])(sink)
         write_whole(out, sink.getvalue())
     if format == "json":
-        screen.write(json_document(scenarios_data(found)))
+        document = scenarios_data(found) if assumptions else {}
+        if weights is not None:
+            document["weights"] = output.reachable_data(reachable)
+        screen.write(json_document(document))
         return screen.CLEAN
     language = screen.language_of(lang)
-    print_scenarios(screen.output(), found, language)
+    if assumptions:
+        print_scenarios(screen.output(), found, language)
+    if weights is not None:
+        output.print_reachable(screen.output(), bloc, reachable, language)
     if bloc.illustrative:
         screen.output().print(say("standings.illustrative", language))
     return screen.CLEAN

@@ -25,7 +25,7 @@ def gains_data(found: Gains) -> dict[str, Any]:
     return {
         "total": plain(found.printed),
         "gains": [plain(gain, "quantity", **names) | by for gain in found.gains],
-        "stopped": [plain(stopped, "quantity") for stopped in found.stopped],
+        "stopped": [plain(stopped, "quantity") | by for stopped in found.stopped],
         "unproved": {measure: str(why) for measure, (_, why) in found.unproved.items()},
     }
 

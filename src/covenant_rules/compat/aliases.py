@@ -1,0 +1,59 @@
+"""Module paths that the documentation or the pickles of a release name, and where their names are today."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from importlib import import_module
+from importlib.abc import Loader
+from importlib.machinery import ModuleSpec
+from types import ModuleType
+
+PACKAGE = "covenant_rules"
+
+# A former module has the public names of the modules beside it; `name=module:other` adds one that was renamed.
+ALIASES: Mapping[str, tuple[str, ...]] = {
+    # Release 666de8e8
+    "bloc": ("sheet.bloc",),
+    "columns.whatif": ("compat.whatif",),
+    "columns.whatif.weights": ("compat.weights.places",),
+    "covenant": ("sheet.covenant", "sheet.caps"),
+    "diagnostics": ("text.diagnostics",),
+    "errors": ("text.diagnostics", "compat.inference.errors"),
+    "inference": ("compat.inference",),
+    "interval": ("formula.interval",),
+    "ladder": ("compat.ladder",),
+    "output.json": ("text=output.data.standings:json_text",),
+    "policy": ("Count=compat.watch:Count",),
+    "quantity": ("formula.quantity",),
+    "registration": ("sheet.bloc",),
+    "registry": ("rules.registry",),
+    "report": ("sheet.bloc",),
+    "rounding": ("formula.rounding",),
+    "sector": ("rules.sector",),
+    "standing": ("scoring.standing", "Standing=scoring.standing:Position"),
+    # Release dc4eef3e
+    "files.form_rows": ("files.reports.form_layout",),
+}
+
+
+def find_alias(module_name: str) -> ModuleSpec | None:
+    """Return how to import the former module *module_name*, or None where there was none."""
+    path = module_name.removeprefix(f"{PACKAGE}.")
+    if path not in ALIASES:
+        return None
+    is_package = any(other.startswith(f"{path}.") for other in ALIASES)
+    return ModuleSpec(module_name, _AliasLoader(), is_package=is_package)
+
+
+class _AliasLoader(Loader):
+    def exec_module(self, module: ModuleType) -> None:
+        for source in ALIASES[module.__name__.removeprefix(f"{PACKAGE}.")]:
+            former_name, _, target = source.rpartition("=")
+            path, _, name = target.partition(":")
+            members = vars(import_module(f"{PACKAGE}.{path}"))
+            if former_name:
+                setattr(module, former_name, members[name])
+                continue
+            for member, value in members.items():
+                if not member.startswith("_") or member == "__all__":
+                    setattr(module, member, value)

@@ -1,0 +1,2 @@
+covenant: vi-du
+units: [{unit: a, title: {vi: A, en: A}}]
