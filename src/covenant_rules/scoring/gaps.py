@@ -2,16 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from typing import TYPE_CHECKING
 
 from covenant_rules.scoring.compiled import Compiled
-from covenant_rules.scoring.evidence import UnitEvidence
+from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.participation import is_marked
-from covenant_rules.sheet.bloc import BELOW_FLOOR, UNFILLED
+from covenant_rules.sheet.bloc import BELOW_FLOOR, UNFILLED, Bloc
 from covenant_rules.sheet.covenant import Line, Unknown
 from covenant_rules.sheet.switches import Role, at_period, role_of
 from covenant_rules.text.language import Text, word
 from covenant_rules.text.semantics import undone
+
+if TYPE_CHECKING:
+    from covenant_rules.scoring.scorecard import Scorecard
+
+MAX_UNITS_NAMED = 10
 
 
 def _live_lines(evidence: UnitEvidence) -> Iterator[tuple[Line, str | None]]:
@@ -81,3 +87,30 @@ def _needed(evidence: UnitEvidence) -> set[str]:
         for line in criterion.lines:
             needed.update(":".join((role, *key)) for role, key in line.roles if role is Role.TARGET)
     return needed
+
+
+def awaited(bloc: Bloc, cards: Iterable[Scorecard]) -> Iterator[Text]:
+    """Say whose figures the comparisons with the bloc wait for, and which slots leave a total without ends."""
+    compared: dict[tuple[str, str | None, str], None] = {}
+    slots: dict[str, None] = {}
+    for card in cards:
+        if card.total.exact is not None:
+            continue
+        for role, key in map(role_of, card.missing):
+            if role is Role.BLOC:
+                compared[card.stage, card.bloc, key[1]] = None
+            elif role is Role.SLOT and None in (card.total.low, card.total.high):
+                slots[key[0]] = None
+    for stage, name, measure in compared:
+        every = evidence_of(bloc, stage)
+        titles = [
+            unit.registration.title
+            for unit in map(every.of, every.members.get(name, ()))
+            if unit.is_compared(measure) and unit.of_measure(measure) is None
+        ]
+        if len(titles) > MAX_UNITS_NAMED:
+            titles[MAX_UNITS_NAMED:] = [Text.same("…")]
+        if titles:
+            yield word("standings.waits").filled(measure, Text.joined(", ", titles))
+    if slots:
+        yield word("standings.open_slots").filled(", ".join(slots))

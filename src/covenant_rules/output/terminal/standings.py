@@ -3,18 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from functools import cached_property
+from itertools import groupby
 from typing import TYPE_CHECKING
 
-from attrs import frozen
+from attrs import evolve, frozen
 from rich.box import SIMPLE_HEAD
 from rich.cells import cell_len
 from rich.console import Console, ConsoleOptions, RenderResult
 from rich.markup import escape
+from rich.segment import Segment
 from rich.table import Table
 from rich.text import Text as Line
 
 from covenant_rules.output.terminal.printing import BROKEN
-from covenant_rules.output.wording.standings import amounts, notes, stage_name
+from covenant_rules.output.wording.standings import amounts, interval_text, notes, stage_name
+from covenant_rules.scoring.periods import terms_of
 from covenant_rules.text.language import Language, number_text, say
 
 if TYPE_CHECKING:
@@ -23,6 +27,7 @@ if TYPE_CHECKING:
 
 LEAST_NAME = 14  # columns for the name of a unit
 BETWEEN = 3  # columns between two cells
+MAX_LAID_OUT = 60  # units; rich measures and wraps every cell, which costs more than scoring it
 
 
 @frozen
@@ -33,10 +38,13 @@ class Column:
     cells: tuple[str, ...]
     style: str = ""
 
-    @property
+    @cached_property
     def width(self) -> int:
         """The columns that it takes: its heading may break between words, its amounts may not."""
-        words = (*self.head.split(" "), *(part for cell in self.cells for part in cell.split("\n")))
+        words = (
+            *self.head.split(" "),
+            *(part for cell in set(self.cells) for part in cell.split("\n")),
+        )
         return max(map(cell_len, words))
 
 
@@ -55,6 +63,25 @@ class StandingsTable:
         covenant, language = self.standings.covenant, self.language
         stage = say("standings.stage", language, stage_name(self.standings.stage))
         yield Line(f"{covenant.title.in_(language)} · {stage}", style="italic")
+        blocs = [tuple(results) for _, results in groupby(self.standings, lambda r: r.card.bloc)]
+        is_large = len(self.standings) > MAX_LAID_OUT
+        for results in blocs or [()]:
+            if len(blocs) > 1:
+                yield Line(self._head("bloc", results[0].card.bloc), style="bold")
+            part = StandingsTable(evolve(self.standings, results=results), language)
+            yield from part.tables(options.max_width, plain=is_large)
+        for content in covenant.contents:
+            points = number_text(content.points, language)
+            yield Line(
+                f"{self._head('content', content.id)}: {content.title.in_(language)} ({points})"
+            )
+        for note in notes(self.standings):
+            line = Line(note.in_(language))
+            yield Segment(line.plain + "\n") if is_large else line
+
+    def tables(self, width: int, *, plain: bool) -> Iterator[Table | Segment]:
+        """Yield the tables of one bloc, each at most *width* wide: totals, contents, and periods."""
+        covenant = self.standings.covenant
         places = Column(self._head("rank"), tuple(r.position.shown for r in self.standings))
         contents = [
             Column(
@@ -66,18 +93,50 @@ class StandingsTable:
             Column(self._head(key), self._amounts(key), style)
             for key, style in (("bonus", ""), ("penalty", ""), ("total", "bold"))
         ]
-        room = options.max_width - places.width - LEAST_NAME - BETWEEN - 2
+        periods = self._periods()
+        if plain:
+            contents = list(map(_unbroken, contents))
+            totals = list(map(_unbroken, totals))
+            periods = list(map(_unbroken, periods))
+        room = width - places.width - LEAST_NAME - BETWEEN - 2
         groups = [[*contents, *totals]]
         if _width(groups[0]) > room:
             groups = [totals, *_groups(contents, room)]
-        for columns in groups:
-            yield self._table(places, columns)
-        for content in covenant.contents:
-            points = number_text(content.points, language)
-            yield Line(
-                f"{self._head('content', content.id)}: {content.title.in_(language)} ({points})"
+        for columns in (*groups, *_groups(periods, room)):
+            yield self._plain(places, columns, width) if plain else self._table(places, columns)
+
+    def _periods(self) -> list[Column]:
+        """Return a column for each period, quarter and half-year."""
+        covenant = self.standings.covenant
+        terms = terms_of(covenant)
+        if len(terms) <= 1:
+            return []
+        columns = []
+        for name, term in terms.items():
+            totals = (result.card.periods.get(name) for result in self.standings)
+            cells = (
+                "—" if total is None else interval_text(total, covenant.rounding, self.language)
+                for total in totals
             )
-        yield from (Line(note.in_(language)) for note in notes(self.standings))
+            head = term.title.in_(self.language)
+            columns.append(Column(head, tuple(cell.replace("–", BROKEN) for cell in cells)))
+        return columns
+
+    def _plain(self, places: Column, columns: Sequence[Column], width: int) -> Segment:
+        """Return a table as padded text; a name that does not fit has a line of its own."""
+        names = [Line(result.title.in_(self.language)).plain for result in self.standings]
+        ranks = _aligned(places)
+        numbers = [" ".join(row) for row in zip(*map(_aligned, columns), strict=True)]
+        names.insert(0, self._head("unit"))
+        room = max(0, width - len(ranks[0]) - len(numbers[0]) - BETWEEN)
+        room = min(room, max(map(cell_len, names)))
+        lines = []
+        for rank, name, amounts_of_unit in zip(ranks, names, numbers, strict=True):
+            spare = room - cell_len(name)
+            padding = " " * spare if spare >= 0 else "\n" + " " * (len(rank) + 2 + room)
+            lines.append(f"{rank}  {name}{padding} {amounts_of_unit}")
+        lines.insert(1, "─" * (len(ranks[0]) + room + len(numbers[0]) + BETWEEN))
+        return Segment("\n" + "\n".join(lines) + "\n\n")
 
     def _head(self, key: str, *values: object) -> str:
         return say(f"standings.{key}", self.language, *values)
@@ -87,7 +146,9 @@ class StandingsTable:
         table.add_column(places.head, justify="right", min_width=places.width)
         table.add_column(self._head("unit"), overflow="fold")
         for one in columns:
-            table.add_column(one.head, justify="right", min_width=one.width, style=one.style)
+            table.add_column(
+                escape(one.head), justify="right", min_width=one.width, style=one.style
+            )
         names = (escape(result.card.title.in_(self.language)) for result in self.standings)
         for row in zip(places.cells, names, *(one.cells for one in columns), strict=True):
             table.add_row(*row)
@@ -96,6 +157,17 @@ class StandingsTable:
     def _amounts(self, what: Content | str) -> tuple[str, ...]:
         shown = amounts(self.standings, what, self.language)
         return tuple(one.replace("–", BROKEN) for one in shown)
+
+
+def _aligned(column: Column) -> list[str]:
+    width = column.width + 1
+    return [cell.rjust(width) for cell in (column.head, *column.cells)]
+
+
+def _unbroken(column: Column) -> Column:
+    """Return *column* with its heading and each of its ranges on one line."""
+    head = column.head.replace(" ", "\N{NO-BREAK SPACE}")
+    return Column(head, tuple(cell.replace("\n", "") for cell in column.cells))
 
 
 def _width(columns: Sequence[Column]) -> int:
