@@ -33,6 +33,7 @@ from covenant_rules.records.sectors import applied_rules, needed_registry, store
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.standing import Standings, score
 from covenant_rules.sheet.bloc import Bloc
+from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import Diagnostic, SpecError, diagnostic
 from covenant_rules.text.semantics import SEMANTICS
@@ -153,7 +154,7 @@ def _faithful_texts(bloc: Bloc, registry: Registry) -> tuple[dict[str, str], Blo
 
 
 @frozen
-class Verification:
+class Verification(AddedFields):
     """A decision that was computed again and came out the same.
 
     Attributes:

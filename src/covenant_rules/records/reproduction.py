@@ -148,7 +148,7 @@ class _Replay:
             with undoing(correction.name for correction in undone):
                 bloc = load_texts(parts, self.registry, f"{self.file}/")
                 standings = score(bloc, stage=parts["decision"]["stage"])
-                results = results_of(standings)
+                results = results_of(standings, format_1="semantics" not in parts)
         except CovenantError as error:
             return _Attempt(refusals=error.diagnostics)
         return _Attempt(standings, results, first_difference(comparable(parts["results"]), results))

@@ -17,13 +17,15 @@ UNIT = (
     "broken_by", "bonus", "penalty", "contents", "content_ranges", "criteria", "stated", "missing",
     "vetoes", "open_vetoes", "because", "awards",
 )  # fmt: skip
+UNIT_SINCE_FORMAT_2 = ("bloc", "periods")
 CRITERION = ("points", "bonus", "penalty", "status", "low", "high", "stated", "applies")
 
 
-def results_of(standings: Standings) -> Json:
+def results_of(standings: Standings, *, format_1: bool = False) -> Json:
     """Return points, ranks, classes and awards as a record holds them."""
     document = standings_data(standings)
-    units = [_only(unit, UNIT) for unit in document["units"]]
+    keys = UNIT if format_1 else UNIT + UNIT_SINCE_FORMAT_2
+    units = [_only(unit, keys) for unit in document["units"]]
     for unit in units:
         unit["criteria"] = {name: _only(c, CRITERION) for name, c in unit["criteria"].items()}
     results = {**_only(document, HEAD), "units": list(_tied_once(units))}

@@ -17,6 +17,7 @@ from covenant_rules.rules.loading import Claim, Plugin, PluginStatus, find_claim
 from covenant_rules.rules.rule import Origin, Rule
 from covenant_rules.rules.sector import IDENTIFIER, LoadedSector, Sector, load_sector
 from covenant_rules.text.diagnostics import PluginError, UnknownRuleError, diagnostic, did_you_mean
+from covenant_rules.text.former import Arguments, Keywords, also_accepts
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text
 from covenant_rules.version import PACKAGE, package_version
@@ -26,6 +27,19 @@ ALLOWED = "COVENANT_RULES_PLUGINS"
 STRICT = "COVENANT_RULES_STRICT"
 
 
+def _former_registry(args: Arguments, keywords: Keywords) -> Arguments:
+    """Translate `Registry(sectors, plugins)`, whose plugins only said why others were not loaded."""
+    if args and isinstance(args[0], Mapping):
+        keywords.update(zip(("sectors", "plugins"), args, strict=False))
+        args = ()
+    if "sectors" in keywords:
+        loaded = map(Plugin.of, keywords.pop("sectors").values())
+        failed = [p for p in keywords.get("plugins", ()) if p.status is not PluginStatus.LOADED]
+        keywords["plugins"] = (*loaded, *failed)
+    return args
+
+
+@also_accepts(_former_registry)
 @frozen
 class Registry:
     """The rules, measures and profiles of *plugins*. A value: nothing is global."""

@@ -150,6 +150,17 @@ class Ledger:
         """Return the account as a notebook shows it, in the language of the environment."""
         return self.html(environment_language())
 
+    data = render.data  # the former name of `to_dict`
+
+    @property
+    def decimals(self) -> int:
+        """The decimals to which the covenant rounds."""
+        return self.card.filled.rounding.decimals
+
+    def within(self, *of: str) -> tuple[Entry, ...]:
+        """Return the entries of a content, or of a criterion in it, with all that is inside."""
+        return tuple(entry for entry in self.entries if entry.of[: len(of)] == of)
+
 
 def explain(bloc: Bloc, card: Scorecard) -> Ledger:
     """Return the account of the unit that *card* is about.

@@ -22,7 +22,7 @@ from covenant_rules.sheet.bloc import Bloc, Registration, Report, fill
 from covenant_rules.sheet.covenant import Covenant, Criterion, Unknown
 from covenant_rules.sheet.switches import Role, switch
 from covenant_rules.text.added_fields import AddedFields
-from covenant_rules.text.former import was_called
+from covenant_rules.text.former import also_accepts, former_scorecard, was_called
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text, environment_language, word
 from covenant_rules.text.memo import once_per_value
@@ -72,6 +72,7 @@ class _LazyDetails(AddedFields):
             return value
 
 
+@also_accepts(former_scorecard)
 @frozen
 class Scorecard(_LazyDetails):
     """The result of one unit at one stage.

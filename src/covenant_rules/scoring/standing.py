@@ -33,7 +33,7 @@ from covenant_rules.text.diagnostics import (
     diagnostic,
     did_you_mean,
 )
-from covenant_rules.text.former import was_called
+from covenant_rules.text.former import also_accepts, former_position, was_called
 from covenant_rules.text.language import Text, environment_language, say
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.version import engine
@@ -44,6 +44,7 @@ if TYPE_CHECKING:
 LISTED = "listed"
 
 
+@also_accepts(former_position)
 @frozen
 class Position:
     """The place of one unit.

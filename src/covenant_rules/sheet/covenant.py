@@ -24,6 +24,7 @@ from covenant_rules.sheet.caps import NO_LIMITS, Limits
 from covenant_rules.sheet.switches import Role, role_of
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import SpecError, diagnostic
+from covenant_rules.text.former import also_accepts, former_covenant
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text  # read by cattrs
 
@@ -392,6 +393,7 @@ class Period:
         return f"@{self.id}"
 
 
+@also_accepts(former_covenant)
 @frozen
 class Covenant(AddedFields):
     """A whole sheet.

@@ -1,1 +1,10 @@
 """Words and exact numbers as people read them, and what is told when something is wrong."""
+
+
+def __getattr__(name: str) -> object:
+    """Give `Text` to the pickles of release 666de8e8, in which this package was one module."""
+    if name != "Text":
+        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+    from covenant_rules.text.language import Text  # noqa: PLC0415
+
+    return Text

@@ -1,14 +1,95 @@
-"""Names that are on their way out: both work, and the old one says what it is called now."""
+"""Former names and arguments of classes that the engine still has. They may warn, and are never removed."""
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from functools import wraps
+from inspect import Parameter, signature
+from typing import Any, TypeVar
 from warnings import warn
+
+Class = TypeVar("Class", bound=type)
+Arguments = tuple[Any, ...]
+Keywords = dict[str, Any]
+
+# How many leading arguments both releases have in common.
+_SHARED_OF_COVENANT = 13
+_SHARED_OF_SCORECARD = 11
 
 
 def was_called(former: str, name: str) -> None:
     """Warn whoever uses a *former* name of *name*, two calls away."""
-    warn(
-        f"`{former}` is now called `{name}`; version 0.3 removes the old name",
-        DeprecationWarning,
-        stacklevel=3,
+    warn(f"`{former}` is now called `{name}`", DeprecationWarning, stacklevel=3)
+
+
+def also_accepts(translate: Callable[[Arguments, Keywords], Arguments]) -> Callable[[Class], Class]:
+    """Let an attrs class be called and unpickled as in release 666de8e8, too.
+
+    *translate* updates the keywords in place and returns the positional arguments that remain.
+    """
+
+    def decorate(cls: Any) -> Any:
+        initialise = cls.__init__
+        restore = cls.__setstate__
+
+        @wraps(initialise)
+        def translated_init(self: object, *args: Any, **keywords: Any) -> None:
+            args = translate(args, keywords)
+            initialise(self, *args, **keywords)
+
+        def translated_restore(self: object, state: Keywords) -> None:
+            translate((), state)
+            restore(self, state)
+
+        parameters = [
+            parameter.replace(default=None)
+            if parameter.kind is Parameter.KEYWORD_ONLY and parameter.default is Parameter.empty
+            else parameter
+            for parameter in signature(initialise).parameters.values()
+        ]
+        parameters.append(Parameter("former_args", Parameter.VAR_POSITIONAL))
+        parameters.append(Parameter("former_keywords", Parameter.VAR_KEYWORD))
+        parameters.sort(key=lambda parameter: parameter.kind)
+        cls.__init__ = translated_init
+        cls.__init__.__signature__ = signature(initialise).replace(parameters=parameters)
+        cls.__setstate__ = translated_restore
+        return cls
+
+    return decorate
+
+
+def former_covenant(args: Arguments, keywords: Keywords) -> Arguments:
+    """Translate a call with the digest right after the measures."""
+    if len(args) == _SHARED_OF_COVENANT + 1 and isinstance(args[-1], str):
+        keywords["digest"] = args[-1]
+        return args[:-1]
+    return args
+
+
+def former_position(args: Arguments, keywords: Keywords) -> Arguments:
+    """Translate `tied_with`, which left out the unit itself."""
+    if "tied_with" in keywords:
+        others = keywords.pop("tied_with")
+        unit = args[0] if args else keywords.get("unit")
+        keywords["tied"] = (unit, *others) if others else ()
+    return args
+
+
+def former_scorecard(args: Arguments, keywords: Keywords) -> Arguments:
+    """Translate `exact`, and a call with the vetoes right after the lines, where the ties stand today."""
+    if "exact" in keywords:
+        keywords["unrounded"] = keywords.pop("exact")
+    rest = args[_SHARED_OF_SCORECARD:]
+    former = dict(
+        zip(("vetoes", "open_vetoes", "missing", "because", "filled"), rest, strict=False)
     )
+    is_former = (
+        "filled" not in keywords
+        or any(isinstance(veto, str) for veto in former.get("vetoes", ()))
+        or not isinstance(former.get("because", ()), tuple | list)
+    )
+    if not is_former:
+        return args
+    keywords.update(former)
+    keywords.setdefault("filled", None)
+    return args[:_SHARED_OF_SCORECARD]
