@@ -13,7 +13,7 @@ from tests.awards.blocs import bloc, report, with_policy
 
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.awards.evaluate import State
-from covenant_rules.awards.quotas import Candidate, select
+from covenant_rules.awards.selection import Candidate, select
 from covenant_rules.formula.interval import Interval
 from covenant_rules.scoring.standing import score
 from covenant_rules.sheet.policy import Ties

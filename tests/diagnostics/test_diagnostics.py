@@ -90,6 +90,7 @@ ELSEWHERE = {
         ("E825", "E826", *(f"E{n}" for n in (830, 831, 833, 834, 835, 837, 840, 841, 842, 844, 846, 847))),
         "speaks of the assumptions of scenarios: made in the tests of what-if",
     ),
+    **dict.fromkeys((*(f"W{n}" for n in range(670, 677)), "E677", "E678", "W679"), "made in the tests of awards"),
     "E869": "speaks of a second engine that disagrees: made in the tests of awards",
 }
 

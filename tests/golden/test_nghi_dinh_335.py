@@ -39,7 +39,7 @@ def month_of(who: str, month: int) -> F:
     said = {one["measure"]: one["value"] for one in rows("tieu-chi-chung.csv") if one["unit"] == who}
     common = sum(F(said[f"1.{item}@t{month}"]) for item in range(1, 11))
     parts = shares(who, month)
-    if who == HEAD:
+    if who == HEAD or (who == "l1" and month >= 7):
         parts.append(F(1) if said[f"failing@t{month}"] == "0" else F(1, 2))
         parts += [F(1) if said[f"{name}@t{month}"] == "yes" else F(1, 2) for name in ("organised", "united")]
     return common + 70 * sum(parts) / len(parts)
@@ -52,6 +52,8 @@ def month_of(who: str, month: int) -> F:
         (HEAD, [*MONTHS]),
         ("ong-hung", [month for month in MONTHS if month != 5]),  # ill in May: Article 11.2
         ("co-thu", [*range(7, 13)]),  # began in July: Article 17.3
+        ("l1", [*MONTHS]),  # a leading post since July: Article 16.2
+        ("b6", [1, 2, 3, 4]),
     ],
 )
 def test_a_year_is_the_mean_of_the_months_worked(who: str, months: list[int]) -> None:
@@ -61,12 +63,37 @@ def test_a_year_is_the_mean_of_the_months_worked(who: str, months: list[int]) ->
 
 
 def test_a_head_is_rated_no_better_than_the_body() -> None:
-    """Over 90 points, but the commune is rated good beside it: Article 20.6. Of two good ones 20 % are nobody: 20.5."""
+    """Over 90 points, but the commune is rated good beside it: Article 20.6."""
     bodies = cr.conclude(cr.score(cr.load(YEAR / "to-chuc"))).classes
     people = cr.conclude(cr.score(cr.load(YEAR / "cong-chuc")))
     assert people.standings[HEAD].total >= 90
     assert people.classes[HEAD] == bodies["xa-an-binh"] == "hoan-thanh-tot"
     assert people.classes["ong-hung"] == "hoan-thanh-tot"
+
+
+@pytest.mark.slow
+def test_each_group_has_its_place_and_six_months_are_needed() -> None:
+    """20.5 a: five good ones in each of two groups. 11.1: two months are too few. 11.2: four will do before maternity."""
+    people = cr.conclude(cr.score(cr.load(YEAR / "cong-chuc")))
+    assert {who for who, name in people.classes.items() if name == "hoan-thanh-xuat-sac"} == {"a1", "b1"}
+    assert people.standings["ong-hung"].total > people.standings["b1"].total
+    assert people.classes["a5"] is None
+    assert "(11.1)" in people.verdict("hoan-thanh-xuat-sac", "a5").blockers[0].says.en
+    assert people.classes["b6"] == people.classes["co-thu"] == "hoan-thanh-tot"
+
+
+def test_quality_force_majeure_and_the_raised_share_of_bodies() -> None:
+    """8.2 asks for due quality, 8.4 b leaves force majeure to the authority, and by 8.5 b four good ones give a place."""
+    folder = YEAR / "to-chuc"
+    with (folder / "reports.csv").open(encoding="utf-8") as file:
+        reports = [row | {"faulty": int(row["unit"] == "so-e")} for row in csv.DictReader(file)]
+    policy = (folder / "awards.yaml").read_text(encoding="utf-8").replace("khang: []", "khang: [phong-l]")
+    classes = cr.conclude(cr.score(cr.load(folder, reports=reports, awards=policy.encode()))).classes
+    assert (classes["so-e"], classes["phong-l"], classes["so-a"]) == ("hoan-thanh", None, "hoan-thanh-tot")
+
+    policy += "  exceptions: [{quota: hoan-thanh-xuat-sac, percent: 25, authority: UBND, because: nổi trội}]\n"
+    classes = cr.conclude(cr.score(cr.load(folder, reports=reports, awards=policy.encode()))).classes
+    assert classes["so-a"] == "hoan-thanh-xuat-sac"
 
 
 BODIES = [
@@ -187,7 +214,7 @@ def test_what_bars_from_every_class_above_the_last(kind: str) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("body", "class_"),
-    [("to-chuc-xuat-sac", "hoan-thanh-xuat-sac"), ("to-chuc-tot", "hoan-thanh-tot"), ("to-chuc-khac", "hoan-thanh"), ("to-chuc-khong-hoan-thanh", "khong-hoan-thanh")],
+    [("to-chuc-xuat-sac", "hoan-thanh-xuat-sac"), ("to-chuc-tot", "hoan-thanh-tot"), ("to-chuc-hoan-thanh", "hoan-thanh"), ("not-listed", None), ("to-chuc-khong-hoan-thanh", "khong-hoan-thanh")],
 )  # fmt: skip
 def test_a_head_with_95_points_is_rated_as_the_body(body: str, class_: str) -> None:
     """Article 20.6, for each class of the body."""
@@ -197,10 +224,10 @@ def test_a_head_with_95_points_is_rated_as_the_body(body: str, class_: str) -> N
 def rated(totals: dict[str, str], violations: str = "violations: []", groups: dict[str, str] | None = None) -> dict[str, str | None]:
     """Return the classes of people with these totals, under the policy of the folder."""
     policy = (YEAR / "cong-chuc" / "awards.yaml").read_text(encoding="utf-8")
-    named = ("dung-dau", "to-chuc-xuat-sac", "to-chuc-tot", "to-chuc-khong-hoan-thanh")
+    named = ("om-dau-thai-san", "to-chuc-hoan-thanh", "dung-dau", "to-chuc-xuat-sac", "to-chuc-tot", "to-chuc-khong-hoan-thanh")
     held = ", ".join(f"{name}: [{(groups or {}).get(name, '')}]" for name in named)
     policy = policy[: policy.index("facts:")] + f"facts:\n  {violations}\n  groups: {{{held}}}\n"
-    units = "".join(f"  - {{unit: {who}, title: {who}}}\n" for who in totals)
+    units = "".join(f"  - {{unit: {who}, title: {who}, post: chuyen-mon}}\n" for who in totals)
     reports = [{"unit": who, "agreed:2": total, "points:1": 0, "note": "thử"} for who, total in totals.items()]
     bloc = cr.load((YEAR / "cong-chuc" / "covenant.yaml").read_bytes(), registrations=f"covenant: nghi-dinh-335\nunits:\n{units}".encode(), reports=reports, awards=policy.encode())
     return dict(cr.conclude(cr.score(bloc)).classes)

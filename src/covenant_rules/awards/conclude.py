@@ -2,31 +2,32 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Set as AbstractSet
+from contextvars import copy_context
+from functools import cached_property
 from html import escape
 from typing import Any
 
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 
-from covenant_rules.awards.durable import agree
-from covenant_rules.awards.evaluate import (
-    VALUES,
-    VETOED,
-    State,
-    considered,
-    evaluate,
-    meaning,
-    required,
-)
-from covenant_rules.awards.facts import NO, Fact, Facts
-from covenant_rules.awards.quotas import Placed, Quotas
-from covenant_rules.awards.reasons import ShareFound, Verdict, check_shares, verdict
+from covenant_rules.awards.durable import Chain, installed
+from covenant_rules.awards.evaluate import VETOED, Evaluator, State, considered, meaning, required
+from covenant_rules.awards.facts import MAYBE, YES, Fact, Facts
+from covenant_rules.awards.parts import Part
+from covenant_rules.awards.quotas import Quotas
+from covenant_rules.awards.reasons import Decision, ShareFound, Verdict, check_shares
+from covenant_rules.awards.selection import Placed
 from covenant_rules.awards.words import said
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.sheet.conditions import ANY, Condition, Marked, inside
-from covenant_rules.sheet.policy import NEXT, AwardRule, ClassRule, Policy
+from covenant_rules.sheet.conditions import ANY, AllOf, Condition, Marked, inside
+from covenant_rules.sheet.policy import ALL, NEXT, AwardRule, ClassRule, Policy
+from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.arguments import expect
+from covenant_rules.text.diagnostics import Diagnostic
 from covenant_rules.text.language import environment_language
+from covenant_rules.text.semantics import undone
 
 
 @frozen
@@ -48,11 +49,13 @@ class Conflict:
 
 
 @frozen
-class Conclusions:
+class Conclusions(AddedFields):
     """What follows for a bloc-year: every decision about every unit and person, with its reasons.
 
     Attributes:
         verdicts: in the order of the decisions, then of the standings.
+        engines: who named the candidates.
+        alone: always None; programs for the first release read it.
     """
 
     policy: Policy
@@ -60,6 +63,8 @@ class Conclusions:
     verdicts: tuple[Verdict, ...]
     conflicts: tuple[Conflict, ...] = ()
     shares: tuple[ShareFound, ...] = ()
+    engines: tuple[str, ...] = field(default=(), eq=False)
+    alone: Diagnostic | None = field(default=None, eq=False)
 
     def __repr__(self) -> str:
         """Return how many awards are given, and how many decisions there are."""
@@ -97,9 +102,27 @@ class Conclusions:
         }  # fmt: skip
         return found
 
-    def of(self, who: str) -> tuple[str, ...]:
-        """Return the ids of the awards and offices that *who* gets."""
-        return tuple(award.name for award in self.awards if award.unit == who)
+    @cached_property
+    def _by_subject(self) -> Mapping[str, list[Verdict]]:
+        verdicts = defaultdict[str, list[Verdict]](list)
+        for verdict in self.verdicts:
+            verdicts[verdict.who].append(verdict)
+        return dict(verdicts)
+
+    def of(self, who: str, *, with_class: bool = False) -> tuple[str, ...]:
+        """Return the ids of the awards and offices that *who* gets; *with_class* puts their class first.
+
+        >>> import covenant_rules as cr
+        >>> conclusions = cr.conclude(cr.score(cr.load("specs/nghi-dinh-335/2026/to-chuc")))
+        >>> conclusions.of("so-a"), conclusions.of("so-a", with_class=True)
+        ((), ('hoan-thanh-xuat-sac',))
+        """
+        return tuple(
+            verdict.name
+            for sort in (("class", "award") if with_class else ("award",))
+            for verdict in self._by_subject.get(who, ())
+            if verdict.sort == sort and verdict.state is State.GIVEN
+        )
 
     def verdict(self, name: str, who: str) -> Verdict:
         """Return what was decided on the award or class *name* for *who*.
@@ -107,7 +130,7 @@ class Conclusions:
         Raises:
             KeyError: nothing was decided of that kind.
         """
-        return {(one.name, one.who): one for one in self.verdicts}[name, who]
+        return {(one.name, one.who): one for one in self._by_subject.get(who, ())}[name, who]
 
 
 def conclude(standings: Standings, policy: Policy | None = None) -> Conclusions:
@@ -125,18 +148,18 @@ def conclude(standings: Standings, policy: Policy | None = None) -> Conclusions:
         return Conclusions(Policy(standings.covenant.id, rounded=True), standings, ())
     facts = Facts.of(chosen, standings)
     quotas = Quotas(facts, _uncut(facts))
-    rules, placed = in_order(chosen), dict[tuple[Decided, str], Placed]()
-    for rule in rules:
-        for one in _decide(facts, rule, quotas):
-            placed[(rule.sort, rule.id), one.who] = one
-    found = [
-        verdict(facts, rule, who, placed.get(((rule.sort, rule.id), who)))
-        for rule in rules
-        for who in _subjects(facts, rule)
-        if facts.units[who] == who or who in (chosen.year.proposed or {}).get(rule.id, ())
-    ]
-    verdicts, shares = check_shares(chosen, found)
-    return Conclusions(chosen, standings, verdicts, tuple(_conflicts(quotas)), shares)
+    evaluator = Evaluator(facts)
+    chain = Chain(evaluator) if installed() else None
+    decisions = []
+    for rule in in_order(chosen):
+        placed = _decide(evaluator, rule, quotas)
+        if chain is not None:
+            chain.agree(rule, required(chosen, rule))
+        decisions.append(Decision(evaluator, rule, placed, copy_context()))
+    uncut_verdicts = [verdict for decision in decisions for verdict in decision.verdicts()]
+    verdicts, shares = check_shares(chosen, uncut_verdicts)
+    engines = ("reference",) if chain is None else ("durable", "reference")
+    return Conclusions(chosen, standings, verdicts, tuple(_conflicts(quotas)), shares, engines)
 
 
 def _uncut(facts: Facts) -> Facts:
@@ -146,10 +169,14 @@ def _uncut(facts: Facts) -> Facts:
     if not any(one.of is not None and one.of.kind == "class" for one in quotas):
         return facts
     classes = tuple(evolve(one, quota=None) for one in policy.classes)
-    uncut = Facts.of(evolve(policy, classes=classes), facts.standings)
-    for rule in in_order(uncut.policy):
-        if isinstance(rule, ClassRule):
-            _decide(uncut, rule, Quotas(uncut, uncut))
+    uncut = facts.under(evolve(policy, classes=classes))
+    evaluator = Evaluator(uncut)
+    rules = list(classes if undone("class-base-sees-awards") else in_order(uncut.policy))
+    while rules and not isinstance(rules[-1], ClassRule):  # no class looks at these awards
+        rules.pop()
+    uncut_quotas = Quotas(uncut, uncut)
+    for rule in rules:
+        _decide(evaluator, rule, uncut_quotas)
     return uncut
 
 
@@ -175,6 +202,7 @@ def _needs(policy: Policy, rule: ClassRule | AwardRule) -> set[Decided]:
     """Return the classes and awards that are decided before this one."""
     found = set(_asked(policy, (required(policy, rule),)))
     if isinstance(rule, ClassRule):
+        found.update(_asked(policy, (AllOf(bar.when) for bar in policy.unclassified)))
         return found | {("class", one.id) for one in policy.classes[: policy.classes.index(rule)]}
     if rule.quota is not None:
         base = rule.quota.of
@@ -195,53 +223,68 @@ def _asked(policy: Policy, when: Iterable[Condition]) -> Iterator[Decided]:
                 yield from _asked(policy, [meaning(policy, one)])
 
 
-def _subjects(facts: Facts, rule: ClassRule | AwardRule) -> list[str]:
-    """Return whom a class or an award is about: all units, or all people."""
-    people = isinstance(rule, AwardRule) and rule.to_people
-    return [who for who, unit in facts.units.items() if (who != unit) == people]
-
-
-def _decide(facts: Facts, rule: ClassRule | AwardRule, quotas: Quotas) -> tuple[Placed, ...]:
+def _decide(evaluator: Evaluator, rule: ClassRule | AwardRule, quotas: Quotas) -> dict[str, Placed]:
     """Decide a class or an award, and put what was decided on record for those that look at it."""
+    facts = evaluator.facts
+    if rule in facts.policy.classes[:1]:
+        facts.add(_unclassified(evaluator))
     award = "" if isinstance(rule, ClassRule) else rule.id
-    asked = required(facts.policy, rule)
-    states = {who: evaluate(facts, asked, who, award).state for who in _subjects(facts, rule)}
-    agree(facts, rule, asked, states)
-    placed = quotas.place(rule, states)
-    now = {one.who: one.state for one in placed}
-    found = [_result(facts, rule.sort, rule.id, who, state) for who, state in now.items()]
+    people = isinstance(rule, AwardRule) and rule.to_people
+    meets = evaluator.truth(required(facts.policy, rule), award, people=people)
+    placed = quotas.place(rule, facts.subjects(people=people), meets)
+    sure = {candidate.who for candidate in placed if candidate.state is State.GIVEN}
+    possible = sure | {candidate.who for candidate in placed if candidate.state is State.OPEN}
+    _record(facts, rule.sort, rule.id, sure, possible)
     if isinstance(rule, ClassRule):
-        found += _moved(facts, rule, now)
-    facts.add(one for one in found if one.value != NO)
-    return placed
-
-
-def _moved(facts: Facts, rule: ClassRule, now: Mapping[str, State]) -> Iterator[Fact]:
-    """Yield who falls from one class to another, and whom a veto puts into this one."""
-    policy, entering = facts.policy, considered(facts.policy, rule)
-    below = policy.below(rule)
-    for who in _subjects(facts, rule):
-        entered, placed = evaluate(facts, entering, who).state, now.get(who, State.REFUSED)
-        if below is not None and placed is not State.GIVEN:
+        below = facts.policy.below(rule)
+        if below is not None:
+            entered = evaluator.truth(considered(facts.policy, rule))
             what = "fallen" if rule.otherwise == NEXT else "class"
-            state = State.OPEN if placed is State.OPEN and entered is State.GIVEN else entered
-            yield _result(facts, what, below, who, state)
-        if policy.vetoed == rule.id:
-            yield _result(facts, "class", rule.id, who, evaluate(facts, VETOED, who).state)
+            _record(facts, what, below, entered.sure - possible, entered.possible - sure)
+        if facts.policy.vetoed == rule.id:
+            _record_vetoed(evaluator, rule)
+    return {candidate.who: candidate for candidate in placed}
 
 
-def _result(facts: Facts, what: str, name: str, who: str, state: State) -> Fact:
-    """Return that a class or an award was decided."""
-    return Fact(who, what, name, VALUES[state], said(f"has_{what}", facts.policy.title(name)))
+def _unclassified(evaluator: Evaluator) -> Iterator[Fact]:
+    """Yield whom the policy gives no class, or none yet."""
+    for rule in evaluator.facts.policy.unclassified:
+        truth = evaluator.truth(AllOf(rule.when))
+        for who in truth.possible:
+            value = YES if who in truth.sure and not rule.pending else MAYBE
+            yield Fact(who, "unclassified", rule.id, value, rule.title, rule.source or "")
+
+
+def _record_vetoed(evaluator: Evaluator, rule: ClassRule) -> None:
+    """Put those whom a veto strikes into the class *rule*, unless they are not rated at all."""
+    facts = evaluator.facts
+    vetoed = evaluator.truth(VETOED)
+    names = tuple(bar.id for bar in facts.policy.unclassified)
+    unrated = evaluator.truth(Marked("unclassified", names))
+    sure = vetoed.sure - unrated.possible
+    possible = vetoed.possible - unrated.sure - facts.numbers.bystanders
+    _record(facts, "class", rule.id, sure, possible)
+
+
+def _record(
+    facts: Facts, what: str, name: str, sure: AbstractSet[str], possible: AbstractSet[str]
+) -> None:
+    """Put on record who may have a class or an award, and who of them surely has."""
+    says = said(f"has_{what}", facts.policy.title(name))
+    facts.add(Fact(who, what, name, YES if who in sure else MAYBE, says) for who in possible)
 
 
 def _conflicts(quotas: Quotas) -> Iterator[Conflict]:
-    """Yield the awards for which more are registered than there are places."""
+    """Yield the awards for which more of one bloc are registered than there are places."""
     policy = quotas.facts.policy
-    for one in policy.awards:
-        registered = (policy.year.registered or {}).get(one.id, ())
-        if one.quota is None or one.to_people or not registered or one.quota.within is not None:
+    for award in policy.awards:
+        if award.quota is None or award.to_people or award.quota.within not in (None, ALL):
             continue
-        most = quotas.most(one)
-        if most is not None and len(registered) > most:
-            yield Conflict(one.id, registered, most)
+        part_of = quotas.division(award.quota).part_of
+        rivals = defaultdict[Part, list[str]](list)
+        for who in (policy.year.registered or {}).get(award.id, ()):
+            rivals[part_of[who]].append(who)
+        for part, registered in rivals.items():
+            most = quotas.most(award, part)
+            if most is not None and len(registered) > most:
+                yield Conflict(award.id, tuple(registered), most)

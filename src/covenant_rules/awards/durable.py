@@ -1,6 +1,6 @@
 """Candidates of classes and awards named by durable-rules, an inference engine in C: the extra `durable`.
 
-One flat fact a unit or person holds whole numbers: by how much each limit is kept. Positive rules look at
+A flat fact holds whole numbers: on which side of each limit a unit or person lies. Positive rules look at
 them, and chain forward: who meets one condition is a number of the next fact. That much of the engine was
 measured to be right. Its joins, its negation and its host, whose timers never end, are not used, and no
 word of a user reaches it.
@@ -12,28 +12,25 @@ import json
 from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from importlib import import_module
-from math import ceil, floor
 from typing import TYPE_CHECKING, Any
 
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 
-from covenant_rules.awards.evaluate import VALUES, State, evaluate, meaning, outside
+from covenant_rules.awards.evaluate import Evaluator, meaning, outside
+from covenant_rules.awards.subjects import is_read_of_the_unit
 from covenant_rules.formula.table import Band
 from covenant_rules.sheet.conditions import AllOf, AnyOf, Condition, Marked, Measured, Not, OfUnit
 from covenant_rules.sheet.policy import AwardRule, ClassRule
 from covenant_rules.text.diagnostics import InferenceError, diagnostic
 
 if TYPE_CHECKING:
-    from covenant_rules.awards.facts import Facts
     from covenant_rules.formula.interval import Interval
 
 MODULE = "durable_rules_engine"
-FAR = 2**50  # numbers of the engine have 64 bits; whatever is farther from its limit is cut
 MOST = 50  # of the rules that one fact fires at once the engine bears 64
 KEPT, BROKEN = 0, -1
-ON_RECORD = Band(low=Fraction(1))
-Column = Mapping[str, int]
-"""By unit or person by how much something is kept; below zero it is not."""
+Column = Sequence[int]
+"""For each unit, or each person, whether something is kept; below zero it is not."""
 
 
 def installed() -> bool:
@@ -45,92 +42,108 @@ def installed() -> bool:
     return True
 
 
-def agree(
-    facts: Facts, rule: ClassRule | AwardRule, asked: Condition, states: Mapping[str, State]
-) -> None:
-    """Let the engine, where it is installed, name who may meet *asked*.
-
-    Raises:
-        InferenceError: these are not the candidates of *states*, so nothing may be concluded.
-    """
-    if not installed():
-        return
-    award = "" if isinstance(rule, ClassRule) else rule.id
-    kept = Chain(facts, {who: who for who in states}, award).kept(asked)
-    named = sorted(who for who, by in kept.items() if by >= KEPT)
-    read = sorted(who for who, state in states.items() if state is not State.REFUSED)
-    if named != read:
-        durable, direct = (", ".join(one) or "—" for one in (named, read))
-        told = diagnostic("E869", name=rule.title, durable=durable, direct=direct)
-        raise InferenceError(told)
-
-
 @frozen
 class Chain:
-    """Reads conditions by rules that chain; what is open may be kept.
+    """Reads conditions by rules that chain; what is open may be kept."""
 
-    *about* says by candidate of whom the conditions are, of itself or of its unit.
-    """
+    evaluator: Evaluator
+    _columns: dict[tuple[Condition, str, bool, bool], Column] = field(factory=dict, init=False)
 
-    facts: Facts
-    about: Mapping[str, str]
-    award: str
+    def agree(self, rule: ClassRule | AwardRule, asked: Condition) -> None:
+        """Let the engine name who may meet *asked*.
 
-    def kept(self, asked: Condition, *, holds: bool = True) -> Column:
+        Raises:
+            InferenceError: the evaluator names others, so nothing may be concluded.
+        """
+        award = "" if isinstance(rule, ClassRule) else rule.id
+        people = isinstance(rule, AwardRule) and rule.to_people
+        kept = self.kept(asked, award, people=people, holds=True)
+        subjects = self.evaluator.facts.subjects(people=people)
+        named = {who for who, by in zip(subjects, kept, strict=True) if by >= KEPT}
+        read = self.evaluator.truth(asked, award, people=people).possible
+        if named != read:
+            durable, direct = (", ".join(sorted(one)) or "—" for one in (named, read))
+            told = diagnostic("E869", name=rule.title, durable=durable, direct=direct)
+            raise InferenceError(told)
+
+    def kept(self, asked: Condition, award: str, *, people: bool, holds: bool) -> Column:
         """Return of whom a condition may hold, or without *holds* may not; negation goes down to the limits."""
+        key = (asked, award, people, holds)
+        if key not in self._columns:
+            self._columns[key] = self._infer(asked, award, people=people, holds=holds)
+        return self._columns[key]
+
+    def _infer(self, asked: Condition, award: str, *, people: bool, holds: bool) -> Column:
+        facts = self.evaluator.facts
+        subjects = facts.subjects(people=people)
+        if people and is_read_of_the_unit(asked):
+            asked = OfUnit(asked)
         match asked:
             case Not(inner):
-                return self.kept(inner, holds=not holds)
+                return self.kept(inner, award, people=people, holds=not holds)
             case OfUnit(inner):
-                units = {who: self.facts.units[one] for who, one in self.about.items()}
-                return evolve(self, about=units).kept(inner, holds=holds)
+                kept = self.kept(inner, award, people=False, holds=holds)
+                by_unit = dict(zip(facts.subjects(people=False), kept, strict=True))
+                return [by_unit[facts.units[who]] for who in subjects]
             case Marked("holds" | "veto"):
-                named = meaning(self.facts.policy, asked)
-                return evolve(self, award="").kept(named, holds=holds)
+                named = meaning(facts.policy, asked, people=people)
+                return self.kept(named, "", people=people, holds=holds)
             case AllOf(parts) | AnyOf(parts):
-                columns = [self.kept(one, holds=holds) for one in parts]
-                return self._concluded(columns, every=isinstance(asked, AllOf) is holds)
-        band = asked.band if isinstance(asked, Measured) else ON_RECORD
-        values = {who: self._value(asked, one) for who, one in self.about.items()}
-        columns = [
-            # Who has no number is outside all limits.
-            {
-                who: FAR * (-1 if holds else 1) if one is None else _by(one, limit)
-                for who, one in values.items()
-            }
-            for part in ((band,) if holds else outside(band))
-            for limit in (evolve(part, high=None), evolve(part, low=None))
-            if limit.limits
-        ]
-        return self._concluded(columns, every=holds)
+                columns = [self.kept(part, award, people=people, holds=holds) for part in parts]
+                return _concluded(columns, len(subjects), every=isinstance(asked, AllOf) is holds)
+            case Measured(_, band):
+                values = facts.column(asked, award)
+                without_number = BROKEN if holds else KEPT  # it is outside all limits
+                columns = [
+                    [
+                        _by(values[who], limit) if who in values else without_number
+                        for who in subjects
+                    ]
+                    for part in ((band,) if holds else outside(band))
+                    for limit in (evolve(part, high=None), evolve(part, low=None))
+                    if limit.limits
+                ]
+                return _concluded(columns, len(subjects), every=holds)
+        recorded = self.evaluator.truth(asked, award, people=people)
+        if holds:
+            return [KEPT if who in recorded.possible else BROKEN for who in subjects]
+        return [BROKEN if who in recorded.sure else KEPT for who in subjects]
 
-    def _value(self, asked: Condition, who: str) -> Interval | None:
-        if isinstance(asked, Measured):
-            fact = self.facts.measured(asked, who, self.award)
-            return None if fact is None else fact.value
-        return VALUES[evaluate(self.facts, asked, who).state]
 
-    def _concluded(self, columns: Sequence[Column], *, every: bool) -> Column:
-        """Let the engine name those who keep every one of *columns*, or one of them."""
-        if len(columns) == 1:
-            return columns[0]
-        if len(columns) > MOST:
-            groups = [columns[n : n + MOST] for n in range(0, len(columns), MOST)]
-            return self._concluded([self._concluded(g, every=every) for g in groups], every=every)
-        tests = [{"$gte": {f"f{n}": KEPT}} for n in range(len(columns))]
-        facts = [{f"f{n}": one[who] for n, one in enumerate(columns)} for who in self.about]
-        fired = _fired([tests] if every else [[one] for one in tests], facts)
-        return {who: KEPT if n in fired else BROKEN for n, who in enumerate(self.about)}
+def _concluded(columns: Sequence[Column], count: int, *, every: bool) -> Column:
+    """Let the engine name those of *count* subjects who keep every one of *columns*, or one of them."""
+    if not columns:
+        return [KEPT if every else BROKEN] * count
+    if len(columns) == 1:
+        return columns[0]
+    if len(columns) > MOST:
+        groups = [columns[n : n + MOST] for n in range(0, len(columns), MOST)]
+        return _concluded(
+            [_concluded(group, count, every=every) for group in groups], count, every=every
+        )
+    tests = [{"$gte": {f"f{n}": KEPT}} for n in range(len(columns))]
+    rows = list(zip(*columns, strict=True))
+    distinct = list(dict.fromkeys(rows))  # subjects that are alike share one fact
+    facts = [{f"f{n}": by for n, by in enumerate(row)} for row in distinct]
+    fired = _fired([tests] if every else [[test] for test in tests], facts)
+    results = {row: KEPT if n in fired else BROKEN for n, row in enumerate(distinct)}
+    return [results[row] for row in rows]
 
 
 def _by(value: Interval, limit: Band) -> int:
-    """Return by how much a number may keep its one limit: whole, of the same sign, and 0 at the limit alone."""
+    """Return on which side of its one limit a number may lie: 1, 0 or -1, and one less if the limit is open."""
     if limit.low is not None:
-        gap, closed = None if value.high is None else value.high - limit.low, limit.with_low
+        upper = value.high
+        lower: Fraction | None = limit.low
+        closed = limit.with_low
     else:
-        assert limit.high is not None
-        gap, closed = None if value.low is None else limit.high - value.low, limit.with_high
-    return FAR if gap is None else max(-FAR, min(FAR, floor(gap) + ceil(gap))) - (not closed)
+        upper = limit.high
+        lower = value.low
+        closed = limit.with_high
+    if upper is None or lower is None:
+        return KEPT
+    gap = upper.numerator * lower.denominator - lower.numerator * upper.denominator
+    return (gap > 0) - (gap < 0) - (not closed)
 
 
 def _fired(rules: Sequence[Sequence[Any]], facts: Sequence[Mapping[str, int]]) -> set[int]:

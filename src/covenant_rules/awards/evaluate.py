@@ -6,13 +6,16 @@ condition is open where one end meets it and the other does not; nothing is gues
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Sequence
+from collections.abc import Set as AbstractSet
 from enum import StrEnum
-from typing import TYPE_CHECKING
+from functools import partial
 
-from attrs import frozen
+from attrs import field, frozen
 
-from covenant_rules.awards.facts import MAYBE, NO, YES, Fact, Facts
+from covenant_rules.awards.facts import Fact, Facts
+from covenant_rules.awards.subjects import is_read_of_the_unit, personal_part
+from covenant_rules.awards.violations import violation_key
 from covenant_rules.formula.table import Band
 from covenant_rules.sheet.conditions import (
     ANY,
@@ -26,9 +29,7 @@ from covenant_rules.sheet.conditions import (
     OfUnit,
 )
 from covenant_rules.sheet.policy import ALL, AwardRule, ClassRule, Policy
-
-if TYPE_CHECKING:
-    from covenant_rules.formula.interval import Interval
+from covenant_rules.text.semantics import undone
 
 
 class State(StrEnum):
@@ -39,55 +40,93 @@ class State(StrEnum):
     OPEN = "open"
 
 
-VALUES = {State.GIVEN: YES, State.OPEN: MAYBE, State.REFUSED: NO}
+@frozen
+class Truth:
+    """Of whom a condition holds.
+
+    Attributes:
+        sure: those of whom it holds.
+        possible: these, and those of whom it still may.
+        grounds: returns the facts by which it holds of somebody, or for want of which it does not.
+    """
+
+    sure: AbstractSet[str]
+    possible: AbstractSet[str]
+    grounds: Callable[[str], tuple[Fact, ...]]
+
+    def state(self, who: str) -> State:
+        """Return whether the condition holds of *who*."""
+        if who in self.sure:
+            return State.GIVEN
+        return State.OPEN if who in self.possible else State.REFUSED
 
 
 @frozen
-class Answer:
-    """Whether a condition holds, and the facts by which it does, or for want of which it does not."""
+class Evaluator:
+    """Evaluates each condition once, for all units or all people.
 
-    state: State
-    facts: tuple[Fact, ...] = ()
+    It may keep its answers because a condition is asked only after all that it looks at is decided.
+    """
+
+    facts: Facts
+    _truths: dict[tuple[Condition, str, bool], Truth] = field(factory=dict, init=False)
+
+    def truth(self, asked: Condition, award: str = "", *, people: bool = False) -> Truth:
+        """Return of whom a condition holds; ranks are the places for *award*."""
+        key = (asked, award, people)
+        truth = self._truths.get(key)
+        if truth is None:
+            truth = self._evaluate(asked, award, people=people)
+            self._truths[key] = truth
+        return truth
+
+    def _evaluate(self, asked: Condition, award: str, *, people: bool) -> Truth:
+        facts = self.facts
+        everybody = frozenset(facts.subjects(people=people))
+        if people and is_read_of_the_unit(asked):
+            asked = OfUnit(asked)
+        match asked:
+            case Measured():
+                return _measured(facts, asked, award, everybody)
+            case Marked("holds"):
+                return self.truth(meaning(facts.policy, asked), people=people)
+            case Marked("veto"):
+                veto = self.truth(meaning(facts.policy, asked, people=people), people=people)
+                # What does not strike is no reason for anything.
+                return Truth(
+                    veto.sure,
+                    veto.possible,
+                    lambda who: veto.grounds(who) if who in veto.possible else (),
+                )
+            case Marked():
+                return _marked(facts, asked, everybody)
+            case Held():
+                return _earlier(facts, asked, everybody)
+            case Not(inner):
+                truth = self.truth(inner, award, people=people)
+                return Truth(everybody - truth.possible, everybody - truth.sure, truth.grounds)
+            case OfUnit(inner):
+                truth = self.truth(inner, award)
+                sure = {who for who in everybody if facts.units[who] in truth.sure}
+                possible = {who for who in everybody if facts.units[who] in truth.possible}
+                return Truth(sure, possible, lambda who: truth.grounds(facts.units[who]))
+            case AllOf(parts) | AnyOf(parts):
+                join = (
+                    everybody.intersection if isinstance(asked, AllOf) else frozenset[str]().union
+                )
+                return _joined([self.truth(part, award, people=people) for part in parts], join)
 
 
-def evaluate(facts: Facts, asked: Condition, who: str, award: str = "") -> Answer:
-    """Say whether a condition holds of *who*; ranks are the places for *award*."""
-    match asked:
-        case Measured(_, band, _):
-            fact = facts.measured(asked, who, award)
-            if fact is None:
-                return Answer(State.REFUSED)
-            return Answer(_lies(fact.value, band), (fact,))
-        case Marked("holds" | "veto" as what):
-            found = evaluate(facts, meaning(facts.policy, asked), who)
-            # What does not strike is no reason for anything.
-            silent = what == "veto" and found.state is State.REFUSED
-            return Answer(State.REFUSED) if silent else found
-        case Marked(what, names):
-            return _marked(facts.on_record(who, what), names, others=what == "class")
-        case Held():
-            return _earlier(facts, asked, who)
-        case Not(inner):
-            found = evaluate(facts, inner, who, award)
-            return Answer(_OPPOSITE[found.state], found.facts)
-        case OfUnit(inner):
-            return evaluate(facts, inner, facts.units[who], award)
-        case AllOf(parts):
-            return _joined((evaluate(facts, one, who, award) for one in parts), State.REFUSED)
-        case AnyOf(parts):
-            return _joined((evaluate(facts, one, who, award) for one in parts), State.GIVEN)
+def _joined(parts: Sequence[Truth], join: Callable[..., AbstractSet[str]]) -> Truth:
+    """Join *parts*; the grounds are those of the parts that came out like the whole."""
 
+    def grounds(who: str) -> tuple[Fact, ...]:
+        deciding = (part for part in parts if part.state(who) is whole.state(who))
+        return tuple(dict.fromkeys(fact for part in deciding for fact in part.grounds(who)))
 
-_OPPOSITE = {State.GIVEN: State.REFUSED, State.REFUSED: State.GIVEN, State.OPEN: State.OPEN}
-
-
-def _joined(answers: Iterable[Answer], decisive: State) -> Answer:
-    """Join answers of which one that is *decisive* decides; those that decide are told."""
-    found = list(answers)
-    states = {one.state for one in found}
-    state = next((one for one in (decisive, State.OPEN) if one in states), _OPPOSITE[decisive])
-    told = dict.fromkeys(fact for one in found if one.state is state for fact in one.facts)
-    return Answer(state, tuple(told))
+    sure = join(*(part.sure for part in parts))
+    whole = Truth(sure, join(*(part.possible for part in parts)), grounds)
+    return whole
 
 
 def outside(band: Band) -> tuple[Band, ...]:
@@ -97,39 +136,61 @@ def outside(band: Band) -> tuple[Band, ...]:
     return tuple(one for one in (below, above) if one.limits)
 
 
-def _lies(value: Interval, band: Band) -> State:
-    if not band.meets(value):
-        return State.REFUSED
-    return State.OPEN if any(one.meets(value) for one in outside(band)) else State.GIVEN
+def _measured(facts: Facts, asked: Measured, award: str, everybody: AbstractSet[str]) -> Truth:
+    values = facts.column(asked, award)
+    possible = {who for who in values.keys() & everybody if asked.band.meets(values[who])}
+    sure = possible
+    for beyond in outside(asked.band):
+        sure = {who for who in sure if not beyond.meets(values[who])}
+    return Truth(sure, possible, partial(facts.measured, asked, award))
 
 
-def _marked(found: Sequence[Fact], names: tuple[str, ...], *, others: bool) -> Answer:
-    """Say whether something of *names* is on record; with *others*, what is there instead is told."""
-    named = [one for one in found if ANY in names or one.name in names]
-    given = tuple(one for one in named if one.value.low)
-    if given:
-        return Answer(State.GIVEN, given)
-    state = State.OPEN if any(one.value.high for one in named) else State.REFUSED
-    return Answer(state, tuple(found if others else named))
+def _marked(facts: Facts, asked: Marked, everybody: AbstractSet[str]) -> Truth:
+    """Return who has one of the names on record; of a class, the one that they have instead is a ground."""
+    spelling: Callable[[str], str] = violation_key if asked.what == "violation" else str
+    names = set(map(spelling, asked.names))
+
+    def named(who: str) -> list[Fact]:
+        recorded = facts.on_record(who, asked.what)
+        return [fact for fact in recorded if ANY in asked.names or spelling(fact.name) in names]
+
+    def grounds(who: str) -> tuple[Fact, ...]:
+        if who in sure:
+            return tuple(fact for fact in named(who) if fact.value.low)
+        return facts.on_record(who, "class") if asked.what == "class" else tuple(named(who))
+
+    listed = facts.recorded.get(asked.what, {}).keys() & everybody
+    matching = [fact for who in listed for fact in named(who)]
+    sure = {fact.who for fact in matching if fact.value.low}
+    return Truth(sure, {fact.who for fact in matching if fact.value.high}, grounds)
 
 
-def _earlier(facts: Facts, asked: Held, who: str) -> Answer:
-    """Say whether *who* had an award in the last years; this year is not among them."""
+def _earlier(facts: Facts, asked: Held, everybody: AbstractSet[str]) -> Truth:
+    """Return who had an award in the last years; this year is not among them."""
     first = facts.standings.covenant.year.first
     assert first is not None  # E889
-    had = [one for one in facts.on_record(who, "earlier") if one.name == asked.award]
-    years = [first.year - number for number in range(1, asked.years + 1)]
-    found = tuple(one for one in had if one.value.low in years)
-    enough = {one.value.low for one in found} >= set(years) if asked.every else bool(found)
-    return Answer(State.GIVEN, found) if enough else Answer(State.REFUSED, tuple(had))
+    years = set(range(first.year - asked.years, first.year))
+    needed = asked.years if asked.every else 1
+    sure = set()
+    grounds = {}
+    for who in facts.recorded.get("earlier", {}).keys() & everybody:
+        held = tuple(fact for fact in facts.on_record(who, "earlier") if fact.name == asked.award)
+        recent = tuple(fact for fact in held if fact.value.low in years)
+        if len({fact.value.low for fact in recent}) >= needed:
+            sure.add(who)
+        grounds[who] = recent if who in sure else held
+    return Truth(sure, sure, lambda who: grounds.get(who, ()))
 
 
-def meaning(policy: Policy, asked: Marked) -> Condition:
+def meaning(policy: Policy, asked: Marked, *, people: bool = False) -> Condition:
     """Return what a named condition or a veto stands for; `struck` is a veto of the sheet itself."""
     given = policy.conditions if asked.what == "holds" else policy.vetoes
     named: dict[str, Condition] = {one.id: AllOf(one.when) for one in given}
     names = (ANY, *named) if ANY in asked.names else asked.names
-    return AnyOf(tuple(named.get(name, Marked("struck", (name,))) for name in names))
+    condition = AnyOf(tuple(named.get(name, Marked("struck", (name,))) for name in names))
+    if people and asked.what == "veto" and not undone("conditions-on-people"):
+        return personal_part(policy, condition)
+    return condition
 
 
 VETOED = Marked("veto", (ANY,))

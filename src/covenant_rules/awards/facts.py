@@ -6,19 +6,16 @@ while it is open.
 
 from __future__ import annotations
 
-from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from fractions import Fraction
 from functools import cached_property
 from typing import TYPE_CHECKING
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
-from covenant_rules.awards.words import figure_text, said
-from covenant_rules.formula.interval import Interval, minimum
-from covenant_rules.scoring.evidence import BlocEvidence, value_of
-from covenant_rules.sheet.covenant import Method
-from covenant_rules.sheet.policy import ALL, Below
+from covenant_rules.awards.numbers import Numbers
+from covenant_rules.awards.words import said
+from covenant_rules.formula.interval import Interval
+from covenant_rules.sheet.policy import ALL
 
 if TYPE_CHECKING:
     from covenant_rules.scoring.scorecard import Scorecard
@@ -56,133 +53,69 @@ class Facts:
 
     Attributes:
         units: the unit of every unit and person; a unit is its own.
-        recorded: what is on record, by whom it is about and by its sort.
-        numbers: what was measured so far, by its sort and name and by whom it is about.
+        recorded: what is on record, by its sort and by whom it is about.
     """
 
     policy: Policy
     standings: Standings
     units: Mapping[str, str]
-    recorded: dict[tuple[str, str], list[Fact]] = field(factory=dict)
-    numbers: dict[tuple[str, str], Mapping[str, Fact]] = field(factory=dict)
+    numbers: Numbers
+    recorded: dict[str, dict[str, tuple[Fact, ...]]] = field(factory=dict)
 
     @classmethod
     def of(cls, policy: Policy, standings: Standings) -> Facts:
         """Return what is known before anything is decided."""
         units = {result.card.unit: result.card.unit for result in standings}
         units |= {person.person: person.unit for person in policy.year.people}
-        facts = cls(policy, standings, units)
+        facts = cls(policy, standings, units, Numbers(policy, standings))
         for result in standings:
             facts.add(_of_card(result.card))
         facts.add(_of_year(policy, list(units)))
         return facts
 
+    def under(self, policy: Policy) -> Facts:
+        """Return a copy on which *policy*, which differs only in its quotas, can be decided."""
+        recorded = {what: dict(facts) for what, facts in self.recorded.items()}
+        return evolve(self, policy=policy, recorded=recorded)
+
     def add(self, facts: Iterable[Fact]) -> None:
         """Put *facts* on record."""
-        for one in facts:
-            known = self.recorded.setdefault((one.who, one.what), [])
-            if one not in known:
-                known.append(one)
+        for fact in facts:
+            by_subject = self.recorded.setdefault(fact.what, {})
+            known = by_subject.get(fact.who, ())
+            if fact not in known:
+                by_subject[fact.who] = (*known, fact)
 
-    def on_record(self, who: str, what: str) -> list[Fact]:
+    def on_record(self, who: str, what: str) -> tuple[Fact, ...]:
         """Return what is on record of somebody, of one sort."""
-        return self.recorded.get((who, what), [])
+        return self.recorded.get(what, {}).get(who, ())
 
-    def measured(self, asked: Measured, who: str, award: str) -> Fact | None:
-        """Return the number that a condition looks at; ranks are the places for *award*.
+    def column(self, asked: Measured, award: str) -> Mapping[str, Interval]:
+        """Return the number that a condition looks at, by unit; ranks are the places for *award*."""
+        return self.numbers.column(asked.what, _name_of(asked, award))
 
-        None where there is none: a person has no points, and not every unit has a rank.
-        """
-        what, name = asked.what, award if asked.what == "rank" else asked.node or ""
-        if (what, name) not in self.numbers:
-            cards = (result.card for result in self.standings)
-            found: Iterable[Fact | None] = (self._points(card, what, name) for card in cards)
-            if what == "rank":
-                found = self._places(name)
-            elif what == "measure":
-                found = self._figures(name)
-            self.numbers[what, name] = {one.who: one for one in found if one is not None}
-        return self.numbers[what, name].get(who)
+    def measured(self, asked: Measured, award: str, who: str) -> tuple[Fact, ...]:
+        """Return the number of *who* in that column as a fact, if there is one."""
+        value = self.column(asked, award).get(who)
+        if value is None:
+            return ()
+        name = _name_of(asked, award)
+        return (Fact(who, asked.what, name, value, self.numbers.describe(who, asked.what, name)),)
+
+    def subjects(self, *, people: bool) -> list[str]:
+        """Return all people, or all units in the order of the standings."""
+        if people:
+            return [person.person for person in self.policy.year.people]
+        return list(self.results)
 
     @cached_property
     def results(self) -> Mapping[str, Result]:
         """The score and the standing of every unit."""
         return {result.card.unit: result for result in self.standings}
 
-    def _points(self, card: Scorecard, what: str, node: str) -> Fact | None:
-        """Return the points of the sheet or of one of its nodes, or their share of the standard points."""
-        covenant = self.standings.covenant
-        if what == "weakest":
-            return _weakest(card, node, {name: one.points for name, one in covenant.nodes.items()})
-        if node:
-            name, value = said("points_of", node), card.score(node).points
-            standard = covenant.nodes[node].points
-        else:
-            name, value = said("total"), card.total if self.policy.rounded else card.unrounded
-            standard = sum((one.points for one in covenant.contents), Fraction(0))
-        if what == "percent":
-            if not standard:
-                return None
-            value *= Interval.point(100 / standard)
-            return Fact(card.unit, what, node, value, said("percent", name, value))
-        how = "total_rounded" if self.policy.rounded else "total_exact"
-        says = said("number", name, value) if node else said(how, value)
-        return Fact(card.unit, what, node, value, says)
 
-    def _figures(self, name: str) -> Iterator[Fact]:
-        """Return what every unit has of a measure, reported or computed."""
-        measure = self.policy.measures[name]
-        every = BlocEvidence(self.standings.bloc, self.standings.stage)
-        for unit in every.registrations:
-            value = value_of(name, every.of(unit))
-            yield Fact(unit, "measure", name, value, figure_text(measure, value))
-
-    def _places(self, award: str) -> Iterator[Fact]:
-        """Return the places of all ranked units for an award; the empty name stands for no award.
-
-        A unit that is out keeps its points and its rank. Whether those below it move up is declared.
-        """
-        left = _out(self.policy, award)
-        ranked = [result.position for result in self.standings]
-        staying = [one.rank for one in ranked if one.rank is not None and one.unit not in left]
-        if self.standings.covenant.ranking.method is Method.DENSE:
-            staying = list(set(staying))
-        staying.sort()
-        for one in ranked:
-            if one.best is None or one.worst is None:
-                continue
-            before = Interval.of(one.best, one.worst)
-            after = Interval.of(max(1, one.best - len(left - {one.unit})), one.worst)
-            if one.rank is not None:
-                after = Interval.point(Fraction(1 + bisect_left(staying, one.rank)))
-            says = said("rank", before) if after == before else said("moved_up", before, after)
-            yield Fact(one.unit, "rank", award, after, says)
-
-
-def _weakest(card: Scorecard, level: str, standards: Mapping[str, Fraction]) -> Fact | None:
-    """Return the lowest share of the standard points among the contents or criteria that apply."""
-    scores = card.contents if level == "contents" else card.criteria
-    shares = {
-        node: score.points * Interval.point(100 / standards[node])
-        for node, score in scores.items()
-        if score.applies and standards[node]
-    }
-    if not shares:
-        return None
-    least = minimum(shares.values())
-    names = ", ".join(node for node, share in shares.items() if share.low == least.low)
-    name = said("weakest_of", said(f"weakest_{level}"), names)
-    return Fact(card.unit, "weakest", level, least, said("percent", name, least))
-
-
-def _out(policy: Policy, award: str) -> frozenset[str]:
-    """Return the units that no longer count for *award* and below which others move up."""
-    year = policy.year
-    found = [
-        *(year.withdrawn if policy.withdrawal is Below.MOVE_UP else ()),
-        *(year.disqualified if policy.disqualification is Below.MOVE_UP else ()),
-    ]
-    return frozenset(one.unit for one in found if one.from_ in (ALL, award))
+def _name_of(asked: Measured, award: str) -> str:
+    return award if asked.what == "rank" else asked.node or ""
 
 
 def _of_card(card: Scorecard) -> Iterator[Fact]:
@@ -191,6 +124,8 @@ def _of_card(card: Scorecard) -> Iterator[Fact]:
         says = card.because or said("not_classified")
         yield Fact(card.unit, "barred", ALL, YES, says)
         yield Fact(card.unit, "unclassified", "", YES, says)
+    if not card.vetoes and not card.open_vetoes:
+        return
     titles = {line.id: line.title for line in card.filled.lines}
     for line in card.vetoes:
         yield Fact(card.unit, "struck", line, YES, said("struck", titles.get(line, line)))

@@ -6,53 +6,30 @@ between the two the decision stays open.
 
 from __future__ import annotations
 
-from bisect import bisect_left, bisect_right
-from collections import Counter
+from bisect import bisect_left
+from collections import Counter, defaultdict
 from collections.abc import Hashable, Iterable, Mapping, Sequence
 from fractions import Fraction
+from functools import partial
 from typing import TYPE_CHECKING
 
 from attrs import field, frozen
 
-from covenant_rules.awards.evaluate import State
+from covenant_rules.awards.evaluate import State, Truth
+from covenant_rules.awards.parts import Division, Part, divide
+from covenant_rules.awards.selection import Candidate, Placed, select
 from covenant_rules.awards.words import said
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.rounding import round_exact
-from covenant_rules.sheet.policy import LOST, Amount, AwardRule, ClassRule, Order, Quota, Ties
+from covenant_rules.sheet.policy import LOST, Amount, AwardRule, ClassRule, Order, Quota
 from covenant_rules.text.language import Text
 
 if TYPE_CHECKING:
     from covenant_rules.awards.facts import Facts
 
-WHOLE = ""  # the only part of a quota that is not divided; of one by groups, those of no group
 STATED = ("units", "ranked", "number", "registered", "group")  # bases that no decision changes
 LAST = Interval.of(-(10**9), -(10**9))
-MOST_NAMED = (
-    10  # others that one candidate is told of: a decision about all of them stands once for each
-)
 Ends = tuple[int, int]  # at least and at most
-
-
-@frozen
-class Candidate:
-    """Somebody who may have a place; *key* decides the order, the greater the earlier.
-
-    *sure* says that it surely meets the conditions; *key* has two ends while it is not known.
-    """
-
-    who: str
-    sure: bool
-    key: Interval
-
-
-@frozen
-class Placed:
-    """What became of one candidate, and why."""
-
-    who: str
-    state: State
-    says: Text
-    change: Text
 
 
 @frozen
@@ -63,98 +40,115 @@ class Quotas:
         uncut: the facts as they would be if no class had a quota.
         unused: the places that others left to each award: how the other's quota was divided, and how
             many places each of its parts left.
-        parts: the part that everybody belongs to, by how a quota is divided.
+        divisions: the parts of each quota.
         counted: what percentages were taken of for the decision at hand, by part.
     """
 
     facts: Facts
     uncut: Facts
-    unused: dict[str, list[tuple[str, Mapping[str, Ends]]]] = field(factory=dict)
-    parts: dict[str, Mapping[str, str]] = field(factory=dict)
-    counted: dict[Hashable, tuple[Counter[str], Counter[str]]] = field(factory=dict)
+    unused: dict[str, list[tuple[Division, Mapping[Part, Ends]]]] = field(factory=dict)
+    divisions: dict[Quota, Division] = field(factory=dict)
+    counted: dict[Hashable, tuple[Counter[Part], Counter[Part]]] = field(factory=dict)
 
-    def place(self, rule: ClassRule | AwardRule, states: Mapping[str, State]) -> tuple[Placed, ...]:
-        """Return what becomes of all who meet the conditions or may; *states* says how far each does."""
+    def place(
+        self, rule: ClassRule | AwardRule, subjects: Sequence[str], meets: Truth
+    ) -> list[Placed]:
+        """Return what becomes of those of *subjects* who meet the conditions of *rule*, or may."""
         quota = rule.quota
-        possible = [who for who, state in states.items() if state is not State.REFUSED]
+        possible = [who for who in subjects if who in meets.possible]
         if quota is None:
-            free, waits = said("no_quota"), said("conditions_open")
-            return tuple(
-                Placed(who, State.GIVEN, free, free) if states[who] is State.GIVEN
-                else Placed(who, State.OPEN, waits, said("all_evidence"))
+            free = partial(_explain, "no_quota", "no_quota")
+            waits = partial(_explain, "conditions_open", "all_evidence")
+            return [
+                Placed(who, meets.state(who), free if who in meets.sure else waits)
                 for who in possible
-            )  # fmt: skip
+            ]
         self.counted.clear()
-        found: list[Placed] = []
-        left: dict[str, Ends] = {}
-        parts, listed = self._parts(quota), self._listed(rule)
-        among: dict[str, list[Candidate]] = {WHOLE: []} if _division(quota) == WHOLE else {}
+        division = self.division(quota)
+        taking_part = [who for who in subjects if who not in self.facts.numbers.bystanders]
+        unclear = {part for who in taking_part for part in division.overlaps.get(who, ())}
         # A part without any candidate has places too, and leaves them all.
-        among |= {parts[who]: [] for who in states}
+        owners = taking_part if division.within else self.facts.results
+        among: dict[Part, list[Candidate]] = {division.part_of[who]: [] for who in owners}
+        listed = self._listed(rule)
         for who in possible:
-            key = self._key(quota, who, listed)
-            among[parts[who]].append(Candidate(who, states[who] is State.GIVEN, key))
-        for part, candidates in among.items():
-            low, high = self._places(rule, quota, part, candidates)
-            placed = select(candidates, low, high, quota.ties)
-            found += placed
-            given, undecided = (
-                sum(1 for one in placed if one.state is state)
-                for state in (State.GIVEN, State.OPEN)
-            )
-            left[part] = max(0, low - given - undecided), max(0, high - given)
-        if quota.unused != LOST:
-            self.unused.setdefault(quota.unused, []).append((_division(quota), left))
-        return tuple(found)
+            candidate = Candidate(who, who in meets.sure, self._key(quota, who, listed))
+            among[division.part_of[who]].append(candidate)
 
-    def most(self, rule: AwardRule) -> int | None:
-        """Return the most places that an award has, where no decision has to be known for it."""
+        inherited = self._inherited(rule, division, among)
+        placed: list[Placed] = []
+        left: dict[Part, Ends] = dict.fromkeys(unclear, (0, len(self.facts.units)))
+        for part, candidates in among.items():
+            if part in unclear:
+                overlap = partial(_explain, "groups_overlap", "name_the_groups")
+                placed += [Placed(candidate.who, State.OPEN, overlap) for candidate in candidates]
+                continue
+            low, high = self._places(rule, quota, part, candidates)
+            low += inherited[0][part]
+            high += inherited[1][part]
+            selected = select(candidates, low, high, quota.ties)
+            placed += selected
+            states = Counter(candidate.state for candidate in selected)
+            given = states[State.GIVEN]
+            left[part] = max(0, low - given - states[State.OPEN]), max(0, high - given)
+        if quota.unused != LOST:
+            self.unused.setdefault(quota.unused, []).append((division, left))
+        return placed
+
+    def most(self, rule: AwardRule, part: Part) -> int | None:
+        """Return the most places that an award has in *part*, where no decision has to be known for it."""
         quota = rule.quota
         if quota is None or quota.amount is None:
             return None
         if quota.amount.at_most is None and (quota.of is None or quota.of.kind not in STATED):
             return None
-        return self._amount_of(rule, quota, quota.amount, WHOLE, ())[1]
+        return self._amount_of(rule, quota, quota.amount, part, ())[1]
 
-    def _parts(self, quota: Quota) -> Mapping[str, str]:
-        """Return the part of a quota that everybody belongs to, people by themselves or by their unit."""
-        division = _division(quota)
-        if division not in self.parts:
-            groups = self.facts.policy.year.groups if division == "group" else {}
-            named: dict[str, str] = {}
-            for name, members in reversed([*groups.items()]):  # of several groups the first counts
-                named |= dict.fromkeys(members, name)
-            self.parts[division] = {
-                who: unit if division == "unit" else named.get(who, named.get(unit, WHOLE))
-                for who, unit in self.facts.units.items()
-            }
-        return self.parts[division]
+    def division(self, quota: Quota) -> Division:
+        """Return how *quota* is divided."""
+        if quota not in self.divisions:
+            self.divisions[quota] = divide(self.facts, quota)
+        return self.divisions[quota]
+
+    def _inherited(
+        self, rule: ClassRule | AwardRule, division: Division, parts: Iterable[Part]
+    ) -> tuple[Counter[Part], Counter[Part]]:
+        """Return how many places other quotas left to each part, at least and at most.
+
+        A quota that is divided like the other one inherits part by part. Places that were left to no
+        part of its own may be anybody's.
+        """
+        least = Counter[Part]()
+        most = Counter[Part]()
+        spans_blocs = all(part.bloc is None for part in parts)
+        for donor, left in self.unused.get(rule.id, ()):
+            alike = (donor.within, donor.except_groups) == (division.within, division.except_groups)
+            pools = defaultdict[Part, Ends](lambda: (0, 0))
+            for vacant, (low, high) in left.items():
+                pool = Part(None if spans_blocs else vacant.bloc, vacant.name if alike else "")
+                pools[pool] = pools[pool][0] + low, pools[pool][1] + high
+            for part in parts:
+                name = part.name if alike else ""
+                if alike or not division.within:
+                    least[part] += pools[Part(part.bloc, name)][0]
+                most[part] += sum(pools[Part(bloc, name)][1] for bloc in {part.bloc, None})
+        return least, most
 
     def _places(
-        self, rule: ClassRule | AwardRule, quota: Quota, part: str, candidates: Sequence[Candidate]
+        self, rule: ClassRule | AwardRule, quota: Quota, part: Part, candidates: Sequence[Candidate]
     ) -> Ends:
-        """Return how many places a part of a quota has, with those that others left to it."""
+        """Return how many places a part of a quota has of its own."""
         if quota.amount is not None:
-            ends = [self._amount_of(rule, quota, quota.amount, part, candidates)]
-        else:
-            classes = self.facts.on_record(part, "class")
-            amounts = [quota.by_class[one.name] for one in classes]
-            ends = [self._amount_of(rule, quota, one, part, candidates) for one in amounts]
-            if not any(one.value.low for one in classes):
-                ends.append((0, 0))  # the unit may come to have no class
-        own = _division(quota)
-        low, high = min(one[0] for one in ends), max(one[1] for one in ends)
-        for division, left in self.unused.get(rule.id, ()):
-            # A quota that is divided as the other one inherits part by part. Places that were left to no
-            # part of its own may be anybody's.
-            more = [left.get(part, (0, 0))] if division == own else list(left.values())
-            if own in (WHOLE, division):
-                low += sum(least for least, _ in more)
-            high += sum(most for _, most in more)
-        return low, high
+            return self._amount_of(rule, quota, quota.amount, part, candidates)
+        classes = self.facts.on_record(part.name, "class")
+        amounts = [quota.by_class[one.name] for one in classes]
+        ends = [self._amount_of(rule, quota, one, part, candidates) for one in amounts]
+        if not any(one.value.low for one in classes):
+            ends.append((0, 0))  # the unit may come to have no class
+        return min(one[0] for one in ends), max(one[1] for one in ends)
 
     def _amount_of(
-        self, rule: ClassRule | AwardRule, quota: Quota, amount: Amount, part: str,
+        self, rule: ClassRule | AwardRule, quota: Quota, amount: Amount, part: Part,
         candidates: Sequence[Candidate],
     ) -> Ends:  # fmt: skip
         """Return how many places an amount comes to, at least and at most."""
@@ -173,7 +167,7 @@ class Quotas:
         rule: ClassRule,
         quota: Quota,
         amount: Amount,
-        part: str,
+        part: Part,
         candidates: Sequence[Candidate],
     ) -> Ends:
         """Return how many may be in a class whose base is what is left after the cut.
@@ -193,26 +187,28 @@ class Quotas:
             )
 
         low, high = (
-            next((taken for taken in range(count, 0, -1) if fits(taken, beside)), 0)
+            # One more taken raises the limit by one at most, so all that fit come first.
+            bisect_left(range(1, count + 1), 1, key=lambda taken: not fits(taken, beside))
             for beside in self._members(self.uncut, "class", others, quota, part)
         )
         return (low if all(one.sure for one in candidates) else 0), high
 
     def _members(
-        self, facts: Facts, what: str, names: Iterable[str], quota: Quota, part: str
+        self, facts: Facts, what: str, names: Iterable[str], quota: Quota, part: Part
     ) -> Ends:
         """Return how many of a part of a quota have one of the classes or awards *names*."""
-        key = _division(quota), facts is self.uncut, what, tuple(names)
+        key = quota, facts is self.uncut, what, tuple(names)
         if key not in self.counted:
-            parts = self._parts(quota)
-            sure, maybe = self.counted[key] = Counter[str](), Counter[str]()
-            for who in facts.units:
-                found = [one.value.low for one in facts.on_record(who, what) if one.name in names]
-                sure[parts[who]] += any(found)
-                maybe[parts[who]] += bool(found)
+            parts = self.division(quota).part_of
+            sure, maybe = self.counted[key] = Counter[Part](), Counter[Part]()
+            for who, recorded in facts.recorded.get(what, {}).items():
+                found = [one.value.low for one in recorded if one.name in names]
+                if found:
+                    sure[parts[who]] += any(found)
+                    maybe[parts[who]] += 1
         return _of_part(self.counted[key], part)
 
-    def _base(self, quota: Quota, part: str, candidates: Sequence[Candidate]) -> Ends:
+    def _base(self, quota: Quota, part: Part, candidates: Sequence[Candidate]) -> Ends:
         """Return how many there are of what a percentage is taken of."""
         base, year = quota.of, self.facts.policy.year
         assert base is not None
@@ -224,9 +220,9 @@ class Quotas:
             case "class" | "award" as what:
                 facts = self.uncut if what == "class" and not quota.after else self.facts
                 return self._members(facts, what, base.names, quota, part)
-        key = _division(quota), base
+        key = quota, base
         if key not in self.counted:
-            parts, results = self._parts(quota), self.facts.results
+            parts, results = self.division(quota).part_of, self.facts.results
             names = {
                 "units": results,
                 "ranked": [unit for unit, one in results.items() if one.position.best is not None],
@@ -237,8 +233,8 @@ class Quotas:
                 ],
                 "staff": year.staff,
             }[base.kind]
-            members = Counter[str]()
-            for who in {*names}:
+            members = Counter[Part]()
+            for who in {*names} - self.facts.numbers.bystanders:
                 members[parts[who]] += year.staff[who] if base.kind == "staff" else 1
             self.counted[key] = members, members
         return _of_part(self.counted[key], part)
@@ -269,12 +265,11 @@ class Quotas:
                 return LAST if best is None or worst is None else Interval.of(-worst, -best)
 
 
-def _division(quota: Quota) -> str:
-    """Return what each part of a quota is for; an amount by class is for each unit, which has a class."""
-    return "unit" if quota.by_class else quota.within or WHOLE
+def _explain(reason: str, change: str) -> tuple[Text, Text]:
+    return said(reason), said(change)
 
 
-def _of_part(counted: tuple[Counter[str], Counter[str]], part: str) -> Ends:
+def _of_part(counted: tuple[Counter[Part], Counter[Part]], part: Part) -> Ends:
     return counted[0][part], counted[1][part]
 
 
@@ -283,49 +278,3 @@ def _share(quota: Quota, amount: Amount, count: int) -> int:
     assert amount.percent is not None
     assert quota.rounding is not None
     return max(int(round_exact(amount.percent * count / 100, 0, quota.rounding)), quota.at_least)
-
-
-def select(candidates: Sequence[Candidate], low: int, high: int, ties: Ties) -> tuple[Placed, ...]:
-    """Return what becomes of each of *candidates* where there are *low* to *high* places."""
-    settled = low == high and all(one.sure and one.key.exact is not None for one in candidates)
-    lows = sorted(one.key.low for one in candidates if one.sure and one.key.low is not None)
-    highs = sorted(one.key.high for one in candidates if one.key.high is not None)
-    order = sorted(candidates, key=_at_best, reverse=True)
-    found = []
-    for one in candidates:
-        ahead = 0 if one.key.high is None else len(lows) - bisect_right(lows, one.key.high)
-        behind = 0 if one.key.low is None else bisect_left(highs, one.key.low)
-        # Whoever is not surely behind stands first in the order, this one among them.
-        maybe = len(order) - behind
-        names = [other.who for other in order[: min(maybe, MOST_NAMED + 1)] if other is not one]
-        others = Text.same(", ".join(names[:MOST_NAMED]))
-        if maybe - 1 > MOST_NAMED:
-            others = said("others", others, maybe - 1 - MOST_NAMED)
-        found.append(
-            _placed(one, (ahead, maybe - 1), others, (low, high), ties if settled else None)
-        )
-    return tuple(found)
-
-
-def _at_best(one: Candidate) -> tuple[bool, Fraction]:
-    return one.key.high is None, one.key.high or Fraction(0)
-
-
-def _placed(one: Candidate, others: Ends, named: Text, places: Ends, ties: Ties | None) -> Placed:
-    """Return what becomes of one candidate; *others* are ahead surely, and maybe.
-
-    Without *ties* something is still open.
-    """
-    (ahead, maybe), (low, high), first = others, places, said("be_first", places[1])
-    if not high:
-        return Placed(one.who, State.REFUSED, said("no_place"), said("larger_base"))
-    if ahead >= high:
-        return Placed(one.who, State.REFUSED, said("full", high, named), first)
-    if one.sure and maybe < low:
-        return Placed(one.who, State.GIVEN, said("within_quota", high), first)
-    if ties is None:
-        return Placed(one.who, State.OPEN, said("order_open", high), said("others_needed"))
-    return Placed(one.who, _TIES[ties], said(f"equal_{ties}", high, named), said("be_ahead"))
-
-
-_TIES = {Ties.ALL: State.GIVEN, Ties.NONE: State.REFUSED, Ties.UNDECIDED: State.OPEN}

@@ -2,19 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextvars import Context
+from functools import partial
 from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
-from covenant_rules.awards.evaluate import VETOED, State, considered, evaluate
-from covenant_rules.awards.facts import Fact, Facts
+from covenant_rules.awards.evaluate import VETOED, Evaluator, State, considered
+from covenant_rules.awards.facts import Fact
 from covenant_rules.awards.words import condition_text, said
-from covenant_rules.sheet.conditions import Condition, Measured
+from covenant_rules.sheet.conditions import Condition, Marked, Measured
 from covenant_rules.sheet.policy import ALL, AwardRule, ClassRule, Missed, Policy, ShareRule
+from covenant_rules.text.semantics import undone
 
 if TYPE_CHECKING:
-    from covenant_rules.awards.quotas import Placed
+    from covenant_rules.awards.selection import Placed
     from covenant_rules.text.language import Text
 
 
@@ -28,8 +31,25 @@ class Reason:
     change: Text | None = None
 
 
+class _ReasonsOnDemand:
+    """Fills the field `reasons` when it is first read: their words cost far more than the decision."""
+
+    __slots__ = ("_explain",)
+
+    def _defer(self, explain: Callable[[], tuple[Reason, ...]]) -> None:
+        object.__setattr__(self, "_explain", explain)
+        object.__delattr__(self, "reasons")
+
+    if not TYPE_CHECKING:  # a type checker would accept every misspelt attribute
+
+        def __getattr__(self, name: str) -> object:
+            if name == "reasons":
+                object.__setattr__(self, name, self._explain())
+            return object.__getattribute__(self, name)
+
+
 @frozen
-class Verdict:
+class Verdict(_ReasonsOnDemand):
     """What was decided about one unit or person, with every reason.
 
     *sort* is `class` or `award`. Reasons of an award that is given are all met; one that is refused has
@@ -54,74 +74,105 @@ class Verdict:
         return tuple(one for one in self.reasons if one.state is State.REFUSED)
 
 
-def verdict(facts: Facts, rule: ClassRule | AwardRule, who: str, placed: Placed | None) -> Verdict:
-    """Return the decision about *who*, with its reasons; *placed* is what its quota made of it."""
-    source = rule.source or facts.policy.source
-    if isinstance(rule, ClassRule):
-        values = [one.value for one in facts.on_record(who, "class") if one.name == rule.id]
-        given = any(value.low for value in values)
-        state = State.GIVEN if given else State.OPEN if values else State.REFUSED
-        reasons = tuple(_of_class(facts, rule, who, placed, state))
-        return Verdict("class", rule.id, who, state, reasons, source)
-    state = State.REFUSED if placed is None else placed.state
-    return Verdict("award", rule.id, who, state, tuple(_of_award(facts, rule, who, placed)), source)
+@frozen
+class Decision:
+    """One class or award after everything is decided.
 
+    Attributes:
+        placed: what the quota made of each candidate.
+        context: the one in which it was decided, which holds the semantics of a replayed record.
+    """
 
-def _of_class(
-    facts: Facts, rule: ClassRule, who: str, placed: Placed | None, state: State
-) -> Iterator[Reason]:
-    yield from _vetoed(facts, who, given=state is State.GIVEN)
-    yield from _barred(facts.on_record(who, "unclassified"))
-    points = evaluate(facts, Measured("points", rule.points), who).facts
-    entered = evaluate(facts, considered(facts.policy, rule), who).state
-    if state is State.GIVEN and entered is State.REFUSED:
-        yield Reason(said("put_down"), State.GIVEN, points)
-        return
-    band = condition_text(facts.policy, Measured("points", rule.points))
-    yield Reason(band, entered, points, None if entered is State.GIVEN else band)
-    if entered is not State.REFUSED:
-        yield from (_reason(facts, one, who, "") for one in rule.asks)
-        yield from _quota(placed)
+    evaluator: Evaluator
+    rule: ClassRule | AwardRule
+    placed: Mapping[str, Placed]
+    context: Context
 
+    def verdicts(self) -> Iterator[Verdict]:
+        """Yield the verdict on every unit, or on every person who is proposed."""
+        rule = self.rule
+        facts = self.evaluator.facts
+        subjects = facts.subjects(people=self._to_people)
+        if self._to_people:
+            proposed = set((facts.policy.year.proposed or {}).get(rule.id, ()))
+            subjects = [who for who in subjects if who in proposed]
+        states = {who: placed.state for who, placed in self.placed.items()}
+        if isinstance(rule, ClassRule):  # a veto, or a class above, may have put somebody here
+            members = self.evaluator.truth(Marked("class", (rule.id,)))
+            states = {who: members.state(who) for who in members.possible}
+        source = rule.source or facts.policy.source
+        explain = self._reasons
+        for who in subjects:
+            state = states.get(who, State.REFUSED)
+            verdict = Verdict(rule.sort, rule.id, who, state, (), source)
+            verdict._defer(partial(explain, who, state))  # noqa: SLF001
+            yield verdict
 
-def _of_award(facts: Facts, rule: AwardRule, who: str, placed: Placed | None) -> Iterator[Reason]:
-    yield from _vetoed(facts, who, given=False)
-    barred = facts.on_record(who, "barred")
-    yield from _barred([one for one in barred if one.name in (ALL, rule.id)])
-    if rule.to_people:
-        proposed = (one for one in facts.on_record(who, "proposed") if one.name == rule.id)
-        yield Reason(said("was_proposed"), State.GIVEN, tuple(proposed))
-    yield from (_reason(facts, one, who, rule.id) for one in rule.when)
-    yield from _quota(placed)
+    @property
+    def _to_people(self) -> bool:
+        return isinstance(self.rule, AwardRule) and self.rule.to_people
 
+    def _reasons(self, who: str, state: State) -> tuple[Reason, ...]:
+        run = self.context.copy().run
+        if isinstance(self.rule, ClassRule):
+            return run(tuple, self._of_class(self.rule, who, state))
+        return run(tuple, self._of_award(self.rule, who))
 
-def _vetoed(facts: Facts, who: str, *, given: bool) -> Iterator[Reason]:
-    """Yield the veto that strikes or may; *given* says that it is why somebody is in a class."""
-    found = evaluate(facts, VETOED, who)
-    if found.state is State.REFUSED:
-        return
-    if given:
-        yield Reason(said("vetoed"), State.GIVEN, found.facts)
-        return
-    change = said("not_vetoed")
-    state = State.OPEN if found.state is State.OPEN else State.REFUSED
-    yield Reason(change, state, found.facts, change)
+    def _of_class(self, rule: ClassRule, who: str, state: State) -> Iterator[Reason]:
+        facts = self.evaluator.facts
+        yield from self._vetoed(who, given=state is State.GIVEN)
+        yield from _barred(facts.on_record(who, "unclassified"))
+        points = facts.measured(Measured("points", rule.points), "", who)
+        entered = self.evaluator.truth(considered(facts.policy, rule)).state(who)
+        if state is State.GIVEN and entered is State.REFUSED:
+            yield Reason(said("put_down"), State.GIVEN, points)
+            return
+        band = condition_text(facts.policy, Measured("points", rule.points))
+        yield Reason(band, entered, points, None if entered is State.GIVEN else band)
+        if entered is not State.REFUSED:
+            yield from (self._condition(asked, who, "") for asked in rule.asks)
+            yield from self._quota(who)
+
+    def _of_award(self, rule: AwardRule, who: str) -> Iterator[Reason]:
+        facts = self.evaluator.facts
+        yield from self._vetoed(who, given=False)
+        barred = facts.on_record(who, "barred")
+        yield from _barred([fact for fact in barred if fact.name in (ALL, rule.id)])
+        if rule.to_people:
+            proposed = (fact for fact in facts.on_record(who, "proposed") if fact.name == rule.id)
+            yield Reason(said("was_proposed"), State.GIVEN, tuple(proposed))
+        yield from (self._condition(asked, who, rule.id) for asked in rule.when)
+        yield from self._quota(who)
+
+    def _vetoed(self, who: str, *, given: bool) -> Iterator[Reason]:
+        """Yield the veto that strikes or may; *given* says that it is why somebody is in a class."""
+        vetoed = self.evaluator.truth(VETOED, people=self._to_people)
+        if who not in vetoed.possible:
+            return
+        if given:
+            yield Reason(said("vetoed"), State.GIVEN, vetoed.grounds(who))
+            return
+        change = said("not_vetoed")
+        state = State.REFUSED if who in vetoed.sure else State.OPEN
+        yield Reason(change, state, vetoed.grounds(who), change)
+
+    def _condition(self, asked: Condition, who: str, award: str) -> Reason:
+        truth = self.evaluator.truth(asked, award, people=self._to_people)
+        says = condition_text(self.evaluator.facts.policy, asked)
+        change = None if who in truth.sure else said("needed", says)
+        return Reason(says, truth.state(who), truth.grounds(who), change)
+
+    def _quota(self, who: str) -> Iterator[Reason]:
+        placed = self.placed.get(who)
+        if placed is not None:
+            says, change = placed.explain()
+            yield Reason(says, placed.state, (), None if placed.state is State.GIVEN else change)
 
 
 def _barred(facts: Sequence[Fact]) -> Iterator[Reason]:
-    yield from (Reason(one.says, State.REFUSED, (one,), said("stands")) for one in facts)
-
-
-def _reason(facts: Facts, asked: Condition, who: str, award: str) -> Reason:
-    found, says = evaluate(facts, asked, who, award), condition_text(facts.policy, asked)
-    change = None if found.state is State.GIVEN else said("needed", says)
-    return Reason(says, found.state, found.facts, change)
-
-
-def _quota(placed: Placed | None) -> Iterator[Reason]:
-    if placed is not None:
-        change = None if placed.state is State.GIVEN else placed.change
-        yield Reason(placed.says, placed.state, (), change)
+    for fact in facts:
+        state = State.REFUSED if fact.value.low else State.OPEN
+        yield Reason(fact.says, state, (fact,), said("stands"))
 
 
 @frozen
@@ -141,14 +192,10 @@ def check_shares(
     kept, found = tuple(verdicts), []
     leaders: set[str] = {person.person for person in policy.year.people if person.leader}
     for rule in policy.shares:
-        share = _share(rule, kept, leaders)
-        while rule.missed is Missed.CUT and share.state is State.REFUSED:
-            last = [one.who for one in _awarded(rule, kept, State.GIVEN) if one.who in leaders][-1:]
-            if not last:
-                break
-            kept = _without(rule, kept, last[0])
-            share = _share(rule, kept, leaders)
-        found.append(share)
+        if rule.missed is Missed.CUT:
+            giving_way = _giving_way(rule, kept, leaders)
+            kept = tuple(_after_cut(rule, verdict, giving_way) for verdict in kept)
+        found.append(_share(rule, kept, leaders))
     return kept, tuple(found)
 
 
@@ -167,13 +214,33 @@ def _share(rule: ShareRule, verdicts: Sequence[Verdict], leaders: set[str]) -> S
     return ShareFound(rule, part, whole, state)
 
 
-def _without(rule: ShareRule, verdicts: Sequence[Verdict], who: str) -> tuple[Verdict, ...]:
-    """Return the verdicts after *who* gave way in every award of the share."""
-    says = said("gives_way", rule.title)
-    reason, awarded = Reason(says, State.REFUSED, (), says), _awarded(rule, verdicts, State.GIVEN)
-    return tuple(
-        evolve(one, state=State.REFUSED, reasons=(*one.reasons, reason))
-        if one.who == who and one in awarded
-        else one
-        for one in verdicts
-    )
+def _giving_way(
+    rule: ShareRule, verdicts: Sequence[Verdict], leaders: set[str]
+) -> dict[str, State]:
+    """Return the leaders who give way to the share (refused), or still may (open); the last go first."""
+    given = [verdict.who for verdict in _awarded(rule, verdicts, State.GIVEN)]
+    undecided = {verdict.who for verdict in _awarded(rule, verdicts, State.OPEN)}
+    fewest = len(set(given) - leaders)
+    most = len({*given, *undecided} - leaders)
+    # A leader with several awards stands where the last of them does.
+    order = [who for who in dict.fromkeys(reversed(given)) if who in leaders][::-1]
+    newcomers = len(undecided & leaders)
+    movers = len(undecided.intersection(order))  # one more award would move them back
+    is_replay = undone("share-cut-stays-open")
+    states = {}
+    for place, who in enumerate(order, start=1):
+        earliest = place if is_replay else max(1, place - movers)
+        latest = (len(order) if who in undecided else place) + newcomers
+        if not rule.non_leaders.met(most, most + earliest):
+            states[who] = State.REFUSED
+        elif not rule.non_leaders.met(fewest, fewest + latest) and not is_replay:
+            states[who] = State.OPEN
+    return states
+
+
+def _after_cut(rule: ShareRule, verdict: Verdict, giving_way: Mapping[str, State]) -> Verdict:
+    state = giving_way.get(verdict.who)
+    if state is None or verdict.name not in rule.of or verdict.state is not State.GIVEN:
+        return verdict
+    says = said("gives_way" if state is State.REFUSED else "may_give_way", rule.title)
+    return evolve(verdict, state=state, reasons=(*verdict.reasons, Reason(says, state, (), says)))

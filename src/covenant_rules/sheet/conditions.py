@@ -11,6 +11,9 @@ if TYPE_CHECKING:
     from covenant_rules.formula.table import Band
 
 ANY = "any"
+# `late@:sum` is the measure `late` summed over the periods; no id of a period has a colon.
+OVER_THE_YEAR = "@:"
+WAYS_OVER_THE_YEAR = ("sum", "mean", "minimum", "maximum")
 
 
 @frozen
@@ -18,7 +21,7 @@ class Measured:
     """A number of the subject lies in a band.
 
     *what* is `rank`, `points`, `percent` (of the standard points), `weakest` (the lowest per cent
-    among all `contents` or `criteria`) or `measure`; *node* a content, a criterion or a measure, or None
+    among all `contents` or `criteria`), `months` or `measure`; *node* a content, a criterion or a measure, or None
     for the sheet.
     """
 

@@ -20,6 +20,7 @@ from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.table import Band
 from covenant_rules.sheet.conditions import Condition, Measured
 from covenant_rules.sheet.covenant import Id, Stated, Whole
+from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import SpecError, diagnostic
 from covenant_rules.text.language import Text, word
 
@@ -40,6 +41,7 @@ class Denominator(StrEnum):
     MEMBERS = "members"
     PRESENT = "present"
     PRESENT_AND_WRITTEN = "present_and_written"
+    VALID = "valid"  # the papers handed in or sent, without the spoilt ones
 
 
 class Manner(StrEnum):
@@ -108,12 +110,21 @@ class Ballot:
             Denominator.MEMBERS: self.members,
             Denominator.PRESENT: count.present or 0,
             Denominator.PRESENT_AND_WRITTEN: (count.present or 0) + count.written,
+            Denominator.VALID: (count.present or 0) + count.written - count.spoilt,
         }[of or self.denominator]
+
+    def voters(self, count: Count) -> int:
+        """Return how many papers were cast that this ballot counts, spoilt ones included."""
+        if self.denominator is Denominator.PRESENT:
+            return count.present or 0
+        return (count.present or 0) + count.written
 
     def passed(self, count: Count, votes: int) -> bool:
         """Say whether so many *votes* pass, in a meeting that is valid."""
         share, counts = self.quorum.share, self.quorum.counts
         valid = counts is None or share.met(self.whole(count, counts), self.members)
+        if count.spoilt and not votes:  # of no valid paper at all, no vote would be every share
+            return False
         return valid and self.passes.met(votes, self.whole(count))
 
     def impossible(self, count: Count) -> Iterator[tuple[tuple[str, ...], int, int]]:
@@ -126,9 +137,10 @@ class Ballot:
                 yield ("present",), present, self.members
             else:
                 yield ("written",), written, self.members - present
-        voters = present + written
-        if self.denominator is Denominator.PRESENT:
-            voters = present
+        if count.spoilt > self.voters(count):
+            yield ("spoilt",), count.spoilt, self.voters(count)
+            return
+        voters = self.voters(count) - count.spoilt
         for who, votes in (count.votes or {}).items():
             if votes > voters:
                 yield ("votes", who), votes, voters
@@ -195,14 +207,15 @@ class Counted(StrEnum):
 
 
 @frozen
-class Quota:
+class Quota(AddedFields):
     """How many may have an award or a class, and who: a number, a percentage, or an amount by class.
 
     Attributes:
         of, rounding: of what a percentage is taken, and how the result becomes whole.
         at_least: so many in any case, where a rule grants that.
         exception: the most that a stated decision may raise the amount to.
-        within: `group` or `unit` where each has a quota of its own.
+        within: `group` or `unit` where each has a quota of its own; `all` where several blocs share one.
+        except_groups: groups that are mere labels, and have no quota of their own.
         unused: `lost`, or the award that inherits what is not used.
     """
 
@@ -219,6 +232,7 @@ class Quota:
     ballot: BallotId | None = None
     within: Annotated[str, "within"] | None = None
     exception: Amount | None = None
+    except_groups: tuple[Annotated[str, "group"], ...] = ()
 
     @property
     def amount(self) -> Amount | None:
@@ -311,6 +325,13 @@ class Named:
     source: str | None = None
 
 
+@frozen
+class Unclassified(Named):
+    """Who gets no class; with *pending*, whose class stays open as long as the conditions hold."""
+
+    pending: bool = False
+
+
 class Compare(StrEnum):
     """Which total the limits are held against."""
 
@@ -358,7 +379,7 @@ class Violation:
     """Something that a unit or a person did."""
 
     unit: Who
-    kind: Annotated[Id, "violation"]
+    kind: str
     note: str = ""
     source: str = ""
 
@@ -394,7 +415,7 @@ class Person:
 
 
 @frozen
-class Count:
+class Count(AddedFields):
     """The result of a ballot: votes by candidate, or who passed where a document prints no counts."""
 
     present: Whole | None = None
@@ -403,6 +424,7 @@ class Count:
     stated: tuple[Who, ...] = ()
     illustrative: bool = False
     source: str = ""
+    spoilt: Whole = Whole(0)  # noqa: RUF009  (a number)
 
 
 @frozen
@@ -441,7 +463,7 @@ class Year:
 
 
 @frozen
-class Policy:
+class Policy(AddedFields):
     """A whole `awards.yaml`.
 
     Attributes:
@@ -467,6 +489,7 @@ class Policy:
     measures: Mapping[str, Measure] = field(factory=dict, hash=False)
     source: str | None = None
     digest: str = ""
+    unclassified: tuple[Unclassified, ...] = ()
 
     @property
     def ballot(self) -> Mapping[str, Ballot]:

@@ -14,6 +14,7 @@ classes:
     when:                              # 8.1
       - measure: {of: done_share, is: 100}
       - measure: {of: late_share, is: 0}
+      - measure: {of: faulty, is: 0}
       - measure: {of: beyond_share, is: ">= 30"}
       - measure: {of: failing, is: 0}
       - measure: {of: amended, is: yes}
@@ -22,7 +23,7 @@ classes:
   - id: hoan-thanh-tot
     title: {vi: Hoàn thành tốt nhiệm vụ, en: Good}
     points: "70 ..< 90"
-    when: [{measure: {of: done_share, is: 100}}, {measure: {of: late_share, is: 0}}]   # 8.2
+    when: [{measure: {of: done_share, is: 100}}, {measure: {of: late_share, is: 0}}, {measure: {of: faulty, is: 0}}]   # 8.2
     otherwise: next
   - id: hoan-thanh
     title: {vi: Hoàn thành nhiệm vụ, en: Completed}
@@ -33,6 +34,11 @@ classes:
 vetoes:
   - {id: sai-pham, title: {vi: "Kết luận sai phạm trong công tác cán bộ, mất đoàn kết (8.4 a)", en: Misconduct was concluded}, when: [{violation: sai-pham}]}
   - {id: duoi-70, title: {vi: Hoàn thành dưới 70 % nhiệm vụ (8.4 b), en: Fewer than 70 % of the tasks}, when: [{measure: {of: done_share, is: "< 70"}}]}
+unclassified:
+  - id: bat-kha-khang
+    title: {vi: "Có lý do bất khả kháng, cấp có thẩm quyền xếp loại (8.4 b)", en: "Force majeure: the authority gives the class (8.4 b)"}
+    when: [{group: bat-kha-khang}, {veto: duoi-70}, {not: {veto: sai-pham}}]
 facts:
   illustrative: true
   violations: [{unit: chi-cuc-n, kind: sai-pham, note: minh họa}]
+  groups: {bat-kha-khang: []}

@@ -92,6 +92,7 @@ def _total(nodes: Iterable[Content] | Iterable[Criterion]) -> Fraction:
 
 def check_measures(covenant: Covenant, used: set[str], problems: Problems) -> None:
     """Name declared measures that neither a line nor a condition looks at (W301)."""
+    used = {name.partition("@")[0] for name in used}  # a condition names a measure with its period
     for name in (*covenant.measures, *covenant.computed):
         if ("measures", name) in problems.places.values and name not in used:
             problems.add("W301", ("measures", name), key=True, measure=name)

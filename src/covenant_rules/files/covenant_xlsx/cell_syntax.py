@@ -28,7 +28,7 @@ NAMES = ("merged_from", "registered")
 """Those whose cells hold names with commas between them."""
 OWN_WORDS = ("id", "title.vi", "title.en", "title", "source", "note", "because", "authority")
 SHALLOW = ("with", "from")  # below their keys stand names that people gave
-_COUNT = ("present", "written", "votes", "stated", "illustrative", "source")  # of a ballot
+_COUNT = ("present", "written", "spoilt", "votes", "stated", "illustrative", "source")  # of a ballot
 _LINE = re.compile(r"(.+?)\s*:\s*(.+)")
 _BAND = re.compile(r"(.+?)\s*:\s*([^:]+|[{\[].+)")  # what comes before the points may have a colon
 _LIMIT = re.compile(r"(:\s*)([<>][^,}\]]*)")
@@ -243,7 +243,7 @@ def facts_from_lines(section: str, value: Any) -> Any:
     if section == "violations" and isinstance(value, dict):
         done = ((unit, what) for unit, kinds in value.items() for what in re.split("[,;] *", kinds))
         return [
-            {"unit": unit, "kind": id_of(what), **({"note": what} if id_of(what) != what else {})}
+            {"unit": unit, "kind": id_of(what) or what, **({"note": what} if id_of(what) != what else {})}
             for unit, what in done
         ]
     return value

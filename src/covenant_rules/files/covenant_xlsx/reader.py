@@ -75,7 +75,7 @@ KINDS: Sequence[tuple[int, str]] = (
 
 RESULTS: Mapping[str, str | None] = {
     "classes": None, "awards": "registered", "elections": None, "ballots": "ballots", "vetoes": None,
-    "conditions": None, "reports": "reports", "shares": None,
+    "conditions": None, "reports": "reports", "shares": None, "unclassified": None,
 }  # fmt: skip
 """The sections of `awards.yaml`, which are the kinds of rows about awards, and which facts stand in such a row."""
 ELECTED: Mapping[str, str] = {"quota.at_most": "seats", "quota.ties": "ties"}

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from graphlib import CycleError, TopologicalSorter
 from hashlib import sha256
@@ -13,17 +13,19 @@ from typing import TYPE_CHECKING, Annotated, Any, get_args, get_origin
 import attrs
 from attrs import evolve, frozen
 
-from covenant_rules.awards.words import band_text, condition_text
+from covenant_rules.awards.words import band_text, condition_text, said
 from covenant_rules.files.covenant.shapes import keys, made, structure
+from covenant_rules.files.policy import plausibility
 from covenant_rules.files.policy.class_coverage import gaps
 from covenant_rules.files.policy.shapes import KINDS, AwardsShape, ElectionShape, awards_hooks
 from covenant_rules.files.tabular.plausibility import MOSTLY
-from covenant_rules.formula.quantity import ANY, Measure, Quantity, Unit
+from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.quantity import ANY, IN_WORDS, Measure, Quantity, Unit
 from covenant_rules.formula.rounding import round_exact
 from covenant_rules.formula.table import Band, Row, Table, coverage
 from covenant_rules.scoring.scorecard import reach
 from covenant_rules.sheet import conditions
-from covenant_rules.sheet.bloc import every_measure
+from covenant_rules.sheet.bloc import FACTS, every_measure
 from covenant_rules.sheet.covenant import Effect
 from covenant_rules.sheet.policy import (
     ALL,
@@ -40,6 +42,7 @@ from covenant_rules.sheet.policy import (
     Policy,
     Quota,
     Share,
+    To,
     Year,
 )
 from covenant_rules.sheet.switches import at_period
@@ -57,6 +60,7 @@ Rule = ClassRule | AwardRule | ElectionShape | Named
 # What the rules of each section decide, and what else a file defines.
 DECIDED = {
     "classes": "class", "vetoes": "veto", "conditions": "condition", "awards": "award", "elections": "award",
+    "unclassified": "unclassified",
 }  # fmt: skip
 DEFINED = {**DECIDED, "ballots": "ballot", "reports": "report"}
 # What names stand for that are marked, or stand in a condition, as another sort.
@@ -90,10 +94,15 @@ def policy(document: Document, bloc: Bloc, problems: Problems) -> Policy | None:
     )
     asked = tuple(_asked(evolve(shape, facts=None), AwardsShape, ()))
     measures = _measures(bloc)
-    named = {one.name for one in asked if one.sort == "measure"} & measures.keys()
-    found = evolve(found, measures=FrozenDict({name: measures[name] for name in named}))
+    named = [one.name for one in asked if one.sort == "measure"]
+    found = evolve(found, measures=FrozenDict(dict(_asked_measures(named, measures, bloc))))
+    if found.year.violations:
+        kinds = {name.name for name in asked if name.sort == "violation"}
+        violations = tuple(plausibility.real_violations(found.year.violations, kinds, problems))
+        found = evolve(found, year=evolve(found.year, violations=violations))
     checks = _Checks(shape, found, bloc, problems, asked, measures)
     checks.names()
+    checks.figures()
     checks.stated()
     checks.answered()
     checks.quotas()
@@ -102,6 +111,8 @@ def policy(document: Document, bloc: Bloc, problems: Problems) -> Policy | None:
     checks.circles()
     checks.classes()
     errors = [one for one in problems.found[before:] if one.code.startswith("E")]
+    if not errors:
+        checks.plausible()
     digest = f"sha256:{sha256(document.text.encode()).hexdigest()}"
     return None if errors else evolve(found, digest=digest)
 
@@ -125,7 +136,35 @@ def _measures(bloc: Bloc) -> dict[str, Measure]:
     """Return all measures of a bloc, reported or computed, by their names in each of its periods."""
     periods = bloc.covenant.period_ids
     known = every_measure(bloc.covenant)
-    return {at_period(name, period): one for name, one in known.items() for period in periods}
+    by_period = {at_period(name, period): one for name, one in known.items() for period in periods}
+    return {**by_period, **FACTS}
+
+
+def _asked_measures(
+    names: Iterable[str], measures: Mapping[str, Measure], bloc: Bloc
+) -> Iterator[tuple[str, Measure]]:
+    """Yield the known measures among *names*; one over the year brings that of each period."""
+    for name in names:
+        bare, _, way = name.partition(conditions.OVER_THE_YEAR)
+        keys = [at_period(bare, period) for period in bloc.covenant.period_ids]
+        if name in measures:
+            yield name, measures[name]
+        elif way in conditions.WAYS_OVER_THE_YEAR and keys[0] in measures:
+            measure = measures[keys[0]]
+            yield from ((key, measure) for key in keys)
+            quantity = _quantity_over(measure.quantity, way, len(keys))
+            yield name, evolve(measure, title=said(f"over_{way}", measure.title), quantity=quantity)
+
+
+def _quantity_over(quantity: Quantity, way: str, periods: int) -> Quantity:
+    """Return the values that a measure can have over up to so many *periods*."""
+    if way in ("minimum", "maximum"):
+        return quantity
+    unit = Unit.NUMBER if quantity.unit in IN_WORDS else quantity.unit
+    if way == "mean":
+        return Quantity(unit, quantity.low, quantity.high, decimals=None)
+    sums = quantity.range * Interval.of(1, periods)
+    return Quantity(unit, sums.low, sums.high, quantity.decimals)
 
 
 @frozen
@@ -170,6 +209,8 @@ def _of_condition(condition: conditions.Condition, path: PathKey) -> Iterator[As
                 yield from (Asked(SORTS.get(what, what), name, path, what) for name in names)
             case conditions.Held(award):
                 yield Asked("earlier", award, path, "award")
+            case conditions.Measured("months"):
+                yield Asked("months", "", path)
             case conditions.Measured(what, _, str(node)):
                 sort = {"weakest": "level", "measure": "measure"}.get(what, "node")
                 yield Asked(sort, node, path, "of")
@@ -215,11 +256,11 @@ class _Checks:
             return asked.path
         return self.problems.places.naming(asked.name, asked.within, asked.path)
 
-    def known(self, sort: str, name: str, known: Iterable[str], path: PathKey) -> None:
+    def known(self, sort: str, name: str, known: Collection[str], path: PathKey) -> None:
         """Say so where *name* is none of those that there are."""
-        if name not in (names := list(known)):
+        if name not in known:
             what, key = word(f"files.what_{WHAT.get(sort, sort)}"), path[-1] == name
-            self.problems.unknown("E870", path, key=key, name=name, names=names, what=what)
+            self.problems.unknown("E870", path, key=key, name=name, names=list(known), what=what)
 
     def silent(self, key: str, path: PathKey) -> None:
         """Say that *key* must be written at *path*, and why: no text decides it for the body."""
@@ -238,7 +279,7 @@ class _Checks:
                 defined[sort].append(one.id)
         awards, year = defined["award"], self.policy.year
         units = [one.unit for one in self.bloc.registrations]
-        known: dict[str, Iterable[str]] = {
+        known: dict[str, Collection[str]] = {
             **{sort: defined[sort] for sort in DEFINED.values()},
             "veto": [*defined["veto"], *self.struck],
             "registered": awards,
@@ -247,11 +288,10 @@ class _Checks:
             "group": year.groups,
             "node": self.bloc.covenant.nodes,
             "level": ("contents", "criteria"),
-            "measure": self.measures,
-            "within": ("group", "unit"),
+            "within": ("group", "unit", ALL),
             "quota": [one.id for one in self.policy.decisions],
-            "unit": units,
-            "person": [*units, *(one.person for one in year.people)],
+            "unit": dict.fromkeys(units),
+            "person": dict.fromkeys([*units, *(one.person for one in year.people)]),
         }
         for asked in self.asked:
             if asked.sort in known and not (
@@ -260,7 +300,6 @@ class _Checks:
                 self.known(asked.sort, asked.name, known[asked.sort], self.place(asked))
         words = {sort: sorted(name for of, name in used if of == sort) for sort in ANSWERED}
         known["earlier"] = dict.fromkeys([*words["earlier"], *awards])
-        known |= {} if conditions.ANY in words["violation"] else {"violation": words["violation"]}
         seen = set()
         for asked in _asked(self.shape.facts, Year, ("facts",)):
             if asked.sort in known:
@@ -269,6 +308,36 @@ class _Checks:
             if isinstance(asked.path[-1], int) and listed in seen:
                 self.problems.add("E885", asked.path, id=asked.name)
             seen.add(listed)
+
+    def figures(self) -> None:
+        """Say which measures are unknown or lack their period, and where months cannot be counted."""
+        covenant = self.bloc.covenant
+        period = covenant.period_ids[0]
+        for asked in self.asked:
+            if asked.sort == "months" and None in (covenant.year.first, covenant.year.last):
+                self.problems.add("E678", asked.path)
+            if asked.sort != "measure" or asked.name in self.policy.measures:
+                continue
+            name, over, _ = asked.name.partition(conditions.OVER_THE_YEAR)
+            place = self.place(evolve(asked, name=name))
+            if at_period(name, period) in self.measures:
+                self.problems.add("E677", place, measure=name, period=period)
+            else:
+                self.known(
+                    "measure", name, every_measure(covenant) if over else self.measures, place
+                )
+
+    def plausible(self) -> None:
+        """Warn of what cannot count as it is written; the policy has no error."""
+        for path, sort, rule in self.rules:
+            if sort in ("veto", "condition"):  # they have no subject of their own
+                continue
+            to = rule.to if isinstance(rule, AwardRule) else To.UNITS
+            for number, condition in enumerate(rule.when):
+                here = (*path, "when", number)
+                plausibility.check_subject(self.policy, condition, to, here, self.problems)
+        plausibility.check_votes(self.policy, self.problems)
+        plausibility.check_proposals(self.policy, self.problems)
 
     @property
     def struck(self) -> Mapping[str, None]:
@@ -284,6 +353,8 @@ class _Checks:
             self.known("class", shape.vetoed, [NONE, *classes], ("vetoed",))
         elif classes and (shape.vetoes or self.struck):
             self.silent("vetoed", ("classes",))
+        if not classes:
+            self.problems.idle(shape, ("unclassified",), (), "idle_unclassified")
         for section, key in (("withdrawn", "withdrawal"), ("disqualified", "disqualification")):
             if getattr(year, section) and getattr(shape, key) is None:
                 self.silent(key, ())
@@ -321,6 +392,10 @@ class _Checks:
                 self.problems.add("E881", (*path, "seats"), value=0)
             if isinstance(rule, ClassRule | AwardRule) and rule.quota is not None:
                 self._quota(rule.quota, (*path, "quota"))
+                to = rule.to if isinstance(rule, AwardRule) else To.UNITS
+                plausibility.check_groups(
+                    self.policy, rule.quota, to, (*path, "quota"), self.problems
+                )
                 places = places_of(rule.quota, self.bloc)
                 registered = (self.policy.year.registered or {}).get(rule.id, ())
                 if places == 0 and rule.quota.at_most is None:
@@ -406,12 +481,12 @@ class _Checks:
             if own is not None and had.year >= own.year:
                 at = ("facts", "earlier", number, "year")
                 self.problems.add("E888", at, year=had.year, own=own.year)
-        taken = [one.unit for one in self.bloc.registrations]
+        taken = {one.unit for one in self.bloc.registrations}
         for number, person in enumerate(year.people):
             if person.person in taken:
                 at = ("facts", "people", number, "person")
                 self.problems.add("E885", at, id=person.person)
-            taken.append(person.person)
+            taken.add(person.person)
 
     def circles(self) -> None:
         """Refuse what depends on itself: with a negation or a quota on the way it has no meaning."""
@@ -425,6 +500,7 @@ class _Checks:
             if isinstance(rule, ClassRule):
                 above = self.shape.classes[: self.shape.classes.index(rule)]
                 edges[owner] |= dict.fromkeys([f"class:{one.id}" for one in above], ())
+                edges[owner] |= {f"unclassified:{bar.id}": () for bar in self.shape.unclassified}
             for asked in own:
                 counted = sort == "class" and asked.path[-1:] == ("of",)  # members, not rules
                 names = every.get(asked.sort, []) if asked.name == conditions.ANY else [asked.name]
@@ -467,6 +543,13 @@ class _Checks:
             path = ("classes", next(below, len(classes) - 1), "points")
             self.problems.add("E874", path, points=around)
         self.overlaps(classes)
+        top = classes[0].points
+        if top.low == top.high == limits[-1] and not any(
+            rule.points.holds(limits[-1] + 1) for rule in classes
+        ):
+            standard = sum(content.points for content in self.bloc.covenant.contents)
+            if limits[-1] < standard:
+                self.problems.add("W679", ("classes", 0, "points"), points=exact_text(limits[-1]))
         ranked = sum(one.ranked for one in self.bloc.registrations)
         wrong = any(one.code.startswith("E") for one in self.problems.found)  # such as a circle
         for gap in () if wrong else gaps(self.policy, ranked):
@@ -513,7 +596,8 @@ def can_hold(when: Iterable[conditions.Condition], ranked: int) -> bool:
 def places_of(quota: Quota, bloc: Bloc) -> int | None:
     """Return how many places a quota has, where the units alone decide it."""
     amount, base = quota.amount, quota.of or Base("candidates")
-    if amount is None or quota.within is not None:
+    blocs = {registration.bloc for registration in bloc.registrations}
+    if amount is None or quota.within is not None or len(blocs) > 1:
         return None
     if amount.at_most is not None:
         return max(amount.at_most, quota.at_least)

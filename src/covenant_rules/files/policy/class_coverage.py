@@ -88,7 +88,7 @@ def gaps(policy: Policy, ranked: int) -> Iterator[Gap]:
 
     Where units fall through several classes into the same gap, it is told once, of the last of them.
     """
-    vetoes = [_plain(policy, AllOf(one.when)) for one in policy.vetoes]
+    vetoes = [_plain(policy, AllOf(one.when)) for one in (*policy.vetoes, *policy.unclassified)]
     asks = {one.id: [_plain(policy, part) for part in one.asks] for one in policy.classes}
     told, left = set[str](), MOST_TRIED
     for number, rule in reversed([*enumerate(policy.classes)]):

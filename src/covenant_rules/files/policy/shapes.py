@@ -14,7 +14,13 @@ from covenant_rules.formula.quantity import ANSWERS, number_from_text
 from covenant_rules.formula.table import Band
 from covenant_rules.sheet import conditions, policy
 from covenant_rules.sheet.covenant import Id, Stated, Whole
-from covenant_rules.text.diagnostics import NumberError, SpecError, diagnostic, did_you_mean
+from covenant_rules.text.diagnostics import (
+    NumberError,
+    SpecError,
+    diagnostic,
+    did_you_mean,
+    unknown,
+)
 from covenant_rules.text.language import Text
 
 if TYPE_CHECKING:
@@ -54,6 +60,7 @@ class AwardsShape:
     classes: tuple[policy.ClassRule, ...] = ()
     vetoed: str | None = None
     vetoes: tuple[policy.Named, ...] = ()
+    unclassified: tuple[policy.Unclassified, ...] = ()
     conditions: tuple[policy.Named, ...] = ()
     awards: tuple[policy.AwardRule, ...] = ()
     elections: tuple[ElectionShape, ...] = ()
@@ -81,14 +88,14 @@ def awards_hooks(converter: Converter) -> None:
     converter.register_structure_hook(policy.Quota, limited)
 
 
-MEASURED = ("rank", "points", "percent", "weakest", "measure")
+MEASURED = ("rank", "points", "percent", "weakest", "measure", "months")
 NAMED = (
     "registered", "violation", "veto", "reported", "group", "class", "award", "passed", "holds",
 )  # fmt: skip
 KINDS = (*MEASURED, *NAMED, "earlier", "leader", "not", "any", "all", "unit")
 
 
-def _condition(value: Plain) -> conditions.Condition:
+def _condition(value: Plain) -> conditions.Condition:  # noqa: C901  (one case for each kind)
     """Return the condition that *value* writes, a pair of a kind and what it asks for.
 
     ```yaml
@@ -119,8 +126,10 @@ def _condition(value: Plain) -> conditions.Condition:
             ((way, years),) = ways.items()
             if way in ("running", "within") and re.fullmatch("[1-9]", _text(years)):
                 return conditions.Held(award, int(_text(years)), every=way == "running")
-        case "rank" | "points", Scalar() as band:
+        case "rank" | "points" | "months", Scalar() as band:
             return conditions.Measured(kind, _band(band))
+        case "measure", {"of": Scalar(name), "over": Scalar(way), "is": band, **more} if not more:
+            return conditions.Measured(kind, _band(band), _over_the_year(name, way))
         case "points" | "percent" | "weakest" | "measure", {
             "of": Scalar(node),
             "is": Scalar() as band,
@@ -136,6 +145,12 @@ def _condition(value: Plain) -> conditions.Condition:
                 return conditions.Marked(kind, texts)
     near = did_you_mean(kind, KINDS)
     raise SpecError(diagnostic("E877", kinds=", ".join(KINDS), suggestion=near))
+
+
+def _over_the_year(measure: str, way: str) -> str:
+    if way not in conditions.WAYS_OVER_THE_YEAR:
+        raise SpecError(unknown("E216", None, word=way, words=conditions.WAYS_OVER_THE_YEAR))
+    return f"{measure}{conditions.OVER_THE_YEAR}{way}"
 
 
 def _band(value: Plain) -> Band:

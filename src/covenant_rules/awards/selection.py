@@ -1,0 +1,94 @@
+"""Who of the candidates for the same places gets one, while keys and places may still be ranges."""
+
+from __future__ import annotations
+
+from bisect import bisect_left, bisect_right
+from collections.abc import Callable, Sequence
+from fractions import Fraction
+from functools import partial
+from math import inf
+
+from attrs import frozen
+
+from covenant_rules.awards.evaluate import State
+from covenant_rules.awards.words import said
+from covenant_rules.formula.interval import Interval
+from covenant_rules.sheet.policy import Ties
+from covenant_rules.text.language import Text
+
+MOST_NAMED = 10  # rivals that a reason names; to name all would make the reasons quadratic
+_TIES = {Ties.ALL: State.GIVEN, Ties.NONE: State.REFUSED, Ties.UNDECIDED: State.OPEN}
+
+
+@frozen
+class Candidate:
+    """Somebody who may have a place; *key* decides the order, the greater the earlier.
+
+    *sure* says that it surely meets the conditions; *key* has two ends while it is not known.
+    """
+
+    who: str
+    sure: bool
+    key: Interval
+
+
+@frozen
+class Placed:
+    """What became of one candidate; *explain* returns why, and what would change it."""
+
+    who: str
+    state: State
+    explain: Callable[[], tuple[Text, Text]]
+
+
+def select(candidates: Sequence[Candidate], low: int, high: int, ties: Ties) -> tuple[Placed, ...]:
+    """Return what becomes of each of *candidates* where there are *low* to *high* places."""
+    worst = {candidate.who: _sortable(candidate.key.low, -inf) for candidate in candidates}
+    best = {candidate.who: _sortable(candidate.key.high, inf) for candidate in candidates}
+    lows = sorted(worst[candidate.who] for candidate in candidates if candidate.sure)
+    highs = sorted(best.values())
+    order = sorted(best, key=best.__getitem__, reverse=True)
+    is_settled = low == high and len(lows) == len(candidates) and worst == best
+    placed = []
+    for candidate in candidates:
+        who = candidate.who
+        ahead = len(lows) - bisect_right(lows, best[who])
+        rivals = len(highs) - bisect_left(highs, worst[who]) - 1  # all who are not surely behind
+        if ahead >= high:
+            state = State.REFUSED
+            reason = "full" if high else "no_place"
+        elif candidate.sure and rivals < low:
+            state = State.GIVEN
+            reason = "within_quota"
+        elif is_settled:
+            state = _TIES[ties]
+            reason = f"equal_{ties}"
+        else:
+            state = State.OPEN
+            reason = "order_open"
+        placed.append(Placed(who, state, partial(_explain, reason, who, order, rivals, high)))
+    return tuple(placed)
+
+
+def _sortable(end: Fraction | None, unbounded: float) -> tuple[float, Fraction | int]:
+    """Return a key that sorts exactly like *end*, but nearly always by comparing integers."""
+    if end is None:
+        return unbounded, 0
+    scaled, rest = divmod(end.numerator * 10**9, end.denominator)
+    return scaled, Fraction(rest, end.denominator) if rest else 0
+
+
+def _explain(
+    reason: str, who: str, order: Sequence[str], rivals: int, places: int
+) -> tuple[Text, Text]:
+    names = [name for name in order[: min(rivals, MOST_NAMED) + 1] if name != who]
+    others = Text.same(", ".join(names[:MOST_NAMED]))
+    if rivals > MOST_NAMED:
+        others = said("others", others, rivals - MOST_NAMED)
+    changes = {
+        "no_place": "larger_base",
+        "full": "be_first",
+        "within_quota": "be_first",
+        "order_open": "others_needed",
+    }
+    return said(reason, places, others), said(changes.get(reason, "be_ahead"), places)

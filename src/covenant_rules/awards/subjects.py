@@ -1,0 +1,66 @@
+"""Whom a condition can be about: units, people, or both."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from covenant_rules.sheet.conditions import ANY, AllOf, AnyOf, Condition, Marked, Measured, Not
+from covenant_rules.sheet.policy import Policy, To
+from covenant_rules.text.semantics import undone
+
+EVERYBODY = frozenset(To)
+
+
+def is_read_of_the_unit(condition: Condition) -> bool:
+    """Say whether a person answers *condition* by their unit, having no points or class of their own."""
+    is_class = isinstance(condition, Marked) and condition.what == "class"
+    is_result = is_class or isinstance(condition, Measured)
+    return is_result and not undone("conditions-on-people")
+
+
+def possible_subjects(policy: Policy, condition: Condition) -> frozenset[To]:
+    """Return the kinds of subject of which a simple *condition* can ever hold."""
+    year = policy.year
+    match condition:
+        case Measured() | Marked("class" | "struck"):
+            return frozenset({To.UNITS})
+        case Marked("veto", names) if {ANY, *(veto.id for veto in policy.vetoes)}.isdisjoint(names):
+            return frozenset({To.UNITS})  # a veto line of the covenant
+        case Marked("award", names) if ANY not in names:
+            return frozenset(award.to for award in policy.awards if award.id in names)
+        case Marked("group" | "registered" | "reported" as kind, names):
+            lists = {"group": year.groups, "registered": year.registered, "reported": year.reports}
+            listed = lists[kind] or {}
+            return _kinds(policy, [listed.get(name, ()) for name in names])
+        case Marked("passed", names):
+            counts = (year.ballots.get(name) for name in names)
+            return _kinds(
+                policy, [count.votes or count.stated if count else () for count in counts]
+            )
+    return EVERYBODY
+
+
+def _kinds(policy: Policy, lists: list[Iterable[str]]) -> frozenset[To]:
+    if not all(lists):  # an empty list may be meant for either
+        return EVERYBODY
+    people = {person.person for person in policy.year.people}
+    return frozenset(To.PEOPLE if who in people else To.UNITS for names in lists for who in names)
+
+
+def personal_part(policy: Policy, veto: Condition, *, negated: bool = False) -> Condition:
+    """Return *veto* as it strikes a person.
+
+    Vetoes are held against everybody, and what they say about units must strike no person:
+    `not: {points: ">= 50"}` would otherwise bar all people, who have no points.
+    """
+    match veto:
+        case Not(inner):
+            return Not(personal_part(policy, inner, negated=not negated))
+        case AllOf(parts) | AnyOf(parts):
+            return type(veto)(tuple(personal_part(policy, part, negated=negated) for part in parts))
+        case Marked("holds", names):
+            named = tuple(AllOf(rule.when) for rule in policy.conditions if rule.id in names)
+            return personal_part(policy, AnyOf(named), negated=negated)
+    if To.PEOPLE in possible_subjects(policy, veto):
+        return veto
+    return AllOf(()) if negated else AnyOf(())

@@ -1,0 +1,35 @@
+"""Kinds of violations, as offices spell them."""
+
+from __future__ import annotations
+
+import re
+
+from covenant_rules.text.language import id_of
+from covenant_rules.text.names import name_key
+from covenant_rules.text.semantics import undone
+
+# Matched against an id. A workbook hands `không` on as `false`.
+_NONE = r"|0|false|none|nil|no(-violations?)?|(khong|ko|chua)(-co)?(-gi|-vi-pham(-gi|-nao)?)?"
+_DENIAL = r"(khong|ko|chua|no|not)-"
+
+
+def violation_key(kind: str) -> str:
+    """Return what all spellings of a kind of violation share.
+
+    >>> violation_key("Kỉ luật") == violation_key("ky-luat")
+    True
+    """
+    if undone("violations-by-name"):
+        return kind
+    return name_key(id_of(kind) or kind)
+
+
+def means_no_violation(kind: str) -> bool:
+    """Say whether *kind* is what an office writes where there was no violation."""
+    spelling = id_of(kind) or kind.strip("-–—. ")
+    return bool(re.fullmatch(_NONE, spelling)) and not undone("violations-by-name")
+
+
+def may_deny_a_violation(kind: str) -> bool:
+    """Say whether *kind* begins like both "không phát hiện vi phạm" and "không nộp báo cáo"."""
+    return bool(re.match(_DENIAL, id_of(kind)))
