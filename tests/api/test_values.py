@@ -23,6 +23,8 @@ def values():
         cr.conclude(standings), cr.Registry.discover(), cr.Quantity("percent", low=0, high=100),
         bloc.covenant.title, wrong.diagnostics[0], wrong, cr.verify(cr.record(bloc)),
         cr.Assumption("weight", "1", cr.steps(1, 2)), cr.Draws(10, seed=1), cr.Format("module:function"),
+        first.card.total, first.status, cr.Severity.ERROR, cr.Registration("a", cr.Text.same("A")),
+        *(kind(wrong.diagnostics) for kind in (cr.SpecError, cr.ReportError, cr.UnknownUnitError)),
     ]  # fmt: skip
 
 
@@ -30,6 +32,7 @@ def values():
 def test_public_values_travel(values):
     """They are the same behind a queue, in a cache and as a copy, and short in a console."""
     classes = {name for name in cr.__all__ if isinstance(getattr(cr, name), type)}
+    classes -= {"Watch", "ScoredFrame"}  # a session and a table, which are not compared
     assert classes <= {type(value).__name__ for value in values}
     for value in values:
         for other in (pickle.loads(pickle.dumps(value)), copy.deepcopy(value), copy.copy(value)):

@@ -130,9 +130,9 @@ def _outcomes(results: Json, language: Language) -> dict[str, str]:
     """Return rank, total, class and awards by unit or person; *results* of a forged record may have any shape."""
     outcomes = defaultdict[str, list[str]](list)
     for unit in _objects(results, "units"):
-        total = _text(unit.get("total"))
+        total = _points(unit.get("total"), language)
         if unit.get("total") is None:
-            total = f"{_text(unit.get('low'))}..{_text(unit.get('high'))}"
+            total = f"{_points(unit.get('low'), language)}..{_points(unit.get('high'), language)}"
         outcome = say("verify.outcome", language, _text(unit.get("rank")), total)
         outcomes[str(unit.get("unit"))].append(outcome)
     for decision in _objects(results.get("awards"), "decisions"):
@@ -147,6 +147,10 @@ def _objects(holder: Json, key: str) -> list[Json]:
     if not isinstance(holder, dict) or not isinstance(holder.get(key), list):
         return []
     return [item for item in holder[key] if isinstance(item, dict)]
+
+
+def _points(value: Json, language: Language) -> str:
+    return _text(value).replace(".", ",") if language == "vi" else _text(value)
 
 
 def _text(value: Json) -> str:
