@@ -17,7 +17,9 @@ import polars as pl
 from attrs import evolve, frozen
 
 from covenant_rules.columns.names import MARKS, Word
-from covenant_rules.files.tabular.cells import LARGEST_CELL, plain_value, says_yes
+from covenant_rules.files.tabular.cells import LARGEST_CELL
+from covenant_rules.files.tabular.marks import parse_mark
+from covenant_rules.files.tabular.values import parse_value
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.text.diagnostics import Diagnostic, NumberError, diagnostic
 from covenant_rules.text.language import exact_text
@@ -126,8 +128,8 @@ def _meaning(cell: object, word: Word) -> Fraction | Diagnostic | None:
             return diagnostic("E152", value=cell[:40] + "…")
     try:
         if word.kind in MARKS:
-            return Fraction(says_yes(cell))
-        value = word.quantity.accept(plain_value(cell, word.quantity))
+            return Fraction(parse_mark(word.kind, cell))
+        value = parse_value(cell, word.quantity)
         for step in word.steps:
             step.check(value)
     except NumberError as error:

@@ -15,6 +15,14 @@ import polars as pl
 from attrs import frozen
 
 from covenant_rules.columns.cells import BadCell
+from covenant_rules.columns.csv_header import (
+    DIGITS,
+    WHOLE,
+    fitted,
+    heading,
+    named,
+    words_after_numbers,
+)
 from covenant_rules.columns.names import Vocabulary, Word, read_header
 from covenant_rules.files.documents.in_memory import scalar_text
 from covenant_rules.files.tabular.cells import (
@@ -26,14 +34,6 @@ from covenant_rules.files.tabular.cells import (
     STAGE,
     UNIT,
     VALUE,
-)
-from covenant_rules.files.tabular.csv_reader import (
-    DIGITS,
-    WHOLE,
-    fitted,
-    heading,
-    named,
-    words_after_numbers,
 )
 from covenant_rules.files.tabular.frame_reader import plain, unmixed
 from covenant_rules.files.tabular.plausibility import written_alike

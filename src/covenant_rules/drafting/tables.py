@@ -36,12 +36,12 @@ def read_tables(path: Path) -> tuple[Table, ...]:
                     row: _cells(
                         (
                             (column, "…" if box.text.startswith(("=", "#")) else box.text)
-                            for column in columns
-                            for box in [grid.boxes[row, column]]
+                            for column in grid.filled_columns(row)
+                            for box in [grid.at(row, column)]
                         ),
                         Span(path.name, 1, 1),
                     )
-                    for row, columns in grid.rows.items()
+                    for row in grid.values
                 }
                 for grid in read_workbook(read_data(path, path.name), path.name)
                 if not grid.hidden

@@ -28,10 +28,11 @@ from covenant_rules.files.documents.problems import (
     read_data,
 )
 from covenant_rules.files.documents.yaml_parser import parse_yaml
-from covenant_rules.files.reports.builder import is_illustrative, reports
+from covenant_rules.files.reports.builder import take_reports
 from covenant_rules.files.reports.readers import TABLE, read_reports, report_files
-from covenant_rules.files.tabular.cells import Cell
-from covenant_rules.files.tabular.frame_reader import from_frame
+from covenant_rules.files.tabular.frame_reader import read_frame
+from covenant_rules.files.tabular.rows import table_cells
+from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.rules.registry import Registry
 from covenant_rules.sheet.bloc import Bloc, Registration
 from covenant_rules.text.arguments import expect
@@ -39,6 +40,7 @@ from covenant_rules.text.diagnostics import (
     CovenantError,
     Diagnostic,
     Findings,
+    ReportError,
     Severity,
     Span,
     SpecError,
@@ -55,6 +57,8 @@ if TYPE_CHECKING:
 COVENANT, REGISTRATIONS, REPORTS = "covenant.yaml", "registrations.yaml", TABLE
 AWARDS = "awards.yaml"
 WORKBOOK = "covenant.xlsx"  # all three as people fill them in
+NO_UNITS = "W306"
+HEADER_ERRORS = ("E501", "E502", "E503", "E613", "E905")
 
 
 @frozen
@@ -188,7 +192,7 @@ def load(
         path: the folder, or its `covenant.yaml`; or the sheet itself.
         registry: the rules that the sheet may name; by default those of all installed sectors.
         registrations: what to read instead of the folder's `registrations.yaml`.
-        reports: what to read instead of the folder's own: a file (CSV, xlsx, Parquet, a filled form), a folder
+        reports: what to read instead of the folder's own: a file (CSV, Excel, ods, Word, Parquet), a folder
             of them, a data frame, or rows that are mappings. An upload may be any of these files.
         awards: what to read instead of the folder's `awards.yaml`.
 
@@ -286,6 +290,9 @@ def _inspected(
     )
     lints.check_sums(covenant, problems)
     bloc = Bloc(covenant, units)
+    if files.reports is not None and not units and not _errors(found):
+        # The units come from the reports, and the awards may name them.
+        bloc = take_reports(bloc, read_reports(files.reports, bloc, found, texts), found)
     wanted = files.awards if concludes and not _errors(found) else None
     written = _document(AWARDS, wanted, found, texts)
     if written is not None:
@@ -296,11 +303,11 @@ def _inspected(
     filled = units or all(one.slot is None for one in covenant.criteria)
     if not _errors(found) and filled and (concludes or files.awards is None):
         lints.check_measures(covenant, {*scope.used, *asked}, problems)
-    if files.reports is not None and not _errors(found):
+    if files.reports is not None and units and not _errors(found):
         bloc = take_reports(bloc, read_reports(files.reports, bloc, found, texts), found)
     if not _errors(found):
-        if not units:
-            problems.add("W306", ("covenant",))
+        if not bloc.registrations:
+            problems.add(NO_UNITS, ("covenant",))
         if concludes and doubts:
             lints.check_sheet(covenant, registry, problems)
     ordered = in_file_order(found)
@@ -406,12 +413,6 @@ def _digest(*texts: str) -> str:
     return f"sha256:{sha256(joined.encode()).hexdigest()}"
 
 
-def take_reports(bloc: Bloc, cells: Iterable[Cell], found: list[Diagnostic]) -> Bloc:
-    """Return *bloc* with the reports that *cells* make up; problems are added to *found*."""
-    taken = reports(cells, bloc, found)
-    return evolve(bloc, reports=taken, illustrative=any(map(is_illustrative, taken)))
-
-
 def with_frame(bloc: Bloc, frame: Frame | Iterable[Values]) -> Bloc:
     """Return *bloc* with the reports of a data frame, long or wide.
 
@@ -425,10 +426,15 @@ def with_frame(bloc: Bloc, frame: Frame | Iterable[Values]) -> Bloc:
     """
     expect(bloc, Bloc, "bloc")
     found = Findings()
-    taken = take_reports(bloc, from_frame(frame), found)
+    cells = table_cells(read_frame(frame), Vocabulary.of(bloc), found)
+    taken = take_reports(bloc, cells, found)
     if errors := _errors(found):
-        raise SpecError(errors)
-    return evolve(taken, warnings=(*bloc.warnings, *found))
+        is_header = any(error.code in HEADER_ERRORS for error in errors)
+        raise ReportError(errors) if is_header else SpecError(errors)
+    if not found and bloc.registrations:
+        return taken
+    earlier = (warning for warning in bloc.warnings if warning.code != NO_UNITS)
+    return evolve(taken, warnings=(*earlier, *found))
 
 
 MOST_FOLDERS = 5_000

@@ -12,6 +12,7 @@ from datetime import date
 from decimal import Decimal
 from enum import StrEnum
 from fractions import Fraction
+from functools import lru_cache
 from itertools import pairwise
 from math import ceil, floor
 from numbers import Integral
@@ -29,8 +30,11 @@ from covenant_rules.text.language import (
     normalise,
     number_text,
     say,
+    unmarked,
     word,
 )
+from covenant_rules.text.names import NameIndex, clean_name
+from covenant_rules.text.semantics import undone
 
 
 class Unit(StrEnum):
@@ -122,7 +126,8 @@ def number_from_text(text: str, decimals: int | None = None) -> Fraction:
     if len(written) > LONGEST_NUMBER:
         raise NumberError(diagnostic("E152", value=written[:LONGEST_NUMBER] + "…"))
     comma = "," in written
-    if _GROUPED.fullmatch(written) and (comma or decimals is None or decimals < GROUP):
+    has_two_readings = _GROUPED.fullmatch(written) and (comma or (decimals or 0) < GROUP)
+    if has_two_readings and not undone("dot-may-group-thousands"):
         whole, part = re.split("[.,]", written)
         decimal = unmistakable_text(Fraction(f"{whole}.{part}"))
         raise NumberError(diagnostic("E160", value=written, grouped=whole + part, decimal=decimal))
@@ -131,6 +136,22 @@ def number_from_text(text: str, decimals: int | None = None) -> Fraction:
     if _COMMA.fullmatch(written):
         raise NumberError(diagnostic("E153", value=written, mended=written.replace(",", ".")))
     raise NumberError(diagnostic("E151", value=written))
+
+
+def as_decimal(text: str, quantity: Quantity) -> str:
+    """Return a number of a YAML file, such as `1.125`, spelt so that it cannot mean thousands.
+
+    Decimals are seldom padded with zeros, and counts have none: those stay ambiguous.
+
+    >>> as_decimal("1.125", ANY), as_decimal("1.500", ANY)
+    ('1.1250', '1.500')
+    """
+    if "," in text or not _GROUPED.fullmatch(text) or (quantity.decimals or 0) >= GROUP:
+        return text
+    if quantity.decimals == 0 and quantity.unit in (Unit.COUNT, Unit.MONEY, *IN_WORDS):
+        return text
+    may_be_thousands = quantity.range.contains(Fraction(text) * 10**GROUP)
+    return text if may_be_thousands and text.endswith("0") else f"{text}0"
 
 
 def unmistakable_text(value: Fraction) -> str:
@@ -224,17 +245,19 @@ class Quantity:
         """Return the number that *text* writes in this unit, whether or not it is allowed."""
         written = normalise(text.strip())
         if self.unit is Unit.YES_NO:
-            if written.casefold() not in ANSWERS:
+            answer = _name_index(tuple(ANSWERS)).find(written)
+            if answer is None:
                 raise NumberError(diagnostic("E154", value=written))
-            return Fraction(ANSWERS[written.casefold()])
+            return Fraction(ANSWERS[answer])
         if self.unit is Unit.LEVEL:
-            if written not in self.names:
+            level = _name_index(self.names).find(written)
+            if level is None:
                 names = ", ".join(f"`{name}`" for name in self.names)
                 near = did_you_mean(written, self.names)
                 raise NumberError(diagnostic("E155", value=written, names=names, suggestion=near))
-            return Fraction(self.names.index(written))
+            return Fraction(self.names.index(level))
         if self.unit is Unit.DATE:
-            return _day_number(written)
+            return Fraction(parse_date(written).toordinal())
         if written.endswith("%") and self.unit is not Unit.PERCENT:
             raise NumberError(diagnostic("E922", value=written, unit=self.name))
         if self.decimals is None and _RATIO.fullmatch(written) and len(written) <= LONGEST_NUMBER:
@@ -243,11 +266,15 @@ class Quantity:
 
     def check(self, value: Fraction) -> None:
         """Raise NumberError unless *value* is allowed: in range, on the grain of the quantity."""
-        if not self.range.contains(value):
+        above, below = value.as_integer_ratio()  # integers compare several times faster
+        low, high = _integer_ends(self)
+        if (low and above * low[1] < low[0] * below) or (
+            high and above * high[1] > high[0] * below
+        ):
             raise NumberError(
                 diagnostic("E156", value=self.text(value), range=self.range_text, unit=self.name)
             )
-        if self.decimals is not None and (value * 10**self.decimals).denominator != 1:
+        if self.decimals is not None and 10**self.decimals % below:
             raise NumberError(diagnostic("E157", value=self.text(value), decimals=self.decimals))
         if self.step is not None and (value / self.step).denominator != 1:
             raise NumberError(diagnostic("E158", value=self.text(value), step=self.text(self.step)))
@@ -334,14 +361,36 @@ class Quantity:
         return [n * grain for n in sorted(found) if least <= n <= most]
 
 
-def _day_number(text: str) -> Fraction:
+def _integer_ends(quantity: Quantity) -> tuple[tuple[int, int] | None, tuple[int, int] | None]:
+    ends = quantity.range if quantity.unit in IN_WORDS else quantity
+    low = None if ends.low is None else ends.low.as_integer_ratio()
+    high = None if ends.high is None else ends.high.as_integer_ratio()
+    return low, high
+
+
+@lru_cache(maxsize=256)
+def _name_index(names: tuple[str, ...]) -> NameIndex:
+    return NameIndex(dict.fromkeys(names, ()))
+
+
+def parse_date(text: str) -> date:
+    """Return the date that *text* writes, with the year or the day first.
+
+    Raises:
+        NumberError: it is no date, or its year has two digits.
+
+    >>> parse_date("ngày 05 tháng 3 năm 2026") == parse_date("5.3.2026") == parse_date("2026-03-05")
+    True
+    """
+    midnight = r"([t ]0?0:00(:00(\.0+)?)?)?"
+    bare = re.sub(r"(?<!\d) | (?!\d)", "", unmarked(clean_name(text)))
     for pattern in (
-        r"(?P<y>\d{4})-(?P<m>\d{2})-(?P<d>\d{2})",
-        r"(?P<d>\d{1,2})/(?P<m>\d{1,2})/(?P<y>\d{4})",
+        r"(?P<y>\d{4})[-/.](?P<m>\d{1,2})[-/.](?P<d>\d{1,2})",
+        r"(ngay)?(?P<d>\d{1,2})([-/.]|,?thang)(?P<m>\d{1,2})([-/.,]|,?nam)(?P<y>\d{4})",
     ):
-        if found := re.fullmatch(pattern, text, re.ASCII):
+        if match := re.fullmatch(pattern + midnight, bare, re.ASCII):
             try:
-                return Fraction(date(*(int(found[part]) for part in "ymd")).toordinal())
+                return date(*(int(match[part]) for part in "ymd"))
             except ValueError:
                 break
     raise NumberError(diagnostic("E159", value=text[:LONGEST_NUMBER]))

@@ -30,8 +30,8 @@ from covenant_rules.files.covenant_xlsx.cell_syntax import (
 from covenant_rules.files.documents.in_memory import written
 from covenant_rules.files.documents.problems import read_data
 from covenant_rules.files.documents.yaml_parser import parse_yaml
-from covenant_rules.files.tabular.cells import Box, CellNumber
-from covenant_rules.files.tabular.xlsx_reader import Grid, read_workbook
+from covenant_rules.files.tabular.grid import Box, CellNumber, Grid
+from covenant_rules.files.tabular.xlsx_reader import read_workbook
 from covenant_rules.formula.quantity import unmistakable_text
 from covenant_rules.sheet.covenant import MAX_HEADINGS, Combine, Effect
 from covenant_rules.text.diagnostics import Diagnostic, Findings, Span, SpecError, diagnostic
@@ -128,7 +128,7 @@ def read_bloc_workbook(path: Path, shown: str) -> Mapping[str, Document]:
         ReportError: it is no workbook, or holds no sheet.
     """
     reader = _Reader()
-    grids = [grid for grid in read_workbook(read_data(path, shown), shown) if grid.boxes]
+    grids = [grid for grid in read_workbook(read_data(path, shown), shown) if grid.values]
     known = [mark for grid in grids for mark in reader.read(grid)]
     if KIND not in known:
         raise SpecError(diagnostic("E943", Span(shown, 1, 1), file=path.name))
@@ -198,8 +198,8 @@ class _Reader:
 
     def read(self, grid: Grid) -> Iterator[str]:
         """Read a worksheet; yield the key that tells what it holds, nothing for one that is no part of the sheet."""
-        (top, columns), *_ = grid.rows.items()
-        keys = {n: grid.boxes[top, n].text for n in columns if not grid.boxes[top, n].is_blank}
+        top = next(iter(grid.values))
+        keys = {n: grid.text(top, n) for n in grid.filled_columns(top)}
         readers = {
             KIND: self._criteria, UNIT: self._measures, MERGED: self._units, SORT: self._policy, KEY: self._head,
         }  # fmt: skip
@@ -212,9 +212,9 @@ class _Reader:
     def _rows(self, grid: Grid, keys: Mapping[int, str], mark: str) -> Iterator[_Row]:
         """Yield what the rows under the first hold, without the one that names the columns for people."""
         heading = word(f"worksheets.{mark}")
-        for row, columns in [*grid.rows.items()][1:]:
+        for row in [*grid.values][1:]:
             asked = (
-                keys if mark == KEY else columns
+                keys if mark == KEY else grid.filled_columns(row)
             )  # of a general rule also the cell that is empty
             boxes = [(keys[column], grid.at(row, column)) for column in asked if column in keys]
             filled = [(key, box) for key, box in boxes if not box.is_blank or mark == KEY]

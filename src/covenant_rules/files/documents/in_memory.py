@@ -21,6 +21,7 @@ from covenant_rules.files.documents.yaml_parser import DEEPEST, MOST_VALUES
 from covenant_rules.formula.quantity import exact, shortest_decimal, unmistakable_text
 from covenant_rules.text.diagnostics import Span, SpecError, diagnostic
 from covenant_rules.text.language import normalise
+from covenant_rules.text.names import clean_text
 
 
 class Readable(Protocol):
@@ -144,7 +145,7 @@ def scalar_text(value: str | Integral | float | Decimal | Fraction | date | None
         case bool():
             return str(value).lower()
         case str():
-            return normalise(value)
+            return normalise(value) if value.replace("\n", "").isprintable() else clean_text(value)
         case int():
             return str(value)
         case date():

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import unicodedata
 from codecs import BOM_UTF8
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
@@ -15,7 +14,7 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, field, frozen
 
-from covenant_rules.formula.quantity import Quantity, number_from_text
+from covenant_rules.formula.quantity import ANY, GROUP, Quantity, as_decimal, number_from_text
 from covenant_rules.sheet.covenant import ALWAYS, Combine
 from covenant_rules.text.diagnostics import (
     CovenantError,
@@ -28,12 +27,16 @@ from covenant_rules.text.diagnostics import (
 )
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text, normalise, word
+from covenant_rules.text.names import is_invisible
+from covenant_rules.text.semantics import undone
 
 if TYPE_CHECKING:
     from covenant_rules.files.documents.values import Plain
 
 PathKey = tuple[str | int, ...]
 HOLDS_ANYWAY = {"weight": 1, "combine": Combine.SUM, "decimals": 0}  # so it does no harm to say it
+# Whoever writes these keys expects no other points for it.
+HARMLESS = ("idle_limits", "idle_names", "idle_because", "idle_points", "idle_combine", "idle_veto")
 Mark = tuple[int, int, int]
 """A line and a column, both counted from 1, and a length: a place before anybody asks for it."""
 
@@ -177,7 +180,14 @@ class Problems:
         for key in keys:
             held = getattr(shape, f"{key}_" if key in ("with", "from") else key)
             if held not in (None, (), ALWAYS, HOLDS_ANYWAY.get(key)):
-                self.add("E256", (*path, key), key=True, name=key, remedy=word(f"files.{remedy}"))
+                is_harmless = remedy in HARMLESS or undone("idle-keys-refused")
+                self.add(
+                    "W165" if is_harmless else "E256",
+                    (*path, key),
+                    key=True,
+                    name=key,
+                    remedy=word(f"files.{remedy}"),
+                )
 
     def take(self, error: CovenantError, path: PathKey, *, key: bool = False) -> None:
         """Add what *error* says, at *path* where it has no place of its own."""
@@ -202,8 +212,15 @@ class Problems:
             self.add("E212", path, value=value.text)
         else:
             with self.taking(path):
-                return number_from_text(value.text)
+                return number_from_text(self._as_decimal(value.text, ANY, path))
         return None
+
+    def _as_decimal(self, text: str, quantity: Quantity, path: PathKey) -> str:
+        """Return `as_decimal` of *text*, with a warning where it may also mean thousands."""
+        decimal = as_decimal(text, quantity)
+        if decimal != text and quantity.range.contains(grouped := Fraction(text) * 10**GROUP):
+            self.add("W164", path, value=text, grouped=grouped, decimal=decimal)
+        return decimal
 
     def amount(self, text: str, quantity: Quantity, path: PathKey) -> Fraction | None:
         """Return the value within the limits of *quantity* that *text* writes, or None with the problem added.
@@ -211,14 +228,14 @@ class Problems:
         It may lie between what a report can give: a target of 90.5 is one for whole per cents too.
         """
         with self.taking(path):
-            found = quantity.read(text)
+            found = quantity.read(self._as_decimal(text, quantity, path))
             if not quantity.range.contains(found):
                 quantity.check(found)  # says what the limits are
             return found
         return None
 
 
-LARGEST = 50_000_000  # bytes that some reader takes
+LARGEST = 150_000_000  # bytes that some reader takes
 LARGEST_FILE = 2_000_000  # of a sheet
 
 
@@ -257,35 +274,26 @@ def decoded(data: bytes, shown: str, largest: int = LARGEST_FILE) -> str:
     try:
         text = data.decode()
     except UnicodeDecodeError as error:
-        line = data[: error.start].count(b"\n") + 1
-        begins = data.rfind(b"\n", 0, error.start) + 1
-        column = len(data[begins : error.start].decode()) + 1
-        shown_line = data[begins:].partition(b"\n")[0].decode(errors="replace").rstrip("\r")
-        raise SpecError(diagnostic("E104", Span(shown, line, column, 1, shown_line))) from error
+        raise SpecError(wrong_encoding(shown, data, error.start)) from error
     text = text.replace("\r\n", "\n").replace("\r", "\n")
     if not text.replace("\n", " ").replace("\t", " ").isprintable():  # else none is hidden
-        places = (n for n, character in enumerate(text) if _is_hidden(character))
-        if hidden := [_hidden(shown, text, number) for number in islice(places, 20)]:
+        places = (n for n, character in enumerate(text) if is_invisible(character))
+        if hidden := [hidden_character(shown, text, number) for number in islice(places, 20)]:
             raise SpecError(hidden)
     return text
 
 
-def _is_hidden(character: str) -> bool:
-    if character in "\n\t":
-        return False
-    # The two are no characters at all; YAML refuses them without a place.
-    none = character in "\ufffe\uffff"
-    return none or unicodedata.category(character) in {"Cc", "Cf", "Cs", "Co", "Zl", "Zp"}
+def wrong_encoding(shown: str, data: bytes, position: int) -> Diagnostic:
+    """Return the diagnostic for the byte at *position*, which cannot be decoded."""
+    line = data[:position].count(b"\n") + 1
+    begins = data.rfind(b"\n", 0, position) + 1
+    column = len(data[begins:position].decode(errors="replace")) + 1
+    shown_line = data[begins:].partition(b"\n")[0].decode(errors="replace").rstrip("\r")
+    return diagnostic("E104", Span(shown, line, column, 1, shown_line))
 
 
-def visible(text: str) -> str:
-    """Return a note of a workbook or a program as a file of text has it: lines, and nothing that no reader sees."""
-    if text.isprintable():
-        return text
-    return "".join(one for one in "\n".join(text.splitlines()) if not _is_hidden(one)).strip()
-
-
-def _hidden(shown: str, text: str, position: int) -> Diagnostic:
+def hidden_character(shown: str, text: str, position: int) -> Diagnostic:
+    """Return the diagnostic for the invisible character at *position*."""
     line = text.count("\n", 0, position)
     start = text.rfind("\n", 0, position) + 1
     span = Span(shown, line + 1, position - start + 1, 1, text[start:].partition("\n")[0])

@@ -1,54 +1,44 @@
-"""Reports from cells: every cell is taken exactly or refused with its place, nothing is dropped.
-
-Beside measures a report may say, in the column of the measure:
-`points:ID` the points of a whole content or criterion, stated and not derived;
-`agreed:ID` such points that a meeting agreed on beyond what the sheet gives, the note saying who decided;
-`waiver:LINE` that a penalty is lifted, the value naming the authority and the note the reason;
-`not_applicable:ID` that a content or criterion does not apply, the note giving the reason;
-`invalid:MEASURE` that reported evidence was rejected, the note giving the reason;
-`self_score:ID` the points that the unit gives itself for a criterion, which are compared and never counted.
-Waivers, `not_applicable` and `invalid` hold where the value says yes, not where it is blank or says no.
-"""
+"""Reports from cells: every cell is taken exactly or refused with its location, nothing is dropped."""
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
+from collections.abc import Iterable
 from fractions import Fraction
-from functools import partial
-from itertools import product
-from typing import Any
+from pathlib import PurePath
 
 from attrs import evolve
 
-from covenant_rules.files.documents.problems import visible
+from covenant_rules.files.reports.consistency import check_reports
+from covenant_rules.files.reports.drafts import AMBIGUOUS_NAME, Draft, Drafts
+from covenant_rules.files.reports.likely_slips import (
+    check_percentages,
+    check_self_scores,
+    check_stages,
+)
+from covenant_rules.files.reports.locating import Locate
+from covenant_rules.files.reports.mark_reader import REPORTED_TWICE, UNKNOWN_MEASURE, MarkReader
+from covenant_rules.files.reports.mergers import check_merged_values
 from covenant_rules.files.tabular.cells import (
     AGREED,
     INVALID,
     LARGEST_CELL,
-    MARKS,
-    MOST_STAGES,
     NOT_APPLICABLE,
-    SELF_SCORE,
     STATED,
-    UNIT,
     WAIVER,
     Cell,
-    plain_value,
-    says_yes,
 )
-from covenant_rules.files.tabular.plausibility import Share, held_as_fractions, written_alike
-from covenant_rules.files.tabular.task_lists import Task, counted_again, figures
-from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import STATED_POINTS, Unit
-from covenant_rules.formula.rounding import round_exact
-from covenant_rules.formula.tree import Symbol, evaluate, substitute, symbols
-from covenant_rules.scoring.scorecard import limits_of_stated, score_units
-from covenant_rules.scoring.text import points_text
-from covenant_rules.sheet.bloc import FACTS, Bloc, Report, Waiver, fill
-from covenant_rules.sheet.covenant import ALWAYS, Effect, Line, Rounding
-from covenant_rules.sheet.switches import at_period, role_of
+from covenant_rules.files.tabular.grid import CellNumber, cell_text
+from covenant_rules.files.tabular.task_lists import Task, figures, repeated_tasks, total_rows
+from covenant_rules.files.tabular.units_of_measure import InUnit
+from covenant_rules.files.tabular.values import may_be_thousands, parse_value, shown_decimal_mark
+from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.formula.quantity import GROUP, unmistakable_text
+from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.scorecard import limits_of_evidence
+from covenant_rules.sheet.bloc import FACTS, Bloc, Report
+from covenant_rules.sheet.roster import roster_of
+from covenant_rules.sheet.switches import at_period
 from covenant_rules.text.diagnostics import (
     Diagnostic,
     NumberError,
@@ -58,33 +48,50 @@ from covenant_rules.text.diagnostics import (
     did_you_mean,
     unknown,
 )
-from covenant_rules.text.frozen import FrozenDict
-from covenant_rules.text.language import Text, number_text, word
+from covenant_rules.text.language import word
+from covenant_rules.text.names import NameIndex
+from covenant_rules.text.semantics import undone
 
-MOST_DIFFERENCES = 12  # of a unit's self-scores that are told
+VALUE_TOO_LONG = "E152"
+COMPUTED_MEASURE = "E514"
+UNKNOWN_TASK_LIST = "E524"
+REPORTED_IN_TWO_FILES = "E930"
+READ_AS_DECIMAL = "W164"
+REASON_WITHOUT_ANSWER = "W501"
+TASK_COUNTED_AGAIN = "W511"
+SKIPPED = "W614"
+
 ILLUSTRATIVE = ("minh họa", "illustrative")
+_PARSED_ONCE = (str, CellNumber, int)  # no value of one equals a value of another, as True equals 1
 
 
-def reports(cells: Iterable[Cell], bloc: Bloc, problems: list[Diagnostic]) -> tuple[Report, ...]:
-    """Return the reports that *cells* make up for the units of *bloc*; problems are added."""
-    gathering = _Gathering(bloc, problems)
+def take_reports(bloc: Bloc, cells: Iterable[Cell], problems: list[Diagnostic]) -> Bloc:
+    """Return *bloc* with the reports that *cells* make up, and with their units if it has none."""
+    vocabulary = Vocabulary.of(bloc)
+    builder = _Builder(vocabulary, problems)
     for cell in cells:
-        gathering.take(cell)
-    found = []
-    gathering.sum_tasks()
-    for (unit, stage), draft in gathering.drafts.items():
-        found.append(Report(unit, stage, **{k: FrozenDict(v) for k, v in draft.items()}))
-    complete = evolve(bloc, reports=tuple(found))
-    for report in found:
-        gathering.check_sources(report)
-    for report in found:
-        gathering.check_stated(complete, report)
-    gathering.doubt_stages()
-    gathering.doubt_shares()
-    gathering.doubt_merged()
-    if not any(one.severity is Severity.ERROR for one in problems):
-        gathering.doubt_self_scores(complete)
-    return complete.reports
+        builder.take(cell)
+    builder.finish()
+    drafts = {(draft.unit, draft.stage): draft for draft in builder.drafts}
+    taken = tuple(draft.report() for draft in drafts.values())
+    bloc = evolve(
+        bloc,
+        registrations=bloc.registrations or builder.drafts.new_registrations(),
+        reports=taken,
+        illustrative=any(map(is_illustrative, taken)),
+    )
+
+    def locate(unit: str, stage: str, key: str) -> Span:
+        return drafts[unit, stage].cells[key].at
+
+    if _mark_agreed_points(bloc, drafts.values(), locate):
+        bloc = evolve(bloc, reports=tuple(draft.report() for draft in drafts.values()))
+    check_reports(bloc, locate, problems)
+    problems += check_stages(drafts.values())
+    problems += check_percentages(drafts.values(), vocabulary)
+    if not any(problem.severity is Severity.ERROR for problem in problems):
+        problems += check_self_scores(bloc, locate)
+    return bloc
 
 
 def is_illustrative(report: Report) -> bool:
@@ -92,309 +99,236 @@ def is_illustrative(report: Report) -> bool:
     return any(note.casefold().startswith(ILLUSTRATIVE) for note in report.notes.values())
 
 
-Draft = defaultdict[
-    str, dict[str, Any]
-]  # the parts of a report by name, while its cells are gathered
-
-
-class _Gathering:
-    """Takes cells one by one, knowing what each unit may report."""
-
-    def __init__(self, bloc: Bloc, problems: list[Diagnostic]) -> None:
-        self.bloc = bloc
-        self.problems = problems
-        self.drafts = defaultdict[tuple[str, str], Draft](lambda: defaultdict(dict))
-        self.spans: dict[tuple[str, str, str], Span] = {}
-        self.stages = set[str]()
-        self.tasks: dict[tuple[str, str, str], list[Cell]] = {}
-        self.shares: dict[str, list[Share]] = {}
-        self.registrations = {one.unit: one for one in bloc.registrations}
-        self.sheets = {one.unit: fill(bloc.covenant, one) for one in bloc.registrations}
-        merged = {old: one.unit for one in bloc.registrations for old in one.merged_from}
-        self.units = {**{unit: unit for unit in self.sheets}, **merged}
-        self.measures = {
-            at_period(name, period): measure.quantity
-            for period in bloc.covenant.period_ids
-            for name, measure in bloc.covenant.measures.items()
+def _mark_agreed_points(bloc: Bloc, drafts: Iterable[Draft], locate: Locate) -> bool:
+    """Mark the points of a form that go beyond the evidence and say who decided; say whether any did."""
+    changed = False
+    for draft in drafts:
+        cells = {
+            name: draft.cells[f"{STATED}:{name}"]
+            for name in draft.stated.keys() - draft.agreed.keys()
         }
+        decided = {
+            name: cell for name, cell in cells.items() if cell.origin.may_agree and cell.note
+        }
+        if not decided or draft.unit not in roster_of(bloc).registrations:
+            continue
+        evidence = evidence_of(bloc, draft.stage).of(draft.unit)
+        if any(check_merged_values(evidence, locate)):
+            continue  # its formulas may have no value
+        for name, cell in sorted(decided.items()):
+            if not limits_of_evidence(evidence, name).contains(draft.stated[name]):
+                draft.agreed[name] = cell.note
+                draft.cells[f"{AGREED}:{name}"] = draft.cells.pop(cell.measure)
+                draft.notes[f"{AGREED}:{name}"] = draft.notes.pop(cell.measure)
+                changed = True
+    return changed
 
-    def _add(self, code: str, span: Span, **values: Any) -> None:
-        self.problems.append(diagnostic(code, span, **values))
 
-    def _unknown(self, code: str, span: Span, **values: Any) -> None:
-        self.problems.append(unknown(code, span, **values))
+class _Builder:
+    """Takes cells one by one. Those that depend on the rest of their file wait until `finish`."""
 
-    @contextmanager
-    def _taking(self, span: Span) -> Iterator[None]:
-        """Add what is wrong with a number inside, at *span*, and go on after it."""
-        try:
-            yield
-        except NumberError as error:
-            self.problems += [evolve(found, span=span) for found in error.diagnostics]
+    def __init__(self, vocabulary: Vocabulary, problems: list[Diagnostic]) -> None:
+        self.vocabulary = vocabulary
+        self.measures = vocabulary.measures
+        self.problems = problems
+        self.drafts = Drafts(vocabulary, problems)
+        self.marks = MarkReader(vocabulary, problems)
+        self.parsed: dict[tuple[str, object], Fraction] = {}  # by measure and cell value
+        self.waiting: list[tuple[Cell, Draft]] = []  # for the decimal mark of their file
+        self.tasks: dict[tuple[Draft, str], list[Cell]] = defaultdict(list)
+        self.in_two_files: dict[tuple[str, str, str], list[tuple[Cell, Cell]]] = defaultdict(list)
+        self.unknown_measures: set[Span] = set()
 
     def take(self, cell: Cell) -> None:
-        """Take one cell into the report of its unit and stage, or add why it cannot be taken."""
-        if not self._belongs(cell):
+        """Take one cell into the draft of its unit and stage, or add why it cannot be taken."""
+        draft = self.drafts.of(cell)
+        if draft is None:
             return
-        if cell.is_task:
-            self.tasks.setdefault((cell.unit, cell.stage, cell.measure), []).append(cell)
+        key = cell.measure
+        value = cell.value
+        if cell.origin.lists_tasks:
+            self.tasks[draft, key].append(cell)
             return
-        measure, place = cell.measure, (cell.unit, cell.stage, cell.measure)
-        draft = self.drafts[cell.unit, cell.stage]
-        mark, separator, name = measure.partition(":")
-        if cell.value is None or not str(cell.value).strip():
-            if cell.note:
-                draft["notes"][measure] = cell.note
-                if mark in (WAIVER, NOT_APPLICABLE, INVALID) and cell.has_own_row:
-                    self._add("W501", cell.at, measure=measure[:80])
-            return
-        if place in self.spans:
-            related = (self.spans[place],)
-            self._add("E511", cell.at, related=related, unit=cell.unit, measure=measure)
-            return
-        self.spans[place] = cell.at
-        draft["places"][measure] = cell.at.noted
         if cell.note:
-            draft["notes"][measure] = cell.note
-        if not separator:
-            self._measure(cell, draft)
-        elif mark in (STATED, AGREED, SELF_SCORE):
-            getattr(self, f"_{mark}")(cell, name, draft)
-        elif mark in MARKS:
-            with self._taking(cell.at):
-                if says_yes(cell.value):
-                    getattr(self, f"_{mark}")(cell, name, draft)
+            draft.notes[key] = cell.note
+        number = self.parsed.get((key, value)) if type(value) in _PARSED_ONCE else None
+        if number is None and not cell_text(value):
+            self._take_blank(cell)
+        elif (earlier := draft.cells.setdefault(key, cell)) is not cell:
+            self._refuse_repeat(earlier, cell, draft)
+        elif number is not None:
+            draft.values[key] = number
+        elif isinstance(value, str) and len(value) > LARGEST_CELL:
+            self.problems.append(diagnostic(VALUE_TOO_LONG, cell.at, value=value[:40] + "…"))
+        elif may_be_thousands(value):
+            self.waiting.append((cell, draft))
         else:
-            marks, near = ", ".join(f"{known}:" for known in MARKS), did_you_mean(mark, MARKS)
-            self._add("E512", cell.named, mark=mark, marks=marks, suggestion=near and f"{near}:")
+            number = self._parse(cell, draft, None)
+            if number is not None and type(value) in _PARSED_ONCE:
+                self.parsed[key, value] = number
 
-    def sum_tasks(self) -> None:
-        """Take what each list of tasks comes to, as figures of its unit; one with a gap says nothing yet."""
-        lists = self.bloc.covenant.tasks
-        for (_, _, measure), cells in self.tasks.items():
-            first, (name, mark, period) = cells[0], measure.partition("@")
-            name = name or (next(iter(lists)) if len(lists) == 1 else "")
-            if name not in lists:
-                self._unknown("E524", first.named, list=name, lists=lists)
+    def finish(self) -> None:
+        """Take the cells that waited, and the sums of the lists of tasks."""
+        if self.waiting:
+            self._take_waiting()
+        if self.tasks:
+            self._sum_tasks()
+        for (unit, first, second), pairs in self.in_two_files.items():
+            earlier, cell = pairs[0]
+            self.problems.append(
+                diagnostic(
+                    REPORTED_IN_TWO_FILES,
+                    cell.at,
+                    related=(earlier.at,),
+                    title=self.vocabulary.unit_titles.get(unit, unit),
+                    count=len(pairs),
+                    first=PurePath(first).name,
+                    file=PurePath(second).name,
+                )
+            )
+        self.drafts.settle_names()
+
+    def _take_blank(self, cell: Cell) -> None:
+        """Take a mark that has a reason and no answer as a yes; a waiver needs its authority."""
+        mark = cell.measure.partition(":")[0]
+        if cell.note and cell.origin.measure_column and mark in (WAIVER, NOT_APPLICABLE, INVALID):
+            holds = mark != WAIVER and not undone("reason-alone-means-yes")
+            answer = word("ledger.yes" if holds else "ledger.no")
+            self.problems.append(
+                diagnostic(REASON_WITHOUT_ANSWER, cell.at, measure=cell.measure[:80], answer=answer)
+            )
+            if holds:
+                self.take(cell._replace(value=True))
+
+    def _refuse_repeat(self, earlier: Cell, cell: Cell, draft: Draft) -> None:
+        first = earlier.origin.grid.file
+        second = cell.origin.grid.file
+        if first != second:
+            self.in_two_files[draft.unit, first, second].append((earlier, cell))
+        elif cell.origin.lists_tasks:
+            self.problems.append(
+                diagnostic(TASK_COUNTED_AGAIN, cell.at, task=cell.note, unit=draft.unit)
+            )
+        else:
+            self.problems.append(
+                diagnostic(
+                    REPORTED_TWICE,
+                    cell.at,
+                    related=(earlier.at,),
+                    unit=draft.unit,
+                    measure=cell.measure,
+                )
+            )
+
+    def _parse(self, cell: Cell, draft: Draft, decimal_mark: str | None) -> Fraction | None:
+        """Put the value of *cell* into *draft*, and return it if it is a figure."""
+        measure = self.measures.get(cell.measure)
+        try:
+            if measure is not None:
+                number = parse_value(
+                    cell.value, measure.quantity, title=measure.title.vi, decimal_mark=decimal_mark
+                )
+                draft.values[cell.measure] = number
+                return number
+            mark, colon, _ = cell.measure.partition(":")
+            if colon and " " not in mark:
+                self.marks.take(cell, draft, decimal_mark)
+            elif cell.named not in self.unknown_measures:  # once for a column
+                self.unknown_measures.add(cell.named)
+                self.problems.append(self._wrong_measure(cell))
+        except NumberError as error:
+            self.problems += [evolve(problem, span=cell.at) for problem in error.diagnostics]
+        return None
+
+    def _wrong_measure(self, cell: Cell) -> Diagnostic:
+        name = cell.measure
+        candidates = self.vocabulary.keys(name)
+        if name in self.vocabulary.covenant.measures:  # it lacks its period
+            candidates = tuple(key for key in self.measures if key.partition("@")[0] == name)
+        if len(candidates) > 1:
+            meanings = ", ".join(f"`{key}`" for key in candidates)
+            return diagnostic(AMBIGUOUS_NAME, cell.named, name=name, meanings=meanings)
+        titles = {measure.title.vi for measure in self.measures.values()}
+        near = did_you_mean(name, titles if " " in name else self.measures)
+        code = COMPUTED_MEASURE if name in FACTS else UNKNOWN_MEASURE
+        return diagnostic(code, cell.named, measure=name[:80], suggestion=near)
+
+    def _take_waiting(self) -> None:
+        decimal_marks = self._decimal_marks()
+        warned = set()
+        for cell, draft in self.waiting:
+            decimal_mark = cell.origin.decimal_mark or decimal_marks.get(cell.origin.grid.file)
+            number = self._parse(cell, draft, decimal_mark)
+            if number is None or decimal_mark or cell.measure in warned:
                 continue
-            for cell in counted_again(cells):
-                self._add("W511", cell.at, task=cell.note, unit=cell.unit)
-            tasks = [cell.value for cell in cells if isinstance(cell.value, Task)]
-            for part, value in (
-                figures(tasks, lists[name]).items() if len(tasks) == len(cells) else ()
-            ):
-                self.take(
-                    evolve(
-                        first,
-                        measure=f"{name}.{part}{mark}{period}",
-                        value=value,
-                        note="",
-                        is_task=False,
+            quantity = self.measures[cell.measure].quantity
+            thousands = number * 10**GROUP
+            if (quantity.decimals or 0) >= GROUP and quantity.range.contains(thousands):
+                warned.add(cell.measure)
+                self.problems.append(
+                    diagnostic(
+                        READ_AS_DECIMAL,
+                        cell.at,
+                        value=cell.value,
+                        grouped=thousands,
+                        decimal=unmistakable_text(number),
                     )
                 )
 
-    def _belongs(self, cell: Cell) -> bool:
-        """Say whether a cell is of a unit of the bloc and a stage of the year, and no longer than a cell is."""
-        self.stages.add(cell.stage)
-        if not cell.unit:
-            self._add("E803", cell.who, column=UNIT)
-        elif cell.unit not in self.units:
-            self._unknown("E510", cell.who, unit=cell.unit, units=self.units)
-        elif isinstance(cell.value, str) and len(cell.value) > LARGEST_CELL:
-            self._add("E152", cell.at, value=cell.value[:40] + "…")
-        elif len(self.stages) > MOST_STAGES:
-            self._add("E523", cell.at, limit=MOST_STAGES, stage=cell.stage)
-        else:
-            return True
-        return False
+    def _decimal_marks(self) -> dict[str, str]:
+        """Return the decimal mark of each file whose figures agree on one."""
+        spellings = {
+            (cell.origin.grid.file, key, cell.value)
+            for draft in self.drafts
+            for key, cell in draft.cells.items()
+            if key in self.measures and isinstance(cell.value, str | InUnit)
+        }
+        marks = defaultdict(set)
+        for file, key, value in spellings:
+            if mark := shown_decimal_mark(value, self.measures[key].quantity):
+                marks[file].add(mark)
+        return {file: shown.pop() for file, shown in marks.items() if len(shown) == 1}
 
-    def _measure(self, cell: Cell, draft: Draft) -> None:
-        quantity = self.measures.get(cell.measure)
-        if quantity is None:
-            self._no_measure(cell, cell.measure)
-            return
-        with self._taking(cell.at):
-            value = quantity.accept(plain_value(cell.value, quantity))
-            draft["values"][cell.measure] = value
-            if quantity.unit is Unit.PERCENT and 0 < value < 1 and "%" not in str(cell.value):
-                self.shares.setdefault(cell.measure, []).append((value, cell.unit, cell.at))
-
-    def _no_measure(self, cell: Cell, name: str) -> None:
-        code = "E514" if cell.measure in FACTS else "E513"
-        near = did_you_mean(name, self.measures)
-        self._add(code, cell.named, measure=name[:80], suggestion=near)
-
-    def _points(self, cell: Cell, name: str, draft: Draft) -> None:
-        if name in draft["stated"]:  # stated and agreed on
-            self._add("E511", cell.at, unit=cell.unit, measure=cell.measure)
-        elif self._is_node(cell, name):
-            with self._taking(cell.at):
-                value = plain_value(cell.value, STATED_POINTS)
-                draft["stated"][name] = STATED_POINTS.accept(value)
-
-    def _agreed(self, cell: Cell, name: str, draft: Draft) -> None:
-        if cell.note:
-            self._points(cell, name, draft)
-            draft["agreed"][name] = cell.note
-        else:
-            self._add("E519", cell.at, node=name)
-
-    def _self_score(self, cell: Cell, name: str, draft: Draft) -> None:
-        """Take a self-score, also with a decimal comma; no mistake in it may stop what is no evidence."""
-        criteria = [criterion.id for criterion in self.bloc.covenant.criteria]
-        if name not in criteria:
-            self._unknown("E515", cell.named, node=name, nodes=criteria)
-            return
-        try:
-            value = plain_value(cell.value, STATED_POINTS)
-            given = value.replace(",", ".", 1) if isinstance(value, str) else value
-            draft["self_scores"][name] = STATED_POINTS.accept(given)
-        except NumberError:
-            self._add("W508", cell.at, value=str(cell.value)[:40], node=name)
-
-    def _is_period(self, name: str) -> bool:
-        return any(one.mark == name and one.valid != ALWAYS for one in self.bloc.covenant.periods)
-
-    def _is_node(self, cell: Cell, name: str) -> bool:
-        nodes = self.bloc.covenant.nodes
-        if name not in nodes:
-            self._unknown("E515", cell.named, node=name, nodes=nodes)
-        return name in nodes
-
-    def _lines(self, unit: str) -> Iterator[Line]:
-        return self.sheets[self.units[unit]].lines
-
-    def _waiver(self, cell: Cell, name: str, draft: Draft) -> None:
-        effects = (Effect.PENALTY, Effect.VETO)
-        penalties = [line.id for line in self._lines(cell.unit) if line.effect in effects]
-        if name not in penalties:
-            self._unknown("E516", cell.named, line=name, lines=penalties)
-        elif not cell.note:
-            self._add("E517", cell.at, line=name)
-        else:
-            draft["waivers"][name] = Waiver(visible(str(cell.value).strip()), cell.note)
-
-    def _not_applicable(self, cell: Cell, name: str, draft: Draft) -> None:
-        is_period = self._is_period(name)
-        if not (is_period or self._is_node(cell, name)):
-            return
-        if not is_period and self.bloc.covenant.nodes[name].not_applicable is None:
-            self._add("E518", cell.named, node=name)
-        elif not cell.note:
-            self._add("E519", cell.named, node=name)
-        else:
-            draft["not_applicable"][name] = cell.note
-
-    def _invalid(self, cell: Cell, name: str, draft: Draft) -> None:
-        if name not in self.measures:
-            self._no_measure(cell, name)
-        elif not cell.note:
-            self._add("E519", cell.named, node=name)
-        else:
-            bare = name.partition("@")[0]
-            for line in self._lines(cell.unit):
-                if bare in line.measures and line.when_invalid is None:
-                    self._add("E520", cell.named, measure=name, line=line.id)
-            draft["invalid"][name] = cell.note
-
-    def check_sources(self, report: Report) -> None:
-        """Check what several cells say together: computed sources within their declared range."""
-        own_sheet = report.unit in self.sheets  # not that of one into which it was merged
-        lines = self._lines(report.unit) if own_sheet else ()
-        sources = [(line, source) for line in lines for source in line.sources.values()]
-        for period, (line, source) in product(self.bloc.covenant.period_ids, sources):
-            if isinstance(source.node, Symbol) and source.quantity.step is None:
-                continue  # its own cell was looked at already
-            own = {s.name: at_period(s.name, period) for s in symbols(source.node)}
-            computed = any(role_of(name)[0] is not None for name in own)
-            if computed or not own or not set(own.values()) <= report.values.keys():
-                continue
-            node = substitute(source.node, {old: Symbol(new) for old, new in own.items()})
-            (value,) = evaluate([node], report.values)
-            try:
-                source.quantity.check(value)
-            except NumberError as error:
-                at = self.spans[report.unit, report.stage, next(iter(own.values()))]
-                (shown,) = error.diagnostics
-                if not isinstance(source.node, Symbol):
-                    limits = source.quantity.range_text
-                    self._add("E521", at, line=line.id, value=value, range=limits)
-                elif shown.code == "E158":  # else the cell itself was refused already
-                    self.problems.append(evolve(shown, span=at))
-
-    def check_stated(self, bloc: Bloc, report: Report) -> None:
-        """Check stated points against the limits of their node and the evidence beside them."""
-        registration = self.registrations.get(report.unit)
-        if registration is None or not report.stated:
-            return
-        for node, limits in limits_of_stated(bloc, registration, report).items():
-            value = report.stated[node]
-            if node not in report.agreed and not limits.contains(value):
-                at = self.spans[report.unit, report.stage, f"{STATED}:{node}"]
-                self._add("E522", at, node=node, value=value, range=limits)
-
-    # What each cell may say, and all together hardly mean
-
-    def doubt_self_scores(self, bloc: Bloc) -> None:
-        """Name for each unit the criteria whose self-score is not what its evidence gives."""
-        for stage in dict.fromkeys(one.stage for one in bloc.reports if one.self_scores):
-            reports = bloc.at(stage)
-            for card in score_units(bloc, stage):
-                given = reports[card.unit].self_scores if card.unit in reports else {}
-                found = {
-                    node: word("files.self_scored").filled(
-                        node,
-                        Text.each(partial(number_text, points)),
-                        Text.each(partial(points_text, card.criteria[node].points)),
+    def _sum_tasks(self) -> None:
+        lists = self.vocabulary.covenant.tasks
+        index = NameIndex({name: task_list.title for name, task_list in lists.items()})
+        by_list: dict[tuple[Draft, str, str], list[Cell]] = defaultdict(list)
+        for (draft, key), cells in self.tasks.items():
+            written, _, period = key.partition("@")
+            name = next(iter(lists)) if not written and len(lists) == 1 else index.find(written)
+            if name is None:
+                self.problems.append(
+                    unknown(UNKNOWN_TASK_LIST, cells[0].named, list=written, lists=lists)
+                )
+            else:
+                by_list[draft, name, period] += cells
+        for (draft, name, period), cells in by_list.items():
+            for earlier, cell in repeated_tasks(cells):
+                self._refuse_repeat(earlier, cell, draft)
+            for total in () if undone("total-is-no-task") else total_rows(cells):
+                cells.remove(total)
+                row = word("files.skipped_row").filled(total.row, total.note)
+                self.problems.append(diagnostic(SKIPPED, total.at, parts=row))
+            tasks = [cell.value for cell in cells if isinstance(cell.value, Task)]
+            if len(tasks) == len(cells):  # a list with a gap says nothing yet
+                for part, value in figures(tasks, lists[name]).items():
+                    self._take_sum(
+                        cells[0], at_period(f"{name}.{part}", period or None), value, draft
                     )
-                    for node, points in given.items()
-                    if not _agree(points, card.criteria[node].points, bloc.covenant.rounding)
-                }
-                if found:
-                    at = self.spans[card.unit, stage, f"{SELF_SCORE}:{next(iter(found))}"]
-                    told, more = [*found.values()], len(found) - MOST_DIFFERENCES
-                    if more > 0:
-                        told[MOST_DIFFERENCES:] = [word("papers.more").filled(more)]
-                    differences = Text.joined("; ", told)
-                    self._add("W509", at, unit=card.title, differences=differences)
 
-    def doubt_stages(self) -> None:
-        """Name a stage that is written like another one, and says nothing that the other says too."""
-        said: dict[str, dict[tuple[str, str], Span]] = {}
-        for (unit, stage, measure), at in self.spans.items():
-            said.setdefault(stage, {})[unit, measure] = at
-        for stage, near in written_alike([*said]):
-            if said[stage].keys().isdisjoint(said[near]):
-                self._add("W502", next(iter(said[stage].values())), stage=stage, near=near)
-
-    def doubt_shares(self) -> None:
-        """Name per cents that are likely held as fractions."""
-        for name, small in self.shares.items():
-            said = (draft["values"].get(name, Fraction(0)) for draft in self.drafts.values())
-            large = (value for value in said if value > 1)
-            self.problems += held_as_fractions(name, self.measures[name].high, small, large)
-
-    def doubt_merged(self) -> None:
-        """Name what the parts of a merged unit report and nothing puts together, or the unit reports too."""
-        told = set()
-        for (part, stage, name), at in self.spans.items():
-            unit, mark = self.units[part], name.partition(":")[0]
-            measure = self.bloc.covenant.measures.get(name.partition("@")[0])
-            if unit == part or name in told or mark in (INVALID, SELF_SCORE):
-                continue
-            is_own = (unit, stage, name) in self.spans
-            if mark in MARKS or (measure is not None and measure.merge is not None and is_own):
-                told.add(name)
-                self._add("W510", at, measure=name, unit=unit, part=part)
-            elif measure is not None and measure.merge is None and not is_own:
-                told.add(name)
-                self._add("W505", at, measure=measure.id, unit=unit, part=part)
-
-
-def _agree(own: Fraction, found: Interval, rounding: Rounding) -> bool:
-    """Say whether a self-score is among the points that the evidence gives, or these as the sheet rounds."""
-    low, high = (
-        None if end is None else round_exact(end, rounding.decimals, rounding.mode)
-        for end in (found.low, found.high)
-    )
-    return found.contains(own) or Interval(low, high).contains(own)
+    def _take_sum(self, first_task: Cell, key: str, value: Fraction, draft: Draft) -> None:
+        cell = Cell(
+            draft.unit,
+            draft.stage,
+            key,
+            value,
+            "",
+            first_task.origin,
+            first_task.row,
+            first_task.column,
+        )
+        earlier = draft.cells.setdefault(key, cell)
+        if earlier is cell:
+            self._parse(cell, draft, None)
+        else:
+            self._refuse_repeat(cell, earlier, draft)

@@ -13,6 +13,7 @@ from fractions import Fraction
 from attrs import evolve, field, frozen
 
 from covenant_rules.files.tabular.cells import AGREED, SELF_SCORE
+from covenant_rules.files.tabular.task_lists import SUMS
 from covenant_rules.formula.quantity import BARE, STATED_POINTS, Quantity, Unit
 from covenant_rules.formula.tree import Symbol, symbols
 from covenant_rules.sheet.bloc import Bloc, Registration, Report, fill, unknown_unit
@@ -196,6 +197,16 @@ def name_of(unit: str, registration: Registration, language: Language) -> str:
         return title
     former = registration.former_names.get(unit, Text.same(unit)).in_(language)
     return say("papers.merged", language, former, title)
+
+
+def task_sums(covenant: Covenant) -> set[str]:
+    """Return the keys of the figures that are summed from lists of tasks."""
+    return {
+        at_period(f"{name}.{part}", period)
+        for name in covenant.tasks
+        for part in SUMS
+        for period in covenant.period_ids
+    }
 
 
 def kind_of(key: str) -> Kind:

@@ -1,13 +1,14 @@
 """A filled form as cells of a report: found by its hidden ids, nothing guessed, nothing dropped.
 
-A hidden sheet, the passport of the form, says for which sheet of which edition it was made. Every row is held
-against the row that the sheet prints now: what differs was damaged or, in an older edition, has changed.
+A hidden sheet, the passport of the form, says for which covenant of which edition it was made. Every row is
+held against the row that would be printed now. Points and targets must agree; a title may have been reworded.
 """
 
 from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import islice
 from typing import TYPE_CHECKING
 
 from attrs import define, field, frozen
@@ -24,14 +25,29 @@ from covenant_rules.files.reports.form_layout import (
     choice,
     kind_of,
     pages,
-    reporters,
+    task_sums,
 )
-from covenant_rules.files.tabular.cells import SELF_SCORE, Box, Cell
-from covenant_rules.text.diagnostics import Diagnostic, Findings, Sheet, Span, diagnostic
-from covenant_rules.text.language import Language, Text, normalise, word
+from covenant_rules.files.tabular.cells import CITED, SELF_SCORE, Cell, Origin, noted
+from covenant_rules.files.tabular.grid import Box, Grid
+from covenant_rules.files.tabular.headers import is_figure
+from covenant_rules.files.tabular.labels import is_total
+from covenant_rules.files.tabular.layout import Figures
+from covenant_rules.files.tabular.marks import is_clear_answer
+from covenant_rules.files.tabular.rows import SKIPPED, form_task_cells
+from covenant_rules.files.tabular.units_of_measure import title_scale
+from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.text.diagnostics import (
+    Diagnostic,
+    Findings,
+    ReportError,
+    Sheet,
+    Span,
+    diagnostic,
+)
+from covenant_rules.text.language import Language, Text, word
+from covenant_rules.text.names import name_key
 
 if TYPE_CHECKING:
-    from covenant_rules.files.tabular.xlsx_reader import Grid
     from covenant_rules.sheet.bloc import Bloc
 
 PASSPORT = "covenant-rules"  # the name of the hidden sheet
@@ -44,7 +60,11 @@ OF, KEY = "of", "key"
 MARKED = (*COLUMNS, OF, KEY)
 VALUE, EVIDENCE, _, NOTE = COLUMNS[PRINTED:]
 
-CITED = "Căn cứ: "
+REWORDED = "W621"
+FORM_OF_ANOTHER_UNIT = "E622"
+
+TITLE = COLUMNS.index("title")
+MAX_ROWS_ABOVE = 100  # the row that names the columns
 MOST_NAMED = 12  # differences between editions
 _FIELDS = ("version", "covenant", "edition", "digest", "stage", "language")
 
@@ -76,15 +96,6 @@ class Passport:
         return cls(**said, language=language)
 
 
-def noted(note: str, evidence: str) -> str:
-    r"""Return the one note of a report for what stands in the two columns of a form.
-
-    >>> noted("số liệu tạm tính", "QĐ 12/QĐ-UBND")
-    'số liệu tạm tính\nCăn cứ: QĐ 12/QĐ-UBND'
-    """
-    return "\n".join(part for part in (note, evidence and f"{CITED}{evidence}") if part)
-
-
 def parted(note: str) -> tuple[str, str]:
     """Return the two columns of a form, note and evidence, for the note of a report."""
     if note.startswith(CITED):
@@ -100,15 +111,15 @@ def is_form(grids: Sequence[Grid]) -> bool:
 
 def _version(grid: Grid) -> str | None:
     """Return the version of the form that *grid* is the passport of; None where it is none."""
-    return grid.at(2, 2).text if grid.at(1, 1).text == FORM else None
+    return grid.text(2, 2) if grid.text(1, 1) == FORM else None
 
 
 def _columns(grid: Grid) -> tuple[int, dict[str, list[int]]] | None:
     """Return the row that names the columns of a form, and where each name stands."""
-    for row, columns in grid.rows.items():
+    for row in islice(grid.values, MAX_ROWS_ABOVE):
         named: dict[str, list[int]] = {}
-        for column in columns:
-            text = grid.boxes[row, column].text
+        for column in grid.filled_columns(row):
+            text = grid.text(row, column)
             if text.startswith(MARK):
                 named.setdefault(text.removeprefix(MARK), []).append(column)
         if named:
@@ -116,40 +127,40 @@ def _columns(grid: Grid) -> tuple[int, dict[str, list[int]]] | None:
     return None
 
 
-def from_form(grids: Sequence[Grid], bloc: Bloc | None) -> tuple[list[Cell], list[Diagnostic]]:
-    """Return the cells of a filled form and everything that is wrong with it.
+def read_form(grids: Sequence[Grid], bloc: Bloc, problems: list[Diagnostic]) -> list[Cell]:
+    """Return the cells of a filled form; what is wrong inside it is added to *problems*.
 
-    Without a *bloc*, because its sheet could not be read, nothing can be said of the form.
+    Raises:
+        ReportError: it has lost its passport, or is of another version, covenant or edition.
     """
     hidden = next((grid for grid in grids if _version(grid) is not None), None)
     if hidden is None:
-        return [], [diagnostic("E909", grids[0].at(1, 1).span)]
-    if _version(hidden) != VERSION:
-        return [], [diagnostic("E908", hidden.at(2, 2).span, version=_version(hidden))]
+        raise ReportError(diagnostic("E909", grids[0].span(1, 1)))
+    if _version(hidden) not in ("1", VERSION):
+        raise ReportError(diagnostic("E908", hidden.span(2, 2), version=_version(hidden)))
     passport = Passport.of(hidden)
     if passport is None:
-        return [], [diagnostic("E909", hidden.at(1, 1).span)]
-    if bloc is None:
-        return [], []
+        raise ReportError(diagnostic("E909", hidden.span(1, 1)))
     others = [grid for grid in grids if grid is not hidden]
-    first = (others or [hidden])[0].at(1, 1).span
+    first = (others or [hidden])[0].span(1, 1)
     if passport.covenant != bloc.covenant.id:
-        return [], [diagnostic("E906", first, found=passport.covenant, wanted=bloc.covenant.id)]
+        raise ReportError(
+            diagnostic("E906", first, found=passport.covenant, wanted=bloc.covenant.id)
+        )
     reader = _Reader(passport, bloc)
-    for grid in others:
-        reader.take(grid)
-    found = list(reader.compared(hidden))
+    differences = reader.read(others, hidden)
     if passport.digest == bloc.covenant.digest:
-        return reader.cells, [*reader.problems, *(damage for damage, _ in found)]
+        problems += [*reader.problems, *(damage for damage, _ in differences)]
+        return reader.cells
+    changes = list(dict.fromkeys(text for _, text in differences))
     if passport.edition != bloc.covenant.edition:
-        edition = word("papers.edition").filled(passport.edition, bloc.covenant.edition)
-        found.insert(0, (diagnostic("W902", first), edition))
-    changes = list(dict.fromkeys(text for _, text in found))
-    if not changes:
-        return reader.cells, [*reader.problems, diagnostic("W902", first, sheet=PASSPORT)]
-    more = [word("papers.more").filled(len(changes) - MOST_NAMED)][: len(changes) > MOST_NAMED]
-    shown = Text.joined("; ", [*changes[:MOST_NAMED], *more])
-    return [], [diagnostic("E907", first, differences=shown)]
+        changes.insert(0, word("papers.edition").filled(passport.edition, bloc.covenant.edition))
+    if len(changes) > MOST_NAMED:
+        changes[MOST_NAMED:] = [word("papers.more").filled(len(changes) - MOST_NAMED)]
+    if changes:
+        raise ReportError(diagnostic("E907", first, differences=Text.joined("; ", changes)))
+    problems += [*reader.problems, diagnostic("W902", first, sheet=PASSPORT)]
+    return reader.cells
 
 
 Key = tuple[str, str]  # of a row: its unit and the id under which a report knows it
@@ -160,104 +171,256 @@ def _name(texts: Sequence[str]) -> str:
     return " ".join(text for text in texts[:2] if text)[:120]
 
 
+@frozen
+class _FilledRow:
+    """A row of a form as it came back."""
+
+    origin: Origin
+    number: int
+    columns: Mapping[str, int]
+
+    def __getitem__(self, name: str) -> Box:
+        """Return the cell in a column; a blank one where this version has no such column."""
+        return self.origin.grid.at(self.number, self.columns.get(name, 0))
+
+    @property
+    def texts(self) -> list[str]:
+        return [self.origin.grid.text(self.number, self.columns.get(name, 0)) for name in COLUMNS]
+
+
 @define
 class _Reader:
-    """Reads the sheets of one form, knowing what the sheet prints on them now."""
+    """Reads the worksheets of one form, knowing what would be printed on them now."""
 
     passport: Passport
     bloc: Bloc
     problems: list[Diagnostic] = field(factory=Findings)
     cells: list[Cell] = field(factory=list)
-    filled: dict[Key, Mapping[str, Box]] = field(factory=dict)
+    filled: dict[Key, _FilledRow] = field(factory=dict)
+    headings: list[Box] = field(factory=list)
+    skipped: list[Box] = field(factory=list)
+    reworded: list[tuple[Box, str]] = field(factory=list)
     broken: bool = False
 
-    def take(self, grid: Grid) -> None:
-        """Take the rows of one sheet."""
-        named = _columns(grid)
-        if named is None:
-            if grid.boxes:
-                self._problem("W901", grid.at(*min(grid.boxes)), sheet=grid.sheet.name)
+    def read(self, grids: Sequence[Grid], hidden: Grid) -> list[tuple[Diagnostic, Text]]:
+        """Take what was filled in, and return where the form is not what would be printed now.
+
+        Each place comes as damage, and as what it says where the form is of another edition.
+        """
+        loose = []
+        for grid in grids:
+            if named := _columns(grid):
+                self._take_page(grid, *named)
+            elif grid.values:
+                loose.append(grid)
+        units = {unit for unit, _ in self.filled}
+        owner = units.pop() if len(units) == 1 else ""
+        for grid in loose:
+            self._take_tasks(grid, owner)
+        self._check_heading(owner)
+        differences = list(self._compare(hidden))
+        if self.reworded:
+            box, now = self.reworded[0]
+            self._problem(REWORDED, box, count=len(self.reworded), text=box.text, now=now)
+        if self.skipped:
+            rows = (
+                word("files.skipped_row").filled(box.span.line, box.text[:40])
+                for box in self.skipped
+            )
+            self._problem(SKIPPED, self.skipped[0], parts=Text.joined("; ", rows))
+        return differences
+
+    def _take_tasks(self, grid: Grid, owner: str) -> None:
+        cells = None
+        if self.bloc.covenant.tasks:
+            defaults = Figures(unit=owner, stage=self.passport.stage)
+            cells = form_task_cells(grid, defaults, Vocabulary.of(self.bloc), self.problems)
+        if cells is None:
+            self._problem("W901", grid.at(1, 1), sheet=grid.sheet and grid.sheet.name)
+        else:
+            self.cells += cells
+
+    def _check_heading(self, owner: str) -> None:
+        """Refuse a neighbour's form with another name typed over it: the hidden ids are still theirs."""
+        vocabulary = Vocabulary.of(self.bloc)
+        if owner not in vocabulary.unit_titles:
             return
-        head, found = named
-        wrong = [name for name in MARKED if len(found.get(name, [])) != 1]
+        for box in self.headings:
+            name = box.text.partition("·")[0].partition(":")[2].strip()
+            if "·" in box.text and vocabulary.unit(name) not in (None, owner):
+                self._problem(
+                    FORM_OF_ANOTHER_UNIT, box, named=name, owner=vocabulary.unit_titles[owner]
+                )
+                return
+
+    def _take_page(self, grid: Grid, head: int, marked: Mapping[str, list[int]]) -> None:
+        names: Sequence[str] = MARKED
+        if self.passport.version != VERSION:
+            from covenant_rules.compat import form_v1  # noqa: PLC0415
+
+            names = form_v1.COLUMNS
+        wrong = [name for name in names if len(marked.get(name, [])) != 1]
         for name in wrong:
-            self._problem("E915", grid.at(head, 1), column=name, found=len(found.get(name, [])))
+            self._problem("E915", grid.at(head, 1), column=name, found=len(marked.get(name, [])))
         if wrong:
             self.broken = True  # whose rows are missing cannot be told
             return
-        columns = {name: found[name][0] for name in MARKED}
-        unseen = [grid.at(row, columns[VALUE]) for row in grid.unseen if row != head]
+        columns = {name: marked[name][0] for name in names}
+        unseen = [grid.at(row, columns[VALUE]) for row in grid.hidden_rows if row != head]
         if unseen := [box for box in unseen if not box.is_blank]:
             self._problem("W904", unseen[0], count=len(unseen))
-        for row, across in grid.rows.items():
-            boxes = {name: grid.at(row, column) for name, column in columns.items()}
-            key = (boxes[OF].text, boxes[KEY].text)
-            said = next((box for n in across if not (box := grid.at(row, n)).is_blank), None)
-            if row == head or said is None or (not key[0] and key[1].startswith(SAYS)):
-                continue  # what stands above and under the table belongs to no unit
-            if not any(key):
-                self._problem("E912", said)
-            elif key in self.filled:
-                related, name = (self.filled[key][VALUE].span,), _name(_texts(boxes))
-                found_again = diagnostic("E911", boxes[VALUE].span, related=related, row=name)
-                self.problems.append(found_again)
+        rows = [row for row in grid.values if row != head]
+        owned = [row for row in rows if grid.text(row, columns[OF])]
+        table = range(owned[0], owned[-1] + 1) if owned else range(0)
+        origin = Origin(grid, may_agree=True)
+        for row in rows:
+            self._take_row(_FilledRow(origin, row, columns), is_in_table=row in table)
+
+    def _take_row(self, row: _FilledRow, *, is_in_table: bool) -> None:
+        grid = row.origin.grid
+        across = grid.filled_columns(row.number)
+        if not across:
+            return
+        key = (row[OF].text, row[KEY].text)
+        first = grid.at(row.number, across[0])
+        if not key[0] and key[1].startswith(SAYS):
+            self.headings.append(first)  # what stands above and under the table belongs to no unit
+        elif not any(key):
+            may_be_report = is_in_table or is_figure(row[VALUE].value)
+            if may_be_report and not is_total(first.text):
+                self._problem("E912", first)
             else:
-                self.filled[key] = boxes
-                outside = (grid.at(row, n) for n in across if n not in columns.values())
-                for box in (one for one in outside if not one.is_blank):
-                    self._problem("E913", box, text=box.text[:40])
+                self.skipped.append(first)
+        elif key in self.filled:
+            related = (self.filled[key][VALUE].span,)
+            self._problem("E911", row[VALUE], related=related, row=_name(row.texts))
+        else:
+            self.filled[key] = row
+            for column in sorted(set(across) - set(row.columns.values())):
+                box = grid.at(row.number, column)
+                self._problem("E913", box, text=box.text[:40])
 
     def _problem(self, code: str, box: Box, **values: object) -> None:
         self.problems.append(diagnostic(code, box.span, **values))  # type: ignore[arg-type]
 
-    @property
-    def printed(self) -> dict[Key, tuple[str, Row]]:
-        """The rows that the sheet prints now for the units of the form, with the names of their pages."""
-        known, more = reporters(self.bloc), defaultdict[str, list[str]](list)
+    def _printed(self, hidden: Grid) -> dict[Key, tuple[str, Row]]:
+        """Return the rows that the units of the form should have, with the names of their pages."""
+        known = Vocabulary.of(self.bloc).reporters
+        more = defaultdict[str, list[str]](list)
         for unit, key in self.filled:
             if unit in known:
                 more[unit] += [] if key.startswith(SAYS) else [key]
         every = pages(self.bloc, list(more), self.passport.language, more)
-        return {(row.unit, row.key): (page.name, row) for page in every for row in page.rows}
+        rows = {(row.unit, row.key): (page.name, row) for page in every for row in page.rows}
+        if self.passport.version == VERSION:
+            return rows
+        from covenant_rules.compat import form_v1  # noqa: PLC0415
 
-    def compared(self, hidden: Grid) -> Iterator[tuple[Diagnostic, Text]]:
-        """Take what was filled in, and yield where the form is not what the sheet prints now.
+        same_covenant = self.passport.digest == self.bloc.covenant.digest
+        return form_v1.printed_rows(hidden, rows, same_covenant=same_covenant)
 
-        Each place comes as damage, and as what it says where the form is of another edition.
-        """
-        printed, left, known = self.printed, dict[str, Sheet | None](), reporters(self.bloc)
-        for key, boxes in self.filled.items():
-            (page, row), texts = printed.get(key, ("", None)), _texts(boxes)
-            changed = [] if row is None else _changed(row, texts)
-            if row is None or (row.extra and changed):
-                removed = word("papers.removed").filled(_name(texts))
-                text = removed if key[0] in known else word("papers.gone").filled(key[0])
-                yield diagnostic("E926", boxes[VALUE].span, key=" ".join(key)[:80]), text
+    def _compare(self, hidden: Grid) -> Iterator[tuple[Diagnostic, Text]]:
+        printed = self._printed(hidden)
+        titles = {name_key(row.title) for _, row in printed.values()}
+        vocabulary = Vocabulary.of(self.bloc)
+        worksheets: dict[str, Sheet | None] = {}
+        for (unit, key), filled in self.filled.items():
+            page, row = printed.get((unit, key), ("", None))
+            is_registered = unit in vocabulary.reporters
+            if row is None and is_registered and key.startswith(SAYS) and filled[VALUE].is_blank:
+                continue  # a remark or heading that is no longer printed
+            if row is None or (
+                row.extra and not vocabulary.keys(key) and filled.texts[TITLE] != key
+            ):
+                removed = word("papers.removed").filled(_name(filled.texts))
+                text = removed if is_registered else word("papers.gone").filled(unit)
+                yield diagnostic("E926", filled[VALUE].span, key=f"{unit} {key}"[:80]), text
                 continue
-            left[page] = boxes[VALUE].span.sheet
-            for n in changed:
-                was, now, head = row.texts[n], texts[n], word(f"papers.head_{COLUMNS[n]}")
-                text = word("papers.changed").filled(_name(texts), head, now, was)
-                code, at = "E914" if was else "E913", boxes[COLUMNS[n]].span
-                yield diagnostic(code, at, text=now[:40], was=was[:80]), text
+            worksheets[page] = filled.origin.grid.sheet
+            yield from self._compare_texts(row, filled, titles)
             if row.is_asked:
-                self._asked(*key, boxes)
-            elif row.kind is Kind.CRITERION and not boxes[SELF_SCORE].is_blank:
-                # No mistake in it stops anything: it is no evidence.
-                said, named = boxes[SELF_SCORE], f"{SELF_SCORE}:{key[1].removeprefix(SAYS)}"
-                at, stage = said.span, self.passport.stage
-                self.cells.append(Cell(key[0], stage, named, said.value, "", at, at, at))
-        gone = [one for key, one in printed.items() if key not in self.filled and not self.broken]
-        for page in dict.fromkeys(page for page, _ in gone if page not in left):
-            text = word("papers.added").filled(page)
-            yield diagnostic("E916", hidden.at(1, 1).span, sheet=page), text
-        for page, row in gone:
-            if page in left and row.is_asked:
-                name, at = _name(row.texts), Span(hidden.file, 1, 1, sheet=left[page])
-                text = word("papers.added").filled(name)
-                yield diagnostic("E910", at, row=name, sheet=page), text
+                self._asked(unit, key, filled)
+            elif row.kind is Kind.CRITERION and not filled[SELF_SCORE].is_blank:
+                self._add_cell(
+                    unit, f"{SELF_SCORE}:{key.removeprefix(SAYS)}", filled, SELF_SCORE, ""
+                )
+        if not self.broken:
+            yield from self._missing_rows(printed, worksheets, hidden)
 
-    def _asked(self, unit: str, key: str, boxes: Mapping[str, Box]) -> None:
+    def _compare_texts(
+        self, row: Row, filled: _FilledRow, titles: set[str]
+    ) -> Iterator[tuple[Diagnostic, Text]]:
+        texts = filled.texts
+        for index in _changed(row, texts):
+            box = filled[COLUMNS[index]]
+            expected = row.texts[index]
+            if index == TITLE and self._is_rewording(row, box.text, titles):
+                self.reworded.append((box, expected))
+                continue
+            head = word(f"papers.head_{COLUMNS[index]}")
+            text = word("papers.changed").filled(_name(texts), head, box.text, expected)
+            code = "E914" if expected else "E913"
+            yield diagnostic(code, box.span, text=box.text[:40], was=expected[:80]), text
+
+    def _is_rewording(self, row: Row, title: str, titles: set[str]) -> bool:
+        """Say whether *title* can be other words for the same row.
+
+        The title of another row shows that rows were sorted without their hidden ids.
+        """
+        vocabulary = Vocabulary.of(self.bloc)
+        if row.kind is Kind.UNIT:
+            was_renamed = self.passport.digest != self.bloc.covenant.digest
+            return vocabulary.unit(title) == row.unit or (
+                was_renamed and not vocabulary.units(title)
+            )
+        if not title or name_key(title) in titles:
+            return False
+        same_unit = vocabulary.unit_of_measure(title) == vocabulary.unit_of_measure(row.title)
+        return same_unit and title_scale(title) == title_scale(row.title)
+
+    def _missing_rows(
+        self,
+        printed: Mapping[Key, tuple[str, Row]],
+        worksheets: Mapping[str, Sheet | None],
+        hidden: Grid,
+    ) -> Iterator[tuple[Diagnostic, Text]]:
+        """Yield the figures whose rows are gone. Rows for seldom cases may be deleted."""
+        sums = task_sums(self.bloc.covenant)
+        gone = [
+            (page, row)
+            for key, (page, row) in printed.items()
+            if key not in self.filled and row.kind is Kind.MEASURE and row.key not in sums
+        ]
+        for page in dict.fromkeys(page for page, _ in gone if page not in worksheets):
+            yield (
+                diagnostic("E916", hidden.span(1, 1), sheet=page),
+                word("papers.added").filled(page),
+            )
+        for page, row in gone:
+            if page in worksheets:
+                name = _name(row.texts)
+                span = Span(hidden.file, 1, 1, sheet=worksheets[page])
+                yield (
+                    diagnostic("E910", span, row=name, sheet=page),
+                    word("papers.added").filled(name),
+                )
+
+    def _add_cell(self, unit: str, key: str, row: _FilledRow, column: str, note: str) -> None:
+        value = row[column].value
+        self.cells.append(
+            Cell(
+                unit,
+                self.passport.stage,
+                key,
+                value,
+                note,
+                row.origin,
+                row.number,
+                row.columns[column],
+            )
+        )
+
+    def _asked(self, unit: str, key: str, boxes: _FilledRow) -> None:
         """Take what was filled in on a row."""
         value, kind = boxes[VALUE], kind_of(key)
         filled = (VALUE, EVIDENCE, NOTE)
@@ -265,7 +428,7 @@ class _Reader:
         note = noted(boxes[NOTE].text, boxes[EVIDENCE].text)
         if kind in CHOICES and not value.problem:
             chosen = choice(kind)
-            if value.text.casefold() not in ("", chosen.vi, chosen.en) or (note and value.is_blank):
+            if not is_clear_answer(kind, value.value) or (note and value.is_blank):
                 said = chosen.in_(self.passport.language)
                 problems.append(diagnostic("E924", value.span, value=value.text[:40], choice=said))
             if value.is_blank:
@@ -275,12 +438,7 @@ class _Reader:
             problems.append(diagnostic("E925", value.span, line=key.partition(":")[2]))
         self.problems += problems
         if not problems:
-            stage, span = self.passport.stage, value.span
-            self.cells.append(Cell(unit, stage, key, value.value, note, span, span, span))
-
-
-def _texts(boxes: Mapping[str, Box]) -> list[str]:
-    return [boxes[name].text for name in COLUMNS]
+            self._add_cell(unit, key, boxes, VALUE, note)
 
 
 def _changed(row: Row, texts: Sequence[str]) -> list[int]:
@@ -288,6 +446,13 @@ def _changed(row: Row, texts: Sequence[str]) -> list[int]:
 
     How it is scored is told in words that may be other ones tomorrow: what they say has an id of its own.
     """
-    columns = {*range(PRINTED if row.is_asked else len(COLUMNS))} - {HOW}
-    columns -= {SCORED} if row.kind is Kind.CRITERION else set()
-    return [n for n in sorted(columns) if texts[n] != normalise(row.texts[n].strip())]
+    ignored = {HOW, SCORED}  # units add up their self-scores beside the headings
+    if row.extra or row.kind in (Kind.SECTION, Kind.REMARK):
+        ignored.update(range(PRINTED))
+    if row.is_asked:
+        ignored.update(range(PRINTED, len(COLUMNS)))
+    return [
+        index
+        for index, (text, expected) in enumerate(zip(texts, row.texts, strict=True))
+        if index not in ignored and text != expected and name_key(text) != name_key(expected)
+    ]

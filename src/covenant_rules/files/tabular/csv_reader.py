@@ -1,128 +1,117 @@
-"""Read a CSV file of reports."""
+"""Read a CSV file into a grid, whatever its encoding and delimiter."""
 
 from __future__ import annotations
 
+import codecs
 import csv
 import re
-from collections.abc import Iterable, Iterator, Sequence
-from io import StringIO
+from collections.abc import Sequence
+from itertools import islice
 
-from covenant_rules.files.tabular.cells import (
-    MEASURE,
-    MOST_COLUMNS,
-    MOST_ROWS,
-    NOTE,
-    OPTIONAL,
-    STAGE,
-    UNIT,
-    VALUE,
-    Box,
-    Cell,
+from covenant_rules.files.documents.problems import hidden_character, wrong_encoding
+from covenant_rules.files.tabular.grid import TOO_MANY_CELLS, Grid
+from covenant_rules.files.tabular.labels import column_role
+from covenant_rules.files.tabular.limits import (
+    MAX_CELLS,
+    MAX_COLUMNS,
+    MAX_ROWS,
+    MAX_TEXT_BYTES,
+    MEGABYTE,
 )
-from covenant_rules.files.tabular.rows import from_rows
-from covenant_rules.text.diagnostics import Diagnostic, ReportError, Span, diagnostic
-from covenant_rules.text.language import normalise
+from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
 
+FILE_TOO_LARGE = "E106"
+TOO_MANY_VALUES = "E108"
+EMPTY_FILE = "E110"
+UNCLOSED_QUOTE = "E505"
 
-def from_csv(text: str, shown: str, problems: list[Diagnostic]) -> Iterator[Cell]:
-    """Yield the cells of a CSV file; the problems of its form are added."""
-    return from_rows(_lines(text, shown, problems), problems)
-
-
-def _lines(text: str, shown: str, problems: list[Diagnostic]) -> Iterator[list[Box]]:
-    """Yield the rows of a CSV file that are as long as its first; the others are added to *problems*."""
-    lines = text.split("\n")
-    if len(lines) > MOST_ROWS:
-        raise ReportError(diagnostic("E108", Span(shown, MOST_ROWS, 1), limit=MOST_ROWS))
-    first, _, delimiter = heading(lines)
-    reader = csv.reader(StringIO(text), delimiter=delimiter, strict=True)
-    names: list[str] = []
-    after: list[int] = []
-    try:
-        for row in reader:
-            if reader.line_num < first or not "".join(row).strip():
-                continue
-            del row[MOST_COLUMNS + 1 :]  # one too many is enough to be told
-            begins = reader.line_num - "".join(row).count("\n")
-            if not names:
-                names = named(row)
-                after = words_after_numbers(names, delimiter)
-            row = fitted(row, names)  # noqa: PLW2901
-            spans = _spans(len(names), lines, begins, shown, delimiter)
-            if len(row) != len(names):
-                problems.append(diagnostic("E504", spans[0], found=len(row), wanted=len(names)))
-                continue
-            parted = [n for n in after if _is_parted(row, n)]
-            if parted:
-                at, column = spans[parted[0]], names[parted[0]]
-                problems.append(diagnostic("E507", at, column=column, text=row[parted[0]]))
-            else:
-                yield [Box(cell, span) for cell, span in zip(row, spans, strict=False)]
-    except csv.Error:
-        number = min(max(reader.line_num, 1), len(lines))
-        line = lines[number - 1]
-        problems.append(diagnostic("E505", Span(shown, number, 1, max(1, len(line)), line)))
-    if not names and not problems:
-        problems.append(diagnostic("E110", Span(shown, 1, 1)))
-
-
-def heading(lines: Iterable[str]) -> tuple[int, str, str]:
-    """Return the first line of a CSV file that holds something: its number, its text, and its delimiter."""
-    filled = ((number, line) for number, line in enumerate(lines, 1) if line.strip(' \t\r\n,;"'))
-    number, line = next(filled, (0, ""))
-    return number, line, max(",;\t", key=line.count)
-
-
-def named(header: Sequence[str]) -> list[str]:
-    """Return the columns of a CSV file without the empty ones that spreadsheets leave at its end."""
-    names = [normalise(cell.strip()) for cell in header]
-    while len(names) > 1 and not names[-1]:
-        names.pop()
-    return names
-
-
-def fitted(row: Sequence[str], names: Sequence[str]) -> list[str]:
-    """Return *row* as long as the header, where only blank cells are too many, or only a note is missing."""
-    width = len(names)
-    if len(row) == width:
-        return [*row]
-    if any(cell.strip() for cell in row[width:]) or not {*names[len(row) :]} <= {*OPTIONAL}:
-        return [*row]
-    return [*row[:width], *[""] * (width - len(row))]
-
-
+DELIMITERS = ",;\t|"
 DIGITS = r"^\s*[0-9]+\s*$"
 WHOLE = r"^\s*[+-]?[0-9]+\s*$"
+_SAMPLE_LINES = 40
+_SAMPLE_CELLS = 200
+_VIETNAMESE_UTF_8 = re.compile(rb"\xe1[\xba\xbb][\x80-\xbf]|\xc4[\x83\x90\x91]|\xc6[\xa1\xb0]")
 
 
-def words_after_numbers(header: Sequence[str], delimiter: str) -> list[int]:
-    """Return the columns of words that stand behind a value in a CSV file with commas.
+def read_csv(data: bytes, shown: str) -> Grid:
+    """Return the rows of a CSV file by the line on which each begins.
 
-    A decimal comma parts a number into two cells, and its decimals come to stand there: such a cell
-    has `DIGITS` only, behind a `WHOLE` number.
+    Raises:
+        ReportError: it is empty, too large, no text, or has a quote that is not closed.
     """
-    if delimiter != ",":
-        return []
-    values = {VALUE} if MEASURE in header else {*header} - {UNIT, *OPTIONAL}
-    return [
-        number
-        for number, name in enumerate(header)
-        if name in (STAGE, NOTE) and number and header[number - 1] in values
-    ]
+    if len(data) > MAX_TEXT_BYTES:
+        limit = MAX_TEXT_BYTES // MEGABYTE
+        raise ReportError(diagnostic(FILE_TOO_LARGE, Span(shown, 1, 1), limit=limit))
+    text = _decode(data, shown).replace("\r\n", "\n").replace("\r", "\n")
+    # NUL is in no text, and a right-to-left override shows digits in another order.
+    for character in "\0\u202e":
+        if character in text:
+            raise ReportError(hidden_character(shown, text, text.index(character)))
+    if text.count("\n") > MAX_ROWS:
+        raise ReportError(diagnostic(TOO_MANY_VALUES, Span(shown, MAX_ROWS, 1), limit=MAX_ROWS))
+    lines = text.split("\n")
+    if declared := re.fullmatch(r'"?sep=([,;\t|])"?', lines[0]):
+        delimiter = declared[1]
+        lines[0] = ""
+    else:
+        delimiter = find_delimiter(lines)
+    if text.count(delimiter) > MAX_CELLS:
+        raise ReportError(diagnostic(TOO_MANY_VALUES, Span(shown, 1, 1), limit=MAX_CELLS))
+    rows = _rows(lines, delimiter, shown)
+    if not rows:
+        raise ReportError(diagnostic(EMPTY_FILE, Span(shown, 1, 1)))
+    return Grid(shown, rows, lines=lines, delimiter=delimiter)
 
 
-def _is_parted(row: Sequence[str], number: int) -> bool:
-    return bool(re.match(DIGITS, row[number]) and re.match(WHOLE, row[number - 1]))
+def _decode(data: bytes, shown: str) -> str:
+    data = data.removeprefix(codecs.BOM_UTF8)
+    if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
+        encodings = ["utf-16"]
+    elif b"\0" in data[:2]:
+        encodings = ["utf-16-be" if data[0] == 0 else "utf-16-le"]
+    elif _VIETNAMESE_UTF_8.search(data):  # one damaged byte does not make it Windows-1258
+        encodings = ["utf-8"]
+    else:
+        encodings = ["utf-8", "cp1258"]
+    position = 0
+    for encoding in encodings:
+        try:
+            return data.decode(encoding)
+        except UnicodeDecodeError as error:
+            position = error.start
+    raise ReportError(wrong_encoding(shown, data, position))
 
 
-def _spans(count: int, lines: Sequence[str], begins: int, shown: str, delimiter: str) -> list[Span]:
-    """Return the places of the first *count* cells; in a row with line breaks, those of its first line."""
-    text = lines[begins - 1] if begins <= len(lines) else ""
-    # What stands in quotes parts no cells.
-    plain = re.sub('"[^"]*"?', lambda quoted: "-" * len(quoted[0]), text) if '"' in text else text
-    spans: list[Span] = []
-    column = 1
-    for cell in plain.split(delimiter, count)[:count]:
-        spans.append(Span(shown, begins, column, len(cell) or 1, text))
-        column += len(cell) + 1
-    return spans + [Span(shown, begins, len(text) + 1, 1, text)] * (count - len(spans))
+def find_delimiter(lines: Sequence[str]) -> str:
+    """Return the delimiter of the first line with a known header, else the one of most lines."""
+    filled = (line for line in lines if line.strip(f' "\r\n{DELIMITERS}'))
+    sample = list(islice(filled, _SAMPLE_LINES))
+    unquoted = [re.sub('"[^"]*"', "", line) for line in sample]
+    # Commas also stand in titles and numbers, so they lose a tie.
+    candidates = sorted(";\t|,", key=lambda mark: -sum(mark in line for line in unquoted))
+    for delimiter in candidates:
+        for line in sample:
+            cells = line.split(delimiter, _SAMPLE_CELLS)
+            if len(cells) > 1 and any(column_role(cell.strip(' "\r\n')) for cell in cells):
+                return delimiter
+    return candidates[0]
+
+
+def _rows(lines: Sequence[str], delimiter: str, shown: str) -> dict[int, tuple[str, ...]]:
+    ended = (line + "\n" for line in lines)
+    reader = csv.reader(ended, delimiter=delimiter, strict=True, skipinitialspace=True)
+    rows = {}
+    distinct: dict[str, str] = {}  # equal cells share one string
+    number = 1
+    try:
+        for row in reader:
+            if "".join(row).strip():
+                if len(row) > MAX_COLUMNS:
+                    raise ReportError(diagnostic(TOO_MANY_CELLS, Span(shown, number, 1)))
+                rows[number] = tuple(map(distinct.setdefault, row, row))
+            number = reader.line_num + 1
+    except csv.Error as error:
+        line = lines[number - 1]
+        span = Span(shown, number, 1, max(1, len(line)), line)
+        raise ReportError(diagnostic(UNCLOSED_QUOTE, span)) from error
+    return rows

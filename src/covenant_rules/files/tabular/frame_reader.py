@@ -1,4 +1,4 @@
-"""Read reports from rows, data frames and Parquet files."""
+"""Read rows, data frames and Parquet files into grids."""
 
 from __future__ import annotations
 
@@ -6,50 +6,48 @@ import sys
 from collections.abc import Iterable, Mapping
 from io import BytesIO
 from itertools import chain, islice
+from types import GeneratorType
 from typing import Any
 
-from covenant_rules.files.tabular.cells import MOST_ROWS, Box, Cell
-from covenant_rules.files.tabular.rows import from_rows
-from covenant_rules.text.diagnostics import Findings, ReportError, Severity, Span, diagnostic
+from covenant_rules.files.tabular.grid import Grid
+from covenant_rules.files.tabular.limits import MAX_CELLS, MAX_ROWS, MAX_TEXT_BYTES, MEGABYTE
+from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
+
+TOO_MANY_VALUES = "E108"
+SPENT_GENERATOR = "E612"
 
 
-def from_frame(frame: object, shown: str = "frame") -> list[Cell]:
-    """Return the cells of a data frame, or of rows that are mappings, such as those of an ORM.
+def read_frame(frame: object, shown: str = "frame") -> Grid:
+    """Return the grid of a data frame, or of rows that are mappings, such as those of an ORM.
 
     Raises:
-        ReportError: a column is missing or means nothing.
+        ReportError: it is too large, or a generator that was read before.
     """
     frame = unmixed(frame)
     if isinstance(frame, Mapping) or any(hasattr(frame, name) for name in _FRAMES):
-        return from_arrow(frame, shown)
+        return read_arrow(frame, shown)
     if not isinstance(frame, Iterable):
         raise TypeError(f"{shown} is neither a data frame nor rows: {type(frame).__name__}")
-    rows = [*islice(frame, MOST_ROWS + 1)]
+    if isinstance(frame, GeneratorType) and frame.gi_frame is None:
+        raise ReportError(diagnostic(SPENT_GENERATOR, Span(shown, 1, 1)))
+    rows = [*islice(frame, MAX_ROWS + 1)]
     for row in rows:
         if not isinstance(row, Mapping):
             kind = type(row).__name__
             raise TypeError(
                 f"{shown} has a row of type {kind}; wanted are mappings, such as `dict(row)`"
             )
-    if len(rows) > MOST_ROWS:
-        raise ReportError(diagnostic("E108", Span(shown, 1, 1), limit=MOST_ROWS))
-    names = dict.fromkeys(chain.from_iterable(rows))
+    keys = dict.fromkeys(chain.from_iterable(rows))
+    _check_size(len(rows), len(keys), shown)
+    header = tuple(map(str, keys))
+    values = (tuple(map(plain, map(row.get, keys))) for row in rows)
+    return Grid(shown, dict(enumerate([header, *values])) if keys else {}, keys=header)
 
-    def boxes(row: int, said: Iterable[object]) -> list[Box]:
-        """Return a row when it is its turn: where each has keys of its own, no memory holds them all."""
-        at = enumerate(names, 1)
-        return [
-            Box(value, Span(shown, row, column, path=f"[{row - 1}].{name}"))
-            for value, (column, name) in zip(said, at, strict=True)
-        ]
 
-    head = boxes(1, map(str, names))
-    filled = (boxes(n, (plain(row.get(name)) for name in names)) for n, row in enumerate(rows, 1))
-    problems = Findings()
-    cells = [*from_rows(chain([head], filled) if head else iter(()), problems)]
-    if any(one.severity is Severity.ERROR for one in problems):
-        raise ReportError(problems)
-    return cells
+def _check_size(rows: int, columns: int, shown: str) -> None:
+    for count, limit in ((rows, MAX_ROWS), (rows * columns, MAX_CELLS)):
+        if count > limit:
+            raise ReportError(diagnostic(TOO_MANY_VALUES, Span(shown, 1, 1), limit=limit))
 
 
 def unmixed(frame: Any) -> Any:
@@ -71,6 +69,8 @@ def plain(value: Any) -> Any:
 
     NaN stays: it may be a failed sum.
     """
+    if type(value) in (str, int, float):
+        return value
     if type(value).__name__ in ("NAType", "NaTType"):
         return None
     if getattr(value, "ndim", None) != 0:
@@ -86,11 +86,11 @@ _FRAMES = (
 )  # what data frames have, and lists of rows have not
 
 
-def from_arrow(frame: object, shown: str = "frame") -> list[Cell]:
-    """Return the cells of a data frame; a place is its row, counted from 1, and its column.
+def read_arrow(frame: object, shown: str = "frame") -> Grid:
+    """Return the grid of a data frame; a place is its row, counted from 1, and its column.
 
     Raises:
-        ReportError: it is no frame, lacks a column, or the package pyarrow is missing.
+        ReportError: it is no frame, or the package pyarrow is missing.
     """
     try:
         import pyarrow  # noqa: PLC0415  (an extra: only frames need it)
@@ -104,26 +104,16 @@ def from_arrow(frame: object, shown: str = "frame") -> list[Cell]:
         if kind == pyarrow.float32():  # 95.1 is the shortest decimal of its single float only
             column = table.column(at).cast(pyarrow.string()).cast(pyarrow.float64())
             table = table.set_column(at, table.schema.names[at], column)
-    problems = Findings()
-    head = [Box(str(name), Span(shown, 1, 1)) for name in table.column_names]
-    rows = (
-        [Box(value, Span(shown, number, at)) for at, value in enumerate(row.values(), start=1)]
-        for number, row in enumerate(table.to_pylist(), start=1)
-    )
-    cells = [*from_rows(chain([head or [Box("", Span(shown, 1, 1))]], rows), problems)]
-    if any(one.severity is Severity.ERROR for one in problems):
-        raise ReportError(problems)
-    return cells
+    _check_size(table.num_rows, table.num_columns, shown)
+    rows = zip(*(column.to_pylist() for column in table.columns), strict=True)
+    return Grid(shown, dict(enumerate([table.column_names, *rows])))
 
 
-LARGEST_PARQUET = 50_000_000
-
-
-def from_parquet(data: bytes, shown: str) -> list[Cell]:
-    """Return the cells of a Parquet file, read as the frame that it holds.
+def read_parquet(data: bytes, shown: str) -> Grid:
+    """Return the grid of a Parquet file, read as the frame that it holds.
 
     Raises:
-        ReportError: the file cannot be read, is too large, lacks a column, or pyarrow is missing.
+        ReportError: the file cannot be read, is too large, or pyarrow is missing.
     """
     try:
         from pyarrow import ArrowException, parquet  # noqa: PLC0415  (an extra)
@@ -131,17 +121,16 @@ def from_parquet(data: bytes, shown: str) -> list[Cell]:
         raise ReportError(diagnostic("E506")) from error
     start = Span(shown, 1, 1)
     try:
-        if len(data) > LARGEST_PARQUET:
-            raise ReportError(diagnostic("E106", start, limit=LARGEST_PARQUET // 1_000_000))
+        if len(data) > MAX_TEXT_BYTES:
+            raise ReportError(diagnostic("E106", start, limit=MAX_TEXT_BYTES // MEGABYTE))
         with parquet.ParquetFile(BytesIO(data)) as file:
             held = file.metadata
             sizes = (held.row_group(n).total_byte_size for n in range(held.num_row_groups))
-            if held.num_rows > MOST_ROWS or sum(sizes) > LARGEST_PARQUET:
-                raise ReportError(diagnostic("E108", start, limit=MOST_ROWS))
+            _check_size(held.num_rows, held.num_columns, shown)
+            if sum(sizes) > MAX_TEXT_BYTES:
+                raise ReportError(diagnostic("E106", start, limit=MAX_TEXT_BYTES // MEGABYTE))
             table = file.read()
             table.validate(full=True)  # text that is no UTF-8 is told by no reader
-    except (ArrowException, UnicodeError) as error:  # the latter for names of columns
+    except (ArrowException, OSError, UnicodeError) as error:  # the last for names of columns
         raise ReportError(diagnostic("E901", start)) from error
-    except OSError as error:
-        raise ReportError(diagnostic("E101", file=shown)) from error
-    return from_arrow(table, shown)
+    return read_arrow(table, shown)

@@ -16,14 +16,22 @@ from zipfile import BadZipFile, ZipFile
 
 from attrs import define
 
+from covenant_rules.files.tabular.limits import (
+    MAX_CELLS,
+    MAX_ROWS,
+    MAX_UNPACKED_BYTES,
+    MAX_ZIP_BYTES,
+    MEGABYTE,
+)
 from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
 
-LARGEST_FILE = 20  # MB
-LARGEST_UNPACKED = 100  # MB
-MOST_ELEMENTS = 700_000  # they take the time; a cell with a number has two
-OUTSIDE = 4  # times: what one counts for that stands in no sheet, such as a style
+# A cell has up to three elements. What stands in no worksheet counts for more, since files need fewer.
+MAX_ELEMENTS = 3 * MAX_CELLS
+WEIGHTS = {"row": 1, "table-row": 1, "si": 6, "body": 6}
+OTHER_WEIGHT = 30
+MAX_HELD = 700_000  # elements in memory at once
+MAX_YIELDED = 2 * MAX_ROWS
 _OLE = b"\xd0\xcf\x11\xe0"
-_MB = 1_000_000
 # Entities may grow without end, and some versions of expat take minutes for a tag of megabytes.
 _HOSTILE = re.compile(rb"<!DOCTYPE|<[^<>]{100000}")
 
@@ -49,12 +57,25 @@ class Package:
         if _HOSTILE.search(text):
             raise BadZipFile("no program writes this")
         count = text.count(b"<") - text.count(b"</")
-        self.count += count if "row" in names else count * OUTSIDE
-        if self.count > MOST_ELEMENTS:
-            raise ReportError(diagnostic("E108", self.whole, limit=MOST_ELEMENTS // 2))
-        for _, element in iterparse(BytesIO(data)):  # noqa: S314  (see `_HOSTILE`)
-            name = name_of(element)
+        self.count += count * min(WEIGHTS.get(name, OTHER_WEIGHT) for name in names)
+        too_much = ReportError(diagnostic("E611", self.whole, part=part))
+        if self.count > MAX_ELEMENTS:
+            raise too_much
+        local_names: dict[str, str] = {}
+        held = 0
+        yielded = 0
+        for event, element in iterparse(BytesIO(data), ("start", "end")):  # noqa: S314  (see `_HOSTILE`)
+            if event == "start":
+                held += 1
+                if held > MAX_HELD or yielded > MAX_YIELDED:
+                    raise too_much
+                continue
+            name = local_names.get(element.tag) or local_names.setdefault(
+                element.tag, name_of(element)
+            )
             if name in names:
+                held = max(0, held - len(list(element.iter())))
+                yielded += 1
                 yield name, element
                 element.clear()
 
@@ -84,8 +105,8 @@ def read_package(data: bytes, shown: str, read: Callable[[Package], T]) -> T:
         ReportError: the file is damaged or of another kind, is protected, or too large.
     """
     whole = Span(shown, 1, 1)
-    if len(data) > LARGEST_FILE * _MB:
-        raise ReportError(diagnostic("E903", whole, limit=LARGEST_FILE))
+    if len(data) > MAX_ZIP_BYTES:
+        raise ReportError(diagnostic("E903", whole, limit=MAX_ZIP_BYTES // MEGABYTE))
     if data.startswith(_OLE):
         raise ReportError(diagnostic("E902", whole))
     try:
@@ -103,7 +124,7 @@ def read_package(data: bytes, shown: str, read: Callable[[Package], T]) -> T:
 def _check(archive: ZipFile, whole: Span) -> None:
     """Refuse what would take too long, and what two programs may read in two ways."""
     parts = archive.infolist()
-    if sum(part.file_size for part in parts) > LARGEST_UNPACKED * _MB:
-        raise ReportError(diagnostic("E903", whole, limit=LARGEST_UNPACKED))
+    if sum(part.file_size for part in parts) > MAX_UNPACKED_BYTES:
+        raise ReportError(diagnostic("E903", whole, limit=MAX_UNPACKED_BYTES // MEGABYTE))
     if len(parts) > len(set(archive.namelist())):
         raise BadZipFile("a part stands there twice")

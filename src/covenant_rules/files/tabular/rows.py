@@ -1,94 +1,178 @@
-"""Long and wide tables of reports become cells."""
+"""Turn the tables of a file into cells, and say what was skipped."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from covenant_rules.files.tabular.cells import (
-    DEFAULT_STAGE,
-    LONG,
-    MEASURE,
-    MOST_CELLS,
-    MOST_COLUMNS,
-    NOTE,
-    OPTIONAL,
-    STAGE,
-    TASK,
-    UNIT,
-    VALUE,
-    Box,
-    Cell,
+from attrs import evolve
+
+from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, STAGE, TASK, UNIT, VALUE, Cell
+from covenant_rules.files.tabular.csv_rows import sound_rows
+from covenant_rules.files.tabular.figures import figure_cells
+from covenant_rules.files.tabular.grid import Grid, Position, cell_text
+from covenant_rules.files.tabular.labels import LIST, PERIOD, TASK_NUMBERS, column_role
+from covenant_rules.files.tabular.layout import Figures
+from covenant_rules.files.tabular.tables import Table, find_tables
+from covenant_rules.files.tabular.task_lists import task_cells
+from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.text.diagnostics import (
+    Diagnostic,
+    Span,
+    column_letters,
+    diagnostic,
+    did_you_mean,
 )
-from covenant_rules.text.diagnostics import Diagnostic, ReportError, Span, diagnostic, did_you_mean
+from covenant_rules.text.language import Text, word
+from covenant_rules.text.names import clean_name
+
+MISSING_COLUMN = "E501"
+REPEATED_COLUMN = "E502"
+UNKNOWN_COLUMN = "E503"
+NO_TABLE = "E905"
+NO_UNIT_NAMED = "E613"
+SKIPPED = "W614"
+NO_ROWS = "W615"
+SKIPPED_WORKSHEET = "W901"
+HIDDEN_CELLS = "W904"
+
+_MAX_LISTED = 8
+_MAX_QUOTED = 28  # characters
 
 
-def header_problems(header: Sequence[str], spans: Sequence[Span]) -> Iterator[Diagnostic]:
-    """Yield what is wrong with the first row of a table of reports, long or wide."""
-    seen: set[str] = set()
-    for number, name in enumerate(header):
-        if name in seen:
-            yield diagnostic("E502", spans[number], column=name)
-        seen.add(name)
-    if UNIT not in header:
-        near = did_you_mean(UNIT, header)
-        yield diagnostic("E501", spans[0], column=UNIT, suggestion=near)
-    if (MEASURE in header) != (VALUE in header):
-        absent = VALUE if MEASURE in header else MEASURE
-        yield diagnostic("E501", spans[0], column=absent)
-    elif MEASURE in header and UNIT in header:
-        for number, name in enumerate(header):
-            if name not in (*LONG, *OPTIONAL):
-                known = ", ".join((*LONG, *OPTIONAL))
-                yield diagnostic("E503", spans[number], column=name, columns=known)
-
-
-def from_rows(rows: Iterator[Sequence[Box]], problems: list[Diagnostic]) -> Iterator[Cell]:
-    """Yield the cells of a table of reports whose first row names its columns; problems are added.
-
-    Long form has the columns unit, measure, value and may have stage and note; any other columns
-    beside unit and stage make it the wide form, one column for each measure. A column `task` makes it a
-    list of tasks.
-    """
-    head = next(rows, None)
-    if head is None:
+def file_cells(
+    grids: Sequence[Grid], shown: str, vocabulary: Vocabulary, problems: list[Diagnostic]
+) -> Iterator[Cell]:
+    """Yield the cells of all tables of reports in one file; other worksheets are named."""
+    filled = [grid for grid in grids if grid.values]
+    visible = [grid for grid in filled if not grid.hidden]
+    tables = {grid: find_tables(grid, vocabulary) for grid in visible}
+    if not any(tables.values()):
+        tables = {grid: find_tables(grid, vocabulary, loosely=True) for grid in visible}
+    if not any(tables.values()):
+        problems.append(_no_table(grids, shown, vocabulary))
         return
-    if len(head) > MOST_COLUMNS:
-        raise ReportError(diagnostic("E904", head[MOST_COLUMNS].span))
-    names = [box.text for box in head]
-    if TASK in names:
-        from covenant_rules.files.tabular.task_lists import from_tasks  # noqa: PLC0415  (most sheets have none)
+    if not any(table.rows for group in tables.values() for table in group):
+        problems.append(diagnostic(NO_ROWS, Span(shown, 1, 1)))
+    for grid in filled:
+        if tables.get(grid):
+            yield from _cells(tables[grid], vocabulary, problems)
+        elif grid.sheet is not None:
+            problems.append(diagnostic(SKIPPED_WORKSHEET, grid.span(1, 1), sheet=grid.sheet.name))
 
-        yield from from_tasks(head, rows, problems)
-        return
-    wrong = [box.problem for box in head if box.problem]
-    wrong += header_problems(names, [box.span for box in head])
-    problems += wrong
-    if wrong:
-        return
-    at = {name: number for number, name in enumerate(names)}
-    others = [number for name, number in at.items() if name not in (UNIT, *OPTIONAL)]
-    columns = [at[VALUE]] if MEASURE in at else others
-    stages: dict[str, Span] = {}  # as they are written, with the first cell of each
-    for count, row in enumerate(rows, 1):
-        if count * len(head) > MOST_CELLS:
-            raise ReportError(diagnostic("E108", row[0].span, limit=MOST_CELLS))
-        refused = [box.problem for box in row if box.problem]
-        problems += refused
-        if refused or all(box.is_blank for box in row):
+
+def table_cells(grid: Grid, vocabulary: Vocabulary, problems: list[Diagnostic]) -> Iterator[Cell]:
+    """Yield the cells of a CSV file or a frame."""
+    return file_cells([grid], grid.file, vocabulary, problems)
+
+
+def form_task_cells(
+    grid: Grid, defaults: Figures, vocabulary: Vocabulary, problems: list[Diagnostic]
+) -> list[Cell] | None:
+    """Return the tasks on a worksheet of a form; None where it is no list of tasks."""
+    tables = [
+        evolve(table, caption=defaults, skipped_rows=[])
+        for table in find_tables(grid, vocabulary)
+        if TASK in table.layout.roles
+    ]
+    return list(_cells(tables, vocabulary, problems)) if tables else None
+
+
+def _no_table(grids: Sequence[Grid], shown: str, vocabulary: Vocabulary) -> Diagnostic:
+    if len(grids) == 1 and grids[0].sheet is None:
+        (grid,) = grids
+        if not grid.values:
+            return diagnostic(NO_ROWS, Span(shown, 1, 1))
+        row = next(iter(grid.values))
+        header = [cell_text(value) for value in grid.values[row]]
+        if UNIT not in map(column_role, header):
+            near = did_you_mean(UNIT, header)
+            return diagnostic(MISSING_COLUMN, grid.span(row, 1), column=UNIT, suggestion=near)
+    titles = [measure.title for measure in vocabulary.covenant.measures.values()]
+    return diagnostic(NO_TABLE, Span(shown, 1, 1), measures=Text.joined("; ", titles[:3]))
+
+
+def _cells(
+    tables: Sequence[Table], vocabulary: Vocabulary, problems: list[Diagnostic]
+) -> Iterator[Cell]:
+    grid = tables[0].grid
+    hidden = [(row, 1) for row in grid.hidden_rows]
+    hidden += [(1, column) for column in grid.hidden_columns if column <= grid.width]
+    if hidden:
+        problems.append(diagnostic(HIDDEN_CELLS, grid.span(*hidden[0]), count=len(hidden)))
+    skipped: dict[Text, Position] = {}
+    for table in tables:
+        errors = list(_header_errors(table))
+        problems += errors
+        if errors:
             continue
-        unit = row[at[UNIT]]
-        said = row[at[STAGE]] if STAGE in at else None
-        stage = (said.text if said else "") or DEFAULT_STAGE
-        if said is not None:
-            stages.setdefault(said.text, said.span)
-        note = row[at[NOTE]].text if NOTE in at else ""
-        for number in columns:
-            if number != columns[0] and MEASURE not in at and row[number].is_blank:
-                continue  # the first cell of a row says whose it is
-            box, name = row[number], row[at[MEASURE]] if MEASURE in at else head[number]
-            # In wide form the note is that of the whole row, and says nothing of a blank cell.
-            told = "" if MEASURE not in at and box.is_blank else note
-            yield Cell(unit.text, stage, name.text, box.value, told, box.span, name.span, unit.span)
-    named = next((stage for stage in stages if stage not in ("", DEFAULT_STAGE)), None)
-    if "" in stages and named:
-        problems.append(diagnostic("W512", stages[""], stage=named))
+        if grid.delimiter:
+            table.rows = list(sound_rows(table, vocabulary, problems))
+        read = task_cells if TASK in table.layout.roles else figure_cells
+        yield from read(table, vocabulary, problems)
+        skipped.update(_skipped(table))
+    if skipped:
+        parts = list(skipped)
+        first = grid.span(*skipped[parts[0]])
+        if len(parts) > _MAX_LISTED:
+            parts[_MAX_LISTED:] = [word("papers.more").filled(len(parts) - _MAX_LISTED)]
+        problems.append(diagnostic(SKIPPED, first, parts=Text.joined("; ", parts)))
+
+
+def _header_errors(table: Table) -> Iterator[Diagnostic]:
+    layout = table.layout
+    labels = layout.header.labels
+    row = layout.header.rows[-1]
+    span = table.grid.span
+    for column in layout.repeated:
+        yield diagnostic(REPEATED_COLUMN, span(row, column), column=labels[column][-1])
+    if TASK in layout.roles:
+        allowed: tuple[str, ...] = (UNIT, TASK, *TASK_NUMBERS, STAGE, PERIOD, LIST, NOTE)
+        missing = [name for name in TASK_NUMBERS if name not in layout.roles]
+    else:
+        allowed = (UNIT, MEASURE, VALUE, STAGE, NOTE, BLOC)
+        missing = []
+        if MEASURE in layout.roles and not layout.figures:
+            missing.append(VALUE)
+        if MEASURE not in layout.roles and (VALUE,) in labels.values():
+            missing.append(MEASURE)
+    for name in missing:
+        near = did_you_mean(name, (labels[column][-1] for column in layout.skipped))
+        yield diagnostic(MISSING_COLUMN, span(row, min(labels)), column=name, suggestion=near)
+    for column in layout.unknown:
+        columns = ", ".join(allowed)
+        yield diagnostic(
+            UNKNOWN_COLUMN, span(row, column), column=labels[column][-1], columns=columns
+        )
+    has_units = UNIT in layout.roles or any(figures.unit for figures in layout.figures.values())
+    if not has_units and not table.caption.unit:
+        yield diagnostic(NO_UNIT_NAMED, span(row, min(labels)))
+
+
+def _skipped(table: Table) -> Iterator[tuple[Text, Position]]:
+    """Yield what was not read: columns first, since they may hold figures, and titles last."""
+    grid = table.grid
+    header = table.layout.header
+    for column in table.layout.skipped:
+        label = _quoted(" ".join(header.labels[column]))
+        yield (
+            word("files.skipped_column").filled(column_letters(column), label),
+            (header.rows[-1], column),
+        )
+    read = {*header.labels, *header.names.values()}
+    if len(read) < grid.width:
+        for row in table.rows:
+            for column, value in enumerate(grid.values[row], 1):
+                if column not in read and (text := cell_text(value)):
+                    read.add(column)
+                    yield (
+                        word("files.skipped_column").filled(column_letters(column), _quoted(text)),
+                        (row, column),
+                    )
+    for row in sorted(table.skipped_rows, key=lambda row: (row < header.rows[0], row)):
+        if columns := grid.filled_columns(row):
+            text = " ".join(grid.text(row, column) for column in columns[:2])
+            yield word("files.skipped_row").filled(row, _quoted(text)), (row, columns[0])
+
+
+def _quoted(text: str) -> str:
+    return clean_name(text) if len(text) <= _MAX_QUOTED else f"{clean_name(text[:_MAX_QUOTED])}…"

@@ -1,108 +1,145 @@
-"""Lists of tasks: a table with a row for each task becomes the figures that a sheet takes of the whole list."""
+"""Lists of tasks: a table with a row for each task becomes the figures of the whole list."""
 
 from __future__ import annotations
 
-import re
-from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
-from operator import add
-from typing import TYPE_CHECKING
+from math import lcm
+from operator import itemgetter
+from typing import TYPE_CHECKING, NamedTuple
 
-from attrs import evolve, frozen
+from attrs import evolve
 
-from covenant_rules.files.tabular.cells import (
-    DEFAULT_STAGE,
-    NOTE,
-    STAGE,
-    TASK,
-    UNIT,
-    Box,
-    Cell,
-    plain_value,
-)
+from covenant_rules.files.tabular.cells import TASK, UNIT, Cell, Origin
+from covenant_rules.files.tabular.grid import CellNumber, cell_text
+from covenant_rules.files.tabular.labels import LIST, TASK_NUMBERS, is_total
+from covenant_rules.files.tabular.row_facts import rows_with_facts
+from covenant_rules.files.tabular.values import parse_value
 from covenant_rules.formula.quantity import Quantity, Unit
-from covenant_rules.sheet.switches import at_period
-from covenant_rules.text.diagnostics import Diagnostic, NumberError, diagnostic, did_you_mean
-from covenant_rules.text.language import unmarked
+from covenant_rules.text.diagnostics import Diagnostic, NumberError, diagnostic
+from covenant_rules.text.semantics import undone
 
 if TYPE_CHECKING:
+    from covenant_rules.files.tabular.tables import Table
+    from covenant_rules.files.tabular.vocabulary import Vocabulary
     from covenant_rules.sheet.covenant import TaskList
 
+INCOMPLETE_TASK = "W507"
+
+SUMS = ("assigned", "done", "undone", "good", "timely")
+COEFFICIENT = Quantity(Unit.NUMBER, low=0, high=1_000, decimals=None)
 COUNT = Quantity(Unit.COUNT, low=0, high=1_000_000)
-NUMBERS = {
-    "coefficient": Quantity(Unit.NUMBER, low=0, high=1_000, decimals=None),
-    **dict.fromkeys(("assigned", "done", "defects", "late"), COUNT),
-}
-COLUMNS = (UNIT, TASK, *NUMBERS)
-LIST, PERIOD = "list", "period"
-BESIDE = (STAGE, PERIOD, LIST, NOTE)
-_TOTAL = re.compile(r"(tong|cong|total)\b")
 
 
-@frozen
-class Task:
+class Task(NamedTuple):
     """A task: how often one of it counts, and how many were assigned, done, defective and late."""
 
     coefficient: Fraction
-    assigned: Fraction
-    done: Fraction
-    defects: Fraction
-    late: Fraction
+    assigned: int
+    done: int
+    defects: int
+    late: int
 
 
-def from_tasks(
-    head: Sequence[Box], rows: Iterator[Sequence[Box]], problems: list[Diagnostic]
-) -> Iterator[Cell]:
-    """Yield each task of a table as a cell of its list; one that is not filled in is None there."""
-    names = [box.text for box in head]
-    before = len(problems)
-    for name in (name for name in COLUMNS if name not in names):
-        near = did_you_mean(name, names)
-        problems.append(diagnostic("E501", head[0].span, column=name, suggestion=near))
-    known = (*COLUMNS, *BESIDE)
-    for box in (box for box in head if box.text not in known):
-        shown = ", ".join(known)
-        problems.append(diagnostic("E503", box.span, column=box.text, columns=shown))
-    for row in rows if len(problems) == before else ():
-        held = dict(zip(names, row, strict=True))
-        refused = [box.problem for box in row if box.problem]
-        if refused or all(box.is_blank for box in row):
-            problems += refused
-            continue
-        at, who = held[TASK], held[UNIT]
-        blank = [held[name] for name in NUMBERS if held[name].is_blank]
-        if blank:
-            problems.append(diagnostic("W507", blank[0].span, task=at.text, unit=who.text))
-        task = None if blank else _task(held, problems)
-        stage, period, named = (held[n].text if n in held else "" for n in (STAGE, PERIOD, LIST))
-        measure, listed = at_period(named, period or None), held.get(LIST, at).span
-        place = (at.span, listed, who.span)
-        yield Cell(who.text, stage or DEFAULT_STAGE, measure, task, at.text, *place, is_task=True)
+def task_cells(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic]) -> Iterator[Cell]:
+    """Yield each task as a cell of its list, with its name as the note; None if it is not filled in."""
+    roles = table.layout.roles
+    column = roles[TASK]
+    origin = Origin(
+        table.grid,
+        unit_column=roles.get(UNIT),
+        measure_column=roles.get(LIST, column),
+        lists_tasks=True,
+    )
+    parser = _TaskParser(table, problems)
+    numbers_of = itemgetter(*(roles[name] - 1 for name in TASK_NUMBERS))
+    for row, values, (unit, stage, period, bloc) in rows_with_facts(table, vocabulary, problems):
+        name = cell_text(values[column - 1])
+        numbers = numbers_of(values)
+        task = parser.recall(numbers)
+        if task is None:
+            if not cell_text(numbers[0]) and is_total(name) and not undone("total-is-no-task"):
+                table.skipped_rows.append(row)
+                continue
+            if not table.layout.header.uses_ids and not name and not any(map(cell_text, numbers)):
+                continue  # a spare row of a form
+            task = parser.parse(numbers, row, name, unit)
+        task_list = cell_text(values[roles[LIST] - 1]) if LIST in roles else ""
+        key = f"{task_list}@{period}" if period else task_list
+        yield Cell(unit, stage, key, task, name, origin, row, column, bloc)
 
 
-def _task(held: dict[str, Box], problems: list[Diagnostic]) -> Task | None:
-    numbers = {}
-    for name, quantity in NUMBERS.items():
+class _TaskParser:
+    """Parses the numbers of tasks, each spelling once."""
+
+    def __init__(self, table: Table, problems: list[Diagnostic]) -> None:
+        self.table = table
+        self.problems = problems
+        self.coefficients: dict[object, Fraction] = {}
+        self.counts: dict[object, int] = {}
+
+    def recall(self, numbers: Sequence[object]) -> Task | None:
+        """Return the task, if all its numbers were parsed before."""
+        coefficient, assigned, done, defects, late = numbers
+        counts = self.counts
         try:
-            numbers[name] = quantity.accept(plain_value(held[name].value, quantity))
-        except NumberError as error:
-            problems += [evolve(one, span=held[name].span) for one in error.diagnostics]
-    return Task(**numbers) if len(numbers) == len(NUMBERS) else None
+            return Task(
+                self.coefficients[coefficient],
+                counts[assigned],
+                counts[done],
+                counts[defects],
+                counts[late],
+            )
+        except (KeyError, TypeError):
+            return None
+
+    def parse(self, numbers: Sequence[object], row: int, name: str, unit: str) -> Task | None:
+        """Return the task, or None with the reason added to the problems."""
+        parsed = []
+        for role, value in zip(TASK_NUMBERS, numbers, strict=True):
+            column = self.table.layout.roles[role]
+            if not cell_text(value):
+                span = self.table.grid.span(row, column)
+                self.problems.append(diagnostic(INCOMPLETE_TASK, span, task=name, unit=unit))
+                return None
+            try:
+                parsed.append(self._parse_number(value, is_count=role != "coefficient"))
+            except NumberError as error:
+                span = self.table.grid.span(row, column)
+                self.problems += [evolve(problem, span=span) for problem in error.diagnostics]
+        return Task(parsed[0], *map(int, parsed[1:])) if len(parsed) == len(numbers) else None
+
+    def _parse_number(self, value: object, *, is_count: bool) -> Fraction:
+        number = parse_value(value, COUNT if is_count else COEFFICIENT)
+        if isinstance(value, str | CellNumber):  # as keys, 1 and True would be the same
+            if is_count:
+                self.counts[value] = int(number)
+            else:
+                self.coefficients[value] = number
+        return number
 
 
-def counted_again(cells: Iterable[Cell]) -> Iterator[Cell]:
-    """Yield the rows of a list that say again what stands above them: the same task, or the total of all."""
-    above, total = set[tuple[str, Task]](), [Fraction(0)] * 4
+def repeated_tasks(cells: Sequence[Cell]) -> Iterator[tuple[Cell, Cell]]:
+    """Yield each row of a list that says what an earlier one says, after that earlier one."""
+    if len({cell.note for cell in cells}) == len(cells):
+        return
+    first: dict[tuple[str, object], Cell] = {}
     for cell in cells:
-        task = cell.value
-        if isinstance(task, Task):
-            counts = [task.assigned, task.done, task.defects, task.late]
-            is_total = len(above) > 1 and counts == total and _TOTAL.match(unmarked(cell.note))
-            if is_total or (cell.note, task) in above:
-                yield cell
-            above.add((cell.note, task))
-            total = list(map(add, total, counts))
+        earlier = first.setdefault((cell.note, cell.value), cell)
+        if earlier is not cell and cell.value is not None:
+            yield earlier, cell
+
+
+def total_rows(cells: Sequence[Cell]) -> list[Cell]:
+    """Return the rows that are called a total and whose counts are the sum of all others."""
+    labelled = [cell for cell in cells if is_total(cell.note)]
+    if not labelled:
+        return []
+    counts = [
+        cell.value[1:] for cell in cells if isinstance(cell.value, Task) and not is_total(cell.note)
+    ]
+    sums = tuple(map(sum, zip(*counts, strict=True)))
+    return [cell for cell in labelled if isinstance(cell.value, Task) and cell.value[1:] == sums]
 
 
 def figures(tasks: Iterable[Task], rules: TaskList) -> dict[str, Fraction]:
@@ -115,15 +152,17 @@ def figures(tasks: Iterable[Task], rules: TaskList) -> dict[str, Fraction]:
     >>> {name: float(sum) for name, sum in figures([Task(2, 5, 4, 1, 0)], rules).items()}
     {'assigned': 10.0, 'done': 8.0, 'undone': 2.0, 'good': 7.5, 'timely': 8.0}
     """
-    found, part = defaultdict[str, Fraction](Fraction), rules.each_fault / 100
-    for one in tasks:
-        own = {
-            "assigned": one.assigned,
-            "done": one.done,
-            "undone": max(Fraction(0), one.assigned - one.done),
-            "good": max(Fraction(0), one.done - part * one.defects),
-            "timely": max(Fraction(0), one.done - part * one.late),
-        }
-        for name, count in own.items():
-            found[name] += one.coefficient * count
-    return dict(found)
+    # The sums are integers over a common denominator, which is many times faster than fractions.
+    weighted = [(task.coefficient.as_integer_ratio(), task) for task in tasks]
+    common = lcm(*(denominator for (_, denominator), _ in weighted))
+    fault = rules.each_fault.numerator
+    whole = rules.each_fault.denominator * 100
+    sums = dict.fromkeys(SUMS, 0)
+    for (numerator, denominator), (_, assigned, done, defects, late) in weighted:
+        weight = numerator * common // denominator
+        sums["assigned"] += weight * assigned * whole
+        sums["done"] += weight * done * whole
+        sums["undone"] += weight * max(0, assigned - done) * whole
+        sums["good"] += weight * max(0, done * whole - fault * defects)
+        sums["timely"] += weight * max(0, done * whole - fault * late)
+    return {name: Fraction(total, common * whole) for name, total in sums.items()}

@@ -1,61 +1,29 @@
-"""Workbooks as offices send them: every cell with its place, its value exact, or why it cannot be taken.
-
-openpyxl says which formats are dates, and which day a number stands for.
-"""
+"""Read the worksheets of an xlsx workbook into grids; a formula gives its saved value."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
-from datetime import datetime, time
-from fractions import Fraction
+from collections.abc import Iterator
 from xml.etree.ElementTree import Element
 from zipfile import BadZipFile
 
-from attrs import define, evolve, frozen
+from attrs import define, field
 
-from covenant_rules.files.tabular.cells import Box, CellNumber
+from covenant_rules.files.tabular.grid import TOO_MANY_CELLS, Area, BadCell, Grid
+from covenant_rules.files.tabular.limits import MAX_CELLS, MAX_COLUMNS, MAX_ROWS
+from covenant_rules.files.tabular.number_formats import (
+    ERROR_VALUE,
+    UNSAVED_FORMULA,
+    NumberFormat,
+    read_iso_date,
+)
 from covenant_rules.files.tabular.ooxml import Package, name_of, read_package
-from covenant_rules.formula.quantity import shortest_decimal
 from covenant_rules.text.diagnostics import ReportError, Sheet, Span, diagnostic, from_extra
-from covenant_rules.text.language import exact_text
 
-MOST_MERGED = 100_000  # areas, and cells in them
-FARTHEST_ROW, FARTHEST_COLUMN = 500_000, 5_000
-DIGITS = 15  # what Excel keeps of a number
-_YES = ("1", "true")
-_QUOTED = re.compile(r'"[^"]*"|\\.|\[[^\]]*\]')
-
-Place = tuple[int, int]  # row and column, from 1
-
-
-@frozen
-class Grid:
-    """One worksheet: its cells that hold something, by row and column from 1."""
-
-    file: str
-    sheet: Sheet
-    hidden: bool
-    boxes: Mapping[Place, Box]
-    merged: frozenset[Place]
-    unseen: tuple[int, ...]  # rows that are hidden
-    unseen_columns: tuple[int, ...]
-
-    def at(self, row: int, column: int) -> Box:
-        """Return a cell; one that is merged with others cannot be taken."""
-        box = self.boxes.get((row, column))
-        found = box or Box(None, Span(self.file, row, column, sheet=self.sheet))
-        if (row, column) in self.merged:
-            return Box(found.value, found.span, diagnostic("E919", found.span))
-        return found
-
-    @property
-    def rows(self) -> dict[int, list[int]]:
-        """The columns that hold something, by row, both in order."""
-        found: dict[int, list[int]] = {}
-        for row, column in sorted(self.boxes):
-            found.setdefault(row, []).append(column)
-        return found
+MAX_MERGED_AREAS = 200_000
+MAX_CELL_LENGTH = 32_767  # Excel shows no more
+_TRUE = ("1", "true")
+_ESCAPE = re.compile("_x([0-9A-Fa-f]{4})_")
 
 
 def read_workbook(data: bytes, shown: str) -> tuple[Grid, ...]:
@@ -66,7 +34,7 @@ def read_workbook(data: bytes, shown: str) -> tuple[Grid, ...]:
         MissingPackageError: openpyxl is missing.
     """
     with from_extra("report"):
-        import openpyxl  # noqa: F401, PLC0415  (an extra)
+        import openpyxl  # noqa: F401, PLC0415
     return read_package(data, shown, lambda package: tuple(_Workbook(package).grids()))
 
 
@@ -75,175 +43,153 @@ class _Workbook:
     """Reads the parts of one workbook."""
 
     package: Package
-    strings: Sequence[str] = ()
-    formats: Sequence[str] = ()  # of every style that a cell may have
+    strings: list[str] = field(factory=list)
+    formats: dict[str, NumberFormat] = field(factory=dict)  # by style
+    numbers: dict[tuple[str, str], object] = field(factory=dict)  # by text and style
+    since_1904: bool = False
+    awaits_calculation: bool = False
+    cell_count: int = 0
 
     def grids(self) -> Iterator[Grid]:
         """Yield the worksheets."""
-        from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH  # noqa: PLC0415  (an extra)
-
         ((_, book),) = self.package.linked("", "officeDocument").values()
         parts = self.package.linked(book, "")
         kinds = dict(parts.values())
         if "sharedStrings" in kinds:
-            self.strings = [
-                _text(one) for _, one in self.package.elements(kinds["sharedStrings"], "si")
-            ]
+            items = self.package.elements(kinds["sharedStrings"], "si")
+            self.strings = [_rich_text(item) for _, item in items]
         if "styles" in kinds:
-            self.formats = self._styles(kinds["styles"])
-        epoch, sheets = WINDOWS_EPOCH, []
-        for name, element in self.package.elements(book, "workbookPr", "sheet"):
+            self._read_styles(kinds["styles"])
+        sheets = []
+        for name, element in self.package.elements(book, "workbookPr", "calcPr", "sheet"):
             if name == "sheet":
-                (link,) = (v for key, v in element.items() if key.endswith("}id"))
+                (link,) = (value for key, value in element.items() if key.endswith("}id"))
                 sheets.append((element.get("name", ""), element.get("state"), *parts[link]))
-            elif element.get("date1904") in _YES:
-                epoch = MAC_EPOCH
+            self.since_1904 |= element.get("date1904") in _TRUE
+            self.awaits_calculation |= element.get("fullCalcOnLoad") in _TRUE
         if len({part for *_, part in sheets}) < len(sheets):
             raise BadZipFile("two sheets are one part")
         for number, (title, state, kind, part) in enumerate(sheets, 1):
             if kind == "worksheet":
-                hidden = state not in (None, "visible")
-                yield self._grid(part, Sheet(number, title), epoch, hidden=hidden)
+                yield self._grid(part, Sheet(number, title), hidden=state not in (None, "visible"))
 
-    def _styles(self, part: str) -> list[str]:
-        """Return the number format of every style that a cell may have."""
-        from openpyxl.styles.numbers import BUILTIN_FORMATS  # noqa: PLC0415  (an extra)
+    def _read_styles(self, part: str) -> None:
+        from openpyxl.styles.numbers import BUILTIN_FORMATS  # noqa: PLC0415
 
-        own, found = dict[str, str](), list[str]()
+        formats = {str(key): NumberFormat.parse(code) for key, code in BUILTIN_FORMATS.items()}
         for name, element in self.package.elements(part, "numFmt", "cellXfs"):
             if name == "numFmt":
-                own[element.get("numFmtId", "")] = element.get("formatCode", "")
-            for style in element if name == "cellXfs" else ():
-                number = style.get("numFmtId", "0")
-                found.append(own.get(number) or BUILTIN_FORMATS.get(int(number), ""))
-        return found
+                code = element.get("formatCode", "")
+                formats[element.get("numFmtId", "")] = NumberFormat.parse(code)
+            else:
+                for index, style in enumerate(element):
+                    self.formats[str(index)] = formats.get(style.get("numFmtId", ""), formats["0"])
 
-    def _grid(self, part: str, sheet: Sheet, epoch: datetime, *, hidden: bool) -> Grid:
-        from openpyxl.utils import coordinate_to_tuple  # noqa: PLC0415  (an extra)
-
-        shown, boxes, areas = self.package.whole.file, dict[Place, Box](), list[str]()
-        folded, folded_rows = list[tuple[int, int]](), list[int]()
-        reading, row = _Reading(self.strings, self.formats, epoch), 0
+    def _grid(self, part: str, sheet: Sheet, *, hidden: bool) -> Grid:
+        file = self.package.whole.file
+        rows: dict[int, list[object]] = {}
+        merged: list[Area] = []
+        hidden_rows = []
+        hidden_ranges = []
+        row = 0
         for name, element in self.package.elements(part, "mergeCell", "col", "row"):
-            if name == "mergeCell":
-                areas.append(element.get("ref", ""))
-            elif name == "col" and element.get("hidden") in _YES:
-                folded.append((int(element.get("min", 0)), int(element.get("max", 0))))
-            elif name == "row":
-                row, column = int(element.get("r", row + 1)), 0
-                for cell in element:
-                    place = cell.get("r")
-                    at, column = coordinate_to_tuple(place) if place else (row, column + 1)
-                    span = Span(shown, row, column, sheet=sheet)
-                    box = reading.box(cell, span)
-                    if box is not None:
-                        if at != row:
-                            raise BadZipFile("a cell of another row")
-                        if row > FARTHEST_ROW or column > FARTHEST_COLUMN:
-                            raise ReportError(diagnostic("E904", span))
-                        boxes[row, column] = box
-                if element.get("hidden") in _YES:
-                    folded_rows.append(row)
-        rows, filled = {row for row, _ in boxes}, sorted({column for _, column in boxes})
-        unseen = tuple(row for row in folded_rows if row in rows)
-        merged = _merged(
-            areas, Span(shown, max(rows, default=0), max(filled, default=0), sheet=sheet)
+            is_hidden = element.get("hidden") in _TRUE
+            if name == "row":
+                row = int(element.get("r", row + 1))
+                values = self._row(element, row)
+                self.cell_count += len(values)
+                if not values:
+                    continue
+                if row >= MAX_ROWS or len(values) >= MAX_COLUMNS or self.cell_count > MAX_CELLS:
+                    farthest = Span(file, row, len(values), sheet=sheet)
+                    raise ReportError(diagnostic(TOO_MANY_CELLS, farthest))
+                if row < 1 or rows.setdefault(row, values) is not values:
+                    raise BadZipFile("a row has no number of its own")
+                if is_hidden:
+                    hidden_rows.append(row)
+            elif name == "mergeCell":
+                merged.append(_area(element.get("ref", "")))
+            elif is_hidden:
+                first = int(element.get("min", 0))
+                hidden_ranges.append(range(first, int(element.get("max", 0)) + 1))
+            if len(merged) > MAX_MERGED_AREAS or len(hidden_ranges) > MAX_COLUMNS:
+                raise ReportError(diagnostic(TOO_MANY_CELLS, Span(file, 1, 1, sheet=sheet)))
+        columns = range(1, max(map(len, rows.values()), default=0) + 1)
+        return Grid(
+            file,
+            dict(sorted(rows.items())),
+            sheet,
+            merged=tuple(merged),
+            hidden=hidden,
+            hidden_rows=tuple(hidden_rows),
+            hidden_columns=tuple(
+                column for column in columns if any(column in span for span in hidden_ranges)
+            ),
         )
-        columns = tuple(n for n in filled if any(first <= n <= last for first, last in folded))
-        return Grid(shown, sheet, hidden, boxes, merged, unseen, columns)
+
+    def _row(self, element: Element, row: int) -> list[object]:
+        from openpyxl.utils import column_index_from_string  # noqa: PLC0415
+
+        namespace = element.tag.removesuffix("row")
+        digits = str(row)
+        values: list[object] = []
+        column = 0
+        for cell in element:
+            reference = cell.get("r")
+            # A reference to another row leaves digits, which are no column.
+            letters = reference and reference.removesuffix(digits)
+            column = column_index_from_string(letters) if letters else column + 1
+            value = self._value(cell, namespace) if len(cell) else None
+            if value is not None:
+                values += [None] * (column - len(values))
+                values[column - 1] = value
+        return values
+
+    def _value(self, cell: Element, namespace: str) -> object:
+        kind = cell.get("t", "n")
+        text = cell.findtext(namespace + "v")
+        formula = cell.findtext(namespace + "f")
+        if kind == "inlineStr":
+            return "".join(map(_rich_text, cell.findall(namespace + "is"))) or None
+        if formula is not None:
+            # Libraries that cannot calculate save nothing or 0, and ask Excel to do it on opening.
+            is_placeholder = text == "0" and self.awaits_calculation
+            if is_placeholder or text is None or (not text and kind != "str"):
+                return BadCell(UNSAVED_FORMULA, f"={formula}")
+        return self._saved_value(kind, text, cell.get("s", "0")) if text else None
+
+    def _saved_value(self, kind: str, text: str, style: str) -> object:
+        match kind:
+            case "n":
+                if (text, style) not in self.numbers:
+                    number_format = self.formats.get(style) or NumberFormat()
+                    value = number_format.read(float(text), since_1904=self.since_1904)
+                    self.numbers[text, style] = value
+                return self.numbers[text, style]
+            case "s":
+                return self.strings[int(text)] or None
+            case "b":
+                return text in _TRUE
+            case "e":
+                return BadCell(ERROR_VALUE, text)
+            case "d":
+                return read_iso_date(text)
+        return _unescape(text)
 
 
-def _text(element: Element) -> str:
-    """Return a text that may have parts of several formats; how it is pronounced is left out."""
+def _area(reference: str) -> Area:
+    from openpyxl.utils import range_boundaries  # noqa: PLC0415
+
+    left, top, right, bottom = range_boundaries(reference)
+    return top or 1, left or 1, bottom or MAX_ROWS, right or MAX_COLUMNS
+
+
+def _rich_text(element: Element) -> str:
+    """Return a text that may have runs of several formats; how it is pronounced is left out."""
     runs = (run for run in element if name_of(run) != "rPh")
     texts = (part.text or "" for run in runs for part in run.iter() if name_of(part) == "t")
-    return "".join(texts).replace("x005F_", "")
+    return _unescape("".join(texts))
 
 
-def _merged(areas: Sequence[str], last: Span) -> frozenset[Place]:
-    """Return all places of merged *areas* up to the *last* that matters: an area may be the whole sheet."""
-    from openpyxl.utils import range_boundaries  # noqa: PLC0415  (an extra)
-
-    found: list[Place] = []
-    if len(areas) > MOST_MERGED:
-        raise ReportError(diagnostic("E904", last))
-    for area in areas:
-        left, top, right, bottom = range_boundaries(area)
-        across = range(left, min(right, last.column) + 1)
-        for row in range(top, min(bottom, last.line) + 1):
-            found += [(row, column) for column in across]
-            if len(found) > MOST_MERGED:  # areas that lie upon each other
-                raise ReportError(diagnostic("E904", last))
-    return frozenset(found)
-
-
-class _Reading:
-    """Knows what the cells of a workbook mean: its texts, its formats, and its first day."""
-
-    def __init__(self, strings: Sequence[str], formats: Sequence[str], epoch: datetime) -> None:
-        from openpyxl.styles.numbers import is_date_format, is_timedelta_format  # noqa: PLC0415
-
-        codes = {
-            code: [str(n) for n, one in enumerate(formats) if one == code] for code in {*formats}
-        }
-        self.strings, self.epoch = strings, epoch
-        self.percents = {n for code in codes if "%" in _QUOTED.sub("", code) for n in codes[code]}
-        self.days = {n for code in codes if is_date_format(code) for n in codes[code]}
-        self.spans = {n for code in codes if is_timedelta_format(code) for n in codes[code]}
-
-    def box(self, cell: Element, span: Span) -> Box | None:
-        """Return what stands in a cell, or None."""
-        parts = {name_of(part): part for part in cell}
-        if "f" in parts:  # the value that it had last is for who only drafts
-            formula = _refused("E917", f"={parts.pop('f').text or ''}", span)
-            last = self._held(cell, parts, span)
-            return formula if last is None else evolve(formula, value=last.value)
-        return self._held(cell, parts, span)
-
-    def _held(self, cell: Element, parts: Mapping[str, Element], span: Span) -> Box | None:
-        kind, text = cell.get("t", "n"), parts["v"].text if "v" in parts else None
-        if kind == "inlineStr":
-            text = _text(parts["is"]) if "is" in parts else None
-        if not text:
-            return None
-        match kind:
-            case "s":
-                return Box(self.strings[int(text)], span)
-            case "b":
-                return Box(bool(int(text)), span)
-            case "e":
-                return _refused("E918", text, span)
-            case "n":
-                return self._number(text, cell.get("s", "0"), span)
-            case "d":
-                return _day(datetime.fromisoformat(text), span)
-        return Box(text, span)
-
-    def _number(self, text: str, style: str, span: Span) -> Box:
-        from openpyxl.utils.datetime import from_excel  # noqa: PLC0415  (an extra)
-
-        if style in self.days:
-            try:
-                return _day(
-                    from_excel(float(text), self.epoch, timedelta=style in self.spans), span
-                )
-            except (OverflowError, ValueError):  # Excel shows no day either
-                return _refused("E918", "#VALUE!", span)
-        percent = style in self.percents
-        if not percent and len(text) <= DIGITS and text.isdecimal() and text[0] != "0":
-            return Box(CellNumber(text), span)  # most cells: a whole number as it stands
-        number = shortest_decimal(float(text))
-        if not number.is_finite() or abs(number) >= 10**DIGITS:
-            return Box(text, span, diagnostic("E923", span, digits=DIGITS))
-        shown = exact_text(Fraction(number * 100 if percent else number))
-        return Box(CellNumber(shown, percent), span)
-
-
-def _refused(code: str, text: str, span: Span) -> Box:
-    return Box(text, span, diagnostic(code, span, text=text[:40]))
-
-
-def _day(value: object, span: Span) -> Box:
-    if isinstance(value, datetime) and value.time() == time():
-        return Box(value.date(), span)
-    return Box(str(value), span, diagnostic("E921", span, value=value))  # with a time of day
+def _unescape(text: str) -> str:
+    return _ESCAPE.sub(lambda escape: chr(int(escape[1], 16)), text[:MAX_CELL_LENGTH])

@@ -1,0 +1,142 @@
+"""Reports while their cells are gathered, filed by unit and stage."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from fractions import Fraction
+
+from attrs import define, field
+
+from covenant_rules.files.reports.consistency import TWO_BLOCS
+from covenant_rules.files.tabular.cells import MOST_STAGES, UNIT, Cell
+from covenant_rules.files.tabular.vocabulary import MAX_NAME_LENGTH, Vocabulary
+from covenant_rules.sheet.bloc import Registration, Report, Waiver
+from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic, unknown
+from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.language import Text
+from covenant_rules.text.names import clean_name, name_key
+from covenant_rules.text.semantics import undone
+from covenant_rules.text.stages import stage_key, usual_stage
+
+UNKNOWN_UNIT = "E510"
+TOO_MANY_STAGES = "E523"
+AMBIGUOUS_NAME = "E618"
+BLANK_UNIT = "E803"
+
+
+@define(eq=False)
+class Draft:
+    """The parts of one `Report`, and the cell of each key."""
+
+    unit: str
+    stage: str
+    bloc: str = ""
+    cells: dict[str, Cell] = field(factory=dict)
+    values: dict[str, Fraction] = field(factory=dict)
+    invalid: dict[str, str] = field(factory=dict)
+    stated: dict[str, Fraction] = field(factory=dict)
+    waivers: dict[str, Waiver] = field(factory=dict)
+    not_applicable: dict[str, str] = field(factory=dict)
+    notes: dict[str, str] = field(factory=dict)
+    self_scores: dict[str, Fraction] = field(factory=dict)
+    agreed: dict[str, str] = field(factory=dict)
+
+    def report(self) -> Report:
+        """Return the finished report."""
+        places = {
+            key: cell.origin.grid.noted(cell.row, cell.column) for key, cell in self.cells.items()
+        }
+        return Report(
+            self.unit,
+            self.stage,
+            values=self.values,
+            invalid=FrozenDict(self.invalid),
+            stated=self.stated,
+            waivers=FrozenDict(self.waivers),
+            not_applicable=FrozenDict(self.not_applicable),
+            notes=FrozenDict(self.notes),
+            places=FrozenDict(places),
+            self_scores=self.self_scores,
+            agreed=FrozenDict(self.agreed),
+            bloc=self.bloc or None,
+        )
+
+
+class Drafts:
+    """Finds the draft of a cell, however its unit and stage are spelt."""
+
+    def __init__(self, vocabulary: Vocabulary, problems: list[Diagnostic]) -> None:
+        self.vocabulary = vocabulary
+        self.problems = problems
+        self._by_spelling: dict[tuple[str, str], Draft] = {}
+        self._by_key: dict[tuple[str, str], Draft] = {}
+        self._stage_spellings: dict[str, set[str]] = {}
+        self._bloc_spellings: set[str] = set()
+        self._new_units: dict[str, str] = {}  # the first spelling, by key
+        self._refused: set[Span] = set()
+
+    def __iter__(self) -> Iterator[Draft]:
+        """Yield the drafts in the order in which they began."""
+        return iter(self._by_key.values())
+
+    def of(self, cell: Cell) -> Draft | None:
+        """Return the draft that *cell* belongs to, or None with the reason added to the problems."""
+        draft = self._by_spelling.get(cell[:2]) or self._open(cell)
+        if cell.bloc and draft and cell.bloc != draft.bloc and not undone("bloc-column-obeyed"):
+            if draft.bloc and name_key(draft.bloc) != name_key(cell.bloc):
+                self.problems.append(
+                    diagnostic(
+                        TWO_BLOCS, cell.who, unit=draft.unit, first=draft.bloc, second=cell.bloc
+                    )
+                )
+            draft.bloc = cell.bloc
+            self._bloc_spellings.add(clean_name(cell.bloc))
+        return draft
+
+    def new_registrations(self) -> tuple[Registration, ...]:
+        """Return the units that the cells named, where none was registered."""
+        return tuple(Registration(name, Text.same(name)) for name in self._new_units.values())
+
+    def settle_names(self) -> None:
+        """Give each stage and bloc one name, whatever the order of its spellings."""
+        blocs = {name_key(name): name for name in sorted(self._bloc_spellings, reverse=True)}
+        for (_, key), draft in self._by_key.items():
+            draft.bloc = draft.bloc and blocs[name_key(draft.bloc)]
+            spellings = self._stage_spellings[key]
+            if len(spellings) > 1:
+                draft.stage = usual_stage(draft.stage) or min(spellings)
+
+    def _open(self, cell: Cell) -> Draft | None:
+        unit = self._unit(cell)
+        if unit is None:
+            return None
+        stage = cell.stage if undone("stage-spellings-are-one") else stage_key(cell.stage)
+        self._stage_spellings.setdefault(stage, set()).add(cell.stage)
+        if len(self._stage_spellings) > MOST_STAGES:
+            self.problems.append(
+                diagnostic(TOO_MANY_STAGES, cell.at, limit=MOST_STAGES, stage=cell.stage)
+            )
+            return None
+        draft = self._by_key.setdefault((unit, stage), Draft(unit, cell.stage))
+        self._by_spelling[cell.unit, cell.stage] = draft
+        return draft
+
+    def _unit(self, cell: Cell) -> str | None:
+        if not self.vocabulary.unit_titles and 0 < len(cell.unit) <= MAX_NAME_LENGTH:
+            return self._new_units.setdefault(name_key(cell.unit), clean_name(cell.unit))
+        unit = self.vocabulary.unit(cell.unit)
+        if unit is None and cell.who not in self._refused:  # once for a row of a wide table
+            self._refused.add(cell.who)
+            self.problems.append(self._wrong_unit(cell))
+        return unit
+
+    def _wrong_unit(self, cell: Cell) -> Diagnostic:
+        if not cell.unit:
+            return diagnostic(BLANK_UNIT, cell.who, column=UNIT)
+        titles = self.vocabulary.unit_titles
+        if candidates := self.vocabulary.units(cell.unit):
+            meanings = ", ".join(f"`{unit}` ({titles[unit].vi})" for unit in candidates)
+            return diagnostic(AMBIGUOUS_NAME, cell.who, name=cell.unit, meanings=meanings)
+        is_title = " " in cell.unit or not cell.unit.isascii()
+        names = [title.vi for title in titles.values()] if is_title else list(titles)
+        return unknown(UNKNOWN_UNIT, cell.who, unit=cell.unit, units=names)

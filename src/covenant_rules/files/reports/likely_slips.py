@@ -1,0 +1,99 @@
+"""Warnings about what each cell may say, and all together hardly mean."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterator
+from fractions import Fraction
+from functools import partial
+
+from covenant_rules.files.reports.drafts import Draft
+from covenant_rules.files.tabular.cells import SELF_SCORE
+from covenant_rules.files.tabular.plausibility import Share, held_as_fractions, written_alike
+from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.rounding import round_exact
+from covenant_rules.scoring.scorecard import score_units
+from covenant_rules.scoring.text import points_text
+from covenant_rules.sheet.bloc import Bloc
+from covenant_rules.sheet.covenant import Rounding
+from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
+from covenant_rules.text.language import Text, number_text, word
+
+SIMILAR_STAGES = "W502"
+SELF_SCORE_DIFFERS = "W509"
+MAX_DIFFERENCES = 12  # of a unit's self-scores that are shown
+
+
+def check_stages(drafts: Collection[Draft]) -> Iterator[Diagnostic]:
+    """Name a stage that is written like another one, unless both report the same figure."""
+    by_stage: dict[str, list[Draft]] = defaultdict(list)
+    for draft in drafts:
+        if draft.cells:
+            by_stage[draft.stage].append(draft)
+    if len(by_stage) <= 1:
+        return
+
+    def reported(stage: str) -> set[tuple[str, str]]:
+        # The tasks of one list may lie in both stages, so their sums prove nothing.
+        return {
+            (draft.unit, key)
+            for draft in by_stage[stage]
+            for key, cell in draft.cells.items()
+            if not cell.origin.lists_tasks or any(map(str.isdigit, stage))
+        }
+
+    for stage, near in written_alike(list(by_stage)):
+        if reported(stage).isdisjoint(reported(near)):
+            first = next(iter(by_stage[stage][0].cells.values()))
+            yield diagnostic(SIMILAR_STAGES, first.at, stage=stage, near=near)
+
+
+def check_percentages(drafts: Collection[Draft], vocabulary: Vocabulary) -> Iterator[Diagnostic]:
+    """Name percentages that are likely held as fractions."""
+    for key in vocabulary.percentages:
+        small: list[Share] = []
+        for draft in drafts:
+            value = draft.values.get(key)
+            is_small = value is not None and 0 < value.numerator < value.denominator
+            if is_small and "%" not in str(draft.cells[key].value):
+                small.append((draft.values[key], draft.unit, draft.cells[key].at))
+        if small:
+            values = (draft.values[key] for draft in drafts if key in draft.values)
+            large = (value for value in values if value > 1)
+            yield from held_as_fractions(key, vocabulary.measures[key].quantity.high, small, large)
+
+
+def check_self_scores(bloc: Bloc, locate: Callable[[str, str, str], Span]) -> Iterator[Diagnostic]:
+    """Name for each unit the criteria whose self-score is not what its evidence gives."""
+    for stage in dict.fromkeys(report.stage for report in bloc.reports if report.self_scores):
+        reports = bloc.at(stage)
+        for card in score_units(bloc, stage):
+            self_scores = reports[card.unit].self_scores if card.unit in reports else {}
+            differences = {
+                node: word("files.self_scored").filled(
+                    node,
+                    Text.each(partial(number_text, points)),
+                    Text.each(partial(points_text, card.criteria[node].points)),
+                )
+                for node, points in self_scores.items()
+                if not _agree(points, card.criteria[node].points, bloc.covenant.rounding)
+            }
+            if not differences:
+                continue
+            span = locate(card.unit, stage, f"{SELF_SCORE}:{next(iter(differences))}")
+            texts = list(differences.values())
+            if len(texts) > MAX_DIFFERENCES:
+                texts[MAX_DIFFERENCES:] = [word("papers.more").filled(len(texts) - MAX_DIFFERENCES)]
+            yield diagnostic(
+                SELF_SCORE_DIFFERS, span, unit=card.title, differences=Text.joined("; ", texts)
+            )
+
+
+def _agree(own: Fraction, found: Interval, rounding: Rounding) -> bool:
+    """Say whether a self-score is among the points that the evidence gives, or these as the sheet rounds."""
+    low, high = (
+        None if end is None else round_exact(end, rounding.decimals, rounding.mode)
+        for end in (found.low, found.high)
+    )
+    return found.contains(own) or Interval(low, high).contains(own)

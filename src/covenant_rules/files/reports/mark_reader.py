@@ -1,0 +1,190 @@
+"""What a report says beside its figures, in the column of the measure.
+
+`points:ID` the points of a whole content or criterion, stated and not derived;
+`agreed:ID` such points that a meeting agreed on beyond what the covenant gives, the note saying who decided;
+`waiver:LINE` that a penalty is lifted, the value naming the authority and the note the reason;
+`not_applicable:ID` that a content or criterion does not apply, the note giving the reason;
+`invalid:MEASURE` that reported evidence was rejected, the note giving the reason;
+`self_score:ID` the points that the unit gives itself for a criterion, which are compared and never counted.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from attrs import frozen
+
+from covenant_rules.files.reports.drafts import Draft
+from covenant_rules.files.tabular.cells import (
+    AGREED,
+    INVALID,
+    MARKS,
+    NOT_APPLICABLE,
+    SELF_SCORE,
+    STATED,
+    WAIVER,
+    Cell,
+)
+from covenant_rules.files.tabular.grid import cell_text
+from covenant_rules.files.tabular.marks import is_clear_answer, parse_mark
+from covenant_rules.files.tabular.values import parse_points
+from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.sheet.bloc import Waiver, fill
+from covenant_rules.sheet.covenant import ALWAYS, Content, Criterion, Effect, Line
+from covenant_rules.text.diagnostics import (
+    Diagnostic,
+    NumberError,
+    diagnostic,
+    did_you_mean,
+    unknown,
+)
+from covenant_rules.text.language import word
+
+REPORTED_TWICE = "E511"
+UNKNOWN_MARK = "E512"
+UNKNOWN_MEASURE = "E513"
+UNKNOWN_NODE = "E515"
+NO_PENALTY = "E516"
+WAIVER_WITHOUT_REASON = "E517"
+EXEMPTION_NOT_FORESEEN = "E518"
+NO_REASON = "E519"
+REJECTION_NOT_FORESEEN = "E520"
+SELF_SCORE_IS_NO_NUMBER = "W508"
+UNCLEAR_ANSWER = "W619"
+
+
+@frozen
+class MarkReader:
+    """Puts cells with a mark into their drafts."""
+
+    vocabulary: Vocabulary
+    problems: list[Diagnostic]
+
+    def take(self, cell: Cell, draft: Draft, decimal_mark: str | None) -> None:
+        """Take one cell, or add why it cannot be taken.
+
+        Raises:
+            NumberError: its value cannot be read.
+        """
+        mark, _, name = cell.measure.partition(":")
+        switches = {
+            WAIVER: self._waiver,
+            NOT_APPLICABLE: self._not_applicable,
+            INVALID: self._invalid,
+        }
+        if mark in (STATED, AGREED):
+            self._points(cell, draft, decimal_mark)
+        elif mark == SELF_SCORE:
+            self._self_score(cell, name, draft)
+        elif mark in switches:
+            holds = parse_mark(mark, cell.value)
+            if not is_clear_answer(mark, cell.value):
+                answer = word("ledger.yes" if holds else "ledger.no")
+                self.problems.append(
+                    diagnostic(
+                        UNCLEAR_ANSWER,
+                        cell.at,
+                        value=cell.value,
+                        measure=cell.measure,
+                        answer=answer,
+                    )
+                )
+            if holds:
+                switches[mark](cell, name, draft)
+        else:
+            marks = ", ".join(f"{known}:" for known in MARKS)
+            near = did_you_mean(mark, MARKS)
+            self.problems.append(
+                diagnostic(
+                    UNKNOWN_MARK, cell.named, mark=mark, marks=marks, suggestion=near and f"{near}:"
+                )
+            )
+
+    def _points(self, cell: Cell, draft: Draft, decimal_mark: str | None) -> None:
+        mark, _, name = cell.measure.partition(":")
+        if mark == AGREED and not cell.note:
+            self.problems.append(diagnostic(NO_REASON, cell.at, node=name))
+        elif name in draft.stated:  # stated and agreed on
+            self.problems.append(
+                diagnostic(REPORTED_TWICE, cell.at, unit=draft.unit, measure=cell.measure)
+            )
+        elif node := self._node(cell, name):
+            draft.stated[name] = parse_points(cell.value, node.points, decimal_mark)
+            if mark == AGREED:
+                draft.agreed[name] = cell.note
+
+    def _self_score(self, cell: Cell, name: str, draft: Draft) -> None:
+        """Take a self-score; it is no evidence, so a mistake in it stops nothing."""
+        covenant = self.vocabulary.covenant
+        criterion = covenant.nodes.get(name)
+        if not isinstance(criterion, Criterion):
+            criteria = [known.id for known in covenant.criteria]
+            self.problems.append(unknown(UNKNOWN_NODE, cell.named, node=name, nodes=criteria))
+            return
+        try:
+            draft.self_scores[name] = parse_points(cell.value, criterion.points)
+        except NumberError:
+            self.problems.append(
+                diagnostic(SELF_SCORE_IS_NO_NUMBER, cell.at, value=str(cell.value)[:40], node=name)
+            )
+
+    def _waiver(self, cell: Cell, name: str, draft: Draft) -> None:
+        penalties = [
+            line.id for line in self._lines(draft) if line.effect in (Effect.PENALTY, Effect.VETO)
+        ]
+        if self._without_period(name) not in penalties:
+            self.problems.append(unknown(NO_PENALTY, cell.named, line=name, lines=penalties))
+        elif not cell.note:
+            self.problems.append(diagnostic(WAIVER_WITHOUT_REASON, cell.at, line=name))
+        else:
+            draft.waivers[name] = Waiver(cell_text(cell.value), cell.note)
+
+    def _not_applicable(self, cell: Cell, name: str, draft: Draft) -> None:
+        covenant = self.vocabulary.covenant
+        is_period = any(
+            period.mark == name and period.valid != ALWAYS for period in covenant.periods
+        )
+        if not is_period and self._without_period(name) not in covenant.jurors:
+            node = self._node(cell, name)
+            if node is None:
+                return
+            if node.not_applicable is None:
+                self.problems.append(diagnostic(EXEMPTION_NOT_FORESEEN, cell.named, node=node.id))
+                return
+        if cell.note:
+            draft.not_applicable[name] = cell.note
+        else:
+            self.problems.append(diagnostic(NO_REASON, cell.named, node=name))
+
+    def _invalid(self, cell: Cell, name: str, draft: Draft) -> None:
+        measures = self.vocabulary.measures
+        if name not in measures:
+            near = did_you_mean(name, measures)
+            self.problems.append(
+                diagnostic(UNKNOWN_MEASURE, cell.named, measure=name[:80], suggestion=near)
+            )
+        elif not cell.note:
+            self.problems.append(diagnostic(NO_REASON, cell.named, node=name))
+        else:
+            for line in self._lines(draft):
+                if line.when_invalid is None and self._without_period(name) in line.measures:
+                    self.problems.append(
+                        diagnostic(REJECTION_NOT_FORESEEN, cell.named, measure=name, line=line.id)
+                    )
+            draft.invalid[name] = cell.note
+
+    def _without_period(self, name: str) -> str:
+        subject, _, period = name.partition("@")
+        return subject if period in self.vocabulary.covenant.period_ids else name
+
+    def _node(self, cell: Cell, name: str) -> Content | Criterion | None:
+        nodes = self.vocabulary.covenant.nodes
+        node = nodes.get(self._without_period(name))
+        if node is None:
+            self.problems.append(unknown(UNKNOWN_NODE, cell.named, node=name, nodes=nodes))
+        return node
+
+    def _lines(self, draft: Draft) -> Iterable[Line]:
+        covenant = self.vocabulary.covenant
+        registration = self.vocabulary.reporters.get(draft.unit)
+        return covenant.lines if registration is None else fill(covenant, registration).lines

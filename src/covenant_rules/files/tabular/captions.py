@@ -1,0 +1,60 @@
+"""What the text above a table, or the name of its worksheet or file, says of all its figures."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from pathlib import PurePath
+
+from covenant_rules.files.tabular.cells import UNIT
+from covenant_rules.files.tabular.grid import Grid
+from covenant_rules.files.tabular.labels import PERSON, column_role
+from covenant_rules.files.tabular.layout import Figures
+from covenant_rules.files.tabular.units_of_measure import stated_unit
+from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.text.names import clean_name
+from covenant_rules.text.stages import usual_stage
+
+_UNNAMED_SHEET = re.compile(
+    r"(sheet|trang[ _]?(tính)?|bảng|biểu|table|báo cáo|số liệu)? ?\d*", re.IGNORECASE
+)
+
+
+def read_caption(grid: Grid, rows: Sequence[int], vocabulary: Vocabulary) -> Figures:
+    """Return the unit, period, stage and unit of money of a table that stands under *rows*."""
+    lines = [clean_name(line) for text in _texts(grid, rows) for line in text.splitlines()]
+    sheet = grid.sheet.name if grid.sheet else ""
+    stem = PurePath(grid.file).stem.replace("_", " ")
+    names = [line.rpartition(":")[2].strip() for line in lines]
+    periods = set(filter(None, map(vocabulary.period, [*names, sheet, stem])))
+    return Figures(
+        unit=_unit(lines, sheet, stem, vocabulary),
+        period=periods.pop() if len(periods) == 1 else "",
+        stage=usual_stage(sheet) or "",
+        unit_of_measure=next(filter(None, map(stated_unit, reversed(lines))), ""),
+    )
+
+
+def _texts(grid: Grid, rows: Sequence[int]) -> Iterator[str]:
+    yield grid.caption
+    for row in rows:
+        texts = [grid.text(row, column) for column in grid.filled_columns(row)]
+        # A label and its answer may stand in two cells.
+        yield "\n".join(texts).replace(":\n", ": ")
+
+
+def _unit(lines: Sequence[str], sheet: str, stem: str, vocabulary: Vocabulary) -> str:
+    """Return whose table it is; empty where nothing says so, or two places disagree."""
+    stated = {}
+    for line in lines:
+        label, _, answer = line.partition(":")
+        name = answer.strip(" .…")
+        if name and not stated_unit(line):
+            stated[column_role(label)] = name
+    names = [stated[role] for role in (PERSON, UNIT) if role in stated]
+    if not vocabulary.unit_titles:
+        return next(iter(names), stem if _UNNAMED_SHEET.fullmatch(sheet) else sheet)
+    if names and not any(map(vocabulary.unit, names)):
+        return names[0]
+    units = set(filter(None, map(vocabulary.unit, [*(names or lines), sheet, stem])))
+    return units.pop() if len(units) == 1 else ""

@@ -1,0 +1,75 @@
+"""Catch rows of a CSV file whose cells have shifted, mostly through a decimal comma."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, STAGE
+from covenant_rules.files.tabular.csv_reader import DIGITS, WHOLE
+from covenant_rules.files.tabular.grid import cell_text
+from covenant_rules.files.tabular.tables import Table
+from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.formula.quantity import GROUP
+from covenant_rules.text.diagnostics import Diagnostic, diagnostic
+from covenant_rules.text.semantics import undone
+
+WRONG_ROW_LENGTH = "E504"
+PARTED_NUMBER = "E507"
+NOTE_IS_NUMBER = "W616"
+
+
+def sound_rows(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic]) -> Iterator[int]:
+    """Yield the rows that fit the header; blank cells may be too many, and a note may be missing."""
+    grid = table.grid
+    layout = table.layout
+    width = max(layout.header.labels)
+    optional = {layout.roles.get(role) for role in (STAGE, NOTE, BLOC)}
+    shortest = max(column for column in range(width + 1) if column not in optional)
+    after_figures = [
+        column
+        for role, column in layout.roles.items()
+        if role in (STAGE, NOTE) and column - 1 in table.value_columns and grid.delimiter == ","
+    ]
+    for row in table.rows:
+        values = grid.values[row]
+        length = len(values)
+        if length != width and (length < shortest or any(map(cell_text, values[width:]))):
+            problems.append(
+                diagnostic(WRONG_ROW_LENGTH, grid.span(row, 1), found=length, wanted=width)
+            )
+            continue
+        code = None
+        for column in after_figures:
+            if column <= length and values[column - 1] and _looks_parted(table, row, column):
+                code = PARTED_NUMBER if _may_be_parted(table, row, vocabulary) else NOTE_IS_NUMBER
+                label = layout.header.labels[column][-1]
+                problems.append(
+                    diagnostic(code, grid.span(row, column), column=label, text=values[column - 1])
+                )
+        if code != PARTED_NUMBER:
+            yield row
+
+
+def _looks_parted(table: Table, row: int, column: int) -> bool:
+    value = table.grid.value
+    return bool(
+        re.match(DIGITS, str(value(row, column))) and re.match(WHOLE, str(value(row, column - 1)))
+    )
+
+
+def _may_be_parted(table: Table, row: int, vocabulary: Vocabulary) -> bool:
+    """Say whether some figure of the row could go on in the next cell, as decimals or thousands."""
+    if undone("comma-may-part-a-number"):
+        return False
+    layout = table.layout
+    for column, figures in layout.figures.items():
+        if not _looks_parted(table, row, column + 1):
+            continue
+        key = figures.measure or vocabulary.measure(table.grid.text(row, layout.roles[MEASURE]))
+        measure = vocabulary.covenant.measures.get((key or "").partition("@")[0])
+        if measure is None or measure.quantity.decimals != 0:
+            return True
+        if len(table.grid.text(row, column + 1)) == GROUP:
+            return True
+    return not layout.figures  # the coefficient of a task has decimals

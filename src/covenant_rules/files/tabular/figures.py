@@ -1,0 +1,138 @@
+"""Read the figures of a table, whether its measures stand in columns or in rows."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from covenant_rules.files.tabular.cells import MEASURE, NOTE, UNIT, Cell, Origin, noted
+from covenant_rules.files.tabular.grid import cell_text
+from covenant_rules.files.tabular.labels import EVIDENCE, UNIT_OF_MEASURE, is_total
+from covenant_rules.files.tabular.layout import absent_measures, resembles
+from covenant_rules.files.tabular.row_facts import rows_with_facts
+from covenant_rules.files.tabular.tables import Table
+from covenant_rules.files.tabular.units_of_measure import InUnit, bears_on, split_unit
+from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.formula.quantity import Unit
+from covenant_rules.text.diagnostics import Diagnostic
+
+
+def figure_cells(
+    table: Table, vocabulary: Vocabulary, problems: list[Diagnostic]
+) -> Iterator[Cell]:
+    """Yield a cell for each figure. Units and unknown measures keep the names that were written."""
+    layout = table.layout
+    origin = Origin(
+        table.grid,
+        header_row=layout.header.rows[-1],
+        unit_column=layout.roles.get(UNIT),
+        measure_column=layout.roles.get(MEASURE),
+    )
+    read = _measures_in_rows if MEASURE in layout.roles else _measures_in_columns
+    return read(table, origin, vocabulary, problems)
+
+
+def _measures_in_columns(
+    table: Table, origin: Origin, vocabulary: Vocabulary, problems: list[Diagnostic]
+) -> Iterator[Cell]:
+    columns_by_period: dict[str, list[tuple[int, str, str, str]]] = {}
+    for row, values, (unit, stage, period, bloc) in rows_with_facts(table, vocabulary, problems):
+        if period not in columns_by_period:
+            columns_by_period[period] = [
+                (
+                    column,
+                    _key(figures.measure, figures.period or period),
+                    figures.stage,
+                    _unit_of_measure(table, figures.measure, figures.unit_of_measure, vocabulary),
+                )
+                for column, figures in table.layout.figures.items()
+            ]
+        note = _note(table, values)
+        is_empty = True
+        for column, key, own_stage, unit_of_measure in columns_by_period[period]:
+            value = values[column - 1]
+            if value is None or (isinstance(value, str) and not value.strip()):
+                continue
+            is_empty = False
+            if unit_of_measure:
+                value = InUnit(value, unit_of_measure)
+            yield Cell(unit, own_stage or stage, key, value, note, origin, row, column, bloc)
+        if is_empty and columns_by_period[period]:  # the unit is there, with nothing to report yet
+            column, key, own_stage, _ = columns_by_period[period][0]
+            yield Cell(unit, own_stage or stage, key, None, "", origin, row, column, bloc)
+
+
+def _measures_in_rows(
+    table: Table, origin: Origin, vocabulary: Vocabulary, problems: list[Diagnostic]
+) -> Iterator[Cell]:
+    layout = table.layout
+    roles = layout.roles
+    measures: dict[str, tuple[str, str]] = {}  # key and unit of measure, by written name
+    foreign = _foreign_names(table, vocabulary)
+    shares_note = len(layout.figures) > 1
+    for row, values, (unit, stage, period, bloc) in rows_with_facts(table, vocabulary, problems):
+        name = cell_text(values[roles[MEASURE] - 1])
+        if name in foreign:
+            table.skipped_rows.append(row)
+            continue
+        if name not in measures:
+            measures[name] = (vocabulary.measure(name) or name, vocabulary.unit_of_measure(name))
+        measure, row_unit = measures[name]
+        if UNIT_OF_MEASURE in roles:
+            row_unit = cell_text(values[roles[UNIT_OF_MEASURE] - 1]) or row_unit
+        note = _note(table, values)
+        for column, figures in layout.figures.items():
+            value = values[column - 1]
+            written_unit = row_unit or figures.unit_of_measure
+            unit_of_measure = _unit_of_measure(table, measure, written_unit, vocabulary)
+            if unit_of_measure and cell_text(value):
+                value = InUnit(value, unit_of_measure)
+            key = _key(measure, figures.period or period)
+            own_note = "" if shares_note and not cell_text(value) else note
+            yield Cell(
+                figures.unit or unit,
+                figures.stage or stage,
+                key,
+                value,
+                own_note,
+                origin,
+                row,
+                column,
+                bloc,
+            )
+
+
+def _foreign_names(table: Table, vocabulary: Vocabulary) -> set[str]:
+    """Return the indicators of an office's table that are like no measure that the table lacks."""
+    if table.layout.header.uses_ids:
+        return set()
+    names = {table.grid.text(row, table.layout.roles[MEASURE]) for row in table.rows}
+    absent = absent_measures([vocabulary.measure(name) or "" for name in names], vocabulary)
+    unknown = (name for name in names if name and not vocabulary.keys(name))
+    return {name for name in unknown if is_total(name) or not resembles(name, absent)}
+
+
+def _key(measure: str, period: str) -> str:
+    return f"{measure}@{period}" if period and "@" not in measure else measure
+
+
+def _note(table: Table, values: Sequence[object]) -> str:
+    roles = table.layout.roles
+    note = cell_text(values[roles[NOTE] - 1]) if NOTE in roles else ""
+    return noted(note, cell_text(values[roles[EVIDENCE] - 1])) if EVIDENCE in roles else note
+
+
+def _unit_of_measure(table: Table, key: str, written: str, vocabulary: Vocabulary) -> str:
+    """Return the unit that the figures of a measure are given in, where it is not the measure's own."""
+    if not written and not table.caption.unit_of_measure:
+        return ""
+    measure = vocabulary.covenant.measures.get(key.partition("@")[0])
+    if measure is None:
+        return ""
+    own_units = [split_unit(title)[1].casefold() for title in (measure.title.vi, measure.title.en)]
+    if not written and (measure.quantity.unit is Unit.MONEY or "đồng" in own_units[0]):
+        written = table.caption.unit_of_measure
+    return (
+        written
+        if written.casefold() not in own_units and bears_on(written, measure.quantity)
+        else ""
+    )

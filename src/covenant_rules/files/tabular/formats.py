@@ -1,0 +1,58 @@
+"""Read any supported file into grids. The content tells the format: names are often wrong."""
+
+from __future__ import annotations
+
+from pathlib import PurePath
+
+from covenant_rules.files.tabular.csv_reader import read_csv
+from covenant_rules.files.tabular.frame_reader import read_parquet
+from covenant_rules.files.tabular.grid import Grid
+from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
+
+DAMAGED_FILE = "E901"
+UNKNOWN_FORMAT = "E929"
+
+USUAL_SUFFIXES = (".csv", ".xlsx", ".parquet", ".xls", ".ods", ".docx")
+SUFFIXES = (*USUAL_SUFFIXES, ".xlsm", ".tsv", ".txt", "")
+_NEVER_TEXT = (".xlsx", ".xlsm", ".ods", ".docx", ".parquet")
+
+
+def read_grids(data: bytes, shown: str) -> tuple[Grid, ...]:
+    """Return the tables of a CSV, xlsx, xls, ods, docx or Parquet file.
+
+    Raises:
+        ReportError: the file is of another kind, damaged, protected, or too large.
+    """
+    if data.startswith(b"PK\3\4"):
+        return _read_zipped(data, shown)
+    if data.startswith(b"\xd0\xcf\x11\xe0"):
+        from covenant_rules.files.tabular.xls_reader import read_old_workbook  # noqa: PLC0415
+
+        return read_old_workbook(data, shown)
+    if data.startswith(b"PAR1"):
+        return (read_parquet(data, shown),)
+    if PurePath(shown).suffix.lower() in _NEVER_TEXT:
+        raise ReportError(diagnostic(DAMAGED_FILE, Span(shown, 1, 1)))
+    if data.startswith(b"%PDF"):
+        raise unknown_format(shown, ".pdf")
+    if data[:100].lstrip(b"\xef\xbb\xbf \r\n").startswith(b"<"):  # web exports named .xls
+        raise unknown_format(shown, "HTML/XML")
+    return (read_csv(data, shown),)
+
+
+def unknown_format(shown: str, kind: str) -> ReportError:
+    """Return the error for a file of a *kind* that no reader takes."""
+    kinds = ", ".join(USUAL_SUFFIXES)
+    return ReportError(diagnostic(UNKNOWN_FORMAT, Span(shown, 1, 1), kind=kind, kinds=kinds))
+
+
+def _read_zipped(data: bytes, shown: str) -> tuple[Grid, ...]:
+    # Imported here, so that a CSV file does not wait for zip and XML.
+    from covenant_rules.files.tabular import docx_reader, ods_reader, ooxml, xlsx_reader  # noqa: PLC0415
+
+    parts = ooxml.read_package(data, shown, lambda package: package.archive.namelist())
+    if "content.xml" in parts:
+        return ods_reader.read_open_document(data, shown)
+    if any(part.startswith("word/") for part in parts):
+        return docx_reader.read_document(data, shown)
+    return xlsx_reader.read_workbook(data, shown)

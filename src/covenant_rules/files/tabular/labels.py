@@ -1,0 +1,124 @@
+"""The words that offices put around their figures: column headers, totals and signatures."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from functools import cache, lru_cache
+
+from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, STAGE, TASK, UNIT, VALUE
+from covenant_rules.text.language import unmarked
+from covenant_rules.text.names import NameIndex, clean_name
+from covenant_rules.text.stages import usual_stage
+
+PERSON = "person"
+PERIOD = "period"
+LIST = "list"
+EVIDENCE = "evidence"
+ROW_NUMBER = "row_number"
+UNIT_OF_MEASURE = "unit_of_measure"
+ASIDE = "aside"  # a column that is known not to hold reported figures
+TASK_NUMBERS = ("coefficient", "assigned", "done", "defects", "late")
+MAX_LABEL_LENGTH = 200
+
+_HEADERS = {
+    UNIT: (
+        "đơn vị|tên đơn vị|mã đơn vị|đơn vị báo cáo|đơn vị thi đua|đơn vị thành viên|cơ quan"
+        "|tên cơ quan|cơ quan đơn vị|tên cơ quan đơn vị|địa phương|tên địa phương|xã|tên xã|phường"
+        "|xã phường|tên xã phường|xã phường thị trấn|xã phường đặc khu|huyện|quận huyện|tỉnh"
+        "|tỉnh thành|tỉnh thành phố|sở ngành|sở ban ngành|trường|tên trường|tập thể|unit name"
+    ),
+    PERSON: "họ tên|họ và tên|công chức|viên chức|cán bộ|người thực hiện|full name|name",
+    MEASURE: (
+        "chỉ tiêu|tên chỉ tiêu|mã chỉ tiêu|số liệu|tên số liệu|mã số liệu|tiêu chí|tên tiêu chí"
+        "|nội dung|nội dung chỉ tiêu|chỉ số|indicator"
+    ),
+    VALUE: "giá trị|kết quả|thực hiện|kết quả thực hiện|số lượng|số báo cáo|result|actual",
+    STAGE: "giai đoạn|đợt|đợt chấm|vòng chấm",
+    PERIOD: "kỳ|kỳ báo cáo|kỳ đánh giá|tháng|quý|month|quarter",
+    NOTE: "ghi chú|lý do|lý do ghi chú|giải trình|thuyết minh|notes|comment|comments|remarks",
+    EVIDENCE: "căn cứ|minh chứng|tài liệu kiểm chứng",
+    BLOC: "khối|cụm|khối thi đua|cụm thi đua|cụm khối",
+    ROW_NUMBER: "stt|tt|số tt|số thứ tự|no|#",
+    UNIT_OF_MEASURE: "đơn vị tính|đvt|đv tính",
+    ASIDE: (
+        "kế hoạch|chỉ tiêu giao|kế hoạch giao|chỉ tiêu đăng ký|điểm|điểm chuẩn|điểm tối đa|xếp hạng"
+        "|thứ hạng|hạng|xếp loại|chức vụ|mã|mã số|ký tên|so sánh|cùng kỳ|target|rank"
+    ),
+    TASK: "nhiệm vụ|tên nhiệm vụ|công việc|tên công việc|nội dung công việc|sản phẩm công việc",
+    LIST: "danh mục",
+    "coefficient": "hệ số|hệ số quy đổi",
+    "assigned": "được giao|giao|số lượng giao|số được giao|số lượng được giao",
+    "done": "hoàn thành|đã hoàn thành|số hoàn thành|số lượng hoàn thành",
+    "defects": "sai sót|số lần sai sót|lỗi|số lỗi",
+    "late": "trễ hạn|chậm|chậm tiến độ|quá hạn|số lần chậm|số lần trễ hạn",
+}
+# Both are matched without diacritics. `Tổng công ty` and `Cộng Hòa` are names of units.
+_TOTAL = re.compile(
+    r"(tong( cong| so| diem| hop)?|cong|(diem )?(binh quan|trung binh)|(grand |sub)?totals?|average"
+    r"|toan (khoi|cum|tinh|huyen|nganh|thanh pho)|ca nuoc)"
+    r"( chung| (toan|ca|khoi|cum|thang|quy) .*| khoi| cum| ?[:(].*| \d.*|\.)?"
+)
+_SIGNATURE = re.compile(
+    r"(nguoi (lap|tong hop|bao cao|kiem tra|duyet)|lap bieu|thu truong|(pho )?(chu tich|giam doc)"
+    r"|(cum|khoi) (truong|pho)|truong (cum|khoi)|hieu truong|ke toan truong|xac nhan cua|noi nhan"
+    r"|prepared by|approved by|signature)\b"
+    r"|(tm|kt|tl)\. ?\w|\(?(da ky\)|ky(,| ten| va))|.*, ngay\b.*\bthang\b.*\bnam\b"
+    r"|[*( ]*(ghi chu|luu y|nguon|notes?|source) ?:"
+)
+_COLUMN_NUMBER = re.compile(r"[(\[-]?(?:([0-9]{1,3})|[A-D])[)\]]?(?: ?=.*)?")
+
+
+@lru_cache(maxsize=4096)
+def column_role(header: str) -> str | None:
+    """Return what a column holds, judged by its header; None for any other header.
+
+    >>> column_role("Tên cơ quan, đơn vị"), column_role("GHI CHÚ (nếu có)"), column_role("Thu")
+    ('unit', 'note', None)
+    """
+    if header in _HEADERS:
+        return header
+    if len(header) > MAX_LABEL_LENGTH:
+        return None
+    return _roles().find(re.sub(r"\([^()]*\)\s*$|[,/_*]", " ", header))
+
+
+@cache
+def _roles() -> NameIndex:
+    return NameIndex({role: headers.split("|") for role, headers in _HEADERS.items()})
+
+
+def stage_id(text: str) -> str:
+    """Return the id of a usual stage, and any other stage as it is written."""
+    return usual_stage(text) or text
+
+
+@lru_cache(maxsize=4096)
+def is_total(text: str) -> bool:
+    """Say whether *text* labels a sum or a mean.
+
+    >>> is_total("TỔNG CỘNG: 12 đơn vị"), is_total("Tổng công ty Điện lực")
+    (True, False)
+    """
+    return _TOTAL.fullmatch(_bare(text)) is not None
+
+
+def is_signature(text: str) -> bool:
+    """Say whether *text* begins what stands under a table: a date line, a signer or a footnote."""
+    return _SIGNATURE.match(_bare(text)) is not None
+
+
+def is_column_numbering(texts: Sequence[str]) -> bool:
+    """Say whether a row only numbers the columns, as `A B 1 2 3` or `(1) (2) (3)`."""
+    numbers = []
+    for text in filter(None, texts):
+        match = _COLUMN_NUMBER.fullmatch(text)
+        if match is None:
+            return False
+        if match[1]:
+            numbers.append(int(match[1]))
+    return bool(numbers) and numbers == list(range(1, len(numbers) + 1))
+
+
+def _bare(text: str) -> str:
+    return unmarked(clean_name(text[:MAX_LABEL_LENGTH]))

@@ -1,0 +1,230 @@
+"""Decide what each column of a table of reports holds.
+
+Every figure has a unit, a measure, a period and a stage. Each of them is named either by the column
+of the figure or in its row, which covers long tables, wide tables and units side by side alike.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Mapping
+
+from attrs import evolve, frozen
+
+from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, STAGE, TASK, UNIT, VALUE
+from covenant_rules.files.tabular.headers import Header
+from covenant_rules.files.tabular.labels import (
+    EVIDENCE,
+    LIST,
+    PERIOD,
+    ROW_NUMBER,
+    TASK_NUMBERS,
+    UNIT_OF_MEASURE,
+    column_role,
+    is_total,
+)
+from covenant_rules.files.tabular.units_of_measure import is_unit_of_measure, split_unit
+from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.text.diagnostics import did_you_mean
+from covenant_rules.text.language import Text, id_of
+from covenant_rules.text.stages import usual_stage
+
+_RESERVED = (UNIT, MEASURE, STAGE, NOTE, BLOC)  # as headers, these never mean a measure
+_ROW_FACTS = (STAGE, NOTE, EVIDENCE, BLOC, ROW_NUMBER, UNIT_OF_MEASURE)
+_LIKE_ID = re.compile(r"[a-z0-9_.:@/-]+")
+_COLUMN_NUMBER = re.compile(r"\(?[0-9]{1,3}\)?")
+_VALUE_WITH_YEAR = re.compile(r"(kết quả|thực hiện|số liệu)?( ?năm)? ?(20[0-9]{2})", re.IGNORECASE)
+
+
+@frozen
+class Figures:
+    """What the header of a column says of the figures in it; empty for what their rows say."""
+
+    unit: str = ""
+    measure: str = ""
+    period: str = ""
+    stage: str = ""
+    unit_of_measure: str = ""
+
+
+@frozen
+class Layout:
+    """The meaning of each column.
+
+    Attributes:
+        roles: the column of each fact of a row, such as its unit or note, and of each count of a task.
+        figures: the columns of figures.
+        skipped: columns that hold nothing that the covenant asks for.
+        repeated: columns that mean the same as an earlier one.
+        unknown: columns that a long table cannot have.
+        is_recognised: whether anything that the covenant asks for was found.
+    """
+
+    header: Header
+    roles: Mapping[str, int]
+    figures: Mapping[int, Figures]
+    skipped: tuple[int, ...]
+    repeated: tuple[int, ...]
+    unknown: tuple[int, ...]
+    is_recognised: bool
+
+
+def layout_of(header: Header, vocabulary: Vocabulary) -> Layout:
+    """Return the meaning of the columns under *header*."""
+    roles = dict(header.names)
+    columns: dict[Figures, int] = {}
+    repeated = []
+    others = []
+    for column, labels in header.labels.items():
+        if column in header.names.values():
+            continue
+        is_reserved = labels[-1] in _RESERVED
+        figures = None if is_reserved or TASK in roles else _figures(labels, header, vocabulary)
+        role = None if figures else _role(labels, header, vocabulary)
+        if figures:
+            if columns.setdefault(figures, column) != column:
+                repeated.append(column)
+        elif role and role not in roles:
+            roles[role] = column
+        elif is_reserved or role in (*TASK_NUMBERS, STAGE, PERIOD):
+            repeated.append(column)
+        else:
+            others.append(column)
+    known = {column: figures for figures, column in columns.items()}
+    unmatched = _unmatched_figures(others, known.values(), header, vocabulary)
+    skipped = [column for column in others if column not in unmatched]
+    unknown = [column for column in skipped if _is_unknown_id(header.labels[column][-1], header)]
+    names_new_units = bool(unmatched) and UNIT not in roles and not vocabulary.unit_titles
+    return Layout(
+        header,
+        roles,
+        dict(sorted((known | unmatched).items())),
+        tuple(skipped),
+        tuple(repeated),
+        tuple(unknown),
+        is_recognised=bool(known) or names_new_units or TASK in roles,
+    )
+
+
+def _role(labels: tuple[str, ...], header: Header, vocabulary: Vocabulary) -> str | None:
+    """Return the fact of a row that a column holds, or None."""
+    role = next(filter(None, map(column_role, reversed(labels))), None)
+    if TASK in header.names and role in (*TASK_NUMBERS, LIST, PERIOD):
+        return role
+    if role == UNIT and UNIT not in header.names:
+        return UNIT_OF_MEASURE
+    if role == PERIOD and (vocabulary.covenant.periods or labels[-1] == PERIOD):
+        return role
+    return role if role in _ROW_FACTS else None
+
+
+def _figures(labels: tuple[str, ...], header: Header, vocabulary: Vocabulary) -> Figures | None:
+    """Return what the labels of a column say, read upwards; None unless it holds known figures.
+
+    An unknown label above the name is the title of a group. Below the name it makes the column
+    something else, such as a plan or last year's figure.
+    """
+    figures = Figures()
+    has_measures = MEASURE in header.names
+    is_named = False
+    for depth in range(len(labels), 0, -1):
+        label = labels[depth - 1]
+        if not has_measures and not is_named:
+            joined = " ".join(labels[max(0, depth - 2) : depth])
+            if measure := vocabulary.measure(joined) or vocabulary.measure(label):
+                unit_of_measure = figures.unit_of_measure or vocabulary.unit_of_measure(joined)
+                figures = evolve(figures, measure=measure, unit_of_measure=unit_of_measure)
+                is_named = True
+                continue
+        if UNIT not in header.names and not is_named and (unit := vocabulary.unit(label)):
+            figures = evolve(figures, unit=unit)
+            is_named = True
+        elif qualified := _qualified(figures, label, vocabulary):
+            figures = qualified
+        elif not is_named:
+            return None
+    is_value = has_measures and not all(map(_COLUMN_NUMBER.fullmatch, labels))
+    return figures if is_named or is_value else None
+
+
+def _qualified(figures: Figures, label: str, vocabulary: Vocabulary) -> Figures | None:
+    """Return *figures* with the period, stage or unit of measure that *label* adds, or None."""
+    if period := vocabulary.period(label):
+        return evolve(figures, period=period)
+    if stage := usual_stage(label):
+        return evolve(figures, stage=stage)
+    name, unit = split_unit(label)
+    if figures == Figures() and not column_role(label) and is_unit_of_measure(label):
+        return Figures(unit_of_measure=label)
+    dated = _VALUE_WITH_YEAR.fullmatch(name)
+    is_this_year = dated is not None and dated[3] in vocabulary.covenant.edition
+    is_value = column_role(name) == VALUE or id_of(name) == "so-lieu" or is_this_year
+    if is_value or not name or _COLUMN_NUMBER.fullmatch(name):
+        return evolve(figures, unit_of_measure=figures.unit_of_measure or unit)
+    return None
+
+
+def _unmatched_figures(
+    columns: Collection[int], known: Collection[Figures], header: Header, vocabulary: Vocabulary
+) -> dict[int, Figures]:
+    """Return the unknown columns that must not be skipped: a new unit, or a name that is misspelt."""
+    if not columns or TASK in header.names or {UNIT, MEASURE} <= header.names.keys():
+        return {}
+    if UNIT in header.names:
+        absent = absent_measures([figures.measure for figures in known], vocabulary)
+        names = {column: " ".join(header.labels[column]) for column in columns}
+        return {
+            column: Figures(measure=name)
+            for column, name in names.items()
+            if _is_unknown_id(name, header)
+            or vocabulary.keys(name)
+            or any(resembles(label, absent) for label in header.labels[column])
+        }
+    present = {figures.unit for figures in known}
+    if "" in present or (vocabulary.unit_titles and present >= vocabulary.unit_titles.keys()):
+        return {}
+    units = {column: _new_unit(header.labels[column], vocabulary) for column in columns}
+    return {
+        column: unit for column, unit in units.items() if unit and column > header.names[MEASURE]
+    }
+
+
+def _new_unit(labels: tuple[str, ...], vocabulary: Vocabulary) -> Figures | None:
+    figures = Figures()
+    for label in reversed(labels):
+        if qualified := _qualified(figures, label, vocabulary):
+            figures = qualified
+        elif not figures.unit:
+            if column_role(label) or is_total(label) or any(map(vocabulary.unit, labels)):
+                return None
+            figures = evolve(figures, unit=label)
+    return figures
+
+
+def _is_unknown_id(label: str, header: Header) -> bool:
+    return header.uses_ids and bool(_LIKE_ID.fullmatch(label)) and column_role(label) is None
+
+
+def absent_measures(keys: Collection[str], vocabulary: Vocabulary) -> dict[str, Text]:
+    """Return the titles of the measures that none of *keys* names."""
+    present = {key.partition("@")[0] for key in keys}
+    measures = vocabulary.covenant.measures
+    return {name: measure.title for name, measure in measures.items() if name not in present}
+
+
+def resembles(label: str, titles: Mapping[str, Text]) -> bool:
+    """Say whether *label* is probably one of *titles*, shortened, extended or misspelt."""
+    bare = id_of(split_unit(label)[0])
+    if not bare or column_role(label):
+        return False
+    names = {
+        id_of(split_unit(text)[0])
+        for name, title in titles.items()
+        for text in (name, title.vi, title.en)
+    }
+    words = set(bare.split("-"))
+    for name in names:
+        other_words = set(name.split("-"))
+        if words <= other_words or (len(other_words) > 1 and other_words <= words):
+            return True
+    return did_you_mean(bare, names) is not None

@@ -1,0 +1,14 @@
+"""How large a table of reports may be.
+
+The limits leave room above two sizes: 3,321 communes x 100 figures x 2 stages, one a row with a note
+(664,200 rows, 3.3 million cells, about 60 MB of CSV), and 5,000 officials x 12 months x 10 tasks
+(600,000 rows, 4.8 million cells, about 220 MB of worksheet XML).
+"""
+
+MAX_ROWS = 1_048_576  # as in Excel
+MAX_COLUMNS = 16_384  # as in Excel
+MAX_CELLS = 10_000_000
+MAX_TEXT_BYTES = 150_000_000
+MAX_ZIP_BYTES = 100_000_000
+MAX_UNPACKED_BYTES = 500_000_000
+MEGABYTE = 1_000_000

@@ -1,0 +1,84 @@
+"""What a row says of all its figures: whose they are, of which stage and period, and the note."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from covenant_rules.files.tabular.cells import BLOC, DEFAULT_STAGE, STAGE, UNIT
+from covenant_rules.files.tabular.grid import BadCell, cell_text
+from covenant_rules.files.tabular.labels import PERIOD, stage_id
+from covenant_rules.files.tabular.tables import Table
+from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.text.diagnostics import Diagnostic, diagnostic
+
+BLANK_STAGE = "W512"
+UNKNOWN_PERIOD = "E617"
+
+
+class RowFacts(NamedTuple):
+    """The unit, stage, period and bloc of a row; empty where neither it nor the caption says."""
+
+    unit: str
+    stage: str
+    period: str
+    bloc: str
+
+
+def rows_with_facts(
+    table: Table, vocabulary: Vocabulary, problems: list[Diagnostic]
+) -> Iterator[tuple[int, Sequence[object], RowFacts]]:
+    """Yield the number, the values and the facts of each row whose facts can be read."""
+    roles = table.layout.roles
+    columns = {role: roles[role] for role in (UNIT, STAGE, PERIOD, BLOC) if role in roles}
+    indexes = [column - 1 for column in columns.values()]
+    first_row_of_stage: dict[str, int] = {}
+    previous = None
+    facts = None
+    for row, values in table.read_rows():
+        written = [values[index] for index in indexes]
+        if facts is None or written != previous:  # neighbouring rows mostly agree
+            previous = written
+            facts = _read_facts(
+                table, row, dict(zip(columns, written, strict=True)), vocabulary, problems
+            )
+            if STAGE in columns:
+                first_row_of_stage.setdefault(cell_text(values[columns[STAGE] - 1]), row)
+        if facts is not None:
+            yield row, values, facts
+    named = [stage for stage in first_row_of_stage if stage and stage_id(stage) != DEFAULT_STAGE]
+    if named and "" in first_row_of_stage:
+        span = table.grid.span(first_row_of_stage[""], columns[STAGE])
+        problems.append(diagnostic(BLANK_STAGE, span, stage=named[0]))
+
+
+def _read_facts(
+    table: Table,
+    row: int,
+    written: dict[str, object],
+    vocabulary: Vocabulary,
+    problems: list[Diagnostic],
+) -> RowFacts | None:
+    roles = table.layout.roles
+    header = table.layout.header
+    texts = {}
+    for role, value in written.items():
+        if isinstance(value, BadCell):
+            problems.append(value.problem(table.grid.span(row, roles[role])))
+            return None
+        texts[role] = cell_text(value)
+    period: str | None = table.caption.period
+    if name := texts.get(PERIOD):
+        label = header.labels[roles[PERIOD]][-1]  # `3` under `Tháng` is `Tháng 3`
+        period = vocabulary.period(name) or vocabulary.period(f"{label} {name}")
+    if period is None:
+        span = table.grid.span(row, roles[PERIOD])
+        titles = ", ".join(
+            f"{known.id} ({known.title.vi})" for known in vocabulary.covenant.periods
+        )
+        problems.append(diagnostic(UNKNOWN_PERIOD, span, period=name, periods=titles or "—"))
+        return None
+    stage = texts.get(STAGE) or table.caption.stage or DEFAULT_STAGE
+    if STAGE in texts and not header.uses_ids:  # programs ask for a stage as they wrote it
+        stage = stage_id(stage)
+    return RowFacts(texts.get(UNIT, table.caption.unit), stage, period, texts.get(BLOC, ""))

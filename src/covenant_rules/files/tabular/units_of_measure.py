@@ -1,0 +1,137 @@
+"""Units of measure beside a number or in a header: `12 vụ`, `1,5 tỷ`, `Thu (triệu đồng)`."""
+
+from __future__ import annotations
+
+import re
+from fractions import Fraction
+from functools import cache, lru_cache
+
+from attrs import frozen
+
+from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit
+from covenant_rules.text.names import NameIndex, clean_name, name_key
+
+_SCALES = {
+    10**12: "(?:nghìn|ngàn) t[ỷỉ]",
+    10**9: "t[ỷỉy]|billions?",
+    10**6: r"triệu|trieu|tr\.?(?=đ)|tr|millions?",
+    10**3: r"nghìn|ngàn|nghin|1[.,]?000(?= ?[^\W\d])|thousands?",
+}
+_NOUNS = {
+    Unit.MONEY: "đồng|đ|₫|vnd|vnđ",
+    Unit.PERCENT: "%|phần trăm|per cent",
+    Unit.PERCENTAGE_POINT: "điểm %|điểm phần trăm|percentage points",
+    Unit.POINTS: "điểm|đ|point",
+    Unit.MINUTE: "phút|minutes",
+    Unit.HOUR: "giờ|h|hours",
+    Unit.DAY: "ngày|days",
+    Unit.COUNT: (
+        "vụ|vụ việc|việc|lần|lượt|người|trường hợp|hồ sơ|hộ|đơn|cuộc|mô hình|văn bản|báo cáo|bài"
+        "|tin|sáng kiến|công trình|lớp|buổi|đợt|cái|đối tượng|dự án|cơ sở|case|cases"
+    ),
+    Unit.NUMBER: "số",
+    Unit.DATE: "ngày tháng năm",
+    Unit.YES_NO: "có/không|yes/no",
+    Unit.LEVEL: "mức",
+}
+_DURATIONS = {Unit.MINUTE, Unit.HOUR, Unit.DAY}
+_BRACKETED = re.compile(r"(.*)[(\[]([^()\[\]]*)[)\]]")
+_LEAD = re.compile(r"\(?(?:đơn vị(?: tính)?|đvt) ?: ?([^()]+)\)?", re.IGNORECASE)
+
+
+@frozen
+class InUnit:
+    """The value of a cell whose table states the unit of measure elsewhere."""
+
+    value: object
+    unit: str
+
+    def __str__(self) -> str:
+        """Return the value with its unit."""
+        return f"{self.value} {self.unit}"
+
+
+@cache
+def _nouns() -> NameIndex:
+    return NameIndex({unit: nouns.split("|") for unit, nouns in _NOUNS.items()})
+
+
+@lru_cache(maxsize=1024)
+def _split_scale(text: str) -> tuple[int, str]:
+    """Return the multiplier that *text* begins with, and the rest. `Tỷ lệ` is no billion."""
+    text = clean_name(text).casefold()
+    for scale, pattern in _SCALES.items():
+        if match := re.match(rf"(?:{pattern})(?:\b|(?=đ))(?! (?:lệ|le|trọng|suất|số))", text):
+            return scale, text[match.end() :].strip()
+    return 1, text
+
+
+def is_unit_of_measure(text: str) -> bool:
+    """Say whether *text* is a known unit of measure."""
+    scale, noun = _split_scale(text)
+    if _nouns().matches(noun):
+        return True
+    # Any noun may follow a multiplier, but Triệu Phong is a place.
+    return scale > 1 and (not noun or text.endswith(noun))
+
+
+def stated_unit(text: str) -> str:
+    """Return the unit of a remark such as `Đơn vị tính: triệu đồng`; empty for other text."""
+    match = _LEAD.fullmatch(text)
+    return match[1] if match and is_unit_of_measure(match[1]) else ""
+
+
+def split_unit(header: str) -> tuple[str, str]:
+    """Return a header without the unit of measure in its last brackets, and that unit.
+
+    >>> split_unit("Thu (triệu đồng)"), split_unit("Thu (năm trước)")
+    (('Thu', 'triệu đồng'), ('Thu (năm trước)', ''))
+    """
+    match = _BRACKETED.fullmatch(header) if header.endswith((")", "]")) else None
+    if match:
+        unit = stated_unit(match[2]) or match[2]
+        if is_unit_of_measure(unit):
+            return match[1].strip(), unit
+    return header, ""
+
+
+def bears_on(unit: str, quantity: Quantity) -> bool:
+    """Say whether the *unit* that a table states can change what a number of *quantity* means."""
+    scale, noun = _split_scale(unit)
+    kinds = set(_nouns().matches(noun))
+    if quantity.unit in IN_WORDS:
+        return False
+    if Unit.PERCENT in kinds:
+        return quantity.unit in (Unit.COUNT, Unit.MONEY)
+    if kinds & _DURATIONS:
+        return quantity.unit in _DURATIONS
+    return scale > 1 or Unit.MONEY in kinds
+
+
+def conversion_factor(unit: str, quantity: Quantity, title: str) -> Fraction | None:
+    """Return what turns a number of *unit* into one of the measure; None if they do not agree.
+
+    The *title* of the measure says what it counts, and whether it does so in millions.
+
+    >>> conversion_factor("tỷ", Quantity("money"), "Thu ngân sách (triệu đồng)")
+    Fraction(1000, 1)
+    """
+    if not unit:
+        return Fraction(1)
+    scale, noun = _split_scale(unit)
+    kinds = _nouns().matches(noun)
+    if quantity.unit not in (Unit.MONEY, Unit.COUNT, Unit.NUMBER, Unit.ANY):
+        return Fraction(1) if scale == 1 and quantity.unit in kinds else None
+    is_in_title = noun[:1].isalpha() and f" {name_key(noun)} " in f" {name_key(title)} "
+    is_counted = quantity.unit is Unit.NUMBER and Unit.COUNT in kinds
+    if not noun or quantity.unit in kinds or is_in_title or is_counted:
+        return Fraction(scale, title_scale(title))
+    return None
+
+
+@lru_cache(maxsize=1024)
+def title_scale(title: str) -> int:
+    """Return the multiplier in a title such as `Thu (triệu đồng)` or `Thu tính bằng tỷ đồng`."""
+    clauses = re.split(r"[(\[:–-]|, |\b(?:bằng|theo|in) ", title)[1:]
+    clauses += re.findall(r"(?<!\d )\b(?:nghìn )?\w+ (?:đồng|VND)$", title)
+    return max((_split_scale(clause)[0] for clause in clauses), default=1)

@@ -1,0 +1,231 @@
+"""Turn what a person typed, or a spreadsheet holds, into an exact value of a measure."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from datetime import date, datetime, time
+from decimal import Decimal
+from fractions import Fraction
+from numbers import Integral
+
+from covenant_rules.files.tabular.grid import BadCell, CellNumber
+from covenant_rules.files.tabular.units_of_measure import InUnit, conversion_factor
+from covenant_rules.formula.quantity import (
+    ANY,
+    GROUP,
+    IN_WORDS,
+    LONGEST_NUMBER,
+    STATED_POINTS,
+    Quantity,
+    Unit,
+    unmistakable_text,
+)
+from covenant_rules.text.diagnostics import NumberError, diagnostic
+from covenant_rules.text.language import Text
+from covenant_rules.text.names import clean_name, clean_text
+from covenant_rules.text.semantics import undone
+
+TWO_READINGS = "E160"
+OTHER_UNIT_OF_MEASURE = "E162"
+UNROUNDED_CELL = "E163"
+DATE_FOR_NUMBER = "E920"
+TIME_OF_DAY = "E921"
+PERCENT_FOR_NUMBER = "E922"
+
+_PLAIN = re.compile(r"([0-9]{1,18})(?:\.([0-9]{1,2}))?")
+_NUMBER_AND_UNIT = re.compile(r"'?([+-]?[0-9](?:[0-9., ]*[0-9])?) ?([^0-9.,/][^0-9]*)?")
+_SPELLINGS = {  # by decimal mark
+    ".": re.compile(r"[+-]?([0-9]+|[1-9][0-9]{0,2}((,[0-9]{3})+|( [0-9]{3})+))(\.[0-9]+)?"),
+    ",": re.compile(r"[+-]?([0-9]+|[1-9][0-9]{0,2}((\.[0-9]{3})+|( [0-9]{3})+))(,[0-9]+)?"),
+}
+_MAY_BE_THOUSANDS = re.compile(r"[^0-9]*[1-9][0-9]{0,2}[.,][0-9]{3}[^0-9]*")
+
+
+def parse_value(
+    value: object, quantity: Quantity, *, title: str = "", decimal_mark: str | None = None
+) -> Fraction:
+    """Return the value of a cell that is not blank, checked against *quantity*.
+
+    Args:
+        value: text, or what a spreadsheet, frame or program holds.
+        quantity: the values that the measure takes.
+        title: the title of the measure, which may say that it is counted in millions.
+        decimal_mark: the one that the other numbers of the file use, where they agree.
+
+    Raises:
+        NumberError: the cell holds no such value, or can be read in two ways.
+
+    >>> parse_value("1,5 tỷ", Quantity("money"), title="Thu (triệu đồng)")
+    Fraction(1500, 1)
+    """
+    unit = ""
+    if isinstance(value, InUnit):
+        unit = value.unit
+        value = value.value
+    if not isinstance(value, str):
+        return _parse_typed(value, quantity, _factor(value, unit, quantity, title))
+    if quantity.unit in IN_WORDS:
+        return quantity.parse(clean_text(value))
+    if not unit and (plain := _PLAIN.fullmatch(value)):
+        whole, decimals = plain.groups("")
+        number = Fraction(int(whole + decimals), 10 ** len(decimals))
+    else:
+        digits, own_unit = _split(value)
+        readings = _readings(digits)
+        if not readings:
+            return quantity.parse(clean_text(value))  # a ratio, or the reason why it is no number
+        factor = _factor(digits, own_unit or unit, quantity, title)
+        number = _choose(digits, readings, factor, quantity, decimal_mark) * factor
+    quantity.check(number)
+    return number
+
+
+def parse_points(value: object, maximum: Fraction, decimal_mark: str | None = None) -> Fraction:
+    """Return points given for something worth *maximum*, which only tells thousands from decimals.
+
+    >>> parse_points("26.125", Fraction(30))
+    Fraction(209, 8)
+    """
+    quantity = STATED_POINTS
+    if may_be_thousands(value):
+        reach = max(2 * maximum, Fraction("999.999"))
+        quantity = quantity.within(-reach, reach)
+    return parse_value(value, quantity, decimal_mark=decimal_mark)
+
+
+def may_be_thousands(value: object) -> bool:
+    """Say whether *value* is text such as `2.500`, whose meaning depends on the decimal mark."""
+    text = value.value if isinstance(value, InUnit) else value
+    return isinstance(text, str) and _MAY_BE_THOUSANDS.fullmatch(text) is not None
+
+
+def decimal_mark_of(values: Iterable[object]) -> str | None:
+    """Return the decimal mark that the numbers among *values* show; None for neither or both.
+
+    >>> decimal_mark_of(["2.500", "95,5"]), decimal_mark_of(["2.500", "12"])
+    (',', None)
+    """
+    marks = {shown_decimal_mark(value, ANY) for value in values} - {None}
+    return marks.pop() if len(marks) == 1 else None
+
+
+def shown_decimal_mark(value: object, quantity: Quantity) -> str | None:
+    """Return the only decimal mark under which *value* is a number of *quantity*, or None."""
+    text = value.value if isinstance(value, InUnit) else value
+    if not isinstance(text, str) or text.isdecimal() or quantity.unit in IN_WORDS:
+        return None
+    digits, unit = _split(text)
+    readings = _readings(digits)
+    if len(readings) > 1 and quantity.decimals == 0 and not unit and text is value:
+        readings = {mark: number for mark, number in readings.items() if _fits(number, quantity)}
+    return next(iter(readings)) if len(readings) == 1 else None
+
+
+def _split(text: str) -> tuple[str, str]:
+    """Return the digits of a number and the words after them; both empty if it is none."""
+    text = clean_name(text).replace("\u2212", "-")
+    match = _NUMBER_AND_UNIT.fullmatch(text) if len(text) <= LONGEST_NUMBER else None
+    return (match[1], match[2] or "") if match else ("", "")
+
+
+def _readings(digits: str) -> dict[str, Fraction]:
+    """Return the number that *digits* write, under each decimal mark that makes them one."""
+    return {
+        mark: Fraction(re.sub(f"[^0-9{mark}-]", "", digits).replace(",", "."))
+        for mark, spelling in _SPELLINGS.items()
+        if spelling.fullmatch(digits)
+    }
+
+
+def _choose(
+    digits: str,
+    readings: dict[str, Fraction],
+    factor: Fraction,
+    quantity: Quantity,
+    decimal_mark: str | None,
+) -> Fraction:
+    """Return the reading that the file and the measure leave."""
+    decimal = min(readings.values(), key=abs)
+    thousands = max(readings.values(), key=abs)
+    if decimal == thousands or undone("dot-may-group-thousands"):
+        return decimal
+    sign = digits[-GROUP - 1]
+    takes_three_decimals = quantity.decimals is None or quantity.decimals >= GROUP or factor > 1
+    if not quantity.range.contains(thousands * factor):
+        # Nobody pads a count with zeros: there `2.000` is rather two thousand, and too much.
+        is_whole = quantity.decimals == 0 and quantity.unit in (Unit.COUNT, Unit.MONEY)
+        if takes_three_decimals or not is_whole:
+            return decimal
+    elif decimal_mark is not None:
+        if sign != decimal_mark:
+            return thousands
+        if takes_three_decimals:
+            return decimal
+    elif not quantity.range.contains(decimal * factor) or (
+        quantity.decimals == 0 and not _fits(decimal * factor, quantity)
+    ):
+        return thousands
+    elif sign == "." and (quantity.decimals or 0) >= GROUP and factor == 1:
+        return decimal  # the documented spelling of a measure with three decimals
+    raise NumberError(
+        diagnostic(
+            TWO_READINGS, value=digits, grouped=thousands, decimal=unmistakable_text(decimal)
+        )
+    )
+
+
+def _fits(number: Fraction, quantity: Quantity) -> bool:
+    try:
+        quantity.check(number)
+    except NumberError:
+        return False
+    return True
+
+
+def _factor(number: object, unit: str, quantity: Quantity, title: str) -> Fraction:
+    factor = conversion_factor(unit, quantity, title)
+    if factor is not None:
+        return factor
+    if unit == "%":
+        raise NumberError(diagnostic(PERCENT_FOR_NUMBER, value=f"{number}%", unit=quantity.name))
+    raise NumberError(
+        diagnostic(OTHER_UNIT_OF_MEASURE, value=number, written=unit, unit=quantity.name)
+    )
+
+
+def _parse_typed(value: object, quantity: Quantity, factor: Fraction) -> Fraction:
+    """Return the value of a cell that is no text."""
+    if isinstance(value, CellNumber):
+        return _parse_cell_number(value, quantity, factor)
+    if isinstance(value, BadCell):
+        raise NumberError(value.problem())
+    if isinstance(value, datetime):
+        if value.time() != time():
+            raise NumberError(diagnostic(TIME_OF_DAY, value=value))
+        value = value.date()
+    if isinstance(value, date) and quantity.unit is not Unit.DATE:
+        shown = Text(vi=f"{value:%d/%m/%Y}", en=value.isoformat())
+        raise NumberError(diagnostic(DATE_FOR_NUMBER, value=shown, unit=quantity.name))
+    is_level = quantity.unit is Unit.LEVEL and not isinstance(value, bool)
+    if is_level and isinstance(value, Integral | float | Decimal):
+        value = f"{Decimal(str(value)).normalize():f}"  # the level called 1, not the second one
+    return quantity.accept(value if factor == 1 else ANY.accept(value) * factor)
+
+
+def _parse_cell_number(value: CellNumber, quantity: Quantity, factor: Fraction) -> Fraction:
+    if value.percent and quantity.unit is not Unit.PERCENT:
+        raise NumberError(diagnostic(PERCENT_FOR_NUMBER, value=value, unit=quantity.name))
+    if quantity.unit in IN_WORDS:
+        return quantity.parse(str(value) if str(value) in quantity.names else value.shown)
+    number = Fraction(value.shown) * factor
+    decimals = quantity.decimals
+    if decimals is not None and 10**decimals % number.denominator:
+        places = decimals + 2 if value.percent else decimals
+        raise NumberError(
+            diagnostic(
+                UNROUNDED_CELL, value=quantity.text(number), decimals=decimals, places=places
+            )
+        )
+    quantity.check(number)
+    return number

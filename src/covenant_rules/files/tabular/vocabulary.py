@@ -1,0 +1,176 @@
+"""The names that the reports of a bloc may use for units, measures and periods."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from functools import cached_property
+
+from attrs import field, frozen
+
+from covenant_rules.files.tabular.cells import MARKS
+from covenant_rules.files.tabular.units_of_measure import split_unit
+from covenant_rules.formula.quantity import Measure, Unit
+from covenant_rules.sheet.bloc import FACTS, Bloc, Registration
+from covenant_rules.sheet.covenant import Covenant
+from covenant_rules.sheet.switches import at_period
+from covenant_rules.text.language import Text
+from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.names import NameIndex, clean_name
+
+MAX_NAME_LENGTH = 2_000
+_OFFICE = re.compile(r"^(ubnd|(ủy|uỷ) ban nhân dân) ", re.IGNORECASE)
+_KIND_OF_PLACE = re.compile(
+    r"^(xã|phường|thị trấn|thị xã|huyện|tỉnh|thành phố) (?=\D)", re.IGNORECASE
+)
+_NUMBERING = re.compile(r"^([-+•*]|[0-9]+(\.[0-9]+)+\.?|([0-9]+|[a-zđ]|[IVX]+)[.)]) ")
+_FOOTNOTE = re.compile(r" ?(\(([0-9]{1,2}|\*+)\)|\*+)$")
+_WITH_PERIOD = re.compile(r"(.+)(?:@|, | [-–] | \()([^@()]+)\)?")
+
+
+@frozen(eq=False)
+class Vocabulary:
+    """Resolves names to ids. Each index is built when a file first needs it."""
+
+    covenant: Covenant = field(repr=False)
+    registrations: Sequence[Registration] = field(repr=False)
+
+    @classmethod
+    def of(cls, bloc: Bloc) -> Vocabulary:
+        """Return the vocabulary of *bloc*; the last one of each covenant is kept."""
+        recent = _recent_vocabulary(bloc.covenant)
+        for vocabulary in recent:
+            if vocabulary.registrations is bloc.registrations:
+                return vocabulary
+        vocabulary = cls(bloc.covenant, bloc.registrations)
+        recent[:] = [vocabulary]
+        return vocabulary
+
+    @cached_property
+    def unit_titles(self) -> Mapping[str, Text]:
+        """The title of every unit that may report, merged ones included. Empty if any may."""
+        titles = {
+            former: registration.former_names.get(former) or Text.same(former)
+            for registration in self.registrations
+            for former in registration.merged_from
+        }
+        own = {registration.unit: registration.title for registration in self.registrations}
+        return own | titles | own
+
+    @cached_property
+    def measures(self) -> Mapping[str, Measure]:
+        """What may be reported, by `measure` or `measure@period`."""
+        return {
+            at_period(name, period): measure
+            for period in self.covenant.period_ids
+            for name, measure in self.covenant.measures.items()
+        }
+
+    @cached_property
+    def percentages(self) -> Sequence[str]:
+        """The keys of `measures` that are in per cent."""
+        return [
+            key for key, measure in self.measures.items() if measure.quantity.unit is Unit.PERCENT
+        ]
+
+    @cached_property
+    def reporters(self) -> Mapping[str, Registration]:
+        """Every unit that may report, with the registration that it counts for."""
+        return {
+            unit: registration
+            for registration in self.registrations
+            for unit in (registration.unit, *registration.merged_from)
+        }
+
+    def units(self, name: str) -> tuple[str, ...]:
+        """Return the registered units that *name* may mean; `UBND` and `xã` may be left out."""
+        if name in self.unit_titles:
+            return (name,)
+        if not self.unit_titles or len(name) > MAX_NAME_LENGTH:
+            return ()
+        if units := self._unit_index.matches(name):
+            return units
+        return self._short_unit_index.matches(_OFFICE.sub("", _undecorated(name)))
+
+    def unit(self, name: str) -> str | None:
+        """Return the one registered unit that *name* means, or None."""
+        units = self.units(name)
+        return units[0] if len(units) == 1 else None
+
+    def period(self, name: str) -> str | None:
+        """Return the period that *name* means, or None."""
+        index = self._period_index
+        return index.find(name) or index.find(re.sub(r"\b0(?=[1-9])", "", name))
+
+    def measure(self, name: str) -> str | None:
+        """Return the key of a report that *name* means, such as `ho_so@h1` or `points:1.2`."""
+        keys = self.keys(name)
+        return keys[0] if len(keys) == 1 else None
+
+    def keys(self, name: str) -> tuple[str, ...]:
+        """Return the keys that *name* may mean: several where measures share a title."""
+        if name in self.measures or name in FACTS:
+            return (name,)
+        if len(name) > MAX_NAME_LENGTH:
+            return ()
+        mark, colon, subject = name.partition(":")
+        if colon and mark.strip().lower() in MARKS:
+            return (f"{mark.strip().lower()}:{subject.strip()}",)
+        if measures := self._measures_titled(name):
+            return measures
+        parts = _WITH_PERIOD.fullmatch(split_unit(clean_name(name))[0])
+        period = parts and self.period(parts[2])
+        if parts and period:
+            return tuple(at_period(measure, period) for measure in self._measures_titled(parts[1]))
+        return ()
+
+    def unit_of_measure(self, name: str) -> str:
+        """Return the unit of measure that the name of a measure states in brackets."""
+        brackets = re.findall(r"[(\[][^()\[\]]*[)\]]", name[:MAX_NAME_LENGTH])
+        return next(filter(None, (split_unit(text)[1] for text in reversed(brackets))), "")
+
+    def _measures_titled(self, name: str) -> tuple[str, ...]:
+        if measures := self._measure_index.matches(name):
+            return measures
+        plain = _undecorated(name)
+        short = split_unit(plain)[0]
+        return self._measure_index.matches(plain) or self._short_measure_index.matches(short)
+
+    @cached_property
+    def _unit_index(self) -> NameIndex:
+        return NameIndex(self.unit_titles)
+
+    @cached_property
+    def _short_unit_index(self) -> NameIndex:
+        places = {unit: _OFFICE.sub("", title.vi) for unit, title in self.unit_titles.items()}
+        return NameIndex(
+            {unit: (place, _KIND_OF_PLACE.sub("", place)) for unit, place in places.items()}
+        )
+
+    @cached_property
+    def _period_index(self) -> NameIndex:
+        return NameIndex({period.id: period.title for period in self.covenant.periods})
+
+    @cached_property
+    def _measure_index(self) -> NameIndex:
+        return NameIndex({name: measure.title for name, measure in self.covenant.measures.items()})
+
+    @cached_property
+    def _short_measure_index(self) -> NameIndex:
+        measures = self.covenant.measures
+        return NameIndex({name: _short_titles(measure) for name, measure in measures.items()})
+
+
+@once_per_value
+def _recent_vocabulary(_covenant: Covenant) -> list[Vocabulary]:
+    return []
+
+
+def _short_titles(measure: Measure) -> Iterable[str]:
+    titles = [split_unit(title)[0] for title in (measure.title.vi, measure.title.en)]
+    return [*titles, measure.id.replace("_", " ")]
+
+
+def _undecorated(name: str) -> str:
+    """Return *name* without a list number before it and a footnote mark after it."""
+    return _FOOTNOTE.sub("", _NUMBERING.sub("", clean_name(name)))

@@ -1,0 +1,34 @@
+"""Match the stages of a year by id or by their usual titles."""
+
+from __future__ import annotations
+
+from functools import cache
+
+from covenant_rules.text.language import words
+from covenant_rules.text.names import NameIndex, name_key
+
+FINAL = "final"
+
+
+def usual_stage(name: str) -> str | None:
+    """Return the id of the usual stage that *name* means, or None.
+
+    >>> usual_stage("Tự chấm"), usual_stage("Final"), usual_stage("đợt 2")
+    ('self', 'final', None)
+    """
+    return name if name == FINAL else _usual_stages().find(name)
+
+
+def stage_key(name: str) -> str:
+    """Return a key that all names of one stage share."""
+    return usual_stage(name) or name_key(name)
+
+
+@cache
+def _usual_stages() -> NameIndex:
+    titles = {
+        key.removeprefix("stage_").replace("_", "-"): title
+        for key, title in words("standings").items()
+        if key.startswith("stage_")
+    }
+    return NameIndex(titles)

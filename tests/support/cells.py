@@ -1,0 +1,10 @@
+"""Cells of a CSV text or a frame, for tests that look at the reading itself."""
+
+from covenant_rules.files.documents.in_memory import Given
+from covenant_rules.files.reports.readers import read_reports
+
+
+def cells_of(source, bloc, problems):
+    """Return the cells of *source*, which is the text of a CSV file or a frame."""
+    content = source.encode() if isinstance(source, str) else source
+    return list(read_reports(Given("reports.csv", content), bloc, problems, {}))
