@@ -46,6 +46,21 @@ class Fact:
     says: Text
     source: str = ""
 
+    @property
+    def kind(self) -> str:
+        """Former name of `what`."""
+        return self.what
+
+    @property
+    def of(self) -> Mapping[str, str]:
+        """Whom and what the fact is about, by name."""
+        return {"name": self.name, "what": self.what, "who": self.who}
+
+    @property
+    def fields(self) -> tuple[tuple[str, str], ...]:
+        """The pairs of `of`."""
+        return tuple(self.of.items())
+
 
 @frozen
 class Facts:

@@ -104,12 +104,18 @@ def needed_registry(bloc: Bloc, registry: Registry) -> Registry:
                 sector_id,
                 sector.title,
                 sector.origin,
-                [rule for name, rule in sector.editions.items() if name in rule_names],
+                [_as_applied(r, rules) for name, r in sector.editions.items() if name in rule_names],
                 [m for name, m in sector.measures.items() if name in bloc.covenant.measures],
                 [p for p in sector.profiles.values() if f"{sector_id}.{p.id}" in profile_names],
             )
         )
     return Registry(tuple(plugins))
+
+
+def _as_applied(installed: Rule, applied: Mapping[str, Rule]) -> Rule:
+    """Return the bloc's own copy of a rule: after pickling it may name another version or file of the same formula."""
+    own = applied.get(edition_name(installed), installed)
+    return own if own.fingerprint == installed.fingerprint else installed
 
 
 def _rules_for_floors(bloc: Bloc, applied: Mapping[str, Rule], registry: Registry) -> Iterator[str]:

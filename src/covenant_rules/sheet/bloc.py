@@ -146,6 +146,10 @@ class Registration(AddedFields):
     posts: Mapping[str | None, str] = field(factory=FrozenDict, hash=False, kw_only=True)
     shares: Mapping[str, Fraction] = field(factory=FrozenDict, hash=False, kw_only=True)
 
+    def __repr__(self) -> str:
+        """Return whose registration it is, and how much it registers."""
+        return f"Registration({self.unit!r}, {len(self.slots)} slots, {len(self.targets)} targets)"
+
 
 def fill(covenant: Covenant, registration: Registration) -> Covenant:
     """Return the sheet as one unit signed it: its slots filled with what it registered."""

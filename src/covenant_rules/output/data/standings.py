@@ -194,6 +194,8 @@ def conclusions_data(found: Conclusions) -> dict[str, Any]:
             for one in found.shares
         ],
         "policy": policy.digest,
+        "engines": list(found.engines),
+        "alone": None if found.alone is None else plain(Text.each(found.alone.message)),
     }
 
 

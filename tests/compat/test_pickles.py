@@ -1,0 +1,56 @@
+"""Values that each release pickled, from the years under `tests/released`, still open whole."""
+
+import gzip
+import pickle
+from fractions import Fraction
+from pathlib import Path
+
+import pytest
+
+import covenant_rules as cr
+
+HERE = Path(__file__).parent
+YEARS = HERE.parent / "released" / "dc4eef3" / "years"
+TOTAL_OF_A = Fraction("99.17")  # 40 - 0.5 + 3 + 30 x 80 / 90 + 30
+
+
+def unpickled(release):
+    return pickle.loads(gzip.decompress((HERE / "pickles" / f"{release}.pickle.gz").read_bytes()))
+
+
+@pytest.fixture(scope="module")
+def values():
+    return unpickled("dc4eef3")
+
+
+def test_no_field_is_missing(values):
+    """Pickling reads every field, so it fails for one that was added without `AddedFields`."""
+    assert pickle.loads(pickle.dumps(values)).keys() == values.keys()
+
+
+def test_results_say_what_they_said(values):
+    assert values["standings"].to_dict()["units"][0]["total"] == "99.17"
+    assert values["conclusions"].to_dict()["classes"]["xa-c"] == "dat"
+    assert "99.17" in values["ledger"].text("en")
+    assert values["verification"].corrections == ()
+    assert values["scenarios"].ranks("xa-a") == [1, 1]
+    assert "settled" in [row.key for page in values["questions"] for row in page.rows]
+
+
+def test_a_bloc_is_scored_and_recorded(values):
+    assert cr.verify(cr.record(values["bloc"])).standings["xa-a"].total == TOTAL_OF_A
+
+
+@pytest.mark.slow
+def test_a_bloc_scores_as_its_folder(values):
+    for name, bloc in values["years"].items():
+        assert cr.score(bloc).to_dict()["units"] == cr.score(cr.load(YEARS / name)).to_dict()["units"], name
+
+
+def test_values_of_the_first_release():
+    values = unpickled("666de8e")
+
+    assert values["title"] == cr.Text(vi="Cụm thi đua mẫu", en="A made-up cluster")
+    assert values["total"] == cr.Interval.point(TOTAL_OF_A)
+    assert values["quantity"] == cr.Quantity("percent", low=0, high=100, decimals=1)
+    assert values["position"] == cr.Position("a", 1, 1, 1, ("a", "b"))
