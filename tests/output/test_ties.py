@@ -70,13 +70,13 @@ def test_twice_as_many_equals_take_twice_the_paper(paper, tmp_path):
     assert many < 2.1 * few
 
 
-def test_the_first_of_a_tie_names_the_others_and_these_name_it(tmp_path):
+def test_each_of_a_small_tie_names_all_others(tmp_path):
     """So a tie of two reads as it always did."""
     found = json.loads(json_text(score(load(tied(tmp_path, 3), registry=CORE))))
     assert [one["tied_with"] for one in found["units"]] == [
         ["xa-so-1", "xa-so-2"],
-        ["xa-so-0"],
-        ["xa-so-0"],
+        ["xa-so-0", "xa-so-2"],
+        ["xa-so-0", "xa-so-1"],
     ]
 
 

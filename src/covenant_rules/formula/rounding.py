@@ -32,6 +32,9 @@ class RoundingMode(StrEnum):
     __hash__ = str.__hash__  # every rounding looks its mode up
 
 
+HALF = Fraction(1, 2)
+
+
 def _half_up(top: int, bottom: int) -> int:
     size = (2 * abs(top) + bottom) // (2 * bottom)
     return size if top >= 0 else -size

@@ -46,14 +46,23 @@ def why_unclassified(compiled: Compiled, evidence: UnitEvidence) -> Text | None:
             if Unknown.NOT_CLASSIFIED in evidence.treatments(line, period)
         }
         blockers = [line for line in compiled.required_lines if line in lacking]
-    blockers += unfilled_slots(evidence, Unknown.NOT_CLASSIFIED)
+    blockers += [
+        criterion.id
+        for criterion in participation.open_slots
+        if criterion.slot and criterion.slot.unfilled is Unknown.NOT_CLASSIFIED
+    ]
     return word("standings.unclassified").filled(", ".join(blockers)) if blockers else None
 
 
-def unfilled_slots(evidence: UnitEvidence, treatment: Unknown) -> list[str]:
-    """Return the slots that a unit has not filled and that get *treatment* for it."""
-    criteria = evidence.participation.open_slots
-    return [node.id for node in criteria if node.slot and node.slot.unfilled is treatment]
+def slots_that_may_veto(evidence: UnitEvidence) -> list[str]:
+    """Return the slots whose filling is awaited and may bring a veto."""
+    return [
+        criterion.id
+        for criterion in evidence.participation.open_slots
+        if criterion.slot
+        and criterion.slot.unfilled is Unknown.PENDING
+        and not criterion.slot.bounded
+    ]
 
 
 def missing_evidence(compiled: Compiled, evidence: UnitEvidence) -> tuple[str, ...]:

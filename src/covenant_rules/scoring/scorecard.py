@@ -14,12 +14,12 @@ from covenant_rules.formula.tree import Node
 from covenant_rules.scoring.compiled import Compiled, compile_covenant
 from covenant_rules.scoring.evaluation import Evaluation, Formulas
 from covenant_rules.scoring.evidence import BlocEvidence, UnitEvidence, evidence_of, known_values
-from covenant_rules.scoring.gaps import missing_evidence, unfilled_slots, why_unclassified
+from covenant_rules.scoring.gaps import missing_evidence, slots_that_may_veto, why_unclassified
 from covenant_rules.scoring.periods import terms_of
 from covenant_rules.scoring.text import AccountRow, points_text, table
 from covenant_rules.scoring.whole import step_symbols, whole
 from covenant_rules.sheet.bloc import Bloc, Registration, Report, fill
-from covenant_rules.sheet.covenant import Covenant, Criterion, Unknown
+from covenant_rules.sheet.covenant import Covenant, Criterion
 from covenant_rules.sheet.switches import Role, switch
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.former import also_accepts, former_scorecard, was_called
@@ -326,7 +326,7 @@ def _card(evidence: UnitEvidence) -> Scorecard:
         line for line, value in vetoes.items() if value.exact is None and line not in struck
     ]
     if not undone("unfilled-slot-is-open"):
-        undecided += unfilled_slots(evidence, Unknown.PENDING)  # a filling may bring a veto
+        undecided += slots_that_may_veto(evidence)
     because = why_unclassified(details.compiled, evidence)
     if because is not None:
         status = Status.NOT_CLASSIFIED

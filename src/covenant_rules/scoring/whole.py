@@ -289,6 +289,12 @@ class _Builder:
         """Return the parts of one criterion."""
         if criterion.slot and not criterion.items:
             parts = _unfilled(criterion, usual=self.usual_slots)
+            if not self.usual_slots and self.covenant.rounding.at is Stage.CRITERION:
+                # A filling is rounded too, perhaps beyond a limit that has more decimals.
+                rounding = self.covenant.rounding
+                parts = evolve(
+                    parts, points=tree.rounded(parts.points, rounding.decimals, rounding.mode)
+                )
             self._note(("node", criterion.id), "slot", parts.points)
             return self._settled(criterion, parts, ONE)
         by_effect = {
@@ -441,7 +447,7 @@ class _Builder:
 def _unfilled(criterion: Criterion, *, usual: bool) -> Parts:
     """Return what a slot may still give: anything that its limits allow, or nothing.
 
-    A filling may have any rule, so only a floor and a ceiling bound what it awards.
+    Unless the slot is bounded a filling may have any rule, so only a floor and a ceiling bound what it awards.
     """
     slot, limits = criterion.slot, criterion.limits
     if slot is None or slot.unfilled is Unknown.ZERO:
@@ -453,7 +459,7 @@ def _unfilled(criterion: Criterion, *, usual: bool) -> Parts:
         return switch(Role.SLOT, criterion.id, name, quantity=POINTS.within(low, high))
 
     nothing = Fraction(0)
-    if usual:
+    if usual or slot.bounded:
         award = open_part("award", nothing, criterion.points)
         bonus = open_part("bonus", nothing, limits.bonus or nothing)
         penalty = open_part("penalty", nothing, limits.penalty or nothing)

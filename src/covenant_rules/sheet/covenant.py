@@ -291,16 +291,19 @@ class TaskList:
 
 
 @frozen
-class Slot:
+class Slot(AddedFields):
     """A criterion that each unit fills by registration.
 
     Attributes:
         unfilled: what it counts while a unit has not filled it.
         floors: the lowest target that may be registered, by name of the setting.
+        bounded: whether a filling must award from nothing to the standard points, with no veto, and with no
+            bonus or penalty that the criterion does not limit.
     """
 
     unfilled: Unknown
     floors: Mapping[str, Fraction] = field(factory=FrozenDict, hash=False)
+    bounded: bool = False
 
 
 MAX_HEADINGS = 6  # above one criterion; the deepest table that we know has three

@@ -49,23 +49,28 @@ contents:
       - id: "1.1"
         title: {vi: Chỉ tiêu thứ nhất của ngành, en: First target of the branch}
         points: 12
-        registered: {unfilled: pending}
+        limits: {bonus: 0}
+        registered: {unfilled: pending, bounded: true}
       - id: "1.2"
         title: {vi: Chỉ tiêu thứ hai của ngành, en: Second target of the branch}
         points: 12
-        registered: {unfilled: pending}
+        limits: {bonus: 0}
+        registered: {unfilled: pending, bounded: true}
       - id: "1.3"
         title: {vi: Chỉ tiêu thứ ba của ngành, en: Third target of the branch}
         points: 12
-        registered: {unfilled: pending}
+        limits: {bonus: 0}
+        registered: {unfilled: pending, bounded: true}
       - id: "1.4"
         title: {vi: Chỉ tiêu thứ tư của ngành, en: Fourth target of the branch}
         points: 12
-        registered: {unfilled: pending}
+        limits: {bonus: 0}
+        registered: {unfilled: pending, bounded: true}
       - id: "1.5"
         title: {vi: Chỉ tiêu thứ năm của ngành, en: Fifth target of the branch}
         points: 12
-        registered: {unfilled: pending}
+        limits: {bonus: 0}
+        registered: {unfilled: pending, bounded: true}
 
   # "thực tốt các công tác thi đua khác như: Thi đua thực hành tiết kiệm chống lãng phí, đẩy lùi tệ nạn tham nhũng; thi đua đẩy
   # mạnh cải cách hình chính tư pháp; đổi mới công tác thi đua, khen thưởng và nhân rộng điển hình tiên tiến"

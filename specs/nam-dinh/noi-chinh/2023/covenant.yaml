@@ -30,19 +30,19 @@ contents:
       - id: "1.1"
         title: {vi: Kết quả thứ nhất, en: First result}
         points: 15
-        registered: {unfilled: pending}
+        registered: {unfilled: pending, bounded: true}
       - id: "1.2"
         title: {vi: Kết quả thứ hai, en: Second result}
         points: 15
-        registered: {unfilled: pending}
+        registered: {unfilled: pending, bounded: true}
       - id: "1.3"
         title: {vi: Kết quả thứ ba, en: Third result}
         points: 15
-        registered: {unfilled: pending}
+        registered: {unfilled: pending, bounded: true}
       - id: "1.4"
         title: {vi: Kết quả thứ tư, en: Fourth result}
         points: 15
-        registered: {unfilled: pending}
+        registered: {unfilled: pending, bounded: true}
 
   - id: "2"
     title: {vi: Phát động và hưởng ứng phong trào thi đua, en: Movements launched and joined}
@@ -59,7 +59,7 @@ contents:
       - id: "2.2"
         title: {vi: Phong trào thi đua của đơn vị, en: Movements of the agency itself}
         points: 10
-        registered: {unfilled: pending}
+        registered: {unfilled: pending, bounded: true}
 
   - id: "3"
     title: {vi: "Tham mưu, xây dựng điển hình", en: "Advice, good examples"}

@@ -19,15 +19,19 @@ from covenant_rules.files.covenant.shapes import (
 from covenant_rules.files.documents.problems import Document, PathKey, Problems
 from covenant_rules.files.documents.values import Plain, Scalar
 from covenant_rules.files.tabular.plausibility import held_as_fractions
+from covenant_rules.formula.direction import tight_ranges
+from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.tree import Symbol, symbols
 from covenant_rules.scoring.evidence import WHOLE_SHARE
+from covenant_rules.scoring.whole import whole
 from covenant_rules.sheet.bloc import Filling, Registration
-from covenant_rules.sheet.covenant import Covenant, Line
+from covenant_rules.sheet.covenant import Content, Covenant, Criterion, Line, Stage
 from covenant_rules.sheet.roster import Roster
 from covenant_rules.sheet.switches import Role, role_of
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text, exact_text
+from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import clean_name
 
 if TYPE_CHECKING:
@@ -39,6 +43,7 @@ COUNTED_TWICE = "W434"
 NO_BLOC = "E435"
 UNKNOWN_JUROR = "E436"
 SHARES_AS_FRACTIONS = "W438"
+UNBOUNDED_FILLING = "E439"
 
 
 def registrations(
@@ -194,7 +199,40 @@ def _slots(
             problems.add("E249", here, key=True, criterion=name)
         else:
             found[name] = made(Filling, filling, items=scope.lines(filling, opened[name], here))
+    for name, filled in found.items():
+        criterion = opened[name]
+        if (
+            criterion.slot
+            and criterion.slot.bounded
+            and not _is_bounded(covenant, criterion, filled)
+        ):
+            here = (*path, "slots", name) if name in given else (*path, "profile")
+            problems.add(UNBOUNDED_FILLING, here, key=True, slot=name, points=criterion.points)
     return found
+
+
+@once_per_value
+def _is_bounded(covenant: Covenant, slot: Criterion, filling: Filling) -> bool:
+    """Return whether a filling keeps to the range that is shown while the slot is empty."""
+    criterion = Criterion(slot.id, slot.title, slot.points, filling.items, filling.combine)
+    at = Stage.LINE if covenant.rounding.at is Stage.LINE else Stage.TOTAL
+    alone = Covenant(
+        covenant.id,
+        covenant.edition,
+        covenant.title,
+        (Content("", slot.title, slot.points, (criterion,)),),
+        evolve(covenant.rounding, at=at),
+        evolve(covenant.ranking, tie_breakers=()),
+    )
+    formula = whole(alone)
+    parts = formula.nodes[slot.id]
+    ranges = tight_ranges([parts.award, parts.bonus, parts.penalty], {})
+    return (
+        not formula.vetoes
+        and ranges[parts.award].within(Interval.of(0, slot.points))
+        and (slot.limits.bonus is not None or ranges[parts.bonus].high == 0)
+        and (slot.limits.penalty is not None or ranges[parts.penalty].high == 0)
+    )
 
 
 def _profile(

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 from itertools import groupby
+from textwrap import fill
 from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
@@ -77,7 +78,7 @@ class StandingsTable:
             )
         for note in notes(self.standings):
             line = Line(note.in_(language))
-            yield Segment(line.plain + "\n") if is_large else line
+            yield Segment(fill(line.plain, options.max_width) + "\n") if is_large else line
 
     def tables(self, width: int, *, plain: bool) -> Iterator[Table | Segment]:
         """Yield the tables of one bloc, each at most *width* wide: totals, contents, and periods."""
@@ -132,9 +133,10 @@ class StandingsTable:
         room = min(room, max(map(cell_len, names)))
         lines = []
         for rank, name, amounts_of_unit in zip(ranks, names, numbers, strict=True):
-            spare = room - cell_len(name)
-            padding = " " * spare if spare >= 0 else "\n" + " " * (len(rank) + 2 + room)
-            lines.append(f"{rank}  {name}{padding} {amounts_of_unit}")
+            start = f"{rank}  {name}" + " " * (room - cell_len(name))
+            if cell_len(name) > room:
+                start = fill(start, width) + "\n" + " " * (len(rank) + 2 + room)
+            lines.append(f"{start} {amounts_of_unit}")
         lines.insert(1, "─" * (len(ranks[0]) + room + len(numbers[0]) + BETWEEN))
         return Segment("\n" + "\n".join(lines) + "\n\n")
 
