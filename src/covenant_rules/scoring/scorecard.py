@@ -218,17 +218,6 @@ def compiled_for(
     return compiled, known_values(compiled.covenant, tuple(every), evidence)
 
 
-def limits_of_stated(
-    bloc: Bloc, registration: Registration, report: Report
-) -> Mapping[str, Interval]:
-    """Return, for every node whose points *report* states, what the sheet and the evidence allow."""
-    evidence = UnitEvidence(evidence_of(bloc, report.stage), registration, report)
-    return {
-        mark: Evaluation(_derived_points(evidence.covenant, mark), evidence).values()[0]
-        for mark in report.stated
-    }
-
-
 def limits_of_evidence(evidence: UnitEvidence, mark: str) -> Interval:
     """Return the points that a unit's evidence allows for a node, `NODE` or `NODE@PERIOD`."""
     return Evaluation(_derived_points(evidence.covenant, mark), evidence).values()[0]

@@ -123,8 +123,11 @@ class Result:
 
     @property
     def total(self) -> Fraction | None:
-        """The total as the sheet rounds it, or None while evidence is missing; then `card.total` is its range."""
-        return self.card.total.exact
+        """The total as the sheet rounds it, or None while evidence is missing; then `card.total` is its range.
+
+        A unit that is not classified has none.
+        """
+        return self.card.total.exact if self.card.is_classified else None
 
     @property
     def status(self) -> Status:
