@@ -123,10 +123,10 @@ def nothing_stays_open(run, tape):
 
 
 def values_are_validated(run, tape):
-    """3."""
+    """3. One impossible value is put in: reported, merged, computed or agreed."""
     possible = reach(run.bloc)
     overruled = {row["unit"] for row in run.year.rows if row["measure"].startswith(("agreed:", "not_applicable:", "waiver:"))}
-    if not overruled and "'zero'" not in str(run.year):  # `reach` assumes no decision and no forfeit
+    if not overruled and "posts" not in run.year.covenant and "'zero'" not in str(run.year):  # `reach` assumes no decision and no forfeit
         for result in run.standings:
             if result.card.is_classified:
                 assert result.card.total.within(possible), f"total outside the covenant: {result} {possible}"
@@ -146,7 +146,7 @@ def impossible_values(run):
             continue
         yield "reported", with_rows(year, row | {"value": str(int(measure["high"]) + 1)})
         for unit in assessed:
-            if row["unit"] in unit.get("merged_from", ()) and measure.get("merge") == "sum":
+            if row["unit"] in unit.get("merged_from", ()) and measure.get("merge") == "sum" and "shares" not in unit:
                 parts = (row | {"unit": part, "value": measure["high"]} for part in unit["merged_from"])
                 yield "merged", with_rows(year, *parts)
     if not assessed:
@@ -181,7 +181,7 @@ def with_award(year, condition, **keys):
 
 
 def bystanders_change_nothing(run, tape):
-    """4."""
+    """4. A unit is added that is on leave all year, exempt from everything, or gone before the year."""
     year = run.year
     signed = {key: value for key, value in run.units[0].items() if key in ("slots", "targets", "profile", "bloc", "post")}
     bystander = {"unit": "bystander", "title": "Ngoài cuộc", **signed}
@@ -218,7 +218,8 @@ def order_changes_nothing(run, tape):
     if year.awards and tape.chance(2):
         awards = deepcopy(year.awards)
         awards["facts"]["groups"]["overlap"] = [run.units[0]["unit"]]
-        year = evolve(year, awards=awards)
+        quota = {"at_most": 1, "within": "group", "order": "points", "ties": "none", "unused": "lost"}
+        year = with_award(evolve(year, awards=awards), {"rank": ">= 1"}, quota=quota)
         run = Run(year)
     awards = deepcopy(year.awards)
     if awards:
@@ -250,6 +251,18 @@ def routes_agree(run, tape, route=None):
 def by_folder(run, folder):
     bloc = cr.load(run.year.write(folder), registry=run.year.registry)
     assert_same(run.outcome, Run(run.year, bloc).outcome, "folder differs")
+    if "bloc" in run.units[0]:
+        by_bloc_column(run)
+
+
+def by_bloc_column(run):
+    year = run.year
+    blocs = {unit["unit"]: unit.get("bloc", "Cụm 1") for unit in run.units}
+    if blocs.keys() == {row["unit"] for row in year.reports}:
+        units = [{key: value for key, value in unit.items() if key != "bloc"} for unit in run.units]
+        rows = [row | {"bloc": blocs[row["unit"]]} for row in year.reports]
+        year = evolve(year, registrations=year.registrations | {"units": units}, rows=rows, tasks=[])
+        assert_same(run.outcome, Run(year).outcome, "bloc column differs")
 
 
 def by_form(run, folder):
@@ -283,7 +296,7 @@ ROUTES = {"folder": by_folder, "form": by_form, "frame": by_frame, "batch": by_b
 
 
 def input_is_never_ignored(run, tape):
-    """7."""
+    """7. One piece of input is added that cannot count."""
     changes = dict(stray_input(run))
     kind = tape.of(list(changes))
     assert is_diagnosed(run, changes[kind]), f"{kind} ignored"

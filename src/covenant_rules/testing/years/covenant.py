@@ -50,6 +50,9 @@ def draw_covenant(drawing: Drawing, largest: int) -> Document:
     if drawing.uses("shorthand", 3):
         covenant["scale"] = standard_points(contents, combine)
         covenant |= drawing.source()
+    exemptible = [node["id"] for node in nodes_of(covenant) if "not_applicable" in node]
+    if exemptible and drawing.uses("posts", 4):
+        covenant["posts"] = {"clerk": exemptible[1:2], "head": exemptible[:1]}
     covenant["ranking"] = _draw_ranking(drawing, covenant)
     covenant["measures"] = dict(drawing.measures)
     return covenant

@@ -29,6 +29,7 @@ Feature = Literal[
 ]
 
 COVENANT_ID = "sheet"
+DIVIDED_UNIT = "divided"
 SOURCE = "Quy chế thi đua"
 REASON = "theo quyết định của khối"
 

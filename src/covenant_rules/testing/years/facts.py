@@ -8,6 +8,7 @@ from covenant_rules.testing.years.drawing import REASON, Drawing
 from covenant_rules.testing.years.year import Document
 
 MEMBERS = 9
+LABEL = "remote"  # a group that overlaps the others
 
 
 def draw_facts(drawing: Drawing, units: Sequence[str]) -> Document:
@@ -19,8 +20,13 @@ def draw_facts(drawing: Drawing, units: Sequence[str]) -> Document:
     facts: Document = {
         "registered": {"flag": drawing.subset(units)},
         "violations": [
-            {"unit": unit, "kind": "ky-luat", **drawing.optional(note=[REASON]), **drawing.source()}
-            for unit in drawing.subset(units, 8)
+            {
+                "unit": unit,
+                "kind": tape.of(("ky-luat", "Kỉ luật", "không")),
+                **drawing.optional(note=[REASON]),
+                **drawing.source(),
+            }
+            for unit in drawing.subset(units, 6)
         ],
         "earlier": [
             {"unit": unit, "award": "flag", "year": year, **drawing.source()}
@@ -28,7 +34,7 @@ def draw_facts(drawing: Drawing, units: Sequence[str]) -> Document:
             for unit in drawing.subset(units, 4)
         ],
         "reports": {"summary": received},
-        "groups": {"north": north, "south": south},
+        "groups": {"north": north, "south": south, LABEL: drawing.subset(units, 3)},
         "staff": {unit: 1 + tape.below(3) for unit in units},
         **drawing.optional(6, illustrative=[True]),
     }
@@ -61,6 +67,8 @@ def draw_count(drawing: Drawing, ballot: Document, units: Sequence[str], seats: 
     count["present"] = papers
     if ballot["written"]:
         count["written"] = 1
+    count |= drawing.optional(spoilt=(1, 2))
+    papers -= count.get("spoilt", 0)
     votes_left = papers * seats
     count["votes"] = {}
     for unit in units:

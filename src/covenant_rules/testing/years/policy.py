@@ -6,10 +6,11 @@ from collections.abc import Sequence
 from fractions import Fraction
 
 from covenant_rules.formula.quantity import IN_WORDS
+from covenant_rules.sheet.conditions import WAYS_OVER_THE_YEAR
 from covenant_rules.sheet.switches import at_period
 from covenant_rules.testing.years.covenant import ROUNDING_MODES, nodes_of, standard_points
 from covenant_rules.testing.years.drawing import COVENANT_ID, REASON, Drawing
-from covenant_rules.testing.years.facts import MEMBERS, draw_count, draw_facts, draw_people
+from covenant_rules.testing.years.facts import LABEL, MEMBERS, draw_count, draw_facts, draw_people
 from covenant_rules.testing.years.year import Document
 from covenant_rules.text.language import exact_text
 
@@ -74,7 +75,7 @@ class _PolicyWriter:
         ballot = self.named(
             "vote",
             members=MEMBERS,
-            denominator=tape.of(("members", "present", "present_and_written")),
+            denominator=tape.of(("members", "present", "present_and_written", "valid")),
             passes=tape.of(("> 50 %", ">= 1/3")),
             manner=tape.of(("secret", "open")),
             written=tape.chance(2),
@@ -104,6 +105,9 @@ class _PolicyWriter:
                 rule.update(demands, otherwise=self.tape.of(("next", "none", "poor")))
         self.policy["classes"] = classes
         self.policy["vetoed"] = self.tape.of(("poor", "none"))
+        if self.tape.chance(4):
+            rule = self.named("unrated", when=[self.condition()], pending=self.tape.chance(3))
+            self.policy["unclassified"] = [rule]
         self.names["class"] = list(CLASSES)
 
     def add_award(self, name: str) -> None:
@@ -113,17 +117,18 @@ class _PolicyWriter:
                 f"{kind} {self.names[kind][0]}" for kind in ("class", "award") if kind in self.names
             ]
             quota = self.quota(name, bases)
-            if "within" not in quota and name == "letter":
-                # Places can be left only to an heir of which it is clear who gets them.
-                self.bequeath(name)
+            if name == "letter":
+                self.bequeath(name, quota)
         when = [] if self.tape.chance(3) else [self.condition()]
         self.policy["awards"].append(self.named(name, when=when, quota=quota))
         self.names.setdefault("award", []).append(name)
 
-    def bequeath(self, heir: str) -> None:
-        quota = self.policy["awards"][0]["quota"]
-        if "unused" in quota and self.tape.chance(2):
-            quota["unused"] = heir
+    def bequeath(self, heir: str, quota: Document) -> None:
+        """Leave the unused places of the first award to *heir*, if it is clear who gets them."""
+        donor = self.policy["awards"][0]["quota"]
+        is_alike = all(donor.get(key) == quota.get(key) for key in ("within", "ballot"))
+        if "unused" in donor and (is_alike or quota.get("within") == "all"):
+            donor["unused"] = self.tape.of((heir, "lost"))
 
     def add_personal_award(self) -> None:
         tape = self.tape
@@ -155,8 +160,10 @@ class _PolicyWriter:
             "order": tape.of(("rank", "points", "listed")),
             "ties": tape.of(TIES),
             "unused": "lost",
-            **self.drawing.optional(within=("group", "group", "unit")),
+            **self.drawing.optional(within=("group", "group", "unit", "all")),
         }
+        if quota.get("within") == "group":
+            quota["except_groups"] = [LABEL]
         if "passed" in self.names and tape.chance(3):
             quota |= {"order": "votes", "ballot": "vote"}
         if tape.chance(2):
@@ -206,6 +213,7 @@ class _PolicyWriter:
         comparisons: list[Document] = [
             {"rank": tape.of((1, "<= 2"))},
             {"points": self.limit(self.standard)},
+            {"months": self.limit(12)},
             {"points": {"of": node["id"], "is": self.limit(node["points"])}},
             {"percent": {"of": node["id"], "is": self.limit(100)}},
             {"weakest": {"of": tape.of(("criteria", "contents")), "is": ">= 50"}},
@@ -220,6 +228,8 @@ class _PolicyWriter:
             periods = [period["id"] for period in self.covenant.get("periods", ())]
             measure = at_period(tape.of(measures), tape.of(periods or [None]))
             comparisons.append({"measure": {"of": measure, "is": self.limit(3)}})
+            over_the_year = {"of": tape.of(measures), "over": tape.of(WAYS_OVER_THE_YEAR)}
+            comparisons.append({"measure": {**over_the_year, "is": self.limit(3)}})
         return tape.of(comparisons)
 
     def limit(self, highest: int | Fraction) -> str:

@@ -8,7 +8,7 @@ from typing import Any
 from attrs import evolve
 
 from covenant_rules.testing.years.covenant import nodes_of
-from covenant_rules.testing.years.drawing import COVENANT_ID, REASON, Drawing
+from covenant_rules.testing.years.drawing import COVENANT_ID, DIVIDED_UNIT, REASON, Drawing
 from covenant_rules.testing.years.lines import draw_number, draw_scoring
 from covenant_rules.testing.years.year import Document
 
@@ -19,6 +19,20 @@ def draw_registrations(drawing: Drawing, covenant: Document, count: int) -> Docu
     """Return *count* units that have filled every slot and registered every target."""
     slots = [node for node in nodes_of(covenant) if "registered" in node]
     units = [_draw_unit(drawing, f"unit-{number + 1}", slots) for number in range(count)]
+    if "posts" in covenant:
+        posts: list[str | Document] = list(covenant["posts"])
+        if "periods" in covenant:
+            posts.append({"h1": "clerk", "h2": "head"})
+        for unit in units:
+            unit["post"] = drawing.tape.of(posts)
+    if drawing.uses("blocs", 5):
+        for unit in units:
+            unit["bloc"] = drawing.tape.of(("Cụm 1", "Cụm 2"))
+    if count > 1 and drawing.uses("mergers", 10):
+        for unit in units[:2]:
+            unit.pop("active", None)
+            unit["merged_from"] = [f"{unit['unit']}-east", DIVIDED_UNIT]
+            unit["shares"] = {DIVIDED_UNIT: 50}
     registrations: Document = {"covenant": COVENANT_ID, "units": units}
     slot_measures = {
         name: measure

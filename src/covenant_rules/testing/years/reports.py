@@ -9,7 +9,7 @@ from covenant_rules.formula.quantity import Quantity
 from covenant_rules.sheet.switches import at_period
 from covenant_rules.testing.samples import written
 from covenant_rules.testing.years.covenant import nodes_of
-from covenant_rules.testing.years.drawing import REASON, Drawing
+from covenant_rules.testing.years.drawing import DIVIDED_UNIT, REASON, Drawing
 from covenant_rules.testing.years.year import Document, Row, report_row
 from covenant_rules.text.language import decimal_places
 
@@ -32,16 +32,17 @@ def draw_reports(
                 worked.append(period["id"])
         if not worked:
             continue
-        decisions = list(_draw_decisions(drawing, covenant, name))
+        decisions = list(_draw_decisions(drawing, covenant, name, worked))
         rows += decisions
         stated = {row["measure"].removeprefix("points:") for row in decisions}
-        measures = [measure for measure in drawing.quantities if measure not in stated]
         for period_id in worked:
-            for measure in measures:
-                rows += _draw_figure(drawing, unit, measure, period_id)
+            for measure in drawing.quantities:
+                if stated.isdisjoint({measure, at_period(measure, period_id)}):
+                    rows += _draw_figure(drawing, unit, measure, period_id)
             if "tasks" in covenant:
                 tasks += _draw_tasks(drawing, name, period_id)
-    return rows, tasks
+    # Both successors of a divided unit bring its figures.
+    return list({(row["unit"], row["measure"]): row for row in rows}.values()), tasks
 
 
 def existed(unit: Document, period: Document) -> bool:
@@ -53,10 +54,13 @@ def existed(unit: Document, period: Document) -> bool:
     return bool(active["from"] <= days["to"] and days["from"] <= active["to"])
 
 
-def _draw_decisions(drawing: Drawing, covenant: Document, unit: str) -> Iterator[Row]:
+def _draw_decisions(
+    drawing: Drawing, covenant: Document, unit: str, worked: Sequence[str | None]
+) -> Iterator[Row]:
     tape = drawing.tape
+    periods = [None, *worked] if drawing.uses("leave") else [None]
     for node in nodes_of(covenant):
-        name = node["id"]
+        name = at_period(node["id"], tape.of(periods))
         if "not_applicable" in node and tape.chance(3):
             yield report_row(unit, f"not_applicable:{name}", "yes", REASON)
         elif tape.chance(12):
@@ -64,38 +68,49 @@ def _draw_decisions(drawing: Drawing, covenant: Document, unit: str) -> Iterator
         elif _is_plain_mark(node) and tape.chance(3):
             yield report_row(unit, f"points:{name}", str(tape.below(int(node["points"]) + 1)))
         elif "graded" in node and tape.chance(8):
-            yield report_row(unit, f"self_score:{name}", node["points"])
+            yield report_row(unit, f"self_score:{node['id']}", node["points"])
     for line in drawing.subset(drawing.penalties, 5):
-        yield report_row(unit, f"waiver:{line}", "Hội đồng", REASON)
+        yield report_row(unit, f"waiver:{at_period(line, tape.of(periods))}", "Hội đồng", REASON)
 
 
 def _is_plain_mark(node: Document) -> bool:
     """Say whether any whole number up to the standard is possible here, as stated points must be."""
-    return "graded" in node and "limits" not in node and "when_missing" in node
+    return (
+        "graded" in node
+        and node.keys().isdisjoint({"limits", "not_applicable"})
+        and "when_missing" in node
+    )
 
 
 def _draw_figure(drawing: Drawing, unit: Document, measure: str, period: str | None) -> list[Row]:
     quantity = drawing.quantities[measure]
     key = at_period(measure, period)
+    declaration = drawing.measures.get(measure, {})
+    if declaration.get("juror") == unit["unit"]:
+        return []
+    if declaration.get("juror") is True and drawing.tape.chance(3):
+        return [report_row(unit["unit"], f"not_applicable:{key}", "yes", REASON)]
     value = drawing.tape.value(quantity)
     if decimal_places(value) is None:
         value = quantity.low or Fraction(0)
     values = {unit["unit"]: value}
-    merge = drawing.measures.get(measure, {}).get("merge")
+    merge = declaration.get("merge")
     if merge and "merged_from" in unit:
         other = drawing.tape.value(quantity)
-        if _can_merge(value, other, merge, quantity):
+        share = Fraction(unit.get("shares", {}).get(DIVIDED_UNIT, 100), 100)
+        if share < 1:  # the same figure for both successors
+            other = min((quantity.low or Fraction(0)) + 2, quantity.high or Fraction(0))
+        if _can_merge(value + share * other, 1 + share, merge, quantity):
             values = dict(zip(unit["merged_from"], (value, other), strict=True))
     return [report_row(name, key, written(figure, quantity)) for name, figure in values.items()]
 
 
-def _can_merge(first: Fraction, second: Fraction, merge: str, quantity: Quantity) -> bool:
-    """Say whether two figures come to a value that their measure allows."""
-    if merge == "sum":
-        return quantity.range.contains(first + second)
-    if merge == "mean" and quantity.grain is not None:
-        return (first + second) / 2 % quantity.grain == 0
-    return True
+def _can_merge(total: Fraction, weight: Fraction, merge: str, quantity: Quantity) -> bool:
+    """Say whether figures of this weighted *total* come to a value that their measure allows."""
+    if merge not in ("sum", "mean"):
+        return True
+    merged = total if merge == "sum" else total / weight
+    return quantity.range.contains(merged) and merged % (quantity.grain or 1) == 0
 
 
 def _draw_tasks(drawing: Drawing, unit: str, period: str | None) -> Iterator[Row]:

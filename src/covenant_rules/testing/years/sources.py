@@ -55,6 +55,7 @@ def draw_measure(drawing: Drawing, wanted: Quantity) -> Evidence:
         name
         for name, quantity in drawing.quantities.items()
         if name in drawing.measures
+        and "juror" not in drawing.measures[name]
         and quantity.unit is wanted.unit
         and quantity.range.within(wanted.range)
         and wanted.names in ((), quantity.names)
@@ -140,6 +141,9 @@ def _draw_jury(drawing: Drawing, wanted: Quantity) -> Evidence:
     if drawing.uses("juries"):
         way = drawing.tape.of(("mean", "least", "greatest", "median", "mean_without_extremes"))
         marks.append(declare_measure(drawing, first.quantity))
+        if drawing.tape.chance(2):  # cross-scoring by the first unit, and a juror from outside
+            drawing.measures[str(marks[1])]["juror"] = "unit-1"
+            drawing.measures[str(marks[2])]["juror"] = True
     if way in ("least", "greatest"):
         return Evidence({way: marks}, first.quantity)
     return Evidence({way: marks}, evolve(first.quantity, decimals=None))
