@@ -1,7 +1,7 @@
 """The strategy for whole bloc-years draws every key of the files, and only years that load."""
 
 import pytest
-from hypothesis import HealthCheck, given, settings
+from hypothesis import HealthCheck, Phase, given, settings
 from tests.support.years import year_of
 
 import covenant_rules as cr
@@ -76,7 +76,7 @@ def test_every_mark_of_a_report_is_drawn_for_the_year_and_for_a_period(years):
         assert {(mark, False), (mark, True)} <= marks
 
 
-@settings(max_examples=15, derandomize=True, deadline=None, suppress_health_check=list(HealthCheck))
+@settings(max_examples=15, phases=[Phase.generate], derandomize=True, deadline=None, suppress_health_check=list(HealthCheck))
 @given(bloc_years(units=3, complete=False, without=["awards"]))
 def test_a_year_is_as_it_was_asked_for(year):
     bloc = year.load()

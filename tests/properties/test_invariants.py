@@ -1,7 +1,7 @@
 """The seven invariants on the shared strategy; `tests.properties.campaign` runs them at length."""
 
 import pytest
-from hypothesis import HealthCheck, given, settings
+from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 from tests.properties import campaign, invariants
 from tests.properties.effort import examples
@@ -11,7 +11,8 @@ from covenant_rules.testing import bloc_years
 from covenant_rules.testing.years.strategy import seeded_tape
 
 pytestmark = pytest.mark.slow
-SEEDED = settings(max_examples=examples(400), derandomize=True, deadline=None, suppress_health_check=list(HealthCheck))
+# Shrinking a whole year takes minutes, and the years are small already.
+SEEDED = settings(phases=[Phase.generate], max_examples=examples(400), derandomize=True, deadline=None, suppress_health_check=list(HealthCheck))
 TAPES = st.integers(0, 10_000).map(seeded_tape)
 
 

@@ -195,8 +195,10 @@ def _draw_criterion(drawing: Drawing, name: str, around: Sequence[str]) -> Docum
     criterion["points"] = points
     criterion |= drawing.optional(8, owner=["Văn phòng"])
     if tape.chance(6):
-        floors = drawing.optional(2, floors=[{"target": tape.number(0, 5)}])
-        return criterion | {"registered": {"unfilled": tape.of(drawing.treatments), **floors}}
+        slot = drawing.optional(2, floors=[{"target": tape.number(0, 5)}])
+        if drawing.uses("shorthand", 3):
+            slot["bounded"] = True
+        return criterion | {"registered": {"unfilled": tape.of(drawing.treatments), **slot}}
     if drawing.uses("shorthand", 5):
         step = tape.of((Fraction(1), Fraction(1, 2), Fraction(1, 4)))
         drawing.quantities[name] = Quantity(Unit.POINTS, 0, points, None, step=step)

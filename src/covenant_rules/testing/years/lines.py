@@ -18,6 +18,7 @@ from covenant_rules.testing.years.year import Document
 
 COMBINATIONS = ("sum", "mean", "best_of")
 EFFECTS = ("award", "bonus", "penalty", "veto")
+BOUNDED_RULES = ("core.target_met", "core.achievement", "core.declining")
 WEIGHTS = (1, 2, Fraction(1, 2))
 VALIDITIES = (
     {"from": "2026-01-01", "to": "2026-06-30"},
@@ -59,6 +60,13 @@ def draw_scoring(drawing: Drawing, name: str, points: Fraction, *, dated: bool) 
         lines[line.get("id", f"{name}/{number}")] = line
     _add_gates(drawing, lines)
     return scoring | {"combine": combine, "lines": list(lines.values())}
+
+
+def draw_bounded_scoring(drawing: Drawing, name: str) -> Document:
+    """Return a filling of the slot *name* that gives from nothing to the standard points."""
+    rule = drawing.registry[drawing.tape.of(BOUNDED_RULES)]
+    scoring = {"rule": rule.id, "when_invalid": drawing.tape.of(drawing.treatments)}
+    return scoring | _draw_arguments(drawing, rule, name, "award")
 
 
 def draw_number(drawing: Drawing, quantity: Quantity, least: int = 0) -> str | Fraction:

@@ -49,6 +49,10 @@ class BlocYear:
     tasks: list[Row]
     registry: Registry = field(repr=False, eq=False)
 
+    def _repr_pretty_(self, printer: Any, _cycle: object) -> None:
+        """Keep the registry out of a failure report; Hypothesis would print every rule in it."""
+        printer.text(repr(self))
+
     @property
     def reports(self) -> list[Row]:
         """All reports as one long table, in which a task list appears as its weighted sums."""
