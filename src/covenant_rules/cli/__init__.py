@@ -5,6 +5,7 @@ Its packages are an extra, and each command is loaded when it is called.
 
 from __future__ import annotations
 
+import atexit
 import gc
 import os
 import sys
@@ -18,6 +19,7 @@ from covenant_rules.version import engine
 
 def main() -> int:
     """Run the command line and return its exit code."""
+    atexit.register(gc.freeze)  # nothing is gained by collecting every class before the exit
     gc.set_threshold(100_000)  # a command is short: looking for garbage takes a tenth of it
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, TextIOWrapper):  # others were put there by a program that knows why

@@ -32,6 +32,8 @@ class Direction(Enum):
     FALLING = -1
     UNKNOWN = None
 
+    __hash__ = object.__hash__  # every fold gathers directions in sets
+
     def __neg__(self) -> Direction:
         return self if self.value is None else Direction(-self.value)
 
@@ -115,6 +117,19 @@ def _apply(node: Apply, moves: list[Direction], limits: list[Interval]) -> Direc
             return _together(*(along(node.data, n, move, limits) for n, move in enumerate(moves)))
         case _:
             return UNKNOWN
+
+
+def direction_in_argument(node: Apply, number: int, limits: list[Interval]) -> Direction:
+    """Return how an operator moves when one argument rises; *limits* are those of all its arguments."""
+    if node.op is Op.ADD:
+        return RISING
+    return _apply(node, [RISING if n == number else STEADY for n in range(len(limits))], limits)
+
+
+def can_be_tried(limits: Mapping[Node, Interval]) -> bool:
+    """Say whether the symbols in *limits* have few enough values to try all of them together."""
+    opened = {node.name: node for node in limits if isinstance(node, Symbol)}
+    return _axes(dict.fromkeys(opened, UNKNOWN), opened, limits) is not None
 
 
 def _may_leave_truth(moves: list[Direction], limits: list[Interval]) -> bool:

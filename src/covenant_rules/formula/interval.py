@@ -76,6 +76,13 @@ class Interval:
 
     def __mul__(self, other: Interval) -> Interval:
         """Return the interval of all products; zero times an open end is zero."""
+        if not (self.low is None or self.high is None or other.low is None or other.high is None):
+            if (
+                self.low.numerator >= 0 and other.low.numerator >= 0
+            ):  # as most points and figures are
+                return Interval(self.low * other.low, self.high * other.high)
+            corners = [a * b for a in (self.low, self.high) for b in (other.low, other.high)]
+            return Interval(min(corners), max(corners))
         lows: list[End] = []
         highs: list[End] = []
         for mine, my_sign in ((self.low, -1), (self.high, 1)):

@@ -50,6 +50,11 @@ def range_of(root: Node, known: Mapping[str, Interval] = FrozenDict({})) -> Inte
     return ranges([root], known)[root]
 
 
+def range_of_operator(node: Apply, arguments: Sequence[Interval]) -> Interval:
+    """Return the range of one operator from those of its *arguments*."""
+    return _RULES[node.op](node, *arguments)
+
+
 def holds(condition: Interval) -> bool | None:
     """Say whether a condition holds, or None where its range leaves it open."""
     if condition.exact is not None:

@@ -188,6 +188,7 @@ class Calculation:
         results: the places of the formulas.
         nodes: the node at each place.
         arguments: the places of the arguments of each operator, by its own place.
+        choices: the places of the operators `when`.
     """
 
     start: Sequence[Pair | None]
@@ -196,6 +197,7 @@ class Calculation:
     results: Sequence[int]
     nodes: Sequence[Node]
     arguments: Mapping[int, Sequence[int]]
+    choices: frozenset[int]
 
     @classmethod
     def of(cls, roots: Sequence[Node], known: Mapping[Node, Fraction] = _NONE) -> Calculation:
@@ -225,6 +227,7 @@ class Calculation:
             [places[root] for root in roots],
             list(places),
             arguments,
+            frozenset(place for place, operator, _, _ in steps if operator is _EXACT[Op.WHEN]),
         )
 
     def __call__(self, values: Mapping[str, Fraction]) -> tuple[Fraction, ...]:
@@ -257,30 +260,34 @@ class Calculation:
             elif operator is rationals.multiply and rationals.ZERO in args:
                 numbers[place] = rationals.ZERO
 
-    def remaining(self, places: Iterable[int], numbers: Sequence[Pair | None]) -> dict[int, Node]:
-        """Return what remains of the formulas at open *places* after a `run`, by place."""
+    def open_under(
+        self, places: Iterable[int], numbers: Sequence[Pair | None]
+    ) -> list[tuple[int, Sequence[int]]]:
+        """Return the open nodes that bear on *places* after a `run`, in working order, with their arguments.
+
+        Of a choice that is made only its branch is an argument.
+        """
         needed: dict[int, Sequence[int]] = {}
         waiting = list(places)
         while waiting:
             place = waiting.pop()
-            if place not in needed:
-                needed[place] = self._deciding(place, numbers)
-                waiting += [arg for arg in needed[place] if numbers[arg] is None]
+            if numbers[place] is None and place not in needed:
+                args = self.arguments.get(place, ())
+                if place in self.choices and numbers[args[0]]:
+                    args = [args[2] if numbers[args[0]] == _FALSE else args[1]]
+                needed[place] = args
+                waiting += args
+        return sorted(needed.items())
+
+    def remaining(self, places: Iterable[int], numbers: Sequence[Pair | None]) -> dict[int, Node]:
+        """Return what remains of the formulas at open *places* after a `run`, by place."""
         formulas: dict[int, Node] = {}
-        for place in sorted(needed):
+        for place, args in self.open_under(places, numbers):
             node = self.nodes[place]
             if isinstance(node, Apply):
-                node = _rebuilt(node, [numbers[arg] or formulas[arg] for arg in needed[place]])
+                node = _rebuilt(node, [numbers[arg] or formulas[arg] for arg in args])
             formulas[place] = node
         return formulas
-
-    def _deciding(self, place: int, numbers: Sequence[Pair | None]) -> Sequence[int]:
-        """Return the places of the arguments that matter: of a choice that is made, its branch alone."""
-        node = self.nodes[place]
-        args = self.arguments.get(place, ())
-        if isinstance(node, Apply) and node.op is Op.WHEN and numbers[args[0]]:
-            return [args[2] if numbers[args[0]] == _FALSE else args[1]]
-        return args
 
 
 def _rebuilt(node: Apply, args: list[Pair | Node]) -> Node:

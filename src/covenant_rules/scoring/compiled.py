@@ -53,6 +53,7 @@ class Compiled:
             ],
             "bonus": [formula.sheet.bonus],
             "penalty": [formula.sheet.penalty],
+            "terms": self._terms(),
         }
         for section, ids in self.node_ids.items():
             parts = [formula.nodes[node] for node in ids]
@@ -71,9 +72,8 @@ class Compiled:
         """The points of every line."""
         return Formulas(self.formula.lines.values())
 
-    @cached_property
-    def terms(self) -> Formulas:
-        """The total of every period, quarter and half-year, rounded as that of the year is."""
+    def _terms(self) -> list[tree.Node]:
+        """Return the total of every period, quarter and half-year, rounded as that of the year is."""
         rounding = self.covenant.rounding
         totals = []
         for term in terms_of(self.covenant).values():
@@ -84,7 +84,7 @@ class Compiled:
             if rounding.at is Stage.TOTAL:
                 total = tree.rounded(total, rounding.decimals, rounding.mode)
             totals.append(total)
-        return Formulas(totals)
+        return totals
 
     @cached_property
     def required_lines(self) -> tuple[str, ...]:

@@ -3,25 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from fractions import Fraction
-from functools import lru_cache
 
 from covenant_rules.formula.direction import tight_ranges
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.rationals import Pair
-from covenant_rules.formula.tree import Calculation, Node, Symbol
-from covenant_rules.scoring.evidence import UnitEvidence
+from covenant_rules.formula.open_ranges import OpenRanges, point
+from covenant_rules.formula.rationals import ONE, ZERO, Pair
+from covenant_rules.formula.tree import Calculation, Node
+from covenant_rules.scoring.evidence import ON, UnitEvidence
+from covenant_rules.scoring.participation import Participation
 from covenant_rules.sheet.bloc import FACTS
-from covenant_rules.sheet.switches import role_of
+from covenant_rules.sheet.switches import Role, role_of
 from covenant_rules.text.semantics import undone
 
-MAX_SHARED_POINTS = 2**14
-
-
-@lru_cache(MAX_SHARED_POINTS)
-def _point(pair: Pair) -> Interval:
-    """Return a number as an interval; the same few points occur on thousands of cards."""
-    return Interval.point(Fraction(*pair))
+MAX_STARTS = 128
 
 
 class Formulas:
@@ -31,19 +25,34 @@ class Formulas:
         self.roots = tuple(roots)
         self.calculation = Calculation.of(self.roots)
         self.cuts_branches = not undone("ranges-ignore-what-does-not-apply")
-        self.symbols = [node for node in self.calculation.nodes if isinstance(node, Symbol)]
+        self.open_ranges = OpenRanges(self.calculation)
+        self.starts: dict[Participation, list[Pair | None]] = {}
+        self.of_participation = []
         self.measures = []
         self.switches = []
         for place, name in self.calculation.symbols:
             role, key = role_of(name)
             if role is None and name.partition("@")[0] not in FACTS:
                 self.measures.append((place, name))
+            elif role in (Role.APPLIES, Role.IN_FORCE):
+                self.of_participation.append((place, role, key))
             else:
                 self.switches.append((place, name, role, key))
 
+    def _start(self, evidence: UnitEvidence) -> Sequence[Pair | None]:
+        """Return the numbers that are the same for all units that take part alike."""
+        start = self.starts.get(evidence.participation)
+        if start is None:
+            start = list(self.calculation.start)
+            for place, role, key in self.of_participation:
+                start[place] = ONE if evidence.of_symbol(role, key) == ON else ZERO
+            if len(self.starts) < MAX_STARTS:
+                self.starts[evidence.participation] = start
+        return start
+
     def compute(self, evidence: UnitEvidence) -> tuple[list[Pair | None], dict[str, Interval]]:
         """Return the number of every node, None where it is open, and what narrows the open symbols."""
-        numbers = list(self.calculation.start)
+        numbers = list(self._start(evidence))
         figures = evidence.figures
         has_gaps = False
         for place, name in self.measures:
@@ -83,28 +92,15 @@ class Evaluation:
         self._computed = None
         results = self._results[roots]
         if None not in results:
-            return list(map(_point, results))
+            return list(map(point, results))
         numbers, narrowed = computed or self.formulas.compute(self.evidence)
         calculation = self.formulas.calculation
         places = calculation.results[roots]
         if self.formulas.cuts_branches:
-            return _ranges(calculation, places, numbers, narrowed)
-        known = {name: _point(numbers[at]) for at, name in calculation.symbols if numbers[at]}
+            return self.formulas.open_ranges.at(places, numbers, narrowed)
+        known = {name: point(numbers[at]) for at, name in calculation.symbols if numbers[at]}
         ranges = tight_ranges(self.formulas.roots[roots], known | narrowed)
         return [ranges[root] for root in self.formulas.roots[roots]]
-
-
-def _ranges(
-    calculation: Calculation,
-    places: Sequence[int],
-    numbers: Sequence[Pair | None],
-    narrowed: Mapping[str, Interval],
-) -> list[Interval]:
-    """Return the value at each of *places*, or the range of the formula that remains there."""
-    open_places = [place for place in places if numbers[place] is None]
-    remaining = calculation.remaining(open_places, numbers)
-    ranges = tight_ranges([remaining[place] for place in open_places], narrowed)
-    return [_point(numbers[at]) if numbers[at] else ranges[remaining[at]] for at in places]
 
 
 def values_of(
@@ -116,4 +112,5 @@ def values_of(
         if name in known and (exact := known[name].exact) is not None:
             numbers[place] = exact.as_integer_ratio()
     calculation.run(numbers, has_gaps=True)
-    return dict(zip(roots, _ranges(calculation, calculation.results, numbers, known), strict=True))
+    values = OpenRanges(calculation).at(calculation.results, numbers, known)
+    return dict(zip(roots, values, strict=True))

@@ -134,6 +134,9 @@ class Scorecard(_LazyDetails):
     @property
     def stated(self) -> tuple[str, ...]:
         """The contents and criteria whose points were stated, not derived."""
+        details = getattr(self, "_details", None)
+        if details is not None and not details.evidence.report.stated:
+            return ()  # without working out every criterion
         scores = {**self.contents, **self.criteria}
         return tuple(node for node, score in scores.items() if score.stated)
 
@@ -283,7 +286,7 @@ class _Details:
     def periods(self) -> Mapping[str, Interval | None]:
         participation = self.evidence.participation
         assessed = set() if participation.lacks_post else set(participation.counting)
-        totals = Evaluation(self.compiled.terms, self.evidence).values()
+        totals = self.values("terms")
         terms = zip(terms_of(self.compiled.covenant).items(), totals, strict=True)
         return FrozenDict(
             {

@@ -171,6 +171,12 @@ def whole(
     )
 
 
+def award_of(covenant: Covenant, items: Sequence[Item], combine: Combine) -> Node:
+    """Return what the award lines among *items* give together in one period."""
+    builder = _Builder(covenant, frozenset(), {}, None, frozenset(), usual_slots=True)
+    return builder.award([item for item in items if item.effect is Effect.AWARD], combine)
+
+
 def _counts(covenant: Covenant, period: Period) -> Node:
     """Return the condition that a period counts: the unit was there, and has something to be assessed in."""
     applies = switch(Role.APPLIES, period.mark)
@@ -301,8 +307,7 @@ class _Builder:
             effect: [item for item in criterion.items if item.effect is effect] for effect in Effect
         }
         awards = by_effect[Effect.AWARD]
-        given = [self._item(item, self._line) for item in awards]
-        award = grouped(given, awards, criterion.combine, self._on)
+        award = self.award(awards, criterion.combine)
         gated = partial(self._gated, met=award, criterion=criterion)
         penalty = tree.add(*(self._item(item, gated) for item in by_effect[Effect.PENALTY]))
         # "Fully met" looks at what is left of the standard after the penalties that count.
@@ -317,6 +322,11 @@ class _Builder:
         parts = self._rounded(key, self._limited(key, parts, criterion.limits), Stage.CRITERION)
         in_force = tree.any_of(*(self._on(item) for item in awards)) if awards else ONE
         return self._settled(criterion, parts, in_force)
+
+    def award(self, awards: Sequence[Item], combine: Combine) -> Node:
+        """Return the points of the award lines of one criterion."""
+        given = [self._item(item, self._line) for item in awards]
+        return grouped(given, awards, combine, self._on)
 
     def _signed_lines(self, criterion: Criterion) -> Node:
         """Return the sum of the lines of a criterion, penalties subtracted, before they are combined."""

@@ -19,14 +19,15 @@ from covenant_rules.files.covenant.shapes import (
 from covenant_rules.files.documents.problems import Document, PathKey, Problems
 from covenant_rules.files.documents.values import Plain, Scalar
 from covenant_rules.files.tabular.plausibility import held_as_fractions
-from covenant_rules.formula.direction import tight_ranges
+from covenant_rules.formula.direction import tight_range
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Unit
+from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.tree import Symbol, symbols
 from covenant_rules.scoring.evidence import WHOLE_SHARE
-from covenant_rules.scoring.whole import whole
+from covenant_rules.scoring.whole import award_of
 from covenant_rules.sheet.bloc import Filling, Registration
-from covenant_rules.sheet.covenant import Content, Covenant, Criterion, Line, Stage
+from covenant_rules.sheet.covenant import Covenant, Criterion, Effect, Line
 from covenant_rules.sheet.roster import Roster
 from covenant_rules.sheet.switches import Role, role_of
 from covenant_rules.text.frozen import FrozenDict
@@ -214,25 +215,16 @@ def _slots(
 @once_per_value
 def _is_bounded(covenant: Covenant, slot: Criterion, filling: Filling) -> bool:
     """Return whether a filling keeps to the range that is shown while the slot is empty."""
-    criterion = Criterion(slot.id, slot.title, slot.points, filling.items, filling.combine)
-    at = Stage.LINE if covenant.rounding.at is Stage.LINE else Stage.TOTAL
-    alone = Covenant(
-        covenant.id,
-        covenant.edition,
-        covenant.title,
-        (Content("", slot.title, slot.points, (criterion,)),),
-        evolve(covenant.rounding, at=at),
-        evolve(covenant.ranking, tie_breakers=()),
-    )
-    formula = whole(alone)
-    parts = formula.nodes[slot.id]
-    ranges = tight_ranges([parts.award, parts.bonus, parts.penalty], {})
-    return (
-        not formula.vetoes
-        and ranges[parts.award].within(Interval.of(0, slot.points))
-        and (slot.limits.bonus is not None or ranges[parts.bonus].high == 0)
-        and (slot.limits.penalty is not None or ranges[parts.penalty].high == 0)
-    )
+    effects = {item.effect for item in filling.items}
+    if (
+        Effect.VETO in effects
+        or (Effect.BONUS in effects and slot.limits.bonus is None)
+        or (Effect.PENALTY in effects and slot.limits.penalty is None)
+    ):
+        return False
+    award = award_of(covenant, filling.items, filling.combine)
+    allowed = Interval.of(0, slot.points)
+    return range_of(award).within(allowed) or tight_range(award, {}).within(allowed)
 
 
 def _profile(

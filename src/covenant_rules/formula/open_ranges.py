@@ -1,0 +1,126 @@
+"""The ranges of what a calculation leaves open, remembered from one unit to the next.
+
+A month that nobody has reported yet has the same range for every unit. So the rules of `ranges` and
+`direction` are applied to a node only for arguments that it has not had before.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from fractions import Fraction
+from functools import lru_cache
+
+from covenant_rules.formula.direction import (
+    FALLING,
+    RISING,
+    UNKNOWN,
+    can_be_tried,
+    direction_in_argument,
+    tight_ranges,
+)
+from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.ranges import range_of_operator
+from covenant_rules.formula.rationals import Pair
+from covenant_rules.formula.tree import Apply, Calculation, Op, Symbol
+
+MAX_SHARED_POINTS = 2**14
+MAX_REMEMBERED = 2**15
+
+
+@lru_cache(MAX_SHARED_POINTS)
+def point(pair: Pair) -> Interval:
+    """Return a number as an interval; the same few points occur on thousands of cards."""
+    return Interval.point(Fraction(*pair))
+
+
+class _Open:
+    """The range of an open node, and as bits the symbols with which it may rise and may fall."""
+
+    __slots__ = ("falls", "range", "rises")
+
+    def __init__(self, limits: Interval, rises: int, falls: int) -> None:
+        self.range = limits
+        self.rises = rises
+        self.falls = falls
+
+
+class OpenRanges:
+    """Gives what `tight_ranges` gives for the formulas that remain of one calculation."""
+
+    def __init__(self, calculation: Calculation) -> None:
+        self.calculation = calculation
+        self.remembered: dict[tuple[object, ...], _Open] = {}
+
+    def at(
+        self,
+        places: Sequence[int],
+        numbers: Sequence[Pair | None],
+        narrowed: Mapping[str, Interval],
+    ) -> list[Interval]:
+        """Return the value or the range at each of *places*, after a run that left *numbers*."""
+        open_places = [place for place in places if numbers[place] is None]
+        states = self._states(open_places, numbers, narrowed)
+        ranges = {place: states[place].range for place in open_places}
+        loose = [place for place in ranges if self._may_be_narrower(states[place], states)]
+        if loose:
+            remaining = self.calculation.remaining(loose, numbers)
+            tight = tight_ranges([remaining[place] for place in loose], narrowed)
+            ranges |= {place: tight[remaining[place]] for place in loose}
+        return [ranges.get(place) or point(numbers[place]) for place in places]
+
+    def _states(
+        self,
+        places: Sequence[int],
+        numbers: Sequence[Pair | None],
+        narrowed: Mapping[str, Interval],
+    ) -> dict[int, _Open]:
+        remembered = self.remembered
+        if len(remembered) > MAX_REMEMBERED:
+            remembered.clear()
+        nodes = self.calculation.nodes
+        states: dict[int, _Open] = {}
+        for place, deciding in self.calculation.open_under(places, numbers):
+            node = nodes[place]
+            if isinstance(node, Apply):
+                args = [numbers[arg] or states[arg] for arg in deciding]
+                key: tuple[object, ...] = (place, *args)
+                states[place] = remembered.get(key) or remembered.setdefault(
+                    key, _apply(node, args)
+                )
+            elif isinstance(node, Symbol):
+                limits = narrowed.get(node.name)
+                key = (place, limits)
+                states[place] = remembered.get(key) or remembered.setdefault(
+                    key, _Open(limits or node.quantity.range, 1 << place, 0)
+                )
+        return states
+
+    def _may_be_narrower(self, state: _Open, states: Mapping[int, _Open]) -> bool:
+        """Return whether a node both rises and falls with some symbols, which have few enough values to try."""
+        turning = state.rises & state.falls
+        if not turning or state.range.exact is not None:
+            return False
+        limits = {}
+        while turning:
+            place = turning.bit_length() - 1
+            turning -= 1 << place
+            limits[self.calculation.nodes[place]] = states[place].range
+        return can_be_tried(limits)
+
+
+def _apply(node: Apply, args: Sequence[Pair | _Open]) -> _Open:
+    if node.op is Op.WHEN and len(args) == 1 and isinstance(args[0], _Open):
+        return args[0]  # the branch that was chosen
+    limits = [arg.range if isinstance(arg, _Open) else point(arg) for arg in args]
+    rises = 0
+    falls = 0
+    for number, arg in enumerate(args):
+        if isinstance(arg, _Open):
+            direction = direction_in_argument(node, number, limits)
+            if direction in (RISING, UNKNOWN):
+                rises |= arg.rises
+                falls |= arg.falls
+            if direction in (FALLING, UNKNOWN):
+                rises |= arg.falls
+                falls |= arg.rises
+    return _Open(range_of_operator(node, limits), rises, falls)

@@ -1,0 +1,26 @@
+"""The ranges that scoring remembers between units are those that the plain folds give for each unit alone."""
+
+import pytest
+
+from covenant_rules.formula.direction import tight_ranges
+from covenant_rules.formula.ranges import ranges
+from covenant_rules.scoring.compiled import compile_covenant
+from covenant_rules.scoring.evaluation import Evaluation
+from covenant_rules.scoring.evidence import evidence_of, known_values
+from tests.support.years import year_of
+
+
+@pytest.mark.parametrize("seed", range(20))
+def test_every_number_of_a_card_equals_the_reference(seed):
+    bloc = year_of(seed, complete=False).load()
+    every = evidence_of(bloc, "final")
+    for evidence in map(every.of, every.registrations):
+        compiled = compile_covenant(evidence.covenant, frozenset(evidence.report.stated))
+        formulas, _ = compiled.points
+        known = known_values(evidence.covenant, compiled.symbols, evidence)
+        outer = ranges(formulas.roots, known)
+        places = formulas.calculation.results
+        remaining = formulas.calculation.remaining(places, formulas.compute(evidence)[0])
+        tight = tight_ranges([remaining[place] for place in places if place in remaining], known)
+        for root, place, value in zip(formulas.roots, places, Evaluation(formulas, evidence).values(), strict=True):
+            assert value == (tight[remaining[place]] if place in remaining else outer[root])
