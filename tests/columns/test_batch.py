@@ -18,7 +18,7 @@ import pytest
 import covenant_rules as cr
 from covenant_rules.cli import run
 from covenant_rules.columns import tables
-from covenant_rules.columns.tables import FileError
+from covenant_rules.columns.sources import FileError
 from covenant_rules.sheet.bloc import Bloc, Registration, Report
 from covenant_rules.text.diagnostics import ReportError
 from covenant_rules.text.language import Text
@@ -186,7 +186,7 @@ def spoilt(made, every=100):
     """Return reports as text of which one in *every* has a wrong cell, and what is wrong where."""
     table = evidence(made)
     columns = {name: table.column(name).cast(pa.string()).to_pylist() for name in table.column_names}
-    faults = (("rate", "100.5", "E156"), ("rate", "12.34", "E157"), ("late", "hai", "E151"), ("late", "1,5", "E153"), ("solved", "2.000", "E160"))
+    faults = (("rate", "100.5", "E156"), ("rate", "12.34", "E157"), ("late", "hai", "E151"), ("late", "1,5", "E157"), ("solved", "2.000", "E160"))
     told = []
     for n, row in enumerate(range(50, len(made), every)):
         column, value, code = faults[n % len(faults)]
@@ -258,14 +258,14 @@ def test_strict_leaves_nothing(covenant, tmp_path):
 
 @pytest.mark.parametrize("long", [False, True])
 def test_one_stage_of_a_file_is_scored(covenant, tmp_path, long):
-    """With several stages one must be named, one that the file has; only its rows are scored."""
-    head, rows = ("unit,stage,measure,value", "a,self,rate,9\na,final,rate,18\n") if long else ("unit,stage,rate", "a,self,9\na,final,18\n")
+    """With several stages and none `final`, one must be named, one that the file has; only its rows are scored."""
+    head, rows = ("unit,stage,measure,value", "a,self,rate,9\na,second,rate,18\n") if long else ("unit,stage,rate", "a,self,9\na,second,18\n")
     (tmp_path / "in.csv").write_text(f"{head}\n{rows}", encoding="utf-8")
     for stage, code in ((None, "E540"), ("half", "E541")):
         with pytest.raises(ReportError) as caught:
             cr.batch(covenant, tmp_path / "in.csv", tmp_path / "out.csv", stage=stage)
         assert [found.code for found in caught.value.diagnostics] == [code]
-    cr.batch(covenant, tmp_path / "in.csv", tmp_path / "out.csv", stage="final")
+    cr.batch(covenant, tmp_path / "in.csv", tmp_path / "out.csv", stage="Second")
     # By hand: 20 x 18/90 = 4, and the second content is not reported: 0 to 10, less up to 25 for cases.
     assert [(row["unit"], row["low"], row["high"]) for row in rows_of(tmp_path / "out.csv").values()] == [("a", -21, 14)]
 
@@ -294,7 +294,7 @@ def test_what_a_bloc_compares_is_found_in_one_more_reading(tmp_path):
 
 @pytest.mark.parametrize(
     ("source", "target", "code"),
-    [("none.parquet", "o.csv", "E101"), ("in.xlsx", "o.csv", "E805"), ("in.csv", "o.xlsx", "E805"), ("bad.parquet", "o.csv", "E806"),
+    [("none.parquet", "o.csv", "E101"), ("in.xlsx", "o.csv", "E101"), ("in.csv", "o.xlsx", "E805"), ("bad.parquet", "o.csv", "E806"),
      ("in.csv", "in.csv", "E808"), ("in.csv", "nowhere/o.csv", "E560"), ("in.csv", "folder.csv", "E560")],
 )  # fmt: skip
 def test_files_that_cannot_be_used_are_named(covenant, tmp_path, source, target, code):

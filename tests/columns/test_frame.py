@@ -19,9 +19,10 @@ import covenant_rules as cr
 from covenant_rules.columns.cells import read_cells
 from covenant_rules.columns.names import Kind, Word
 from covenant_rules.columns.results import exact_column
+from covenant_rules.files.documents.in_memory import Given
 from covenant_rules.files.loader import load, take_reports
-from covenant_rules.files.tabular.cells import plain_value
-from covenant_rules.files.tabular.frame_reader import from_arrow
+from covenant_rules.files.reports.readers import read_reports
+from covenant_rules.files.tabular.values import parse_value
 from covenant_rules.formula.quantity import SWITCH, Quantity
 from covenant_rules.sheet.bloc import Registration
 from covenant_rules.text.diagnostics import NumberError, ReportError
@@ -66,7 +67,7 @@ def test_a_frame_refuses_what_a_report_is_refused_for(bloc):
     long = long_of(wide)
     units = long.column("unit").to_pylist()
     problems = []
-    take_reports(evolve(bloc, reports=()), from_arrow(long), problems)
+    take_reports(evolve(bloc, reports=()), read_reports(Given("frame", long), bloc, problems, {}), problems)
     wanted = {(found.code, units[found.span.line - 1]) for found in problems if found.code[0] == "E"}
     by_row = wide.column("unit").to_pylist()
     assert {(one.found.code, by_row[one.row - 1]) for one in cr.score(bloc, wide).bad} == wanted
@@ -197,7 +198,7 @@ def test_a_part_above_its_whole_is_refused(covenant):
 @pytest.mark.parametrize(
     ("columns", "codes"),
     [
-        ({"units": ["a"]}, ["E501", "E513"]),
+        ({"units": ["a"]}, ["E501"]),
         ({"unit": ["a"], "rat": [1]}, ["E513"]),
         ({"unit": ["a"], "waiver:2.1": [True]}, ["E516"]),
         ({"unit": ["a"], "not_applicable:1.1": [True]}, ["E518"]),
@@ -209,7 +210,7 @@ def test_a_part_above_its_whole_is_refused(covenant):
         ({"unit": ["a"], "measure": ["rate"]}, ["E501"]),
         ({"unit": ["a"], "measure": ["rate"], "value": [1], "x": [1]}, ["E503"]),
         ({"unit": ["a"], "rate": [object()]}, ["E801"]),
-        ({"unit": ["a", "b"], "stage": ["self", "final"], "rate": [1, 2]}, ["E540"]),
+        ({"unit": ["a", "b"], "stage": ["self", "second"], "rate": [1, 2]}, ["E540"]),
     ],
 )
 def test_a_column_that_means_nothing_is_named(covenant, columns, codes):
@@ -219,12 +220,12 @@ def test_a_column_that_means_nothing_is_named(covenant, columns, codes):
     assert sorted(found.code for found in caught.value.diagnostics) == codes
 
 
-def test_rows_without_unit_or_bloc_and_strangers_are_refused(covenant):
-    """A row that belongs to nobody, or to a unit that did not register or was merged, is told."""
+def test_rows_without_unit_and_strangers_are_refused(covenant):
+    """A row that belongs to nobody, or to a unit that did not register, is told; a former unit may report."""
     signed = (Registration("a", Text.same("A")), Registration("b", Text.same("B"), merged_from=("old",)))
     frame = {"unit": ["a", None, "zz", "old", "b"], "bloc": ["x", "x", "x", "x", ""], "rate": [1] * 5}
     scores = cr.score(covenant, frame, registrations=signed)
-    assert [(one.row, one.found.code) for one in scores.bad] == [(2, "E803"), (3, "E510"), (4, "E804"), (5, "E803")]
+    assert [(one.row, one.found.code) for one in scores.bad] == [(2, "E803"), (3, "E510")]
 
 
 def test_a_registered_unit_has_one_row(covenant):
@@ -272,13 +273,12 @@ def test_aggregates_are_those_of_the_own_bloc(tmp_path):
     assert (open_end["a"]["low"], open_end["a"]["high"], open_end["d"]["total"]) == (2, 20, 20)
 
 
-@pytest.mark.parametrize("aggregate", ["median", "rank_highest_first"])
-def test_what_needs_a_whole_bloc_at_once_is_refused(tmp_path, aggregate):
-    """A table is read in parts, so neither the middle value of a bloc nor a rank in it is computed."""
+@pytest.mark.parametrize(("aggregate", "totals"), [("median", ["4", "4", "4", "20"]), ("rank_highest_first", ["0.67", "0.44", "0.22", "0.22"])])
+def test_median_and_rank_are_those_of_the_own_bloc(tmp_path, aggregate, totals):
+    """The points are 20/90 of the median, 18 and 90, or of the ranks 3, 2, 1 and 1."""
     text = SHEET.replace("from: {actual: rate}", f"from: {{actual: {{bloc: {aggregate}, of: rate}}}}")
-    with pytest.raises(ReportError) as caught:
-        cr.score(sheet(tmp_path, text), {"unit": ["a"], "rate": [9], "solved": [0], "received": [1], "late": [0]})
-    assert [found.code for found in caught.value.diagnostics] == ["E807"]
+    frame = {"unit": list("abcd"), "bloc": list("xxxy"), "rate": [9, 18, 81, 90], "solved": [0] * 4, "received": [1] * 4, "late": [0] * 4}
+    assert cr.score(sheet(tmp_path, text), frame).table["total"].to_list() == list(map(Decimal, totals))
 
 
 # Cells
@@ -310,9 +310,9 @@ COLUMNS = st.one_of(
 
 def read(column, quantity, kind=Kind.MEASURE):
     """Return the numbers of a column, None where there is none, and the codes of refused cells by row."""
-    cells = read_cells(pl.DataFrame({"m": column}), {"m": Word(kind, "m", quantity)})
+    cells = read_cells(pl.DataFrame({"m": column}), {"m": Word(kind, "m", quantity)}, lambda: None)
     found = [None if top is None else Fraction(top, cells.scales["m"]) for top in cells.numbers["m"]]
-    return found, {row: why.code for row, _, why in cells.wrong}
+    return found, {row: why.code for row, _, why in cells.wrong if why.code[0] == "E"}
 
 
 @pytest.mark.slow
@@ -329,12 +329,12 @@ def test_a_column_is_read_as_its_cells_are(column, quantity, start):
             continue
         shortest = float(str(np.float32(cell))) if column.type == pa.float32() else cell
         try:
-            accepted = quantity.accept(plain_value(shortest, quantity))
+            accepted = parse_value(shortest, quantity)
         except NumberError as error:
             assert (numbers[row], wrong[row]) == (None, error.diagnostics[0].code)
             continue
         if 10**finest % accepted.denominator:
-            assert (numbers[row], wrong[row]) == (None, "E157")
+            assert (numbers[row], wrong[row]) == (None, "E773")
         elif abs(accepted) * 10**finest < 2**63 or numbers[row] is not None:
             assert (numbers[row], wrong.get(row)) == (accepted, None)
         else:  # a table holds whole numbers of 64 bits

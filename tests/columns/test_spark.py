@@ -14,8 +14,7 @@ import pyarrow as pa
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.columns import spark
-from covenant_rules.columns.batch import score_frame
+from covenant_rules import spark
 from covenant_rules.rules.registry import Registry
 from covenant_rules.sheet.bloc import Registration
 from covenant_rules.text.diagnostics import ReportError
@@ -132,7 +131,7 @@ def test_spark_gives_what_one_machine_gives(session, tmp_path, ranking, source, 
     """Points, statuses, ranks and what is compared in a bloc are the same, in the same columns and types."""
     covenant = covenant_of(tmp_path, ranking, "pending", source)
     table = evidence(gaps=True) if blocs else evidence(60).drop_columns(["bloc"])
-    same(spark.score(session.createDataFrame(table), covenant), score_frame(covenant, table))
+    same(spark.score(session.createDataFrame(table), covenant), cr.score(covenant, table))
 
 
 def test_refused_cells_stop_the_job_or_are_told(session, tmp_path):
@@ -147,7 +146,7 @@ def test_refused_cells_stop_the_job_or_are_told(session, tmp_path):
     frame = session.createDataFrame(table)
     with pytest.raises(Exception, match="E156"):
         spark.score(frame, covenant).collect()
-    same(spark.score(frame, covenant, registrations=signed, strict=False), score_frame(covenant, table, registrations=signed))
+    same(spark.score(frame, covenant, registrations=signed, strict=False), cr.score(covenant, table, registrations=signed))
     told = spark.refused(frame, covenant, language="en", registrations=signed).toArrow()
     assert sorted(zip(*(told.column(name).to_pylist() for name in ("unit", "column", "code")), strict=True)) == [
         ("u3", "unit", "E511"), ("u7", "cases", "E156"),
@@ -166,7 +165,7 @@ def test_a_frame_that_cannot_be_scored_is_refused_before_anything_runs(session, 
 
 
 def test_importing_the_module_needs_no_spark():
-    """`import covenant_rules.columns.spark` loads no pyspark: only a frame of Spark does."""
-    program = "import sys, covenant_rules.columns.spark; print('pyspark' in sys.modules)"
+    """`import covenant_rules.spark` loads no pyspark: only a frame of Spark does."""
+    program = "import sys, covenant_rules.spark; print('pyspark' in sys.modules)"
     done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=True)
     assert done.stdout.strip() == "False"

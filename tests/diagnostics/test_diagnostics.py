@@ -60,7 +60,7 @@ ELSEWHERE = {
     "E560": "speaks of the file to write",
     "E561": "speaks of the file to write",
     **dict.fromkeys(
-        ("E801", "E802", "E804", "E805", "E806", "E807", "E808"),
+        ("W770", "W771", "W772", "E773", "E774", "E801", "E802", "E804", "E805", "E806", "E808"),
         "speaks of a data frame or a file of columns: made in the tests of columns",
     ),
     **dict.fromkeys(

@@ -26,6 +26,7 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
     strict: bool = False,
     bad: Path | None = None,
     stage: str | None = None,
+    period: str | None = None,
     registrations: Registrations = None,
     progress: Annotated[bool | None, Parameter(negative="--no-progress")] = None,
     lang: Lang = None,
@@ -50,6 +51,8 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
         The file of wrong rows; otherwise beside the scores, ending in .bad.csv.
     stage
         The stage to score, where the evidence has a column for it.
+    period
+        A part of the year to score alone: a period, q1 to q4, h1, h2, or FIRST..LAST.
     progress
         Show the progress although there is no terminal, or not although there is one.
     """
@@ -61,7 +64,7 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
     with Progress(console=screen, transient=screen.is_terminal, disable=not is_shown) as bar:
         task = bar.add_task(say("commands.step_score", language), total=None)
         done = batch(
-            bloc, in_, out, stage=stage, ledger=ledger, strict=strict, bad=bad, language=language,
+            bloc, in_, out, stage=stage, period=period, ledger=ledger, strict=strict, bad=bad, language=language,
             watch=lambda read, rows: bar.update(task, completed=read, total=rows),
         )  # fmt: skip
     if done.warnings:

@@ -1,15 +1,17 @@
 """Whole tables: a frame of evidence into a frame of scores, or a file of any size into a file.
 
-The scores of a file wait in a folder beside the result until the ranks of their blocs are known; only
-then the result is written, and it gets its name when it is whole. In memory are the rows at hand, and
-what ranks compare.
+A plain table, with ids in its header, is scored as columns. Any other goes the way of a folder's reports.
+The scores of a large file wait in a folder beside the result until the ranks of their blocs are known; the
+result gets its name when it is whole.
 """
 
 from __future__ import annotations
 
+import os
 import re
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from functools import cache
 from pathlib import Path
 from shutil import move
 from tempfile import TemporaryDirectory
@@ -17,19 +19,29 @@ from tempfile import TemporaryDirectory
 import polars as pl
 from attrs import evolve, frozen
 
+from covenant_rules.columns.by_unit import score_by_unit
 from covenant_rules.columns.cells import BadCell
-from covenant_rules.columns.progress import Watch
-from covenant_rules.columns.scorer import STATUS, Roll, Scorer
-from covenant_rules.columns.tables import (
+from covenant_rules.columns.layout import STATUS
+from covenant_rules.columns.names import NotPlainError
+from covenant_rules.columns.outcome import Outcome, Request
+from covenant_rules.columns.progress import Watch, as_watch
+from covenant_rules.columns.roll import roll_of
+from covenant_rules.columns.scorer import Scorer
+from covenant_rules.columns.sources import (
     ROW,
+    SMALL_CELLS,
     UNREADABLE,
     FileError,
+    Source,
     as_frame,
     kind_of,
     scan,
-    table_of,
 )
-from covenant_rules.files.tabular.cells import BLOC
+from covenant_rules.columns.tables import has_self_scores, table_of
+from covenant_rules.files.documents.in_memory import Given
+from covenant_rules.files.tabular.formats import SUFFIXES
+from covenant_rules.files.tabular.limits import MAX_CELLS
+from covenant_rules.scoring.periods import for_period
 from covenant_rules.sheet.bloc import Registration
 from covenant_rules.sheet.covenant import Covenant
 from covenant_rules.text.diagnostics import (
@@ -42,8 +54,13 @@ from covenant_rules.text.diagnostics import (
 from covenant_rules.text.language import LIVE, Language, word
 
 MOST_TOLD = 20
-# So that nobody who reads the scores alone misses a row.
-SETTLED = pl.col(STATUS).fill_null("refused")
+MAX_CELLS_HELD = 2**24  # of scores; further ones wait on the disk
+# Columns know only the ids of present units. Where a folder knows the name, its error is the real one.
+NAMES_IN_FOLDERS = frozenset({"E510", "E804"})
+AFTER_FORK = "E774"
+UNKNOWN_TARGET = "E802"
+# What is wrong with a figure is as wrong in a folder, so reading it again would save no row.
+WRONG_FIGURES = ("E151", "E153", "E154", "E155", "E156", "E157", "E158", "E159", "E521")
 
 
 @frozen(eq=False)
@@ -77,24 +94,97 @@ class ScoredFrame:
         return self.table.__arrow_c_stream__(requested_schema)
 
 
-def score_frame(
+def request_for(
     covenant: Covenant,
-    frame: object,
-    registrations: Sequence[Registration] = (),
+    registrations: Sequence[Registration],
     *,
-    stage: str | None = None,
-    lines: bool = False,
-) -> ScoredFrame:
+    stage: str | None,
+    period: str | None,
+    lines: bool,
+) -> Request:
+    """Return what is to be scored.
+
+    Raises:
+        CovenantError: this process was forked after a table was scored.
+    """
+    # The threads of polars do not survive a fork, and the child would wait for them for ever.
+    if _first_process() != os.getpid():
+        raise CovenantError(diagnostic(AFTER_FORK))
+    scored = covenant if period is None else for_period(covenant, period)
+    return Request(covenant, roll_of(scored, registrations), stage, lines)
+
+
+@cache
+def _first_process() -> int:
+    return os.getpid()
+
+
+def score_frame(request: Request, frame: object) -> ScoredFrame:
     """Score every row of *frame* and rank the units of each bloc; see `covenant_rules.score`."""
-    roll = Roll.of(covenant, registrations)
-    rows = as_frame(frame).with_row_index(ROW).lazy()
-    scorer = Scorer.of(roll, table_of(rows, {}, roll.known, stage), lines=lines)
-    scored = list(scorer.scored())
-    units = pl.concat([one.rows for one in scored])
-    units = pl.concat([units, scorer.ranked(units)], how="horizontal")
-    done = units.with_columns(SETTLED).select(scorer.written)
-    bad = tuple(cell for one in scored for cell in one.bad)
-    return ScoredFrame(done, bad, tuple(scorer.doubts()))
+    rows = as_frame(frame)
+    original = Given("frame", frame if isinstance(frame, list | tuple) else rows)
+    outcome = _score(request, Source.of(rows), original, as_watch(None), None)
+    return ScoredFrame(outcome.ranked().collect(), outcome.bad, outcome.warnings)
+
+
+def _score(
+    request: Request, source: Source, original: Path | Given, watch: Watch, folder: Path | None
+) -> Outcome:
+    """Score *source* as columns, or its *original* unit by unit where that reads more of it."""
+    try:
+        table = table_of(source, request.roll, request.stage)
+        outcome = _score_columns(Scorer(request, table), watch, folder)
+    except NotPlainError as refusal:
+        # A folder knows no column of targets, so it could not say which one is meant.
+        names_target = any(problem.code == UNKNOWN_TARGET for problem in refusal.problems)
+        if refusal.problems and (names_target or source.cells > MAX_CELLS):
+            raise ReportError(refusal.problems) from None
+        return score_by_unit(request, original)
+    may_be_saved = any(cell.found.code not in WRONG_FIGURES for cell in outcome.bad)
+    if source.cells > SMALL_CELLS or not (may_be_saved or has_self_scores(table)):
+        return outcome
+    try:
+        second = score_by_unit(request, original)
+    except ReportError as error:
+        refusals = {cell.found.code for cell in outcome.bad}
+        if refusals & (NAMES_IN_FOLDERS - {problem.code for problem in error.diagnostics}):
+            raise
+        return outcome
+    if not outcome.bad:
+        return evolve(outcome, warnings=second.warnings)
+    return second if len(second.bad) < len(outcome.bad) else outcome
+
+
+def _score_columns(scorer: Scorer, watch: Watch, folder: Path | None) -> Outcome:
+    table = scorer.table
+    total = len(table.rows) if isinstance(table.rows, pl.DataFrame) else table.source.count
+    parts = []
+    done = 0
+    for rows in scorer.scored():
+        done += len(rows)
+        if folder is None or done * rows.width <= MAX_CELLS_HELD:
+            parts.append(rows.lazy())
+        else:
+            path = folder / f"{len(parts)}.arrow"
+            rows.write_ipc(path)
+            parts.append(pl.scan_ipc(path, glob=False))
+        if done < total:
+            watch(done, total)
+    warnings = tuple(scorer.warnings())
+    return Outcome(pl.concat(parts), scorer.layout, table.has_blocs, tuple(scorer.bad), warnings)
+
+
+def _score_path(request: Request, path: Path, watch: Watch, folder: Path) -> Outcome:
+    try:
+        source = scan(path)
+    except NotPlainError:
+        return score_by_unit(request, path)
+    original: Path | Given = path
+    if (
+        path.suffix.lower() not in SUFFIXES and source.cells <= MAX_CELLS
+    ):  # a format that no folder has
+        original = Given(str(path), source.rows.lazy().drop(ROW).collect())
+    return _score(request, source, original, watch, folder)
 
 
 @frozen
@@ -108,22 +198,19 @@ class Batch:
     warnings: tuple[Diagnostic, ...] = ()
 
 
-def score_file(  # noqa: PLR0913  (each is a decision of the caller)
-    covenant: Covenant,
+def score_file(
+    request: Request,
     source: Path,
     target: Path,
-    registrations: Sequence[Registration] = (),
     *,
-    stage: str | None,
-    lines: bool,
     strict: bool,
     side: Path,
     language: Language,
     watch: Watch,
 ) -> Batch:
     """Score the file *source* into *target*, its refused cells into *side*; see `covenant_rules.batch`."""
-    kinds = [kind_of(path) for path in (source, target, side)]
-    roll = Roll.of(covenant, registrations)
+    target_kind = kind_of(target)
+    side_kind = kind_of(side)
     with _reading(source):
         for path, others in ((source, (target, side)), (side, (target,))):
             if path.resolve() in [one.resolve() for one in others]:
@@ -135,40 +222,23 @@ def score_file(  # noqa: PLR0913  (each is a decision of the caller)
                 why = word("files.is_folder" if path.is_dir() else "standings.device")
                 raise FileError(diagnostic("E560", file=path, reason=why))
         state = _state(source)
-        rows, torn, above = scan(source)
-        table = table_of(rows, torn, roll.known, stage)
-        table = evolve(table, file=str(source), above=above)
-        scorer = Scorer.of(roll, table, lines=lines)
-        count = scorer.table.rows.select(pl.len()).collect().item()
     with _place(target) as folder:
-        parts, bad, read = folder / "parts", [as_table((), language)], 0
-        parts.mkdir()
         with _reading(source):
-            for number, scored in enumerate(scorer.scored()):
-                if strict and scored.bad:
-                    first = scored.bad[:MOST_TOLD]
-                    raise ReportError(
-                        [evolve(x.found, span=table.place(x.row, x.column)) for x in first]
-                    )
-                scored.rows.write_ipc(parts / f"{number:06}.arrow")
-                bad.append(as_table(scored.bad, language))
-                read += scored.read
-                watch(read, count)
-        units = pl.scan_ipc(parts)
-        compared = units.select(BLOC, STATUS, pl.col("^#.*$")).collect()
-        ranked = pl.concat([units, scorer.ranked(compared).lazy()], how="horizontal")
-        refused = count - compared[STATUS].count()
-        done = ranked.with_columns(SETTLED).select(scorer.written)
-        _write(done, folder / "out", kinds[1])
-        _write(pl.concat(bad).lazy(), folder / "bad", kinds[2])
+            outcome = _score_path(request, source, watch, folder)
+        if strict and outcome.bad:
+            raise ReportError([cell.found for cell in outcome.bad[:MOST_TOLD]])
+        count, refused = outcome.rows.select(pl.len(), pl.col(STATUS).null_count()).collect().row(0)
+        watch(count, count)
+        _write(outcome.ranked(), folder / "out", target_kind)
+        if refused:
+            _write(as_table(outcome.bad, language).lazy(), folder / "bad", side_kind)
         if _state(source) != state:
             raise FileError(diagnostic("E709", file=source))
         side.unlink(missing_ok=True)  # an older one would speak of another run
         if refused:
             move(folder / "bad", side)
         (folder / "out").replace(target)
-    warnings = tuple(scorer.doubts())
-    return Batch(count - refused, refused, target, side if refused else None, warnings)
+    return Batch(count - refused, refused, target, side if refused else None, outcome.warnings)
 
 
 def _state(path: Path) -> tuple[int, ...]:

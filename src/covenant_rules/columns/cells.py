@@ -1,33 +1,40 @@
 """Cells of a table as exact whole numbers, whole columns at a time.
 
-What one cell means is decided in one place, `Quantity.accept`. Here only plain cells are converted at
+What one cell means is decided in one place, `parse_value`. Here only plain cells are converted at
 once, in ways that surely agree with it: a float, for instance, where the nearest decimal of the declared
 precision is the very same float. Every other cell, a wrong one among them, is asked there.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from datetime import date
 from fractions import Fraction
 from math import ceil, floor
+from typing import cast
 
 import numpy as np
 import polars as pl
 from attrs import evolve, frozen
 
-from covenant_rules.columns.names import MARKS, Word
+from covenant_rules.columns.names import MARKS, Kind, Word
+from covenant_rules.columns.results import only
+from covenant_rules.files.reports.builder import READ_AS_DECIMAL, VALUE_TOO_LONG
+from covenant_rules.files.reports.mark_reader import UNCLEAR_ANSWER
 from covenant_rules.files.tabular.cells import LARGEST_CELL
-from covenant_rules.files.tabular.marks import parse_mark
-from covenant_rules.files.tabular.values import parse_value
-from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.files.tabular.grid import cell_text
+from covenant_rules.files.tabular.marks import is_clear_answer, parse_mark
+from covenant_rules.files.tabular.values import may_be_thousands, parse_points, parse_value
+from covenant_rules.formula.quantity import GROUP, Unit, unmistakable_text
+from covenant_rules.text import language
 from covenant_rules.text.diagnostics import Diagnostic, NumberError, diagnostic
 from covenant_rules.text.language import exact_text
 
 LARGEST = 2**63 - 1
 SURE_FLOAT = 10**15  # every decimal number of at most 15 digits is a float of its own
 FINEST = 6  # decimals of a number that may have any
-PARTS = 10**FINEST * 9 * 7 * 11 * 13  # thirds and other means of a few numbers have no decimals
+TOO_FINE = "E773"
+MEANS = 9 * 7 * 11 * 13  # thirds and other means of a few numbers have no decimals
 DIGITS = 18  # of a text that surely fits 64 bits
 EPOCH = date(1970, 1, 1).toordinal()
 Wrong = tuple[int, str, Diagnostic]  # a refused cell: its place in the table, its column, and why
@@ -48,11 +55,6 @@ class BadCell:
     value: object
     found: Diagnostic
 
-    @property
-    def at(self) -> int:
-        """The row, counted from 0."""
-        return self.row - 1
-
 
 @frozen(eq=False)
 class Cells:
@@ -61,7 +63,7 @@ class Cells:
     Attributes:
         numbers: for each column how many parts of one over its scale; null where a cell is empty or wrong.
         scales: the denominator of each column.
-        wrong: the cells that were refused.
+        wrong: the errors and warnings of cells.
     """
 
     numbers: pl.DataFrame
@@ -69,35 +71,57 @@ class Cells:
     wrong: list[Wrong]
 
 
-def read_cells(table: pl.DataFrame, words: Mapping[str, Word]) -> Cells:
-    """Return the cells of *table* under *words*; an empty cell or blank text is missing."""
-    table = table.select(_asked_as(table[name]) for name in words)
-    words = {name: _typed(word, table.schema[name]) for name, word in words.items()}
-    decimals = {name: word.quantity.decimals for name, word in words.items()}
-    scales = {name: 10 ** (FINEST if own is None else own) for name, own in decimals.items()}
-    plain = table.with_columns(
-        _plain(pl.col(name), table.schema[name], word).alias(name) for name, word in words.items()
-    )
-    wrong: list[Wrong] = []
-    found: list[pl.Series] = []
-    for column, (name, word) in zip(plain, words.items(), strict=True):
-        rows = (column.is_null() & table[name].is_not_null()).arg_true()
-        if len(rows):
-            cells = table[name].gather(rows).to_list()
-            answers = {cell: _meaning(cell, word) for cell in set(cells)}
-            known = {c: a for c, a in answers.items() if isinstance(a, Fraction)}
-            tops = {cell: int(number * scales[name]) for cell, number in known.items()}
-            for cell in [cell for cell, top in tops.items() if abs(top) > LARGEST]:
-                answers[cell] = diagnostic("E152", value=str(cell))
-                del tops[cell]
-            column = column.scatter(rows, [tops.get(cell) for cell in cells])  # noqa: PLW2901
-            wrong += [
-                (row, name, answer)
-                for row, cell in zip(rows, cells, strict=True)
-                if isinstance(answer := answers[cell], Diagnostic)
-            ]
-        found.append(column)
-    return Cells(pl.DataFrame(found), scales, wrong)
+def read_cells(
+    table: pl.DataFrame, words: Mapping[str, Word], decimal_mark: Callable[[], str | None]
+) -> Cells:
+    """Return the cells of *table* under *words*; an empty cell or blank text is missing.
+
+    *decimal_mark* gives that of the whole table; it is asked only where a cell depends on it.
+    """
+    numbers = {}
+    scales = {}
+    findings: list[Wrong] = []
+    for name, declared in words.items():
+        cells = _asked_as(table.get_column(name))
+        word = _typed(declared, cells.dtype)
+        decimals = word.quantity.decimals
+        scales[name] = 10 ** (FINEST if decimals is None else decimals)
+        numbers[name] = _plain(cells, word)
+        if word.kind is Kind.STATED and decimals is None:
+            numbers[name] = _within(numbers[name], -(LARGEST // MEANS), LARGEST // MEANS) * MEANS
+            scales[name] *= MEANS
+        if numbers[name].null_count() > cells.null_count():
+            rows = (numbers[name].is_null() & cells.is_not_null()).arg_true()
+            tops, problems = _ask(cells.gather(rows), word, scales[name], decimal_mark)
+            numbers[name] = numbers[name].clone().scatter(rows, tops)
+            findings += [(rows[at], name, problem) for at, problem in problems]
+    return Cells(pl.DataFrame(numbers), scales, findings)
+
+
+def _ask(
+    cells: pl.Series, word: Word, scale: int, decimal_mark: Callable[[], str | None]
+) -> tuple[pl.Series, list[tuple[int, Diagnostic]]]:
+    """Read each distinct cell once. Return the numerators, every error, and the first warning."""
+    distinct = cells.unique(maintain_order=True)
+    keys = distinct.to_physical()
+    number_of = cells.to_physical().replace_strict(keys, range(len(keys)), return_dtype=pl.UInt32)
+    tops: list[int | None] = []
+    errors = {}
+    problems = []
+    for number, cell in enumerate(distinct.to_list()):
+        mark = decimal_mark() if may_be_thousands(cell) else "."
+        try:
+            value = _meaning(cell, word, mark)
+            tops.append(None if value is None else _numerator(value, scale))
+        except NumberError as error:
+            tops.append(None)
+            errors[number] = error.diagnostics[0]
+            continue
+        if value is not None and not problems and (warning := _warning(cell, value, word, mark)):
+            problems.append(((number_of == number).arg_true()[0], warning))
+    if errors:
+        problems += [(at, errors[number_of[at]]) for at in number_of.is_in(list(errors)).arg_true()]
+    return pl.Series(tops, dtype=pl.Int64).gather(number_of), problems
 
 
 def _asked_as(column: pl.Series) -> pl.Series:
@@ -114,82 +138,117 @@ def _asked_as(column: pl.Series) -> pl.Series:
 def _typed(word: Word, kind: pl.DataType) -> Word:
     """Return *word* with the decimals of a column of its type, where it may have any number of them."""
     decimals = kind.scale if isinstance(kind, pl.Decimal) else 0 if kind.is_integer() else FINEST
-    if word.quantity.decimals is not None or decimals > FINEST or kind == pl.String:
+    if word.quantity.decimals is not None or decimals >= FINEST:
         return word
     return evolve(word, quantity=evolve(word.quantity, decimals=decimals))
 
 
-def _meaning(cell: object, word: Word) -> Fraction | Diagnostic | None:
-    """Return the number in a cell, None where it is blank, or what is wrong with it."""
-    if isinstance(cell, str):
-        if not cell.strip():
-            return None
-        if len(cell) > LARGEST_CELL:
-            return diagnostic("E152", value=cell[:40] + "…")
-    try:
-        if word.kind in MARKS:
-            return Fraction(parse_mark(word.kind, cell))
-        value = parse_value(cell, word.quantity)
-        for step in word.steps:
-            step.check(value)
-    except NumberError as error:
-        return error.diagnostics[0]
-    if word.quantity.decimals is None and PARTS % value.denominator:
-        return diagnostic("E157", value=exact_text(value), decimals=FINEST)
-    return value
+def _meaning(cell: object, word: Word, decimal_mark: str | None) -> Fraction | None:
+    """Return the number in a cell, or None where it is blank."""
+    if not cell_text(cell):
+        return None
+    if isinstance(cell, str) and len(cell) > LARGEST_CELL:
+        raise NumberError(diagnostic(VALUE_TOO_LONG, value=cell[:40] + "…"))
+    if word.kind in MARKS:
+        return Fraction(parse_mark(word.kind, cell))
+    if word.kind is Kind.STATED:
+        return parse_points(cell, word.standard, decimal_mark)
+    return parse_value(cell, word.quantity, title=word.title, decimal_mark=decimal_mark)
 
 
-def _plain(cell: pl.Expr, kind: pl.DataType, word: Word) -> pl.Expr:
+def _numerator(value: Fraction, scale: int) -> int:
+    if scale % value.denominator:
+        raise NumberError(diagnostic(TOO_FINE, value=exact_text(value), decimals=FINEST))
+    if abs(value) * scale > LARGEST:
+        raise NumberError(diagnostic(VALUE_TOO_LONG, value=exact_text(value)))
+    return int(value * scale)
+
+
+def _warning(
+    cell: object, value: Fraction, word: Word, decimal_mark: str | None
+) -> Diagnostic | None:
+    """Return the warning about a cell that could have been meant otherwise."""
+    if word.kind in MARKS and not is_clear_answer(word.kind, cell):
+        answer = language.word("ledger.yes" if value else "ledger.no")
+        return diagnostic(UNCLEAR_ANSWER, value=cell, measure=word.name, answer=answer)
+    thousands = value * 10**GROUP
+    quantity = word.quantity
+    if (
+        not decimal_mark
+        and (quantity.decimals or 0) >= GROUP
+        and quantity.range.contains(thousands)
+    ):
+        return diagnostic(
+            READ_AS_DECIMAL, value=cell, grouped=thousands, decimal=unmistakable_text(value)
+        )
+    return None
+
+
+def _plain(cells: pl.Series, word: Word) -> pl.Series:
     """Return the numbers of plain cells in parts of their last decimal, null for all others."""
     quantity = word.quantity
-    asked = quantity.decimals is None or quantity.unit is Unit.LEVEL  # whose numbers are names
-    number = None if asked else _number(cell, kind, quantity)
-    if word.kind in MARKS or quantity.decimals is None or number is None:
-        return pl.lit(None, pl.Int64)
-    unit = 10**quantity.decimals
-    low = -LARGEST if quantity.low is None else max(-LARGEST, ceil(quantity.low * unit))
-    high = LARGEST if quantity.high is None else min(LARGEST, floor(quantity.high * unit))
-    fits = number.is_between(low, high)
-    for step in (one.step for one in (quantity, *word.steps) if one.step is not None):
-        parts = step * unit
-        fits &= (number % parts.numerator == 0) if parts.denominator == 1 else pl.lit(value=False)
-    return pl.when(fits).then(number).cast(pl.Int64)
+    decimals = FINEST if quantity.decimals is None else quantity.decimals
+    is_asked = word.kind in MARKS or quantity.unit is Unit.LEVEL  # whose numbers are names
+    numbers = None if is_asked else _numbers(cells, quantity.unit, decimals)
+    step = Fraction(1) if quantity.step is None else quantity.step * 10**decimals
+    if numbers is None or step.denominator != 1:
+        return pl.Series(dtype=pl.Int64).clear(len(cells))
+    low = -LARGEST if quantity.low is None else max(-LARGEST, ceil(quantity.low * 10**decimals))
+    high = LARGEST if quantity.high is None else min(LARGEST, floor(quantity.high * 10**decimals))
+    numbers = _within(numbers, low, high)
+    return numbers if step == 1 else only(numbers, numbers % step.numerator == 0)
 
 
-def _number(cell: pl.Expr, kind: pl.DataType, quantity: Quantity) -> pl.Expr | None:
+def _within(numbers: pl.Series, low: int, high: int) -> pl.Series:
+    least = cast("int | None", numbers.min())
+    if least is None or (low <= least and cast("int", numbers.max()) <= high):
+        return numbers
+    return only(numbers, numbers.is_between(low, high))
+
+
+def _numbers(cells: pl.Series, unit: Unit, decimals: int) -> pl.Series | None:
     """Return plain cells of one type as whole numbers, or None where it has none."""
-    decimals = quantity.decimals or 0
-    unit = 10**decimals
-    if kind == pl.String and quantity.unit not in IN_WORDS:
-        text = cell.str.strip_chars()
-        rest = rf"(\.[0-9]{{1,{decimals}}})?" if decimals else ""
-        written = text.str.contains(rf"^-?[0-9]{{1,{DIGITS - decimals}}}{rest}$")
-        number = pl.when(written).then(text)
-        if not decimals:
-            return number.cast(pl.Int64, strict=False)
-        return number.cast(pl.Decimal(38, decimals), strict=False).to_physical()
+    kind = cells.dtype
+    if kind == pl.String and unit not in IN_WORDS:
+        return _from_text(cells, decimals)
     if kind.is_integer():
-        whole = cell.cast(pl.Int64, strict=False)
-        return pl.when(whole.is_between(-LARGEST // unit, LARGEST // unit)).then(whole * unit)
+        return _shifted(cells.cast(pl.Int64, strict=False), decimals)
     if kind.is_float():
-        return cell.map_batches(lambda column: _nearest(column, unit), return_dtype=pl.Int64)
+        return _nearest(cells, 10**decimals)
     if isinstance(kind, pl.Decimal):
-        parts, finer = cell.to_physical(), 10 ** max(0, kind.scale - decimals)
-        coarser = 10 ** max(0, decimals - kind.scale)
-        small = parts.abs() <= LARGEST // coarser * finer
-        return pl.when(small & (parts % finer == 0)).then(parts // finer * coarser)
-    if kind == pl.Boolean and quantity.unit is Unit.YES_NO:
-        return cell.cast(pl.Int64)
-    if kind == pl.Date and quantity.unit is Unit.DATE and not decimals:
-        return cell.to_physical().cast(pl.Int64) + EPOCH
+        digits = cells.to_physical()
+        if kind.scale > decimals:
+            finer = pl.Series([10 ** (kind.scale - decimals)], dtype=pl.Int128)
+            digits = only(digits // finer, (digits % finer).cast(pl.Boolean).not_())
+        return _shifted(digits.cast(pl.Int64, strict=False), max(0, decimals - kind.scale))
+    if kind == pl.Boolean and unit is Unit.YES_NO:
+        return cells.cast(pl.Int64)
+    if kind == pl.Date and unit is Unit.DATE and not decimals:
+        return cells.to_physical().cast(pl.Int64) + EPOCH
     return None
+
+
+def _from_text(cells: pl.Series, decimals: int) -> pl.Series:
+    if not decimals:
+        return cells.cast(pl.Int64, strict=False)
+    is_plain = cells.str.contains(rf"^-?[0-9]{{1,{DIGITS}}}(\.[0-9]{{1,{decimals}}})?$")
+    if decimals >= GROUP:
+        is_plain &= ~cells.str.contains(r"^-?[1-9][0-9]{0,2}\.[0-9]{3}$")  # may be thousands
+    return _nearest(only(cells, is_plain).cast(pl.Float64), 10**decimals)
+
+
+def _shifted(numbers: pl.Series, decimals: int) -> pl.Series:
+    factor: int = 10**decimals
+    return (
+        _within(numbers, -(LARGEST // factor), LARGEST // factor) * factor if decimals else numbers
+    )
 
 
 def _nearest(column: pl.Series, unit: int) -> pl.Series:
     """Return floats that are decimals of so many places; polars would divide by multiplying, which is not exact."""
-    floats = column.fill_null(float("nan")).to_numpy()
+    floats = column.to_numpy()
     with np.errstate(invalid="ignore", over="ignore"):
         near = np.rint(floats * unit)
         sure = (near / unit == floats) & (np.abs(near) < SURE_FLOAT)
-    whole = pl.Series(column.name, np.where(sure, near, 0).astype(np.int64))
-    return whole if sure.all() else whole.set(pl.Series(~sure), None)
+        whole = pl.Series(near.astype(np.int64))
+    return whole if sure.all() else only(whole, pl.Series(sure))

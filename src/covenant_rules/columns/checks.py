@@ -1,94 +1,132 @@
-"""What several cells of a row say together: computed evidence within its range, stated points possible."""
+"""What several cells of a row say together. Columns find the suspect rows; the checks of a folder judge them."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
-from typing import TYPE_CHECKING
+from math import ceil
 
-from attrs import evolve, frozen
+import numpy as np
+from attrs import evolve
 
-from covenant_rules.columns.evidence import AT
+from covenant_rules.columns.cells import Wrong
+from covenant_rules.columns.evidence import AT, Evidence
+from covenant_rules.columns.names import Kind, Word
 from covenant_rules.columns.plan import Plan
-from covenant_rules.columns.results import comparable, exact_column
-from covenant_rules.files.tabular.cells import STATED
+from covenant_rules.columns.program import BeyondError, Mask
+from covenant_rules.columns.roll import ID, MEMBER, Roll
+from covenant_rules.columns.situations import report_of
+from covenant_rules.files.reports.computed_values import checks_of
+from covenant_rules.files.reports.consistency import check_reports
+from covenant_rules.files.tabular.cells import DEFAULT_STAGE, UNIT
 from covenant_rules.formula import tree
-from covenant_rules.formula.ends import MOST
-from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.ranges import range_of
-from covenant_rules.formula.tree import Op, Symbol, substitute, symbols
-from covenant_rules.sheet.bloc import FACTS
-from covenant_rules.sheet.switches import at_period, role_of
-from covenant_rules.text.diagnostics import diagnostic
-
-if TYPE_CHECKING:
-    from covenant_rules.columns.cells import Wrong
-    from covenant_rules.columns.evidence import Evidence
-    from covenant_rules.sheet.covenant import Covenant, Line, Source
-
-
-@frozen(eq=False)
-class Check:
-    """A computed source of a line in one period: its value over measures must lie within its limits."""
-
-    line: Line
-    source: Source
-    measures: tuple[str, ...]
-    plan: Plan
-
-    def broken(self, evidence: Evidence) -> Iterator[Wrong]:
-        """Yield the rows in which the value lies elsewhere, under the first of its measures."""
-        known = evidence.known(self.plan.symbols())
-        known = evolve(known, table=known.table.drop_nulls())
-        outside = self.plan.run(known, {"outside": 0})["outside"] > 0
-        known = evolve(known, table=known.table.filter(outside))
-        if outside.any():
-            values = self.plan.run(known, {"value": None})["value"]
-            for row, value in zip(known.table[AT], values, strict=True):
-                allowed = self.source.quantity.range_text
-                why = diagnostic("E521", line=self.line.id, value=value, range=allowed)
-                yield row, self.measures[0], why
+from covenant_rules.formula.rounding import RoundingMode
+from covenant_rules.formula.tree import Op, Symbol
+from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.sheet.bloc import Bloc
+from covenant_rules.sheet.covenant import Covenant
+from covenant_rules.sheet.switches import role_of
+from covenant_rules.text.diagnostics import Diagnostic, Span
+from covenant_rules.text.memo import once_per_value
 
 
-def checks(covenant: Covenant) -> Iterator[Check]:
-    """Yield every computed source of *covenant* whose limits are not proved anyway."""
-    for line in covenant.lines:
-        for source in line.sources.values():
-            node, needed = source.node, symbols(source.node)
-            computed = not isinstance(node, Symbol) and all(
-                role_of(symbol.name)[0] is None and symbol.name not in FACTS for symbol in needed
-            )
-            if not computed or range_of(node).within(source.quantity.range):
+def suspect_rows(part: Evidence) -> tuple[Mask, Mask]:
+    """Return the rows that may get an error, and those that may get a warning."""
+    errors = np.zeros(len(part.table), bool)
+    warnings = np.zeros(len(part.table), bool)
+    errors |= part.ask(lambda situation: bool(situation.evidence.report.stated))
+    warnings |= part.ask(lambda situation: situation.evidence.participation.lacks_post)
+    for name in frozenset[str]().union(*(situation.unused for situation in part.situations)):
+        if name in part.scales:
+            warnings |= part.table[name].is_not_null().to_numpy() & _is_unused(part, name)
+    warnings |= part.ask(lambda s: bool(s.evidence.idle and s.evidence.report.waivers))
+    try:
+        for name, rows in _failed_checks(part):
+            (errors if name.startswith("E") else warnings)[rows] = True
+    except BeyondError:
+        errors[:] = True
+    return errors, warnings
+
+
+def _is_unused(part: Evidence, name: str) -> Mask:
+    return part.ask(lambda situation: name in situation.unused)
+
+
+def _failed_checks(part: Evidence) -> Iterator[tuple[str, Mask]]:
+    plan = _conditions(part.covenant)
+    if not plan.results:
+        return
+    known = part.known(plan.symbols())
+    gaps = set(known.gaps(plan.symbols()))
+    stand_ins = [
+        known.table[symbol.name].fill_null(
+            ceil((symbol.quantity.low or 0) * known.scales[symbol.name])
+        )
+        for symbol in plan.symbols()
+        if symbol.name in gaps
+    ]
+    filled = evolve(known, table=known.table.with_columns(stand_ins))
+    results, doubtful = plan.values(plan.results, filled, seen=0)
+    for name, (failed, _) in results.items():
+        rows = (failed != 0) | doubtful
+        if not rows.any():
+            continue
+        for symbol in plan.symbols([name]):
+            if role_of(symbol.name)[0] is not None and symbol.name not in gaps:
                 continue
-            for period in covenant.period_ids:
-                own = {s.name: evolve(s, name=at_period(s.name, period)) for s in needed}
-                value, limits = substitute(node, own), source.quantity.range
-                outside = (
-                    [tree.apply(Op.MORE, tree.constant(limits.low), value)]
-                    if limits.low is not None
-                    else []
-                )
-                if limits.high is not None:
-                    outside.append(tree.apply(Op.MORE, value, tree.constant(limits.high)))
-                made = Plan({"value": value, "outside": tree.any_of(*outside)})
-                yield Check(line, source, tuple(symbol.name for symbol in own.values()), made)
+            is_missing = part.is_empty(symbol.name)
+            if symbol.name.partition("@")[0] in part.covenant.jurors:
+                is_missing = is_missing & ~_is_unused(part, symbol.name)
+            rows &= ~is_missing
+        yield name, rows
 
 
-def impossible(made: Plan, evidence: Evidence, stated: frozenset[str]) -> Iterator[Wrong]:
-    """Yield the stated points that the sheet and the evidence beside them cannot give.
+@once_per_value
+def _conditions(covenant: Covenant) -> Plan:
+    """Return the condition under which each check of computed values fails; its name begins with the code."""
+    conditions = {}
+    for number, check in enumerate(checks_of(covenant)[0]):
+        value = check.node
+        quantity = check.quantity
+        failures = []
+        if not range_of(value).within(quantity.range):
+            if quantity.low is not None:
+                failures.append(tree.apply(Op.MORE, tree.constant(quantity.low), value))
+            if quantity.high is not None:
+                failures.append(tree.apply(Op.MORE, value, tree.constant(quantity.high)))
+        if quantity.step and not (
+            isinstance(value, Symbol) and value.quantity.step == quantity.step
+        ):
+            steps = tree.multiply(value, tree.constant(1 / quantity.step))
+            failures.append(tree.apply(Op.MORE, steps, tree.rounded(steps, 0, RoundingMode.FLOOR)))
+        if failures:
+            conditions[f"{check.code}:{number}"] = tree.any_of(*failures)
+    return Plan(conditions)
 
-    *made* is the plan of the sheet without stated points.
-    """
-    names = {node: f"{STATED}:{node}" for node in stated}
-    known = evidence.known(made.symbols(names.values()))
-    found = made.run(known, dict.fromkeys(names.values()))
-    for node, name in names.items():
-        tops = evidence.table[name].to_numpy()
-        given = exact_column(tops, evidence.scales[name], None)
-        ends = found[name], found[name + MOST]
-        value, low, high = comparable([given, *ends])
-        outside = (value < low).fill_null(value=False) | (value > high).fill_null(value=False)
-        for row in outside.arg_true():
-            limits = (None if end[row] is None else Fraction(end[row]) for end in ends)
-            why = diagnostic("E522", node=node, value=given[row], range=Interval(*limits))
-            yield evidence.table[AT][row], name, why
+
+def judge_rows(
+    part: Evidence, roll: Roll, words: Mapping[str, Word], aggregates: Sequence[Symbol]
+) -> Iterator[Wrong]:
+    """Yield the errors and warnings that the rows of *part* would get as reports in a folder."""
+    known = part.known(aggregates)
+    of_bloc = {role_of(symbol.name)[1]: known.ranges(symbol) for symbol in aggregates}
+    for number, row in enumerate(part.table.iter_rows(named=True)):
+        cells = {
+            name: Fraction(row[name], part.scales[name]) for name in words if row[name] is not None
+        }
+        member = roll.members[row[MEMBER]]
+        targets = dict(member.targets)
+        for name, value in cells.items():
+            if words[name].kind is Kind.TARGET:
+                line, _, setting = words[name].key.rpartition(".")
+                targets[line, setting] = value
+        member = evolve(member, unit=row[ID], targets=targets, bloc=None)
+        bloc = Bloc(roll.bloc.covenant, (member,), (report_of(member.unit, cells),))
+        for (kind, measure), ranges in of_bloc.items():
+            evidence_of(bloc, DEFAULT_STAGE).aggregates[None, kind, measure] = ranges[number]
+        problems: list[Diagnostic] = []
+        check_reports(bloc, lambda _unit, _stage, key: Span("", 1, 1, path=key), problems)
+        for problem in problems:
+            column = problem.span.path if problem.span else None
+            yield row[AT], column or UNIT, evolve(problem, span=None)

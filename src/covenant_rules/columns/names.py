@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
+from fractions import Fraction
 
 from attrs import evolve, frozen
 
@@ -26,19 +27,24 @@ from covenant_rules.files.tabular.cells import (
     WAIVER,
 )
 from covenant_rules.formula.quantity import STATED_POINTS, SWITCH, Quantity
-from covenant_rules.formula.tree import Symbol, symbols
+from covenant_rules.formula.tree import symbols
 from covenant_rules.sheet.bloc import FACTS
 from covenant_rules.sheet.covenant import ALWAYS, Covenant, Effect
 from covenant_rules.sheet.switches import Role, at_period, role_of
-from covenant_rules.text.diagnostics import (
-    Diagnostic,
-    Findings,
-    ReportError,
-    diagnostic,
-    did_you_mean,
-)
+from covenant_rules.text.diagnostics import MOST_PROBLEMS, Diagnostic, diagnostic, did_you_mean
 
 HEADS = (UNIT, BLOC, STAGE, NOTE)
+
+
+class NotPlainError(Exception):
+    """The table is not one for columns: it is read like the reports of a folder.
+
+    *problems* are what to say if it cannot be read that way either.
+    """
+
+    def __init__(self, problems: Sequence[Diagnostic] = ()) -> None:
+        super().__init__()
+        self.problems = problems
 
 
 class Kind(StrEnum):
@@ -62,13 +68,14 @@ PREFIXES = (Kind.TARGET, Kind.STATED, *MARKS)
 class Word:
     """The meaning of a column's name: its kind, whose it is, and what its cells may be.
 
-    *steps* are quantities of lines that demand a step of the measure beside its own.
+    The *title* of a measure may say in which unit it is counted; *standard* is what a node is worth.
     """
 
     kind: Kind
     key: str
     quantity: Quantity
-    steps: tuple[Quantity, ...] = ()
+    title: str = ""
+    standard: Fraction = Fraction(0)
 
     @property
     def name(self) -> str:
@@ -134,12 +141,6 @@ def vocabulary(sheets: Sequence[Covenant], *, registered: bool) -> Vocabulary:
     known = {word.name: word for sheet in sheets for word in _words(sheet)}
     if not registered:
         known |= {name: Word(Kind.FACT, name, fact.quantity) for name, fact in FACTS.items()}
-    for source in (s for sheet in sheets for line in sheet.lines for s in line.sources.values()):
-        if isinstance(source.node, Symbol) and source.quantity.step is not None:
-            step = Quantity(source.quantity.unit, step=source.quantity.step, decimals=None)
-            for name in (at_period(source.node.name, period) for period in sheets[0].period_ids):
-                if name in known and step not in known[name].steps:
-                    known[name] = evolve(known[name], steps=(*known[name].steps, step))
     return Vocabulary(known, {n: line for sheet in sheets for n, line in _undecided(sheet).items()})
 
 
@@ -155,19 +156,15 @@ def _words(sheet: Covenant) -> Iterator[Word]:
     undecided = _undecided(sheet)
     for period in sheet.period_ids:
         for name, measure in sheet.measures.items():
-            yield Word(Kind.MEASURE, at_period(name, period), measure.quantity)
+            yield Word(Kind.MEASURE, at_period(name, period), measure.quantity, measure.title.vi)
             if name not in undecided:
                 yield Word(Kind.INVALID, at_period(name, period), SWITCH)
     for one in sheet.periods:
         if one.valid != ALWAYS:
             yield Word(Kind.NOT_APPLICABLE, one.mark, SWITCH)
-    for name, node in sheet.nodes.items():
-        yield Word(Kind.STATED, name, STATED_POINTS)
-        if node.not_applicable is not None:
-            yield Word(Kind.NOT_APPLICABLE, name, SWITCH)
+    for period in dict.fromkeys([None, *sheet.period_ids]):
+        yield from _marks(sheet, period)
     for line in sheet.lines:
-        if line.effect in (Effect.PENALTY, Effect.VETO):
-            yield Word(Kind.WAIVER, line.id, SWITCH)
         for symbol in symbols(line.formula):
             role, key = role_of(symbol.name)
             if role is Role.TARGET:
@@ -175,14 +172,27 @@ def _words(sheet: Covenant) -> Iterator[Word]:
                 yield Word(Kind.TARGET, ".".join(key), free)
 
 
+def _marks(sheet: Covenant, period: str | None) -> Iterator[Word]:
+    """Yield what a table may say of nodes, jurors and lines, for one period or for the year."""
+    for name, node in sheet.nodes.items():
+        yield Word(Kind.STATED, at_period(name, period), STATED_POINTS, standard=node.points)
+        if node.not_applicable is not None:
+            yield Word(Kind.NOT_APPLICABLE, at_period(name, period), SWITCH)
+    for name in sheet.jurors:
+        yield Word(Kind.NOT_APPLICABLE, at_period(name, period), SWITCH)
+    for line in sheet.lines:
+        if line.effect in (Effect.PENALTY, Effect.VETO):
+            yield Word(Kind.WAIVER, at_period(line.id, period), SWITCH)
+
+
 def read_header(names: Sequence[str], known: Vocabulary) -> dict[str, Word]:
     """Return what the columns called *names* mean; those that say whose a row is are left out.
 
     Raises:
-        ReportError: with every column that means nothing, stands twice or is lacking.
+        NotPlainError: with every column that means nothing, stands twice or is lacking.
     """
     counts = Counter(names)
-    problems = Findings()
+    problems = []
     if UNIT not in counts:
         near = did_you_mean(UNIT, counts)
         problems.append(diagnostic("E501", column=UNIT, suggestion=near))
@@ -203,5 +213,5 @@ def read_header(names: Sequence[str], known: Vocabulary) -> dict[str, Word]:
         else:
             words[name] = word
     if problems:
-        raise ReportError(problems)
+        raise NotPlainError(problems[:MOST_PROBLEMS])
     return words

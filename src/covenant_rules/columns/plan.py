@@ -20,17 +20,20 @@ from covenant_rules.columns.known import Known, shape
 from covenant_rules.columns.lowering import COUNT, ENDLESS, Shape, lower
 from covenant_rules.columns.program import BeyondError, Mask, Numbers, Program
 from covenant_rules.columns.results import PLACES, exact_column, folded_column
-from covenant_rules.formula.direction import needs_trial, tight_ranges
+from covenant_rules.formula import tree
+from covenant_rules.formula.direction import needs_trial
 from covenant_rules.formula.ends import LEAST, MOST, UNBOUNDED, UNDECIDED, end_formulas
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.ranges import ranges
-from covenant_rules.formula.tree import Calculation, Node, Symbol, symbols
+from covenant_rules.formula.tree import Calculation, Node, Op, Symbol, symbols
+from covenant_rules.scoring.compiled import compile_covenant
+from covenant_rules.scoring.evaluation import values_of
 from covenant_rules.scoring.scorecard import criteria_under
-from covenant_rules.scoring.whole import whole
 from covenant_rules.sheet.covenant import Covenant
 from covenant_rules.sheet.switches import Role, role_of
 from covenant_rules.text.diagnostics import RuleError, from_extra
 from covenant_rules.text.language import decimal_places
+from covenant_rules.text.memo import once_per_value
 
 FEW = 16  # rows that are folded sooner than a program is made of the formulas; measured
 MANY = 1_000_000  # rows from which on it pays to compile it
@@ -38,7 +41,7 @@ WIDE_COST = 50  # how much slower numpy is where numbers need more than 64 bits
 MAX_KEPT = 256  # programs and proofs of one plan
 ROW = "#row"
 MAY_BE_MISSING = (None, Role.TARGET, Role.SLOT, Role.BLOC)
-SHAPING = (Role.APPLIES, Role.IN_FORCE)
+SHAPING = (Role.APPLIES, Role.IN_FORCE, Role.PRESENT)
 Made = TypeVar("Made")
 Results = Mapping[str, Numbers]
 Places = Mapping[str, int | None]  # how many decimals write a result; None: it may be a fraction
@@ -243,11 +246,7 @@ def _fold(
     nodes: Sequence[Node], known: Mapping[str, Interval], calculation: Calculation
 ) -> Sequence[Interval]:
     """Return the ranges of *nodes*; where everything is known their values, or what is to be raised of them."""
-    exact = {name: limit.exact for name, limit in known.items()}
-    values = {name: value for name, value in exact.items() if value is not None}
-    if len(values) == len(exact):
-        return [Interval.point(value) for value in calculation(values)]
-    found = tight_ranges(nodes, known)
+    found = values_of(tuple(nodes), calculation, known)
     return [found[node] for node in nodes]
 
 
@@ -260,18 +259,19 @@ def _compiled(program: Program) -> Callable[..., Any]:
         return program.run
 
 
-def plan(covenant: Covenant, stated: frozenset[str] = frozenset()) -> Plan:
+@once_per_value
+def plan(covenant: Covenant, stated: frozenset[str] = frozenset(), /) -> Plan:
     """Return every result of a sheet, its slots filled.
 
     They are `total` (as the sheet rounds it), `exact` (before rounding), `bonus` and `penalty` of the sheet;
     `tie:<n>`, what the n-th tie-breaker compares; `points:<id>`, `bonus:<id>`, `penalty:<id>` of a content or
-    criterion; `line:<id>`; `veto:<id>`, above zero where the veto strikes.
+    criterion; `line:<id>`; `veto:<id>`, 1 where the veto strikes.
 
     Args:
         covenant: the sheet.
         stated: the contents and criteria whose points are given (symbols `points:<id>`).
     """
-    formula = whole(covenant, stated)
+    formula = compile_covenant(covenant, stated).formula
     sheet = formula.sheet
     results = {
         "total": formula.total,
@@ -289,5 +289,8 @@ def plan(covenant: Covenant, stated: frozenset[str] = frozenset()) -> Plan:
     given = criteria_under(covenant, stated).values()
     silent = {line.id for criterion in given for line in criterion.lines}  # they do not count
     results |= {f"line:{name}": node for name, node in formula.lines.items() if name not in silent}
-    results |= {f"veto:{line}": node for line, node in formula.vetoes.items()}
+    results |= {
+        f"veto:{line}": tree.apply(Op.MORE, node, tree.ZERO)
+        for line, node in formula.vetoes.items()
+    }
     return Plan(results)

@@ -14,19 +14,36 @@ import polars as pl
 
 from covenant_rules.columns.program import Ints
 from covenant_rules.columns.results import comparable
-from covenant_rules.files.tabular.cells import BLOC
 from covenant_rules.sheet.covenant import Method, Ranking
+from covenant_rules.text.names import name_key
 
 RANKS = ("rank", "rank_best", "rank_worst")
 LOW, HIGH, TIE = "#low", "#high", "#tie"  # the ends of the total, and each tie-breaker
 RANKED = "#ranked"
+GROUP = "#bloc"  # the number of a unit's bloc
+NO_GROUP = 0
+
+
+class BlocNumbers:
+    """Numbers the blocs of a table; all spellings of a name get one number."""
+
+    def __init__(self) -> None:
+        self._by_key = {"": NO_GROUP}
+
+    def of(self, names: pl.Series) -> Ints:
+        """Return the number of each name."""
+        runs = names.cast(pl.String).fill_null("").rle().struct.unnest()
+        distinct = runs["value"].unique()
+        numbers = [self._by_key.setdefault(name_key(name), len(self._by_key)) for name in distinct]
+        of_runs = runs["value"].replace_strict(distinct, numbers).cast(pl.Int64)
+        return np.repeat(of_runs.to_numpy(), runs["len"].to_numpy())
 
 
 def ranks(table: pl.DataFrame, ranking: Ranking) -> pl.DataFrame:
     """Return for each row its rank, and the best and the worst place that are possible.
 
     Args:
-        table: for each unit the number of its `bloc`, whether it is `RANKED`, and exact numbers: `LOW` and `HIGH` for
+        table: for each unit its `GROUP`, whether it is `RANKED`, and exact numbers: `LOW` and `HIGH` for
             the ends between which its total lies, null where one is open, and `TIE` with a number for
             each tie-breaker, null where it is not known.
         ranking: how the sheet ranks.
@@ -43,7 +60,7 @@ def ranks(table: pl.DataFrame, ranking: Ranking) -> pl.DataFrame:
 
 def _places(table: pl.DataFrame, ranking: Ranking) -> Ints:
     """Return the three `RANKS` of units that all compete, as one array."""
-    blocs = table[BLOC].to_numpy().astype(np.int64)
+    blocs = table[GROUP].to_numpy().astype(np.int64)
     (low, high), worst = _scores(table[LOW], table[HIGH])
     # One key orders by bloc, and within it from the best total to the worst.
     at_worst = blocs * (worst + 1) + low.fill_null(worst).to_numpy()

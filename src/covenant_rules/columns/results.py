@@ -75,6 +75,11 @@ def folded_column(
     return texts if decimals is None else texts.cast(pl.Decimal(DIGITS, decimals))
 
 
+def only(values: pl.Series, kept: pl.Series) -> pl.Series:
+    """Return *values* with null wherever *kept* is false."""
+    return values if kept.all() else values.zip_with(kept, values.clear(1))
+
+
 def rounded(column: pl.Series, decimals: int, mode: RoundingMode) -> pl.Series:
     """Return exact numbers rounded to *decimals*."""
     texts = column.cast(pl.String)

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 
 @overload
-def score(covenant: Bloc, *, stage: str | None = None) -> Standings: ...
+def score(covenant: Bloc, *, stage: str | None = None, period: str | None = None) -> Standings: ...
 
 
 @overload
@@ -31,6 +31,7 @@ def score(
     frame: object,
     *,
     stage: str | None = None,
+    period: str | None = None,
     registrations: Sequence[Registration] = (),
     ledger: bool = False,
     executor: str = "auto",
@@ -42,6 +43,7 @@ def score(
     frame: object | None = None,
     *,
     stage: str | None = None,
+    period: str | None = None,
     registrations: Sequence[Registration] = (),
     ledger: bool = False,
     executor: str = "auto",  # noqa: ARG001
@@ -54,6 +56,7 @@ def score(
         frame: evidence: any object with the Arrow PyCapsule interface (pandas, polars, pyarrow,
             duckdb), or a mapping from the names of columns to their values.
         stage: which reports, or which rows of a frame with a column `stage`, are scored.
+        period: a part of the year to score alone, such as `q1`, `t3` or `t1..t5`.
         registrations: what the units of a frame signed; those of a bloc are taken by themselves.
         ledger: whether a frame's result has the points of every line too.
         executor: has no effect; the number of rows decides what runs them.
@@ -70,11 +73,12 @@ def score(
             raise TypeError(
                 "score(covenant) needs a frame; score(bloc) takes the reports of the bloc"
             )
-        return standing.score(covenant, stage=stage)
+        return standing.score(covenant, stage=stage, period=period)
     sheet, signed = _sheet(covenant, registrations)
     with from_extra("columns"):
-        from covenant_rules.columns.batch import score_frame  # noqa: PLC0415  (polars is heavy)
-    return score_frame(sheet, frame, signed, stage=stage, lines=ledger)
+        from covenant_rules.columns.batch import request_for, score_frame  # noqa: PLC0415  (polars is heavy)
+    request = request_for(sheet, signed, stage=stage, period=period, lines=ledger)
+    return score_frame(request, frame)
 
 
 def batch(  # noqa: PLR0913  (each is a decision of the caller)
@@ -83,6 +87,7 @@ def batch(  # noqa: PLR0913  (each is a decision of the caller)
     target: str | Path,
     *,
     stage: str | None = None,
+    period: str | None = None,
     registrations: Sequence[Registration] = (),
     ledger: bool = False,
     strict: bool = False,
@@ -95,9 +100,10 @@ def batch(  # noqa: PLR0913  (each is a decision of the caller)
 
     Args:
         covenant: a sheet, or a bloc for its sheet and what its units signed.
-        source: the evidence, wide or long.
+        source: the evidence: such a file, or any file or folder of reports that `load` reads.
         target: the file to write; it gets its name when it is whole.
         stage: the stage to score, where the evidence has several.
+        period: a part of the year to score alone, such as `q1`, `t3` or `t1..t5`.
         registrations: what the units signed.
         ledger: whether the points of every line are written too.
         strict: whether one refused cell ends the run, leaving nothing.
@@ -113,12 +119,18 @@ def batch(  # noqa: PLR0913  (each is a decision of the caller)
     """
     sheet, signed = _sheet(covenant, registrations)
     with from_extra("columns"):
-        from covenant_rules.columns.batch import score_file  # noqa: PLC0415  (polars is heavy)
+        from covenant_rules.columns.batch import request_for, score_file  # noqa: PLC0415  (polars is heavy)
     side = Path(target).with_suffix(".bad.csv") if bad is None else Path(bad)
+    request = request_for(sheet, signed, stage=stage, period=period, lines=ledger)
     return score_file(
-        sheet, Path(source), Path(target), signed, stage=stage, lines=ledger, strict=strict, side=side,
-        language=language, watch=as_watch(watch),
-    )  # fmt: skip
+        request,
+        Path(source),
+        Path(target),
+        strict=strict,
+        side=side,
+        language=language,
+        watch=as_watch(watch),
+    )
 
 
 def _sheet(

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 MAX_UNITS_NAMED = 10
 
 
-def _live_lines(evidence: UnitEvidence) -> Iterator[tuple[Line, str | None]]:
+def live_lines(evidence: UnitEvidence) -> Iterator[tuple[Line, str | None]]:
     """Yield each line with each period in which its evidence matters."""
     participation = evidence.participation
     for period, criteria in participation.derived.items():
@@ -42,7 +42,7 @@ def why_unclassified(compiled: Compiled, evidence: UnitEvidence) -> Text | None:
     if compiled.required_lines:
         lacking = {
             line.id
-            for line, period in _live_lines(evidence)
+            for line, period in live_lines(evidence)
             if Unknown.NOT_CLASSIFIED in evidence.treatments(line, period)
         }
         blockers = [line for line in compiled.required_lines if line in lacking]
@@ -82,7 +82,7 @@ def missing_evidence(compiled: Compiled, evidence: UnitEvidence) -> tuple[str, .
 def _needed(evidence: UnitEvidence) -> set[str]:
     participation = evidence.participation
     needed = {f"slot:{criterion.id}" for criterion in participation.open_slots}
-    for line, period in _live_lines(evidence):
+    for line, period in live_lines(evidence):
         for role, key in line.roles:
             if key[0] in (UNFILLED, BELOW_FLOOR):
                 continue  # the slot or target that they wait for is named

@@ -43,7 +43,7 @@ class _Check:
 
 def check_computed_values(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
     """Yield a diagnostic for each value that the figures of one unit make impossible."""
-    checks, formulas = _checks(evidence.covenant)
+    checks, formulas = checks_of(evidence.covenant)
     if not checks:
         return
     numbers, _ = formulas.compute(evidence)
@@ -96,7 +96,7 @@ def _explain(
 
 
 @once_per_value
-def _checks(covenant: Covenant) -> tuple[Sequence[_Check], Formulas]:
+def checks_of(covenant: Covenant) -> tuple[Sequence[_Check], Formulas]:
     """Return what is to be checked in every period; a value that several lines use is checked once."""
     sources: dict[Source, tuple[str, str]] = {}
     for line in covenant.lines:

@@ -1,0 +1,246 @@
+"""Score any table that a folder may hold: with the readers of `load`, and unit by unit.
+
+As in columns, a wrong cell costs only its own unit the score.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from pathlib import Path
+
+import polars as pl
+from attrs import evolve
+
+from covenant_rules.columns.cells import BadCell
+from covenant_rules.columns.layout import EXACT, TOTAL, VETOES, Layout, layout_of
+from covenant_rules.columns.names import MARKS, Kind, Word
+from covenant_rules.columns.outcome import Outcome, Request, warn_of_absent_units
+from covenant_rules.columns.ranking import GROUP, RANKED, BlocNumbers
+from covenant_rules.columns.results import folded_column
+from covenant_rules.columns.roll import SIGNED
+from covenant_rules.columns.situations import NO_REASON
+from covenant_rules.columns.tables import pick_stage
+from covenant_rules.files.documents.in_memory import Given
+from covenant_rules.files.reports.builder import take_reports
+from covenant_rules.files.reports.consistency import NO_BLOC
+from covenant_rules.files.reports.mergers import CANNOT_BE_SCORED
+from covenant_rules.files.reports.readers import read_reports
+from covenant_rules.files.tabular.cells import BLOC, UNIT, Cell
+from covenant_rules.files.tabular.grid import cell_text
+from covenant_rules.files.tabular.values import parse_value
+from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.formula.ends import MOST
+from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.ranges import EVERY
+from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.scorecard import Scorecard, Status, scorecard_of
+from covenant_rules.sheet.bloc import Bloc, Registration
+from covenant_rules.sheet.roster import roster_of
+from covenant_rules.text.diagnostics import (
+    MOST_PROBLEMS,
+    Diagnostic,
+    NumberError,
+    ReportError,
+    Severity,
+)
+from covenant_rules.text.language import Text
+from covenant_rules.text.names import clean_name, name_key
+from covenant_rules.text.stages import stage_key
+
+OF_THE_BLOC = (CANNOT_BE_SCORED, NO_BLOC)
+# Errors in the name of a measure or mark, which in a wide table is that of a whole column.
+OF_A_NAME = ("E502", "E512", "E513", "E514", "E515", "E516", "E518", "E520", "E618")
+
+
+def score_by_unit(request: Request, source: Path | Given) -> Outcome:
+    """Return the scores of the units that *source* has rows of, in the order in which they first appear.
+
+    Raises:
+        ReportError: with the errors that are of the whole file, or of one of its columns.
+    """
+    problems: list[Diagnostic] = []
+    signed = Bloc(request.year, request.roll.bloc.registrations)
+    cells = list(read_reports(source, signed, problems, {}))
+    units = _units_named(signed, cells)
+    members = _members(signed, units)
+    words = request.roll.known.words
+    signing = {
+        name: word for name, word in words.items() if word.kind in (Kind.RANKED, Kind.TARGET)
+    }
+    stage = pick_stage(list(dict.fromkeys(cell.stage for cell in cells)), request.stage)
+    at_stage = [cell for cell in cells if stage_key(cell.stage) == stage_key(stage)]
+    for cell in at_stage:
+        if cell.measure in signing and cell_text(cell.value):
+            for unit in members.keys() & units[cell.unit]:
+                members[unit] = _sign(members[unit], signing[cell.measure], cell, problems)
+    # A table is ranked among the units that it has.
+    reporting = {unit for named in units.values() for unit in named}
+    kept = tuple(member for unit, member in members.items() if unit in reporting)
+    bloc = take_reports(
+        evolve(signed, registrations=kept or signed.registrations),
+        _as_reported(cells, signing),
+        problems,
+    )
+    errors = [
+        pair
+        for pair in _cells_at_fault(problems, cells)
+        if stage_key(pair[0].stage) == stage_key(stage)
+    ]
+    first_cells: dict[str, Cell] = {}
+    for cell in at_stage:
+        for unit in units[cell.unit]:
+            first_cells.setdefault(unit, cell)
+    present = tuple(members[unit] for unit in first_cells if unit in members)
+    bloc = evolve(bloc, covenant=request.roll.bloc.covenant, registrations=present)
+    stage = next((name for name in bloc.stages if stage_key(name) == stage_key(stage)), stage)
+    refused = {unit for cell, _ in errors for unit in units[cell.unit]}
+    cards = [
+        scorecard_of(bloc, member.unit, stage) for member in present if member.unit not in refused
+    ]
+    has_stated = any(report.stated for report in bloc.at(stage).values())
+    layout = layout_of(
+        request.roll, {}, lines=request.lines, fractions=request.fractions or has_stated
+    )
+    layout, scores = _scores(layout, cards)
+    heads = _heads(bloc, stage, first_cells, members)
+    rows = heads.join(scores, on=UNIT, how="left", maintain_order="left")
+    rows = rows.with_columns(pl.coalesce(RANKED, SIGNED)).drop(SIGNED)
+    warnings = [problem for problem in problems if problem.severity is Severity.WARNING]
+    warnings += warn_of_absent_units(request.roll, first_cells, str(source))
+    bad = tuple(_bad_cell(cell, error) for cell, error in errors)
+    return Outcome(rows.lazy(), layout, rows[BLOC].count() > 0, bad, tuple(warnings))
+
+
+def _units_named(signed: Bloc, cells: Iterable[Cell]) -> dict[str, tuple[str, ...]]:
+    """Return whose score each spelling of a unit bears on; a former unit stands for its successors."""
+    vocabulary = Vocabulary.of(signed)
+    roster = roster_of(signed)
+    unregistered: dict[str, str] = {}
+    units = {}
+    for name in dict.fromkeys(cell.unit for cell in cells):
+        unit = vocabulary.unit(name) or unregistered.setdefault(name_key(name), clean_name(name))
+        units[name] = roster.successors.get(unit, ())
+        if unit in roster.registrations or not units[name]:
+            units[name] = (unit, *units[name])
+    return units
+
+
+def _members(signed: Bloc, units: Mapping[str, tuple[str, ...]]) -> dict[str, Registration]:
+    if signed.registrations:
+        return dict(roster_of(signed).registrations)
+    return {unit: Registration(unit, Text.same(unit)) for (unit,) in units.values() if unit}
+
+
+def _sign(member: Registration, word: Word, cell: Cell, problems: list[Diagnostic]) -> Registration:
+    """Return *member* with what a cell under `ranked` or `target:…` says."""
+    try:
+        value = parse_value(cell.value, word.quantity)
+    except NumberError as error:
+        problems += [evolve(problem, span=cell.at) for problem in error.diagnostics]
+        return member
+    if word.kind is Kind.RANKED:
+        return evolve(member, ranked=member.ranked and bool(value))
+    line, _, setting = word.key.rpartition(".")
+    return evolve(member, targets={**member.targets, (line, setting): value})
+
+
+def _as_reported(cells: Iterable[Cell], signing: Mapping[str, Word]) -> Iterator[Cell]:
+    """Yield *cells* as a report would have them: marks with a reason, and nothing of a registration."""
+    marks = tuple(f"{mark}:" for mark in MARKS)
+    for cell in cells:
+        if cell.measure in signing:
+            yield cell._replace(value=None)
+        elif not cell.note and cell.measure.startswith(marks) and cell_text(cell.value):
+            yield cell._replace(note=NO_REASON)
+        else:
+            yield cell
+
+
+def _cells_at_fault(
+    problems: Iterable[Diagnostic], cells: Iterable[Cell]
+) -> list[tuple[Cell, Diagnostic]]:
+    """Return each error with the cell that it is about.
+
+    Raises:
+        ReportError: some are not of one unit alone.
+    """
+    errors = [problem for problem in problems if problem.severity is Severity.ERROR]
+    lines = {error.span.line for error in errors if error.span}
+    by_span: dict[object, Cell] = {}
+    for cell in cells:
+        origin = cell.origin
+        if cell.row not in lines:
+            continue
+        spans = [cell.at, cell.who]
+        if origin.unit_column and origin.measure_column:
+            spans.append(cell.named)
+        if origin.lists_tasks:
+            spans += [origin.grid.span(cell.row, n) for n in origin.grid.filled_columns(cell.row)]
+        for span in spans:
+            by_span.setdefault(span, cell)
+
+    def is_general(error: Diagnostic) -> bool:
+        cell = by_span.get(error.span)
+        if cell is None or error.code in OF_THE_BLOC:
+            return True
+        # The header of a frame has the location of its first row.
+        return error.code in OF_A_NAME and not cell.origin.measure_column
+
+    if any(map(is_general, errors)):
+        raise ReportError(list(dict.fromkeys(errors))[:MOST_PROBLEMS])
+    return [(by_span[error.span], error) for error in errors]
+
+
+def _bad_cell(cell: Cell, error: Diagnostic) -> BadCell:
+    row = cell.row - (cell.origin.header_row or 0)
+    if error.span == cell.who != cell.at:
+        return BadCell(row, UNIT, cell.unit, error)
+    return BadCell(row, cell.measure, None if cell.origin.lists_tasks else cell.value, error)
+
+
+def _heads(
+    bloc: Bloc, stage: str, first_cells: Mapping[str, Cell], members: Mapping[str, Registration]
+) -> pl.DataFrame:
+    """Return each unit with its bloc, and whether it would be ranked."""
+    every = evidence_of(bloc, stage)
+    rows = []
+    for unit, cell in first_cells.items():
+        member = members.get(unit) or Registration(unit, Text.same(unit), bloc=cell.bloc)
+        rows.append((unit, every.bloc_of(member), member.ranked))
+    heads = pl.DataFrame(rows, {UNIT: pl.String, BLOC: pl.String, SIGNED: pl.Boolean}, orient="row")
+    return heads.with_columns(pl.Series(GROUP, BlocNumbers().of(heads[BLOC])))
+
+
+def _scores(layout: Layout, cards: Sequence[Scorecard]) -> tuple[Layout, pl.DataFrame]:
+    """Return *cards* as rows. A result becomes text where a merger gave it more decimals than figures can."""
+    places = dict(layout.places)
+    ends = {VETOES: pl.Series([" ".join(card.vetoes) for card in cards], dtype=pl.String)}
+    for name, decimals in layout.places.items():
+        ranges = [_result(card, name) for card in cards]
+        numbers = (end for limit in ranges for end in (limit.low, limit.high) if end is not None)
+        if decimals is not None and any(10**decimals % end.denominator for end in numbers):
+            places[name] = None
+        ends[name] = folded_column([limit.low for limit in ranges], places[name])
+        ends[name + MOST] = folded_column([limit.high for limit in ranges], places[name])
+    layout = evolve(layout, places=places)
+    statuses = pl.Series([card.status.value for card in cards], dtype=pl.String)
+    rows = layout.rows(
+        pl.DataFrame(ends),
+        statuses == Status.NOT_CLASSIFIED.value,
+        statuses != Status.EXCLUDED.value,
+    )
+    return layout, rows.hstack([pl.Series(UNIT, [card.unit for card in cards], pl.String)])
+
+
+def _result(card: Scorecard, name: str) -> Interval:
+    kind, _, key = name.partition(":")
+    match kind:
+        case "points":
+            return card.contents[key].points
+        case "line":
+            return card.lines.get(key, EVERY)
+        case "tie":
+            return card.ties[int(key)]
+    return {TOTAL: card.total, EXACT: card.unrounded, "bonus": card.bonus, "penalty": card.penalty}[
+        name
+    ]

@@ -1,0 +1,152 @@
+"""The columns of scores. Their types follow from the covenant and the header, never from the figures."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from fractions import Fraction
+from functools import cached_property
+
+import polars as pl
+from attrs import frozen
+
+from covenant_rules.columns.cells import FINEST
+from covenant_rules.columns.names import Kind, Word
+from covenant_rules.columns.plan import plan
+from covenant_rules.columns.ranking import HIGH, LOW, RANKED, RANKS, TIE
+from covenant_rules.columns.results import DIGITS, only, rounded
+from covenant_rules.columns.roll import PEER, Roll
+from covenant_rules.formula.ends import MOST
+from covenant_rules.scoring.scorecard import Status
+from covenant_rules.sheet.bloc import FACTS, PERIODS_WORKED
+from covenant_rules.sheet.covenant import Covenant, Stage
+from covenant_rules.sheet.switches import Role, switch
+
+TOTAL = "total"
+EXACT = "exact"
+STATUS = "status"
+VETOES = "vetoes"
+VETO = "veto:"
+
+
+@frozen(eq=False)
+class Layout:
+    """The results that are needed, each with its decimals; None where it may be a fraction, written as text."""
+
+    covenant: Covenant
+    places: Mapping[str, int | None]
+    has_vetoes: bool
+
+    @cached_property
+    def schema(self) -> dict[str, pl.DataType]:
+        """The columns of scores before they are ranked; those that begin with `#` are for the ranks."""
+        kinds = {
+            n: pl.String() if p is None else pl.Decimal(DIGITS, p) for n, p in self.places.items()
+        }
+        schema: dict[str, pl.DataType] = {STATUS: pl.String()}
+        schema |= dict.fromkeys((TOTAL, "low", "high"), kinds[TOTAL])
+        schema |= {
+            n: kind for n, kind in kinds.items() if n.startswith(("bonus", "penalty", "points:"))
+        }
+        if self.has_vetoes:
+            schema[VETOES] = pl.String()
+        schema |= {n: kind for n, kind in kinds.items() if n.startswith("line:")}
+        ranking = self.covenant.ranking
+        compared = kinds.get(EXACT, kinds[TOTAL])
+        if ranking.decimals is not None:
+            compared = pl.Decimal(DIGITS, ranking.decimals)
+        schema |= {f"{TIE}{n}": kinds[f"tie:{n}"] for n in range(len(ranking.tie_breakers))}
+        return schema | {LOW: compared, HIGH: compared, RANKED: pl.Boolean()}
+
+    @property
+    def written(self) -> list[str]:
+        """The columns of a result behind unit and bloc."""
+        names = [name for name in self.schema if not name.startswith("#")]
+        after = names.index("high") + 1
+        return [*names[:after], *RANKS, *names[after:]]
+
+    def rows(self, ends: pl.DataFrame, unclassified: pl.Series, ranked: pl.Series) -> pl.DataFrame:
+        """Return scores under `schema`, from both *ends* of results as `Plan.run` gives them."""
+        columns = {name: _settled(ends, name) for name in self.places if name in ends}
+        statuses = pl.Series([status.value for status in _STATUSES])
+        number = columns[TOTAL].is_null().cast(pl.UInt8).to_numpy(writable=True)
+        number[~ranked.to_numpy()] = _STATUSES.index(Status.EXCLUDED)
+        number[unclassified.to_numpy()] = _STATUSES.index(Status.NOT_CLASSIFIED)
+        columns[STATUS] = statuses.gather(number)
+        columns[RANKED] = ranked & ~unclassified
+        columns[TOTAL] = only(columns[TOTAL], ~unclassified)
+        columns["low"] = ends[TOTAL]
+        columns["high"] = ends[TOTAL + MOST]
+        ranking = self.covenant.ranking
+        compared = TOTAL if ranking.rounded else EXACT
+        for name, end in ((LOW, ends[compared]), (HIGH, ends[compared + MOST])):
+            columns[name] = end
+            if ranking.decimals is not None:
+                columns[name] = rounded(end, ranking.decimals, self.covenant.rounding.mode)
+        columns |= {f"{TIE}{n}": columns[f"tie:{n}"] for n in range(len(ranking.tie_breakers))}
+        if self.has_vetoes:
+            columns[VETOES] = ends[VETOES] if VETOES in ends else _struck(ends)
+        for name in self.schema.keys() - columns.keys():
+            columns[name] = pl.Series(dtype=self.schema[name]).clear(len(ends))
+        return pl.DataFrame({name: columns[name] for name in self.schema})
+
+
+_STATUSES = (Status.FINAL, Status.PENDING, Status.EXCLUDED, Status.NOT_CLASSIFIED)
+
+
+def _settled(ends: pl.DataFrame, name: str) -> pl.Series:
+    """Return a result where its two ends meet."""
+    return only(ends[name], ends[name].to_physical().eq_missing(ends[name + MOST].to_physical()))
+
+
+def _struck(ends: pl.DataFrame) -> pl.Series:
+    names = [name for name in ends.columns if name.startswith(VETO) and not name.endswith(MOST)]
+    lines = [pl.when(pl.col(name) > 0).then(pl.lit(name.removeprefix(VETO))) for name in names]
+    listed = pl.concat_str(pl.lit(None, pl.String), *lines, separator=" ", ignore_nulls=True)
+    return ends.with_columns(listed.alias(VETOES))[VETOES]
+
+
+def layout_of(roll: Roll, words: Mapping[str, Word], *, lines: bool, fractions: bool) -> Layout:
+    """Return the layout for a table with the columns *words*.
+
+    Args:
+        roll: who signed what.
+        words: the columns of the table.
+        lines: whether the points of every line are wanted.
+        fractions: whether any number may stand in place of a rounded one, as stated points do.
+    """
+    covenant = roll.bloc.covenant
+    plans = [plan(form, frozenset()) for form in roll.forms]
+    results = dict.fromkeys(name for own in plans for name in own.results)
+    names = [TOTAL, "bonus", "penalty", *(f"points:{content.id}" for content in covenant.contents)]
+    names += [name for name in results if name.startswith(("line:", "tie:") if lines else "tie:")]
+    if not covenant.ranking.rounded:
+        names.append(EXACT)
+    targets = [word.key.rsplit(".", 1) for word in words.values() if word.kind is Kind.TARGET]
+    free = {switch(Role.TARGET, *key).name: 10**FINEST for key in targets}
+    same = {
+        n: value for n, value in _signed_alike(roll).items() if n not in free and n not in words
+    }
+    places: dict[str, int | None] = dict.fromkeys(names, 0)
+    for own in plans:
+        wanted = [name for name in names if name in own.results]
+        for name, decimals in own.places(wanted, same, {**roll.scales, **free}).items():
+            before = places[name]
+            places[name] = None if decimals is None or before is None else max(decimals, before)
+    if fractions or any(word.kind is Kind.STATED for word in words.values()):
+        is_rounded = covenant.rounding.at is Stage.TOTAL
+        places |= {name: None for name in names if name != TOTAL or not is_rounded}
+    return Layout(covenant, places, any(name.startswith(VETO) for name in results))
+
+
+def _signed_alike(roll: Roll) -> dict[str, Fraction]:
+    """Return the symbols that all registrations decide in the same way."""
+    answers: dict[str, set[Fraction | bool | None]] = {}
+    for peer in roll.table[PEER].unique(maintain_order=True):
+        situation = roll.situation(peer)
+        for name, holds in situation.evidence.participation.in_force_by_name.items():
+            answers.setdefault(f"{Role.IN_FORCE}:{name}", set()).add(holds)
+        for name in FACTS:
+            if name != PERIODS_WORKED:  # which depends on the report
+                answers.setdefault(name, set()).add(situation.fact(name).exact)
+    alike = {name: values.pop() for name, values in answers.items() if len(values) == 1}
+    return {**roll.same, **{n: Fraction(value) for n, value in alike.items() if value is not None}}

@@ -1,0 +1,90 @@
+"""Figures that were likely written in another scale, found in a table that is read in chunks."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from fractions import Fraction
+
+import numpy as np
+import polars as pl
+from attrs import define, field
+
+from covenant_rules.files.reports.outliers import USUAL_AMOUNT, USUAL_PERCENT, find_outliers
+from covenant_rules.files.tabular.cells import DEFAULT_STAGE
+from covenant_rules.files.tabular.plausibility import MOST_RELATED, Share, held_as_fractions
+from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.sheet.bloc import Bloc, Report
+from covenant_rules.sheet.covenant import Covenant
+from covenant_rules.text.diagnostics import Diagnostic, Span
+
+MAX_SUSPECTS = 100  # of one measure; more are its custom, not a slip
+
+
+def may_be_misscaled(quantity: Quantity) -> bool:
+    """Say whether the checks of scale look at a measure."""
+    is_amount = quantity.unit in (Unit.MONEY, Unit.NUMBER) and bool(quantity.decimals)
+    return is_amount or quantity.unit is Unit.PERCENT
+
+
+@define
+class ScaleSample:
+    """Enough figures of one measure for the checks of a folder: the small ones, and the extremes of the rest."""
+
+    name: str
+    quantity: Quantity
+    fractions: list[Share] = field(factory=list)
+    suspects: list[Share] = field(factory=list)
+    extremes: list[Fraction] = field(factory=list)
+    suspect_count: int = 0
+    usual_count: int = 0
+
+    def add(
+        self,
+        tops: pl.Series,
+        scale: int,
+        cells: pl.Series,
+        owner: Callable[[int, str], tuple[str, Span]],
+    ) -> None:
+        """Take the figures of a chunk; *owner* gives the unit and the location of a cell."""
+        is_percent = self.quantity.unit is Unit.PERCENT
+        least_usual = scale + 1 if is_percent else scale * USUAL_AMOUNT
+        values = tops.fill_null(0).to_numpy()
+        is_usual = values >= least_usual
+        usual = values if is_usual.all() else values[is_usual]
+        if len(usual):
+            self.usual_count += len(usual)
+            self.extremes += [Fraction(int(end), scale) for end in (usual.min(), usual.max())]
+        small = np.flatnonzero(~is_usual & (values > 0))
+
+        def share(row: int) -> Share:
+            return (Fraction(int(values[row]), scale), *owner(int(row), self.name))
+
+        suspects = small[values[small] >= scale]
+        self.suspect_count += len(suspects)
+        is_spread = is_percent and min(self.extremes, default=USUAL_PERCENT) < USUAL_PERCENT
+        if self.suspect_count <= MAX_SUSPECTS and not is_spread:
+            self.suspects += map(share, suspects)
+        fractions = small[values[small] < scale]
+        if is_percent and len(fractions):
+            if cells.dtype == pl.String:  # a sign leaves no doubt
+                fractions = fractions[~cells.gather(fractions).str.contains("%").to_numpy()]
+            _, first_of_each = np.unique(values[fractions], return_index=True)
+            self.fractions += map(
+                share, np.union1d(fractions[: MOST_RELATED + 1], fractions[first_of_each])
+            )
+
+    def warnings(self, covenant: Covenant) -> Iterator[Diagnostic]:
+        """Yield what a folder with the same figures would be told."""
+        if self.suspects and self.usual_count and self.suspect_count <= MAX_SUSPECTS:
+            count = min(self.usual_count, MAX_SUSPECTS)
+            usual = [min(self.extremes)] + [max(self.extremes)] * (count - 1)
+            figures = {f"#{number}": value for number, value in enumerate(usual)}
+            figures |= {unit: value for value, unit, _ in self.suspects}
+            reports = [
+                Report(unit, DEFAULT_STAGE, {self.name: value}) for unit, value in figures.items()
+            ]
+            spans = {unit: span for _, unit, span in self.suspects}
+            yield from find_outliers(
+                Bloc(covenant, (), reports), lambda unit, _stage, _key: spans[unit]
+            )
+        yield from held_as_fractions(self.name, self.quantity.high, self.fractions, self.extremes)

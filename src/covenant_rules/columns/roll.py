@@ -1,0 +1,126 @@
+"""Who signed what, as a table; it is made once for a covenant and its registrations."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Mapping, Sequence
+from fractions import Fraction
+from math import lcm
+
+import polars as pl
+from attrs import field, frozen
+
+from covenant_rules.columns.names import Vocabulary, vocabulary
+from covenant_rules.columns.situations import Situation
+from covenant_rules.sheet.bloc import Bloc, Registration, fill
+from covenant_rules.sheet.covenant import Covenant
+from covenant_rules.sheet.switches import Role
+from covenant_rules.text.language import Text
+from covenant_rules.text.memo import once_per_value
+
+ANYONE = Registration(
+    "-", Text.same("-")
+)  # has filled nothing, promised nothing, is active all year
+MAX_SITUATIONS = 4096
+# The columns of a roll.
+ID = "#unit"
+MEMBER = "#member"  # the number of the registration
+PEER = "#peer"  # that of the first one that differs only in name and targets
+FORM = "#form"
+SIGNED = "#signed"  # whether it is ranked
+
+
+@frozen(eq=False)
+class Roll:
+    """The registrations of *bloc*; without any, every unit is `ANYONE`.
+
+    Attributes:
+        forms: the covenant with its slots filled in each of the ways in which somebody filled them.
+        known: the names that a table may use.
+        own: those that the units of each form may use.
+        same: the targets that all registered alike, by symbol.
+        table: a row for each registration, with its other targets.
+        scales: the denominators of those.
+    """
+
+    bloc: Bloc
+    forms: Sequence[Covenant]
+    known: Vocabulary
+    own: Sequence[Vocabulary]
+    same: Mapping[str, Fraction]
+    table: pl.DataFrame
+    scales: Mapping[str, int]
+    _situations: dict[tuple[int, tuple[str, ...]], Situation] = field(factory=dict)
+
+    @property
+    def members(self) -> Sequence[Registration]:
+        """The registrations by their numbers."""
+        return self.bloc.registrations or (ANYONE,)
+
+    def situation(self, peer: int, marks: tuple[str, ...] = ()) -> Situation:
+        """Return the situation of the units that signed like *peer* and whose rows have *marks*."""
+        situation = self._situations.get((peer, marks))
+        if situation is None:
+            if len(self._situations) >= MAX_SITUATIONS:
+                self._situations.clear()
+            situation = Situation(self.bloc.covenant, self.members[peer], marks)
+            self._situations[peer, marks] = situation
+        return situation
+
+
+def roll_of(covenant: Covenant, registrations: Sequence[Registration]) -> Roll:
+    """Return the roll of *registrations*; the covenant keeps the latest one."""
+    registrations = tuple(registrations)
+    latest = _latest(covenant, bool(registrations))
+    for roll in latest:
+        if roll.bloc.registrations == registrations:
+            return roll
+    roll = _build(Bloc(covenant, registrations))
+    latest[:] = [roll]
+    return roll
+
+
+@once_per_value
+def _latest(_covenant: Covenant, _is_registered: object) -> list[Roll]:
+    return []
+
+
+def _build(bloc: Bloc) -> Roll:
+    covenant = bloc.covenant
+    members = bloc.registrations or (ANYONE,)
+    has_floors = any(criterion.slot and criterion.slot.floors for criterion in covenant.criteria)
+    jurors = set(covenant.jurors.values())
+    forms: list[Covenant] = []
+    form_numbers: dict[Hashable, int] = {}
+    peers: dict[Hashable, int] = {}
+    rows = []
+    for number, member in enumerate(members):
+        form = form_numbers.setdefault(frozenset(member.slots.items()), len(forms))
+        if form == len(forms):
+            forms.append(fill(covenant, member))
+        likeness = (
+            form,
+            member.active,
+            member.signed,
+            bool(member.merged_from),
+            tuple(member.posts.items()),
+            member.unit in jurors and member.unit,
+            has_floors and tuple(member.targets.items()),
+        )
+        rows.append((member.unit, number, peers.setdefault(likeness, number), form, member.ranked))
+    table = pl.DataFrame(rows, [ID, MEMBER, PEER, FORM, SIGNED], orient="row")
+    same = {}
+    scales = {}
+    for key in dict.fromkeys(key for member in members for key in member.targets):
+        name = ":".join((Role.TARGET, *key))
+        targets = [member.targets.get(key) for member in members]
+        if all(target == targets[0] for target in targets):
+            same[name] = members[0].targets[key]
+            continue
+        scale = lcm(*(target.denominator for target in targets if target is not None))
+        tops = [None if t is None else t.numerator * scale // t.denominator for t in targets]
+        scales[name] = scale
+        table = table.hstack([pl.Series(name, tops)])
+    is_registered = bool(bloc.registrations)
+    own = [vocabulary([form], registered=is_registered) for form in forms]
+    known = own[0] if len(forms) == 1 else vocabulary(forms, registered=is_registered)
+    return Roll(bloc, forms, known, own, same, table, scales)

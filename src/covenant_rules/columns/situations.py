@@ -1,0 +1,105 @@
+"""What follows from the registration and the marks of a unit, whatever its figures are.
+
+A large table has few such situations. The scoring of single units answers for each of them once, so that the
+rules of periods, posts, juries and exemptions are not written a second time.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from fractions import Fraction
+from functools import cached_property
+
+from covenant_rules.columns.names import Kind
+from covenant_rules.files.tabular.cells import DEFAULT_STAGE
+from covenant_rules.formula.interval import Interval
+from covenant_rules.scoring.compiled import compile_covenant
+from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.gaps import live_lines, why_unclassified
+from covenant_rules.sheet.bloc import FACT_LIMITS, FACTS, Bloc, Registration, Report, Waiver
+from covenant_rules.sheet.covenant import Covenant, Unknown
+from covenant_rules.sheet.switches import at_period, role_of
+
+NO_REASON = "—"  # a table need not say why a mark holds
+
+
+def report_of(unit: str, cells: Mapping[str, Fraction]) -> Report:
+    """Return the report that the filled *cells* of a row make, by the names of their columns."""
+
+    def under(kind: Kind) -> dict[str, Fraction]:
+        prefix = f"{kind}:"
+        return {n.removeprefix(prefix): value for n, value in cells.items() if n.startswith(prefix)}
+
+    def holding(kind: Kind) -> list[str]:
+        return [key for key, value in under(kind).items() if value]
+
+    return Report(
+        unit,
+        DEFAULT_STAGE,
+        values={name: value for name, value in cells.items() if ":" not in name},
+        invalid=dict.fromkeys(holding(Kind.INVALID), NO_REASON),
+        stated=under(Kind.STATED),
+        waivers=dict.fromkeys(holding(Kind.WAIVER), Waiver(NO_REASON, NO_REASON)),
+        not_applicable=dict.fromkeys(holding(Kind.NOT_APPLICABLE), NO_REASON),
+    )
+
+
+class Situation:
+    """A unit that has some marks, and reported every figure."""
+
+    def __init__(
+        self, covenant: Covenant, registration: Registration, marks: Iterable[str]
+    ) -> None:
+        self._measures = {
+            at_period(name, period): (name, period)
+            for period in covenant.period_ids
+            for name in (*covenant.measures, *FACTS)
+        }
+        report = report_of(registration.unit, dict.fromkeys([*self._measures, *marks], Fraction(1)))
+        bloc = Bloc(covenant, (registration,), (report,))
+        self.evidence = evidence_of(bloc, DEFAULT_STAGE).of(registration.unit)
+        self._switches: dict[str, bool] = {}
+
+    def switch(self, name: str) -> bool:
+        """Return a symbol such as `applies:2.1@t3`."""
+        if name not in self._switches:
+            value = self.evidence.of_symbol(*role_of(name))
+            self._switches[name] = bool(value and value.exact)
+        return self._switches[name]
+
+    def fact(self, name: str) -> Interval:
+        """Return what is known of a fact of the registration."""
+        return self.evidence.facts.get(name, FACT_LIMITS)
+
+    @cached_property
+    def unused(self) -> frozenset[str]:
+        """The figures of periods and jurors that do not count."""
+        return frozenset(
+            key
+            for key, (name, period) in self._measures.items()
+            if key.endswith(self.evidence.idle) or self.evidence.is_excused(name, period)
+        )
+
+    @cached_property
+    def awaited(self) -> frozenset[str]:
+        """The figures that count as missing where their cell is empty."""
+        figures = (
+            key for key, (name, _) in self._measures.items() if name not in self.evidence.facts
+        )
+        return frozenset(figures).difference(self.unused, self.evidence.report.invalid)
+
+    @cached_property
+    def required(self) -> frozenset[str]:
+        """The figures without which the unit is not classified."""
+        return self.awaited.intersection(
+            at_period(name, period)
+            for line, period in live_lines(self.evidence)
+            if line.when_missing is Unknown.NOT_CLASSIFIED
+            for name in line.measures
+        )
+
+    @cached_property
+    def is_unclassified(self) -> bool:
+        """Whether the unit has no rank even with all its figures."""
+        compiled = compile_covenant(self.evidence.covenant, frozenset())
+        return why_unclassified(compiled, self.evidence) is not None

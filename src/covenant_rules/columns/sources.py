@@ -1,0 +1,287 @@
+"""Frames and files as rows of polars, where they have their header on top and nothing else around them."""
+
+from __future__ import annotations
+
+import csv
+import re
+from collections.abc import Mapping, Sequence
+from itertools import chain, pairwise
+from pathlib import Path
+from types import NoneType
+from typing import Any, BinaryIO
+
+import polars as pl
+import pyarrow as pa
+from attrs import field, frozen
+
+from covenant_rules.columns.cells import BadCell
+from covenant_rules.columns.names import HEADS, NotPlainError
+from covenant_rules.files.documents.in_memory import scalar_text
+from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, OPTIONAL, STAGE, UNIT
+from covenant_rules.files.tabular.csv_reader import DIGITS, WHOLE, find_delimiter
+from covenant_rules.files.tabular.frame_reader import plain, unmixed
+from covenant_rules.text.diagnostics import CovenantError, ReportError, diagnostic, did_you_mean
+from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.language import normalise
+
+WRONG_ROW_LENGTH = "E504"
+PARTED_NUMBER = "E507"
+ROW = "#row"  # the row of the frame or file, counted from 0; with the name of a column, that of its cell
+ENDINGS = {"Parquet": ("parquet", "pq"), "CSV": ("csv",), "Arrow": ("arrow", "ipc", "feather")}
+KINDS = FrozenDict({end: kind for kind, ends in ENDINGS.items() for end in ends})
+UNREADABLE = (
+    pl.exceptions.PolarsError,
+    pl.exceptions.PanicException,
+    pa.ArrowException,
+    csv.Error,
+    ValueError,
+)
+ARROW_FILE = b"ARROW1"  # a stream has no such mark
+QUOTED = '"[^"]*"'
+# Up to here a table is held whole, and read a second time where that may save a refused row.
+# 3,321 communes x 100 figures x 2 stages, one a row, are 3.3 million cells.
+SMALL_CELLS = 4_000_000
+BLOCK_BYTES = 2**22
+
+Bad = Mapping[int, tuple[BadCell, ...]]  # refused cells, by the `ROW` of their unit
+
+
+@frozen(eq=False)
+class Source:
+    """The rows of a frame or file, numbered under `ROW`.
+
+    Attributes:
+        count: how many there are.
+        above: the lines of a file above its first row.
+        bad: the rows of a CSV file that do not fit its header.
+    """
+
+    rows: pl.DataFrame | pl.LazyFrame
+    count: int
+    file: str = "frame"
+    above: int = 0
+    bad: Bad = field(factory=dict)
+
+    @classmethod
+    def of(cls, rows: pl.DataFrame, file: str = "frame") -> Source:
+        """Return the source of rows that are in memory."""
+        return cls(rows.with_row_index(ROW), len(rows), file)
+
+    @property
+    def cells(self) -> int:
+        """How many cells the rows have."""
+        return self.count * (len(self.rows.collect_schema()) - 1)
+
+
+def as_frame(frame: object) -> pl.DataFrame:
+    """Return a frame of any library, rows that are mappings, or a mapping of columns, as a frame of polars.
+
+    Raises:
+        ReportError: it is no frame.
+    """
+    try:
+        frame = unmixed(frame)
+        if isinstance(frame, pa.Table | pa.RecordBatch | pa.RecordBatchReader):
+            return _from_arrow(pa.table(frame))
+        if isinstance(frame, Sequence) and all(isinstance(row, Mapping) for row in frame):
+            names = dict.fromkeys(chain.from_iterable(frame))
+            frame = {name: [row.get(name) for row in frame] for name in names}
+        given: Any = frame
+        if isinstance(frame, Mapping):
+            given = {str(name): _of_one_kind(cells) for name, cells in frame.items()}
+        rows = pl.DataFrame(given)
+    except (*UNREADABLE, TypeError) as error:
+        raise ReportError(diagnostic("E801", reason=f"{error}"[:300])) from error
+    for name, kind in rows.schema.items():
+        if kind == pl.Object:
+            raise ReportError(diagnostic("E801", reason=name))
+    return rows
+
+
+def _of_one_kind(cells: Any) -> Any:
+    """Return a list whose cells are of several types as texts: polars makes 1 of yes, and a number of a date."""
+    kinds = {*map(type, cells)} - {NoneType} if isinstance(cells, list | tuple) else set()
+    if len(kinds) < 2 and all(kind.__module__ == "builtins" for kind in kinds):  # noqa: PLR2004
+        return cells
+    held = [plain(cell) for cell in cells]
+    _, *others = {type(cell) for cell in held} - {NoneType} or {str}
+    return [None if cell is None else scalar_text(cell) for cell in held] if others else held
+
+
+class FileError(CovenantError, OSError):
+    """A file of columns cannot be read or written."""
+
+
+def kind_of(path: Path) -> str:
+    """Return the kind of a file by the end of its name.
+
+    Raises:
+        FileError: it has none that columns are read from.
+    """
+    ending = path.suffix.removeprefix(".").lower()
+    if ending not in KINDS:
+        near = did_you_mean(ending, KINDS)
+        kinds = ", ".join(f".{known}" for known in KINDS)
+        raise FileError(diagnostic("E805", file=path, kinds=kinds, suggestion=near and f".{near}"))
+    return KINDS[ending]
+
+
+def _from_arrow(table: pa.Table) -> pl.DataFrame:
+    """Return a table of Arrow; decimals of 256 bits, which polars has not, in 128."""
+    for number, column in enumerate(table.schema):
+        if pa.types.is_decimal256(column.type):
+            cells = [None if cell is None else f"{cell:f}" for cell in table[number].to_pylist()]
+            places = max((len(c.partition(".")[2].rstrip("0")) for c in cells if c), default=0)
+            table = table.set_column(
+                number, column.name, table[number].cast(pa.decimal128(38, places))
+            )
+    return pl.DataFrame(table)
+
+
+def scan(path: Path) -> Source:
+    """Return the rows of a file.
+
+    Raises:
+        NotPlainError: it has another format or encoding, or a title above its header.
+    """
+    kind = KINDS.get(path.suffix.removeprefix(".").lower())
+    if kind is None or path.is_dir():
+        raise NotPlainError
+    if kind == "CSV":
+        try:
+            return _scan_csv(path)
+        except UnicodeError as error:
+            raise NotPlainError from error
+    with path.open("rb") as stream:
+        try:
+            return _scan_parquet(path, stream) if kind == "Parquet" else _scan_arrow(path, stream)
+        except OSError as error:  # by which Arrow reports a damaged page
+            raise ValueError(error) from error
+
+
+def _scan_parquet(path: Path, stream: BinaryIO) -> Source:
+    from pyarrow import parquet  # noqa: PLC0415  (slow to import)
+
+    file = parquet.ParquetFile(stream)
+    count = file.metadata.num_rows
+    if _is_streamed(count, file.schema_arrow):
+        return Source(pl.scan_parquet(path, glob=False, row_index_name=ROW), count, str(path))
+    return _validated(file.read(use_threads=False), path)
+
+
+def _scan_arrow(path: Path, stream: BinaryIO) -> Source:
+    is_file = stream.read(len(ARROW_FILE)) == ARROW_FILE
+    stream.seek(0)
+    reader = pa.ipc.open_file(stream) if is_file else pa.ipc.open_stream(stream)
+    if is_file:
+        count = sum(len(reader.get_batch(number)) for number in range(reader.num_record_batches))
+        if _is_streamed(count, reader.schema):
+            return Source(pl.scan_ipc(path, glob=False, row_index_name=ROW), count, str(path))
+    return _validated(reader.read_all(), path)
+
+
+def _is_streamed(count: int, schema: pa.Schema) -> bool:
+    return count * len(schema) > SMALL_CELLS and not any(map(pa.types.is_decimal256, schema.types))
+
+
+def _validated(table: pa.Table, path: Path) -> Source:
+    table.validate(full=True)  # polars would panic at what is damaged, and print that
+    return Source.of(_from_arrow(table), str(path))
+
+
+def _scan_csv(path: Path) -> Source:
+    with path.open(encoding="utf-8-sig", newline="") as file:
+        filled = ((number, line) for number, line in enumerate(file, 1) if line.strip(' \t\r\n,;"'))
+        above, head = next(filled, (0, ""))
+    delimiter = find_delimiter([head])
+    names = [normalise(name.strip()) for name in next(csv.reader([head], delimiter=delimiter), [])]
+    while names and not names[-1]:  # spreadsheets leave empty columns at the end
+        names.pop()
+    if UNIT not in names or len(set(names)) < len(names) or head.endswith("\r"):
+        raise NotPlainError
+    lines, is_regular = _count_lines(path, delimiter, len(names))
+    rows = pl.scan_csv(  # every cell stays the text that it is
+        path,
+        separator=delimiter,
+        has_header=False,
+        skip_lines=above,
+        row_index_name=ROW,
+        glob=False,
+        schema=dict.fromkeys(names, pl.String()),
+        missing_columns="insert",
+        extra_columns="ignore",
+    )
+    is_small = lines * len(names) <= SMALL_CELLS
+    if is_small:
+        rows = rows.collect().lazy()
+    bad = {} if is_regular else _torn(path, above, delimiter, names)
+    if delimiter == ",":
+        bad |= _parted_numbers(rows, names)
+    rows = rows.filter(pl.any_horizontal(pl.exclude(ROW).is_not_null()))
+    if bad:
+        # Nobody knows to which columns their cells belong; units and blocs mostly stand in front.
+        is_whole = ~pl.col(ROW).is_in(list(bad))
+        rows = rows.with_columns(pl.when(is_whole).then(pl.exclude(ROW, UNIT, BLOC)))
+    return Source(rows.collect() if is_small else rows, lines - above, str(path), above, bad)
+
+
+def _count_lines(path: Path, delimiter: str, width: int) -> tuple[int, bool]:
+    """Return the number of lines, and whether each has *width* cells and no quotes.
+
+    Raises:
+        UnicodeError: the file is not in UTF-8.
+        NotPlainError: a quote opens after a space, which polars takes for text.
+    """
+    others = bytes(set(range(256)) - set(f'{delimiter}\n"'.encode()))
+    regular_line = f"{delimiter * (width - 1)}\n".encode()
+    lines = 0
+    is_regular = True
+    with path.open("rb") as stream:
+        while block := stream.read(BLOCK_BYTES) + stream.readline():
+            block.decode()
+            marks = block.translate(None, others)
+            is_whole_file = not lines and len(block) < BLOCK_BYTES
+            if is_whole_file and re.search(f'[{delimiter}] +"[^"{delimiter}\r\n]'.encode(), block):
+                raise NotPlainError
+            if not block.endswith(b"\n"):
+                marks += b"\n"
+            count = marks.count(b"\n")
+            lines += count
+            is_regular &= len(marks) == len(regular_line) * count and marks == regular_line * count
+    return lines, is_regular
+
+
+def _parted_numbers(rows: pl.LazyFrame, names: Sequence[str]) -> dict[int, tuple[BadCell, ...]]:
+    """Return the rows in which a decimal comma may have moved digits into a column of words."""
+    bad: dict[int, tuple[BadCell, ...]] = {}
+    for before, name in pairwise(names):
+        if name in (STAGE, NOTE) and before not in (*HEADS, MEASURE):
+            parted = pl.col(name).str.contains(DIGITS) & pl.col(before).str.contains(WHOLE)
+            for row, text in rows.filter(parted).select(ROW, name).collect().iter_rows():
+                bad[row] = (
+                    BadCell(row + 1, name, text, diagnostic(PARTED_NUMBER, column=name, text=text)),
+                )
+    return bad
+
+
+def _torn(
+    path: Path, skipped: int, delimiter: str, names: list[str]
+) -> dict[int, tuple[BadCell, ...]]:
+    """Return the rows of a CSV file that have more or fewer cells than its header, which polars does not tell."""
+    line, width = pl.col("line"), len(names)
+    quotes = line.str.count_matches('"', literal=True).cum_sum() % 2
+    goes_on = quotes.shift(1, fill_value=0) == 1  # a cell in quotes goes on from the line before
+    cells = line.str.replace_all(QUOTED, "").str.count_matches(delimiter, literal=True) + 1
+    doubtful = ((cells != width) & (line != "")) | goes_on | (quotes == 1)
+    lines = pl.scan_lines(path, glob=False).slice(skipped)
+    rows = lines.select(line, (~goes_on).cum_sum().alias(ROW), doubtful.alias("doubtful"))
+    texts = rows.filter("doubtful").group_by(ROW, maintain_order=True).agg(line.str.join("\n"))
+    bad: dict[int, tuple[BadCell, ...]] = {}
+    for row, text in texts.collect().iter_rows():
+        values = re.sub(QUOTED, "_", text).split(delimiter)
+        # Blank cells may be too many, and a note may be missing.
+        fits = not "".join(values[width:]).strip() and {*names[len(values) :]} <= {*OPTIONAL}
+        if not fits and text.strip(delimiter + " "):
+            why = diagnostic(WRONG_ROW_LENGTH, found=len(values), wanted=width)
+            bad[row - 1] = (BadCell(row, UNIT, None, why),)
+    return bad

@@ -1,0 +1,62 @@
+"""Whole years with every feature: a table gets the results, ranges and warnings of the folder.
+
+`python -m tests.columns.test_years FIRST LAST` runs more seeds.
+"""
+
+import sys
+from random import Random
+
+import polars as pl
+import pytest
+from attrs import evolve
+from tests.columns.frames import expected, got
+from tests.support.years import year_of
+
+import covenant_rules as cr
+from covenant_rules.columns import plan
+
+pytestmark = pytest.mark.slow
+
+
+def rows_of(year, bloc, seed):
+    """Return the rows of a year with more gaps; mostly without what takes a table off the column path."""
+    dice = Random(seed)
+    units = [member.unit for member in bloc.registrations]
+    share = dice.choice([0, 0.1, 0.3])
+    rows = [row for row in year.reports if dice.random() >= share]
+    if seed % 4:
+        rows = [row for row in rows if row["unit"] in units and not row["measure"].startswith(("agreed:", "self_score:"))]
+    blank = dict.fromkeys(year.reports[0], "") | {"measure": year.reports[0]["measure"]}
+    reporting = {row["unit"] for row in rows}
+    return rows + [blank | {"unit": unit} for unit in units if unit not in reporting]
+
+
+def compare(seed):
+    year = year_of(seed)
+    if not year.reports:
+        return
+    signed = evolve(year.load(), reports=(), warnings=())
+    rows = rows_of(year, signed, seed)
+    try:
+        folder = cr.with_frame(signed, rows)
+    except cr.CovenantError:  # a row that others need was dropped
+        return
+    scores = cr.score(signed, pl.DataFrame(rows), ledger=True)
+    assert scores.bad == ()
+    table = got(scores)
+    for unit, row in expected(folder).items():
+        assert {name: (value, table[unit][name]) for name, value in row.items() if table[unit][name] != value} == {}
+    assert {warning.code for warning in scores.warnings} == {warning.code for warning in folder.warnings}
+
+
+@pytest.mark.parametrize("seed", range(40))
+def test_a_table_gets_what_the_folder_gets(seed, monkeypatch):
+    monkeypatch.setattr(plan, "FEW", 0)
+    compare(seed)
+
+
+if __name__ == "__main__":
+    plan.FEW = 0
+    for seed in range(*map(int, sys.argv[1:])):
+        print(seed, end="\r")
+        compare(seed)
