@@ -1,35 +1,32 @@
-"""The benchmark measures what it says: polars and ours compute the same totals, and the command ends."""
-
-import sys
-from fractions import Fraction
+"""The benchmark runs, its peers compute our results, and it rewrites its page."""
 
 import pytest
-from benchmarks import __main__ as command
-from benchmarks.in_polars import scored
-from benchmarks.sheets import REAL, evidence, generated, real
-
-from covenant_rules.columns.plan import plan
+from benchmarks import report
+from benchmarks.__main__ import main
+from benchmarks.comparisons import folders
+from benchmarks.peers import script
+from benchmarks.timing import Comparison
+from benchmarks.workloads import ROOT
 
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize("title", ["generated", *REAL])
-def test_polars_computes_the_same_totals(title, tmp_path):
-    """The other column of the table is no easier task."""
-    made = plan(generated(20, tmp_path)) if title == "generated" else real(REAL[title])
-    given = evidence(made, 50)
-    program = made.program(["total"], given)
-    (top,) = scored(program, given.table.lazy()).collect().get_columns()
-    _, bottom = program.bounds[program.results["total"][1]]
-    ours = made.run(given, {"total": 2})["total"]
-    assert [Fraction(value) * bottom for value in ours] == top.to_list()
+@pytest.mark.parametrize("group", ["one_unit", "folders", "tables"])
+def test_exact_peers_get_our_results(group, capsys, monkeypatch):
+    monkeypatch.setattr("benchmarks.timing.MAX_ROUNDS", 1)
+    monkeypatch.setattr("benchmarks.comparisons.find_spec", lambda _: None)  # the group `bench` is optional
+    main(["--only", group, "--scale", "0.0002"])
+    results = {row.split("|")[-2].strip() for row in capsys.readouterr().out.splitlines()[4:]}
+    assert results - {"in range", "—"} == {"equal"}
 
 
-def test_the_command_prints_both_tables(monkeypatch, capsys):
-    """Three sheets and two files, each with its figures."""
-    monkeypatch.setattr(sys, "argv", ["benchmarks", "--rows", "60", "--seconds", "0"])
-    command.main()
-    lines = capsys.readouterr().out.splitlines()
-    assert [line.split("|")[1].strip() for line in lines if line and "---" not in line] == [
-        "sheet", "generated, 20 criteria", *REAL, "`batch` of the generated sheet", "all cells filled", "0.1% of the cells empty",
-    ]  # fmt: skip
+def test_a_peer_with_other_results_is_noticed(tmp_path, monkeypatch):
+    monkeypatch.setattr(script, "HALF", 5)
+    assert next(folders(tmp_path, 0.004)).results == "4 differ"
+
+
+def test_the_page_gets_the_table_with_missed_targets(tmp_path):
+    page = tmp_path / "benchmarks.md"
+    page.write_bytes((ROOT / "docs/benchmarks.md").read_bytes())
+    report.update_page(page, [Comparison("ours", 3, "theirs", 1, "equal", 2)])
+    assert "| ours | 3.00 s | theirs | 1.00 s | 3.00 | 2, **missed** | equal |\n\n<!--" in page.read_text(encoding="utf-8")

@@ -1,0 +1,1 @@
+"""The generated covenant as other tools would score it. None of them checks a cell or explains a point."""

@@ -1,0 +1,76 @@
+"""Processor time of calls and of commands."""
+
+from __future__ import annotations
+
+import gc
+import os
+import subprocess
+import sys
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from statistics import median
+from time import process_time
+from typing import TypeVar
+
+from attrs import frozen
+
+Result = TypeVar("Result")
+MAX_ROUNDS = 3
+ENOUGH_SECONDS = 4
+# A child starts with the peak memory of its parent, so a small process stands between.
+_METER = """
+import resource, subprocess, sys
+subprocess.run(sys.argv[1:], check=True, stdout=subprocess.DEVNULL)
+used = resource.getrusage(resource.RUSAGE_CHILDREN)
+print(used.ru_utime + used.ru_stime, used.ru_maxrss / 1024)
+"""
+
+
+@frozen
+class Comparison:
+    """The seconds of a public call beside those of a *peer*; *target* is the greatest ratio that we accept."""
+
+    call: str
+    seconds: float
+    peer: str
+    peer_seconds: float
+    results: str
+    target: float | None = None
+
+    @property
+    def ratio(self) -> float:
+        """How many times as long our call takes."""
+        return self.seconds / self.peer_seconds
+
+
+def time_call(call: Callable[..., Result], *arguments: object) -> tuple[float, Result]:
+    """Return the median seconds of all threads over a few rounds, and the last result."""
+    rounds = []
+    while len(rounds) < MAX_ROUNDS and sum(rounds) < ENOUGH_SECONDS:
+        gc.collect()
+        start = process_time()
+        result = call(*arguments)
+        rounds.append(process_time() - start)
+    return median(rounds), result
+
+
+def time_command(words: Sequence[object], source: Path) -> tuple[float, float]:
+    """Return the median seconds and the megabytes of `covenant-rules`, run from the code in *source*."""
+    environment = {**os.environ, "PYTHONPATH": str(source), "PYTHONDONTWRITEBYTECODE": ""}
+    command = [
+        sys.executable,
+        "-c",
+        _METER,
+        sys.executable,
+        "-m",
+        "covenant_rules",
+        *map(str, words),
+    ]
+    rounds = []
+    while len(rounds) < MAX_ROUNDS and sum(rounds) < ENOUGH_SECONDS:
+        done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)  # noqa: S603
+        if done.returncode:
+            raise RuntimeError(done.stderr[:2000])
+        seconds, megabytes = map(float, done.stdout.split())
+        rounds.append(seconds)
+    return median(rounds), megabytes

@@ -1,0 +1,248 @@
+"""Covenants and seeded figures for the benchmarks."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+from math import ceil, floor
+from pathlib import Path
+
+import numpy as np
+import polars as pl
+from attrs import evolve
+
+import covenant_rules as cr
+
+ROOT = Path(__file__).parents[1]
+SEED = 2026
+CRITERIA = 20
+MONTHS = 12
+TASKS_A_MONTH = 10
+HEAD = {
+    "covenant": "speed",
+    "edition": "2026",
+    "title": "Giao ước đo tốc độ",
+    "rounding": {"decimals": 2, "mode": "half_up", "at": "criterion"},
+    "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
+    "when_missing": "pending",
+}
+COUNT = {"title": "Số vụ", "unit": "count", "low": 0, "high": 1000}
+MONEY = {"title": "Số tiền", "unit": "money", "low": 0, "high": 1_000_000}
+PERCENT = {"title": "Tỷ lệ", "unit": "percent", "low": 0, "high": 150, "decimals": 1}
+AWARDS = {
+    "covenant": "speed",
+    "compare": "rounded",
+    "awards": [
+        {
+            "id": award,
+            "title": award,
+            "when": [{"points": f">= {points}"}],
+            "quota": {"at_most": places, "order": "rank", "ties": "undecided", "unused": "lost"},
+        }
+        for award, points, places in (("flag", 150, 1), ("merit", 140, 20), ("praise", 120, 100))
+    ],
+}
+
+
+def _proportional(source: object, target: int) -> dict:
+    settings = {"target": target, "exceed": "stop"}
+    return {"award": "core.proportional", "with": settings, "from": {"actual": source}}
+
+
+def _covenant(measures: dict, rules: list[dict]) -> dict:
+    """Return a covenant of criteria worth 10 points each, five to a content."""
+    criteria = [
+        {"id": f"c{n}", "title": f"Tiêu chí {n}", "points": 10, **rule}
+        for n, rule in enumerate(rules)
+    ]
+    contents = [
+        {"id": f"k{n}", "title": f"Nội dung {n}", "points": 50, "criteria": criteria[n : n + 5]}
+        for n in range(0, len(criteria), 5)
+    ]
+    return {**HEAD, "measures": measures, "contents": contents}
+
+
+def generated_covenant() -> dict:
+    """Return five kinds of criteria in turn: target, deduction, bands, ratio, target with penalty."""
+    measures = {}
+    rules = []
+    for number in range(CRITERIA):
+        a = f"a{number}"
+        b = f"b{number}"
+        match number % 5:
+            case 0:
+                measures[a] = MONEY
+                rule = {"lines": [_proportional(a, 700_000)]}
+            case 1:
+                measures[a] = COUNT
+                rule = {"rule": "core.declining", "with": {"each": 0.75}, "from": {"count": a}}
+            case 2:
+                measures[a] = PERCENT
+                table = {">= 95": 10, "80 ..< 95": 7.5, "otherwise": 0}
+                rule = {"rule": "core.banded", "with": {"table": table}, "from": {"value": a}}
+            case 3:
+                measures |= {a: COUNT, b: COUNT}
+                ratio = {"ratio": {"of": a, "to": b, "if_zero": 100}, "low": 0, "high": 100}
+                rule = {"lines": [_proportional(ratio, 90)]}
+            case _:
+                measures |= {a: PERCENT, b: COUNT}
+                penalty = {
+                    "penalty": "core.per_case",
+                    "with": {"each": 0.5},
+                    "from": {"count": b},
+                }
+                rule = {"limits": {"floor": 0}, "lines": [_proportional(a, 80), penalty]}
+        rules.append(rule)
+    return _covenant(measures, rules)
+
+
+def decision_covenant() -> dict:
+    """Return a covenant of 20 decision tables with four columns each."""
+    rows = [
+        {"when": {"cases": ">= 900"}, "points": 0},
+        {"when": {"rate": ">= 95", "growth": ">= 100"}, "points": 10},
+        {"when": {"rate": ">= 80", "late": "<= 300"}, "points": 8},
+        {"when": {"growth": "60 .. 120", "cases": "<= 500"}, "points": 6},
+        {"when": {"rate": ">= 50"}, "points": 4},
+        {"otherwise": 1},
+    ]
+    columns = {"rate": PERCENT, "growth": PERCENT, "cases": COUNT, "late": COUNT}
+    measures = {f"{name}{n}": kind for n in range(CRITERIA) for name, kind in columns.items()}
+    rules = [
+        {
+            "rule": "core.decision",
+            "with": {"rows": rows},
+            "from": {name: f"{name}{n}" for name in columns},
+        }
+        for n in range(CRITERIA)
+    ]
+    return _covenant(measures, rules)
+
+
+def task_covenant() -> dict:
+    """Return a covenant that gives 70 points for the quantity, quality and progress of monthly tasks."""
+    lines = [
+        {"id": part, **_proportional(f"work.{part}", 100)}
+        for part in ("quantity", "quality", "progress")
+    ]
+    criterion = {"id": "c", "title": "Nhiệm vụ", "points": 70, "combine": "mean", "lines": lines}
+    return HEAD | {
+        "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
+        "periods": [
+            {"id": f"t{n}", "title": f"Tháng {n}", "weight": 1} for n in range(1, MONTHS + 1)
+        ],
+        "tasks": {"work": {"title": "Nhiệm vụ", "each_fault": 25, "none_assigned": 0}},
+        "contents": [{"id": "k", "title": "Kết quả", "points": 70, "criteria": [criterion]}],
+    }
+
+
+def registrations(units: int, covenant: str = "speed") -> dict:
+    """Return the registrations of the units `u0`, `u1`, …."""
+    return {
+        "covenant": covenant,
+        "units": [{"unit": f"u{n}", "title": f"Xã {n}"} for n in range(units)],
+    }
+
+
+def _with_names(figures: pl.DataFrame) -> pl.DataFrame:
+    row = pl.int_range(pl.len())
+    return figures.select(
+        pl.format("u{}", row).alias("unit"), pl.format("b{}", row // 100).alias("bloc"), pl.all()
+    )
+
+
+def generated_figures(units: int) -> pl.DataFrame:
+    """Return figures for `generated_covenant`, in blocs of 100."""
+    dice = np.random.default_rng(SEED)
+    columns = {}
+    for first in range(0, CRITERIA, 5):
+        received = dice.integers(20, 1001, units)
+        columns[f"a{first}"] = dice.integers(300_000, 900_000, units)
+        columns[f"a{first + 1}"] = dice.integers(0, 16, units)
+        columns[f"a{first + 2}"] = dice.integers(600, 1101, units) / 10
+        columns[f"a{first + 3}"] = dice.integers(received // 2, received + 1)
+        columns[f"b{first + 3}"] = received
+        columns[f"a{first + 4}"] = dice.integers(600, 1101, units) / 10
+        columns[f"b{first + 4}"] = dice.integers(0, 16, units)
+    return _with_names(pl.DataFrame(columns))
+
+
+def task_list(officials: int) -> pl.DataFrame:
+    """Return ten tasks for each official and month."""
+    dice = np.random.default_rng(SEED)
+    count = officials * MONTHS * TASKS_A_MONTH
+    row = pl.int_range(count)
+    assigned = dice.integers(3, 41, count)
+    return pl.select(
+        unit=pl.format("u{}", row // (MONTHS * TASKS_A_MONTH)),
+        period=pl.format("t{}", row // TASKS_A_MONTH % MONTHS + 1),
+        task=pl.format("Việc {}", row % TASKS_A_MONTH),
+        coefficient=dice.integers(1, 7, count) / 2,
+        assigned=assigned,
+        done=assigned - dice.integers(0, 4, count),
+        defects=dice.integers(0, 3, count),
+        late=dice.integers(0, 3, count),
+    )
+
+
+def with_gaps(figures: pl.DataFrame, share: float) -> pl.DataFrame:
+    """Return *figures* with a *share* of the measures' cells empty."""
+    dice = np.random.default_rng(SEED)
+    measures = [
+        name for name in figures.columns if name not in ("unit", "bloc") and ":" not in name
+    ]
+    return figures.with_columns(
+        pl.when(pl.Series(dice.random(len(figures)) >= share)).then(name).alias(name)
+        for name in measures
+    )
+
+
+def real_folders() -> list[Path]:
+    """Return every real covenant of `specs/` once, with its illustration where it has one."""
+    folders = sorted(path.parent for path in (ROOT / "specs").glob("*/*/*/covenant.yaml"))
+    return [
+        folder
+        for folder in folders
+        if folder.with_name(f"{folder.name}-illustration") not in folders
+    ]
+
+
+def enlarged(bloc: cr.Bloc, units: int) -> tuple[cr.Bloc, pl.DataFrame]:
+    """Return *bloc* with many units that signed like its first, and drawn figures that it accepts."""
+    copies = [
+        evolve(first, unit=f"u{n}", merged_from=())
+        for first in bloc.registrations[:1]
+        for n in range(units)
+    ]
+    large = evolve(bloc, registrations=tuple(copies), reports=())
+    dice = np.random.default_rng(SEED)
+    marks = [f"@{period.id}" for period in bloc.covenant.periods] or [""]
+    quantities = {
+        name + mark: measure.quantity
+        for name, measure in bloc.covenant.measures.items()
+        for mark in marks
+    }
+    distinct = min(units, 200)
+    columns = {
+        name: [_draw(quantity, dice) for _ in range(distinct)]
+        for name, quantity in quantities.items()
+    }
+    for _ in range(60):  # a part above its whole is drawn again
+        refused = cr.score(large, _with_names(pl.DataFrame(columns))).bad
+        for cell in refused:
+            columns[cell.column][cell.row - 1] = _draw(quantities[cell.column], dice, dice.random())
+        if not refused:
+            break
+    accepted = sorted(set(range(distinct)) - {cell.row - 1 for cell in refused})
+    return large, _with_names(pl.DataFrame(columns)[np.resize(accepted, units)])
+
+
+def _draw(quantity: cr.Quantity, dice: np.random.Generator, shrink: float = 1) -> object:
+    grain = quantity.grain or Fraction(1, 100)
+    first = ceil((quantity.low or 0) / grain)
+    steps = 1500 if quantity.high is None else min(1500, floor(quantity.high / grain) - first)
+    value = (first + int(dice.integers(0, steps + 1) * shrink)) * grain
+    return (
+        quantity.format(value, "en")
+        if quantity.unit in ("level", "date", "yes_no")
+        else float(value)
+    )
