@@ -68,6 +68,11 @@ ELSEWHERE = {
         "speaks of a workbook, which is no text: made in the tests of forms",
     ),
     **dict.fromkeys(("E260", "E261"), "made in the tests of nested criteria"),
+    **dict.fromkeys(("E950", "E951", *(f"W{n}" for n in range(950, 955))), "speaks of a table to import: made in the tests of drafts"),
+    **dict.fromkeys(
+        (*(f"E{n}" for n in range(955, 961)), *(f"W{n}" for n in range(955, 960))),
+        "speaks of a filled scoring table: made in the tests of those",
+    ),
     **dict.fromkeys(("E940", "E941", "E942"), "speaks of a table to draft a sheet from: made in the tests of drafts"),
     **dict.fromkeys(("E943", "E944", "E945", "E946"), "speaks of a sheet in a workbook: made in the tests of worksheets"),
     "E895": "speaks of the policy that a command asks for",

@@ -2,11 +2,17 @@
 
 from __future__ import annotations
 
+import csv
+import io
+from html import escape
+from itertools import takewhile, zip_longest
 from pathlib import Path
 
+import xlsxwriter
 from docx import Document
 from docx.enum.section import WD_ORIENT
 from openpyxl import Workbook
+from tests.support import word
 
 LANDSCAPE = [
     ("Số TT", "Nội dung thi đua", "Điểm tối đa", "Phương pháp chấm điểm", "", "Điểm tự chấm"),
@@ -79,3 +85,41 @@ def sections(path: Path) -> Path:
     sheet.merge_cells("A1:F1")
     book.save(path)
     return path
+
+
+def rows_of(drawing: str) -> list[list[str]]:
+    """Return the rows of a table drawn with `|` between its cells and `¶` between their lines."""
+    return [[cell.strip().replace("¶", "\n") for cell in line.split("|")] for line in drawing.strip().splitlines()]
+
+
+def as_csv(rows) -> bytes:
+    stream = io.StringIO()
+    width = max(map(len, rows))
+    csv.writer(stream, delimiter=";").writerows([*row, *[""] * (width - len(row))] for row in rows)
+    return stream.getvalue().encode()
+
+
+def as_docx(*blocks) -> bytes:
+    """Return a document of paragraphs and tables; a cell `<` is merged with its left, `^` with the one above."""
+
+    def cells(row):
+        for index, text in enumerate(row):
+            if text != "<":
+                span = 1 + len([*takewhile("<".__eq__, map(str, row[index + 1 :]))])
+                yield word.cell(escape(str(text)), f'<gridSpan val="{span}"/>' + "<vMerge/>" * (text == "^"))
+
+    body = (
+        f"<p>{word.run(block)}</p>" if isinstance(block, str) else word.table(*("".join(cells(row)) for row in block))
+        for block in blocks
+    )
+    return word.document("".join(body))
+
+
+def as_xlsx(*worksheets, names=()) -> bytes:
+    stream = io.BytesIO()
+    with xlsxwriter.Workbook(stream, {"in_memory": True}) as book:
+        for rows, name in zip_longest(worksheets, names):
+            worksheet = book.add_worksheet(name)
+            for number, row in enumerate(rows):
+                worksheet.write_row(number, 0, row)
+    return stream.getvalue()

@@ -6,9 +6,9 @@ import pytest
 from attrs import evolve
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from tests.drafting.tables import as_docx
 
 from covenant_rules.drafting import draft
-from covenant_rules.drafting.writing import values
 from covenant_rules.files.loader import Files, check, inspect
 from covenant_rules.output.xlsx.covenant import bloc_workbook
 from covenant_rules.rules.registry import Registry
@@ -16,11 +16,11 @@ from covenant_rules.text.diagnostics import ReportError
 
 NUMBERS = ["", "I", "II", "A", "B", "1", "2", "1.1", "a", "đ", "a.1.1", "-", "Tổng cộng", "PHẦN I. X"]
 WORDS = [
-    "", "Có", "XÂY DỰNG ĐẢNG", "x: y # z", "Mỗi trường hợp trừ 0,5 điểm", "Chậm: trừ 1 điểm; không quá 2 điểm", "trừ 0 điểm",
+    "", "Có", "Điểm thưởng", "ĐIỂM TRỪ", "Cộng mục I", "+ Tốt", "XÂY DỰNG ĐẢNG", "x: y # z", "Mỗi trường hợp trừ 0,5 điểm", "Chậm: trừ 1 điểm; không quá 2 điểm", "trừ 0 điểm",
     "đạt từ 80% đến dưới 90%", "từ 90% đến 80%", "từ 90% trở lên", "đạt trên 120%", "trên 92% cứ tăng 0% được cộng 0,1 điểm",
     "Ghi chú: Tổng điểm trừ của mục a1 không quá 1,5 điểm", "cộng điểm đối với một trong các trường hợp sau",
 ]  # fmt: skip
-POINTS = ["", "5", "10", "0", "1.000", "x"]
+POINTS = ["", "5", "10", "0", "1.000", "x", "-1", "+2", "1/lần"]
 CELLS = ["", "+1", "-0,5", "(không xếp loại)", "-"]
 WAYS = ["", "Đạt 100%: 5 điểm; dưới 100%: 0 điểm", "Mỗi vụ trừ 1 điểm, tối đa 3 điểm", "Có: 5 điểm\nKhông: 0 điểm", "Hội đồng chấm"]
 HEAD = ("TT", "Nội dung", "Điểm chuẩn", "Thưởng", "Trừ", "Cách chấm")
@@ -32,17 +32,16 @@ ROWS = st.lists(st.tuples(*map(st.sampled_from, (NUMBERS, WORDS, POINTS, CELLS, 
 @given(ROWS)
 def test_a_draft_of_any_rows_loads(tmp_path_factory, rows):
     """It does as YAML and as a workbook, which say the same."""
-    table = {n: {column: text for column, text in enumerate(row) if text} for n, row in enumerate([HEAD, *rows], 1)}
     folder = tmp_path_factory.mktemp("khoi")
     try:
-        found = draft.drafted([table], folder / "bang.docx")
+        found = draft.draft(as_docx([HEAD, *rows]))
     except ReportError as error:
         assert error.diagnostics[0].code == "E941"
         return
     (folder / "covenant.yaml").write_text(found.covenant, encoding="utf-8")
     (folder / "registrations.yaml").write_text(found.registrations, encoding="utf-8")
     assert [one for one in check(folder, registry=Registry.of()) if one.code.startswith("E")] == []
-    book = bloc_workbook({"covenant.yaml": values(found.body)}, Registry.of(), "vi")
+    book = bloc_workbook({"covenant.yaml": found.definition(with_notes=True)}, Registry.of(), "vi")
     (folder / "covenant.yaml").rename(folder / "sheet.yaml")
     (folder / "covenant.xlsx").write_bytes(book)
     one, other = (inspect(Files(folder / name), Registry.of()).bloc.covenant for name in ("sheet.yaml", "covenant.xlsx"))

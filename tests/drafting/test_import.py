@@ -17,10 +17,12 @@ from tests.forms import person
 from tests.support.shared import shared_file
 
 from covenant_rules.cli import run
-from covenant_rules.drafting.draft import draft, drafted
-from covenant_rules.drafting.outline import Item, outline
+from covenant_rules.drafting.draft import draft
+from covenant_rules.drafting.items import Item
+from covenant_rules.drafting.outline import outline_by_numbers
 from covenant_rules.drafting.words import BANDS, PATTERNS, amounts, band
 from covenant_rules.files.loader import load
+from covenant_rules.files.tabular.scoring_tables.numbering import split_label
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.scoring.standing import score
 from covenant_rules.sheet.covenant import Effect
@@ -86,22 +88,21 @@ KEPT = (("I", "Họp", "", "40", ""), ("1", "Dự họp", "", "40", "Khối ch�
         ("-5", "", "penalty: core.if_any, with: {lose: 5}", 0),
         ("-2", "Mỗi vụ trừ 0,5 điểm", "penalty: core.per_case, at_most: 2, with: {each: 0.5}", 0),
         ("", "Trừ 0,5 điểm/vụ, tối đa trừ 2 điểm", "penalty: core.per_case, at_most: 2, with: {each: 0.5}", 0),
-        ("", "Chậm dưới 5 ngày trừ 1 điểm, từ 5 ngày trừ 2 điểm", "penalty: core.if_any, with: {lose: 1}", 1),
+        ("", "Chậm dưới 5 ngày trừ 1 điểm, từ 5 ngày trừ 2 điểm", "penalty: core.graded", 1),
         ("20", "Từ 90% trở lên: 20 điểm, dưới 90%: 5 điểm", 'core.banded, with: {table: {">= 90": 20, "< 90": 5}}', 0),
-        ("", "Cứ 02 vụ trừ 1 điểm", "penalty: core.per_case, with: {each: 1}", 1),
-        ("", "Mỗi vụ trừ 1 điểm, không quá 50% số điểm", "penalty: core.per_case, with: {each: 1}", 1),
+        ("", "Cứ 02 vụ trừ 1 điểm", "penalty: core.graded", 1),
+        ("", "Mỗi vụ trừ 1 điểm, không quá 50% số điểm", "penalty: core.graded", 1),
         ("5-10", "Khối chấm", "", 1),
-        ("20", "Tốt: 15-20 điểm; khá: dưới 15 điểm", "core.graded", 2),
+        ("20", "Tốt: 15-20 điểm; khá: dưới 15 điểm", "core.graded", 0),
         ("20", "Đạt 100%: 20 điểm; cứ giảm 1% trừ 0,5 điểm", "{award: core.full}", 0),
     ],
 )
 def test_points_are_read_as_meant_or_told(points, how, line, open_):
     """A minus takes points, a cap stands beside any word, and what is not applied is asked about; totals are no rows."""
-    rows = [HEAD, *KEPT, ("1", "Để xảy ra vụ việc", "vụ", points, how), ("", "Cộng mục II", "", "20", ""), ("", "Tổng (I+II)", "", "60", "")]
-    table = {n: {column: text for column, text in enumerate(row) if text} for n, row in enumerate(rows, 1)}
-    found = drafted([table], Path("bang.docx"))
+    rows = [HEAD, *KEPT, ("1", "Để xảy ra vụ việc", "vụ", points, how), ("", "Cộng mục II", "", "20" * (points == "20"), ""), ("", "Tổng (I+II)", "", "60", "")]
+    found = draft(tables.as_docx(rows))
     assert line in found.covenant
-    assert len(found.questions) == open_
+    assert len([row for row in found.rows if row.row == "5" and row.questions]) == open_
     assert "Cộng mục" not in found.covenant
 
 
@@ -112,10 +113,9 @@ def test_a_table_goes_on_where_a_page_ends():
         [("II", "Phong trào", "", "60", ""), ("1", "Tham gia", "", "60", "Khối chấm"), ("2", "Dự hội thi", "", "", "Khối chấm")],
         [("Nơi nhận", "TM. KHỐI")],
     )
-    tables = [{n: {c: text for c, text in enumerate(row) if text} for n, row in enumerate(part, 1)} for part in parts]
-    found = drafted(tables, Path("bang.docx"))
-    assert [one.body["points"] for one in found.body["contents"]] == [40, 60]
-    assert [one.item.title for one in found.questions] == ["Dự hội thi"]
+    found = draft(tables.as_docx(*parts))
+    assert [content["points"] for content in found.definition()["contents"]] == [40, 60]
+    assert [row.title for row in found.rows if row.questions] == ["Dự hội thi"]
 
 
 def test_a_number_that_excel_counts_is_the_one_that_it_shows(tmp_path):
@@ -125,8 +125,8 @@ def test_a_number_that_excel_counts_is_the_one_that_it_shows(tmp_path):
         for row, cells in enumerate([("TT", "Nội dung", "Điểm"), ("I", "Họp", 30), (1, "Dự họp", 10), (None, "Phát biểu", 20)]):
             sheet.write_row(row, 0, cells)
         sheet.write_formula("A4", "=A3+1", value=2)
-    (content,) = draft(tmp_path / "bang.xlsx").body["contents"]
-    assert [one.body["points"] for one in content.body["criteria"]] == [10, 20]
+    (content,) = draft(tmp_path / "bang.xlsx").definition()["contents"]
+    assert [one["points"] for one in content["criteria"]] == [10, 20]
 
 
 def test_a_text_with_two_bands_names_none():
@@ -146,13 +146,12 @@ def test_a_text_with_two_bands_names_none():
 )
 def test_numbers_say_what_stands_under_what(numbers, around):
     """A section may have its number and its title in one cell that is merged over all columns, or no number."""
-    rows = [{0: one.replace("_", " ")} if len(one) > 4 else {0: one, 1: "x", 2: "5"} for one in numbers.split()]
-    table = dict(enumerate([{0: "TT", 1: "Nội dung", 2: "Điểm"}, *rows], 1))
-    top, _ = outline([table])
+    labelled = (split_label(one.replace("_", " ") if len(one) > 4 else f"{one}) x") for one in numbers.split())
+    top, _ = outline_by_numbers([Item("1", text, label) for label, text in labelled])
 
     def path(item: Item) -> str:
         above = path(item.under) if item.under and item.under is not top else ""
-        return f"{above}.{item.number or item.text}".strip(".")
+        return f"{above}.{item.label.number or item.text}".strip(".")
 
     def found(item: Item) -> list[str]:
         return [one for inner in item.items for one in ("." if item is top else path(item), *found(inner))]
@@ -166,24 +165,15 @@ def test_the_real_table(tmp_path, capsys):
     covenant = load(folder).covenant
     said = capsys.readouterr().out
 
-    assert {one.id: one.points for one in covenant.contents} == {
-        "a": 30, "b": 15, "C": 25, "d": 10, "2": 2, "3": 10, "4": 3, "5": 5,
-    }  # fmt: skip
+    assert {one.id: one.points for one in covenant.contents} == {"1": 80, "2": 2, "3": 10, "4": 3, "5": 5}
+    assert {one.headings[0].id: one.headings[0].points for one in covenant.contents[0].criteria} == {"a": 30, "b": 15, "C": 25, "d": 10}
     assert all(
         sum(one.points for one in content.criteria) == content.points
         for content in covenant.contents
     )
-    assert [len(content.criteria) for content in covenant.contents] == [9, 4, 11, 2, 2, 3, 3, 2]
-    assert said.startswith("194 rows: 187 are decided, 7 are to be looked at.")
-    assert [line.split(":")[0].strip() for line in said.splitlines()[1:8]] == [
-        "11",
-        "34",
-        "62",
-        "73",
-        "77",
-        "147",
-        "182",
-    ]
+    assert [len(content.criteria) for content in covenant.contents] == [9 + 4 + 11 + 2, 2, 3, 3, 2]
+    assert said.startswith("The table prints a total of 100; a perfect unit gets 100 before bonuses: they agree.")
+    assert [line.split(":")[0].strip() for line in said.splitlines() if line.startswith("  ")] == ["11", "34", "62, 182", "73", "77", "147"]
     rows = openpyxl.load_workbook(folder / "covenant.xlsx")["Criteria"].iter_rows(values_only=True)
     assert sum(str(cell).startswith("CHƯA RÕ: ") for row in rows for cell in row) == 7
 
@@ -221,7 +211,7 @@ def test_a_form_of_the_real_table_scores_as_by_hand(tmp_path):
 def test_a_landscape_table_with_merged_heads(tmp_path, capsys):
     folder = imported(tables.landscape(tmp_path / "bang.docx"), tmp_path / "khoi")
 
-    assert "11 rows: 10 are decided" in capsys.readouterr().out
+    assert "Rows to look at" not in capsys.readouterr().out
     # 20.5 for 80 to 95 %; 6 late reports cost 12, at most 10; the plan was made; a jury gave 20, an appraiser 15
     assert (
         total(folder, {"I.1": 94, "I.2-1": 6, "II.1": 20, "II.2": 15})
@@ -232,8 +222,8 @@ def test_a_landscape_table_with_merged_heads(tmp_path, capsys):
 def test_a_worksheet_with_sections(tmp_path, capsys):
     folder = imported(tables.sections(tmp_path / "bang.xlsx"), tmp_path / "khoi")
 
-    assert "9 rows: 9 are decided" in capsys.readouterr().out
-    answers = {"A.1": 100, "A.1-1": 12, "A.2": 90, "B.1-1": 3, "B.2": 2, "1": "Có", "2": 3}
+    assert "Rows to look at" not in capsys.readouterr().out
+    answers = {"A.1": 100, "A.1-1": 12, "A.2": 90, "B.1-1": 3, "B.2": 2, "C.1": "Có", "C.2": 3}
     # 20 and 6, at most 5; 90 % of 30; 40 less 4.5, at most 4; 10 less 2 × 0.25; a model 2, three initiatives 3
     assert total(folder, answers) == 20 + 5 + 27 + 36 + Fraction("9.5") + 2 + 3
 
@@ -261,7 +251,7 @@ def hostile(path: Path, document: str) -> Path:
     return path
 
 
-LINE = "<tr><tc><p><r><t>1</t></r></p></tc><tc><p><r><t>x</t></r></p></tc></tr>"
+LINE = "<tr><tc><p><r><t>1</t></r></p></tc><tc><p><r><t>xy</t></r></p></tc><tc><p><r><t>1</t></r></p></tc></tr>"
 ROW = "<tr>{}</tr>".format(
     "".join(f"<tc><p><r><t>{text}</t></r></p></tc>" for text in ("TT", "Nội dung", "Điểm"))
 )
@@ -270,15 +260,15 @@ ROW = "<tr>{}</tr>".format(
 @pytest.mark.parametrize(
     ("document", "code"),
     [
-        ('<!DOCTYPE d [<!ENTITY a "aaaa">]><d>&a;</d>', "E901"),
-        (f"<d><tbl>{ROW * 30_000}</tbl></d>", "E108"),
-        (f"<d><tbl>{ROW}{LINE * 3_000}</tbl></d>", "E116"),
-        (f"<d><tbl>{ROW}{LINE.replace('x', 'x ' * 1_000_001)}</tbl></d>", "E106"),
-        (f"<d><tbl>{ROW}{LINE.replace('x', 'x ' * 600_000) * 2}</tbl></d>", "E106"),
-        ("<d><tbl><tr><tc><p><r><t>a</t></r></p></tc></tr></tbl></d>", "E941"),
+        ('<!DOCTYPE d [<!ENTITY a "aaaa">]><body>&a;</body>', "E901"),
+        (f"<body>{'<p/>' * 5_000_000}</body>", "E611"),
+        (f"<body><tbl>{ROW}{LINE * 3_000}</tbl></body>", "E116"),
+        (f"<body><tbl>{ROW}{LINE.replace('x', 'x ' * 1_000_001)}</tbl></body>", "E106"),
+        (f"<body><tbl>{ROW}{LINE.replace('x', 'x ' * 600_000) * 2}</tbl></body>", "E106"),
+        ("<body><tbl><tr><tc><p><r><t>a</t></r></p></tc></tr></tbl></body>", "E941"),
         (
-            f"<d><tbl>{ROW}<tr><tc><tcPr><gridSpan val='999999999999'/></tcPr></tc></tr></tbl></d>",
-            "E941",
+            f"<body><tbl>{ROW}<tr><tc><tcPr><gridSpan val='999999999999'/></tcPr></tc></tr></tbl></body>",
+            "E901",
         ),
     ],
     ids=["entities", "endless", "more rows than a sheet has lines", "a cell with more text than a sheet", "cells with more text than a sheet", "no scoring table", "a cell as wide as the world"],
@@ -299,14 +289,14 @@ def test_a_hostile_document_is_refused(tmp_path, capsys, document, code):
 
 
 def test_numbers_that_jump_nest_no_deeper_than_people_do(tmp_path):
-    line = "<tr><tc><p><r><t>{}</t></r></p></tc><tc><p><r><t>x</t></r></p></tc><tc><p><r><t>1</t></r></p></tc></tr>"
+    line = "<tr><tc><p><r><t>{}</t></r></p></tc><tc><p><r><t>xy</t></r></p></tc><tc><p><r><t>1</t></r></p></tc></tr>"
     rows = "".join(line.format(number) for _ in range(400) for number in (3, 1))
-    imported(hostile(tmp_path / "bang.docx", f"<d><tbl>{ROW}{rows}</tbl></d>"), tmp_path / "khoi")
+    imported(hostile(tmp_path / "bang.docx", f"<body><tbl>{ROW}{rows}</tbl></body>"), tmp_path / "khoi")
 
 
 def test_what_a_cell_holds_writes_no_yaml(tmp_path):
     """A cell may hold anything: it stays a text, in comments too."""
-    evil = "x\u2028y: {a: 1} # 'q' \"z\" \\\u202e | &b *c !d %e @f `g - h"
+    evil = "x y: {a: 1} # 'q' \"z\" \\\u202e | &b *c !d %e @f `g - h\u2028i: j"
     cells = ["1", evil, "5"], ["2", "yes", "5"], ["=cmd", "- {a: b}", "Trừ"]
     rows = "".join(
         "<tr>"
@@ -315,7 +305,7 @@ def test_what_a_cell_holds_writes_no_yaml(tmp_path):
         for row in cells
     )
     folder = imported(
-        hostile(tmp_path / "bang.docx", f"<d><tbl>{ROW}{rows}</tbl></d>"), tmp_path / "khoi", "--yaml"
+        hostile(tmp_path / "bang.docx", f"<body><tbl>{ROW}{rows}</tbl></body>"), tmp_path / "khoi", "--yaml"
     )
 
     first, second = load(folder).covenant.contents[0].criteria

@@ -2,19 +2,37 @@
 
 from __future__ import annotations
 
+import re
+from collections import Counter
+from collections.abc import Iterator
 from pathlib import Path
 
 from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.screen import CLEAN, Lang, document_language, language_of, write
-from covenant_rules.drafting.draft import draft
-from covenant_rules.drafting.writing import values
+from covenant_rules.drafting.definition import Role
+from covenant_rules.drafting.draft import OPEN_ROW, TOTAL_DIFFERS, Draft, draft
 from covenant_rules.files.loader import AWARDS, COVENANT, REGISTRATIONS, WORKBOOK
+from covenant_rules.files.tabular.scoring_tables.columns import Choice
 from covenant_rules.output.atomic_write import create_whole, make_folder
 from covenant_rules.text.diagnostics import CovenantError, diagnostic
-from covenant_rules.text.language import say
+from covenant_rules.text.language import Language, number_text, say
+
+FILE_EXISTS = "E942"
+BAD_OPTION = "E951"
 
 
-def import_command(table: Path, *, out: Path, yaml: bool = False, lang: Lang = None) -> int:
+def import_command(  # noqa: PLR0913  (one for each option)
+    table: Path,
+    *,
+    out: Path,
+    yaml: bool = False,
+    tables: str | None = None,
+    number_column: str | None = None,
+    text_column: str | None = None,
+    points_column: str | None = None,
+    rules: bool = True,
+    lang: Lang = None,
+) -> int:
     """Read a scoring table of Word or Excel into a folder that can be scored.
 
     Example: covenant-rules import bang-diem.docx --out khoi-1
@@ -29,29 +47,93 @@ def import_command(table: Path, *, out: Path, yaml: bool = False, lang: Lang = N
         The folder to write; a sheet that is there already is left as it is.
     yaml
         Write covenant.yaml and registrations.yaml instead of the workbook.
+    tables
+        Which tables or worksheets to read, counted from 1: `3`, or `2,3` as one table.
+    number_column
+        The column that numbers the rows, as a letter or counted from 1.
+    text_column
+        The column that names the criteria.
+    points_column
+        The column of the standard points.
+    rules
+        Turn the wording into rules; with --no-rules people enter the points.
     """
-    language, found = language_of(lang), draft(table)
+    columns = Choice(_column(number_column), _column(text_column), _column(points_column))
+    result = draft(table, tables=_positions(tables), columns=columns, rules=rules)
     if yaml:
-        sheet, data = out / COVENANT, found.covenant.encode()
+        target = out / COVENANT
+        data = result.covenant.encode()
     else:
-        from covenant_rules.output.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (needs an extra)
+        from covenant_rules.output.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (slow to import)
 
-        parts = {COVENANT: values(found.body), AWARDS: {"compare": "rounded"}}
-        sheet, data = (
-            out / WORKBOOK,
-            bloc_workbook(parts, installed_rules(), document_language(lang)),
-        )
+        parts = {COVENANT: result.definition(with_notes=True), AWARDS: {"compare": "rounded"}}
+        target = out / WORKBOOK
+        data = bloc_workbook(parts, installed_rules(), document_language(lang))
     make_folder(out)
-    if not create_whole(sheet, data):
-        raise CovenantError(diagnostic("E942", file=sheet))
-    if yaml:  # who has named the units keeps them
-        create_whole(out / REGISTRATIONS, found.registrations.encode())
-    rows = {one.item.row for one in found.questions}
-    said = [say("drafting.rows", language, found.rows, found.rows - len(rows), len(rows))]
-    said += [f"  {one.item.row}: {one.reason.in_(language)}" for one in found.questions]
-    if found.once:
-        said.append(say("drafting.once", language, ", ".join(found.once)))
-    named = out / REGISTRATIONS if yaml else sheet
-    said.append(say("drafting.next_yaml" if yaml else "drafting.next", language, named, out))
-    write("\n".join(said) + "\n")
+    if not create_whole(target, data):
+        raise CovenantError(diagnostic(FILE_EXISTS, file=target))
+    language = language_of(lang)
+    if yaml:
+        create_whole(out / REGISTRATIONS, result.registrations.encode())  # named units are kept
+        advice = say("drafting.next_yaml", language, out / REGISTRATIONS, out)
+    else:
+        advice = say("drafting.next", language, target, out, out)
+    write("\n".join([_verdict(result, language), *_summary(result, language), advice, ""]))
     return CLEAN
+
+
+def _positions(option: str | None) -> list[int]:
+    if option is None:
+        return []
+    if not re.fullmatch(r"[0-9]{1,4}(?:[, ]+[0-9]{1,4})*", option):
+        raise CovenantError(diagnostic(BAD_OPTION, value=option))
+    return [int(position) for position in re.findall("[0-9]+", option)]
+
+
+def _column(option: str | None) -> int:
+    if option is None:
+        return 0
+    if re.fullmatch("[1-9][0-9]{0,3}", option):
+        return int(option)
+    if not re.fullmatch("[A-Za-z]{1,2}", option):
+        raise CovenantError(diagnostic(BAD_OPTION, value=option))
+    column = 0
+    for letter in option.upper():
+        column = column * 26 + ord(letter) - ord("A") + 1
+    return column
+
+
+def _verdict(result: Draft, language: Language) -> str:
+    perfect = number_text(result.perfect_total, language)
+    if result.printed_total == result.highest_total and result.agrees:
+        perfect = number_text(result.highest_total, language)
+    elif result.highest_total > result.perfect_total:
+        perfect = say("drafting.before_bonus", language, perfect)
+    if result.printed_total is None:
+        return say("drafting.no_total", language, perfect)
+    key = "drafting.total_agrees" if result.agrees else "drafting.total_differs"
+    return say(key, language, number_text(result.printed_total, language), perfect)
+
+
+def _summary(result: Draft, language: Language) -> Iterator[str]:
+    columns = ", ".join(
+        f"{say(f'drafting.column_{role}', language)} {letter}" + (f" “{header}”" if header else "")
+        for role, (letter, header) in result.columns.items()
+    )
+    yield say("drafting.layout", language, ", ".join(map(str, result.tables)), columns)
+    counts = Counter(row.role for row in result.rows)
+    roles = (say(f"drafting.role_{role}", language, counts[role]) for role in Role if counts[role])
+    yield say("drafting.rows", language, len(result.rows), "; ".join(roles))
+    if open_rows := [row for row in result.rows if row.questions]:
+        yield say("drafting.open_rows", language, len(open_rows))
+    rows_by_reason: dict[str, list[str]] = {}
+    for row in open_rows:
+        for reason in row.questions:
+            rows_by_reason.setdefault(reason.in_(language), []).append(row.row)
+    for words, rows in rows_by_reason.items():
+        yield f"  {', '.join(rows)}: {words}"
+    if result.once:
+        yield say("drafting.once", language, ", ".join(result.once))
+    for warning in result.diagnostics:
+        if warning.code not in (OPEN_ROW, TOTAL_DIFFERS):  # these were said above
+            yield f"{warning.code}: {warning.message(language)}; {warning.help(language)}."

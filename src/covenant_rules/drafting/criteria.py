@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from itertools import groupby
@@ -9,11 +10,13 @@ from operator import itemgetter
 
 from attrs import define, evolve, field, frozen
 
-from covenant_rules.drafting.outline import Item
+from covenant_rules.drafting.arithmetic import choice_runs, is_proved
+from covenant_rules.drafting.items import Item, Question, ask
 from covenant_rules.drafting.words import (
     PARTS,
     PATTERNS,
     Amount,
+    Effect,
     amounts,
     band,
     cap,
@@ -22,16 +25,17 @@ from covenant_rules.drafting.words import (
     says,
 )
 from covenant_rules.files.covenant.band_tables import in_words
+from covenant_rules.files.tabular.scoring_tables.numbering import Label
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.table import Band, Row, Table, coverage
 from covenant_rules.text.frozen import FrozenDict
-from covenant_rules.text.language import Text, say, word
+from covenant_rules.text.language import exact_text, say
 
 Body = Mapping[str, object]
 
 NO_MORE: Body = FrozenDict()
-KNOWN = ("aside", "cap_of_all", "judged", "share")  # rows that give no points of their own
 NOTHING, ALL = Fraction(0), Fraction(100)
+ENTERED_DECIMALS = 4
 EXCEEDED = 1000  # per cent, where a target may be passed: `từ 100% trở lên`
 PERCENT = Quantity(Unit.PERCENT, low=NOTHING, high=ALL, decimals=2)
 COUNTED: Body = {"unit": "count", "low": 0, "high": 100}
@@ -53,14 +57,6 @@ EFFECTS = FrozenDict({"trừ": "penalty", "cộng": "bonus", "thưởng": "bonus
 
 
 @frozen
-class Question:
-    """What a row leaves open, and why."""
-
-    item: Item
-    reason: Text
-
-
-@frozen
 class Line:
     """One line as a sheet writes it, with the rows that say it, and what they leave open."""
 
@@ -68,11 +64,6 @@ class Line:
     items: tuple[Item, ...] = ()
     question: Question | None = None
     members: tuple[Body, ...] = ()  # of a group
-
-
-def ask(item: Item, key: str, *values: object) -> Question:
-    """Return a question about *item*."""
-    return Question(item, word(f"drafting.{key}").filled(*values))
 
 
 @define
@@ -85,19 +76,57 @@ class Criterion:
     lines: list[Line] = field(factory=list)
     limits: dict[str, Fraction] = field(factory=dict)
     questions: list[Question] = field(factory=list)
+    reads_words: bool = True
 
-    def read(self) -> Criterion:
-        """Read all rows and return the criterion."""
-        if self.item.worth:
-            self._caps(self.item)
-            effects = [*self._said(self.item, {}), *self._under(self.item, {})]
-            effects += self._cells(_rules(effects))
-            self.lines = [*self._awards(_rules(effects)["penalty"]), *effects]
-        else:
-            self.lines = [*self._row(self.item, {})]
-            if self.item.parts and not (self.lines or self.limits or self.questions):
-                self.questions.append(ask(self.item, "not_understood"))
-        return self
+    def read(self, *, reads_rules: bool) -> None:
+        """Read all rows. A person enters the points, unless rules explain all that the rows say."""
+        item = self.item
+        if not item.worth:
+            self.lines = [*self._row(item, {})]
+            is_silent = not (self.lines or self.limits or self.questions)
+            if is_silent and item.label.parts and item.points is None:
+                self.questions.append(ask(item, "no_points"))
+            return
+        if item.unread:
+            self.questions.append(ask(item, "more"))
+        if not is_proved(item):
+            self.questions.append(ask(item, "parts", item.worth, item.parts_sum))
+        self.reads_words = reads_rules and self._words_are_clear()
+        if item.is_cut:
+            self.questions.append(ask(item, "too_long"))
+        self._caps(item)
+        effects = [*self._said(item, {}), *self._under(item, {})]
+        effects += self._cells(_rules(effects))
+        rules = _rules(effects)
+        self.lines = [*self._awards(rules["penalty"]), *effects]
+        self.limits = {effect: most for effect, most in self.limits.items() if rules[effect]}
+        if rules["penalty"] and not any(row.cells or row.limit for row in item.walk()):
+            self.limits["floor"] = NOTHING  # words alone never turn 0..N into a loss
+
+    def _words_are_clear(self) -> bool:
+        """Say whether rules can stand for the wording, and keep the printed maximum and sign."""
+        item = self.item
+        worded = [
+            row for row in item.walk() if row.points is not None or not (row.cells or row.sign)
+        ]
+        spoken = [(row, amount) for row in worded for amount in amounts(row.text)]
+        for row, amount in spoken:
+            # Without a cell for it, `cộng 2 điểm` may as well say how the standard points are earned.
+            is_on_top = item.bonus or (item.scoring and amount.at_most and row.label.parts)
+            if amount.effect == "bonus" and not is_on_top:
+                self.questions.append(ask(row, "bonus_in_words", item.worth))
+                return False
+        if any(
+            _has_more(row) or says("formula", row.text) or _unexplained(row, item.worth)
+            for row in worded
+        ):
+            return False
+        losses = [amount for _, amount in spoken if amount.effect == "penalty"]
+        if losses and not item.scoring and not any(row.cells for row in item.walk()):
+            # `Chậm trừ 1 điểm` does not say what a unit gets that did nothing at all.
+            reaches_zero = sum(loss.points for loss in losses) >= item.worth
+            return reaches_zero or any(loss.each for loss in losses)
+        return True
 
     def _line(
         self, effect: str, rule: str, items: Sequence[Item], settings: Body, more: Body = NO_MORE,
@@ -108,7 +137,7 @@ class Criterion:
         around, title = about.under, title or about.title
         if around is not None and about is not self.item is not around:
             title = f"{around.title.rstrip(':')}: {title}"
-        name, count = self.id if about is self.item else about.id, 1
+        name, count = self.id if about is self.item else about.label.id, 1
         while not name or name in self.measures:
             name, count = f"{self.id}-{count}", count + 1
         evidence, reported = RULES[rule]
@@ -119,8 +148,12 @@ class Criterion:
     def _judged(self, effect: str, item: Item, points: Fraction, question: Question | None) -> Line:
         """Return a line of which a person states the points."""
         share = {} if effect == "award" else {"points": points}
-        step = {"step": Fraction("0.01")}
-        line = self._line(effect, "core.graded", [item], step, share, high=points, decimals=2)
+        # Offices give parts of points by formulas, often to three or four decimals.
+        decimals = max(ENTERED_DECIMALS, len(exact_text(points).partition(".")[2]))
+        step = {"step": Fraction(1, 10**decimals)}
+        line = self._line(
+            effect, "core.graded", [item], step, share, high=points, decimals=decimals
+        )
         return evolve(line, question=question)
 
     def _choice(self, effect: str, run: Sequence[Item], more: Body) -> Line:
@@ -143,18 +176,22 @@ class Criterion:
     def _awards(self, penalties: set[object]) -> Iterator[Line]:
         """Yield the lines that give the standard points, beside *penalties* by these rules."""
         item, points = self.item, self.item.worth
-        text = "\n".join((item.text, *(one.text for one in item.items)))
-        options = [one for one in item.items if one.points is not None]
-        runs = _runs(options, points)
-        for run in runs:
-            yield self._award(run, {"points": run[0].worth} if len(runs) > 1 else {}, penalties)
-        if penalties and not options:
-            yield Line({"award": "core.full"})
-        elif not runs and says("share", text):
+        options = item.scoring
+        runs = choice_runs(options, points)
+        texts = [row.text for row in item.walk()]
+        is_lone_part = len(options) == 1 and not penalties
+        is_share = any(says("share", text) for text in texts)
+        if not self.reads_words or is_lone_part or (options and not runs):
+            yield self._judged("award", item, points, None)
+        elif runs:
+            for run in runs:
+                yield self._award(run, {"points": run[0].worth} if len(runs) > 1 else {}, penalties)
+        elif is_share and not any("%" in text for text in texts):
             yield self._line("award", "core.percentage", [item], {})
-        elif not runs:
-            question = None if says("judged", text) else ask(item, "no_method")
-            yield self._judged("award", item, points, question)
+        elif penalties and not is_share and not any(says("judged", text) for text in texts):
+            yield Line({"award": "core.full"})
+        else:
+            yield self._judged("award", item, points, None)
 
     def _award(self, run: Sequence[Item], share: Body, penalties: set[object]) -> Line:
         """Return the line for rows of which one holds; who misses a single one may have a penalty for it."""
@@ -164,7 +201,7 @@ class Criterion:
         if len(run) == 1:
             return self._line("award", "core.yes_no", run, {"yes": run[0].worth, "no": 0}, share)
         bands = {found[0]: one.worth for one in run if (found := band(one.title))}
-        if len(bands) < len(run):
+        if len(bands) < len(run) or any(says("conditions", one.title) for one in run):
             return self._choice("award", run, share)
         rows = [Row((Band.parse(text, PERCENT.read),), given) for text, given in bands.items()]
         proof = coverage(Table(("value",), tuple(rows), None), {"value": PERCENT})
@@ -191,21 +228,48 @@ class Criterion:
 
     def _row(self, item: Item, more: Body, *, each: bool = False) -> Iterator[Line]:
         """Yield the lines of one row with all that stands under it."""
+        if item.sign and item.limit:
+            yield from self._adjustment(item, item.sign, item.limit)
+            return
         self._caps(item)
         said = [*self._said(item, more, each=each)]
         yield from said
-        if has_more(item.text) and not says("steps", item.text):
-            self.questions.append(ask(item, "more"))
         if item.unread and not item.worth:
             self.questions.append(ask(item, "unread", item.unread))
+        elif says("exempt", item.text):
+            self.questions.append(ask(item, "exempt"))
+        elif not said and item.points is None and self._is_puzzling(item):
+            self.questions.append(ask(item, "not_understood"))
+        elif said and not item.cells and _unexplained(item, self.item.worth):
+            self.questions.append(ask(item, "more"))
         if item.items:
             yield from self._heading(item, more)
-        elif (
-            not (said or item.unread)
-            and item.points is None
-            and not any(says(one, item.text) for one in KNOWN)
-        ):
-            self.questions.append(ask(item, "not_understood"))
+
+    def _is_puzzling(self, item: Item) -> bool:
+        """Say whether a row that gave no line decides something that nobody will enter."""
+        if says("unranked", item.text) or says("overall", item.text):
+            return True
+        if self.item.worth or (says("cap_of_all", item.text) and cap(item.text)):
+            return False
+        return says("figure", item.text) or says("formula", item.text)
+
+    def _adjustment(self, item: Item, effect: Effect, most: Fraction) -> Iterator[Line]:
+        """Yield the line of a row that prints *most* in a section of bonuses or penalties."""
+        text = "\n".join(row.text for row in item.walk())
+        spoken = [*amounts(text)]
+        is_simple = not any(_has_more(row) or row.has_figure for row in item.items)
+        is_simple = is_simple and not (_has_more(item) or says("steps", text))
+        if is_simple and len(spoken) == 1 and spoken[0].each and spoken[0].effect == effect:
+            (rate,) = spoken
+            if rate.points < most and rate.at_most in (None, most):
+                yield self._amount(item, evolve(rate, at_most=most), {})
+                return
+        is_rate = says("rate", text) and {amount.points for amount in spoken} <= {most}
+        is_capped = cap(text) or any(row.limit for row in item.ancestry()[1:])
+        if is_simple and is_rate and (effect == "penalty" or is_capped):
+            yield self._amount(item, Amount(effect, most, each=True, at_most=cap(text)), {})
+        else:
+            yield self._judged(effect, item, most, ask(item, "rate", most) if is_rate else None)
 
     def _heading(self, item: Item, more: Body) -> Iterator[Line]:
         """Yield what stands under a row that says for which cases it counts."""
@@ -235,8 +299,11 @@ class Criterion:
         """Yield a line for each amount that a row names, in its cells or else in words."""
         spoken = [*amounts(item.text)]
         if item.points is not None or not item.effect:
-            yield from (self._amount(item, one, more) for one in spoken)
+            if self.reads_words or item.sign:
+                yield from self._spoken(item, spoken, more)
             return
+        if _has_more(item):
+            self.questions.append(ask(item, "more"))
         for effect, cell in item.cells:
             points, same = number(cell), [one for one in spoken if one.effect == effect]
             if says("unranked", cell):
@@ -244,7 +311,9 @@ class Criterion:
             elif points and effect == "bonus" and cell.startswith(("-", "–")):
                 yield self._judged("penalty", item, points, ask(item, "sign"))
             elif points and {one.points for one in same} <= {points}:
-                found = Amount(effect, points, each or says("each", item.text), cap(item.text))
+                found = Amount(
+                    effect, points, each or says("each", f"{item.text}\n{cell}"), cap(item.text)
+                )
                 yield self._amount(item, found, more)
             elif points and len(same) == 1 and same[0].at_most in (None, points):
                 yield self._amount(item, evolve(same[0], at_most=points), more)
@@ -252,6 +321,25 @@ class Criterion:
                 yield self._judged(
                     effect, item, points or self.item.worth, ask(item, "differs", cell)
                 )
+
+    def _spoken(self, item: Item, spoken: Sequence[Amount], more: Body) -> Iterator[Line]:
+        """Yield the lines for amounts in words; where these say more than a rule does, a person decides."""
+        in_section = any(row.worth for row in item.ancestry()) and not (
+            self.item.worth or item.sign
+        )
+        for effect in dict.fromkeys(amount.effect for amount in spoken):
+            same = [amount for amount in spoken if amount.effect == effect]
+            are_bands = len(same) > 1 and all(
+                band(amount.text) and not amount.each for amount in same
+            )
+            if effect == "bonus" and in_section and not item.label.parts:
+                self.questions.append(ask(item, "more"))
+            elif _has_more(item):
+                yield self._judged(effect, item, cap(item.text) or ALL, ask(item, "by_person"))
+            elif are_bands:  # only one of them holds
+                yield self._judged(effect, item, max(amount.points for amount in same), None)
+            else:
+                yield from (self._amount(item, amount, more) for amount in same)
 
     def _amount(self, item: Item, said: Amount, more: Body) -> Line:
         """Return the line for so many points each time, or once."""
@@ -283,13 +371,20 @@ class Criterion:
                     effect, self.item, points or self.item.worth, ask(self.item, "alone", cell)
                 )
 
+    @property
+    def _capped(self) -> Item:
+        """What a cap here limits: the criterion, or the section in which a mere note stands."""
+        return (
+            self.item if self.item.worth or self.item.label.parts else self.item.under or self.item
+        )
+
     def _caps(self, item: Item) -> None:
         """Read what a row says of all bonuses or penalties of the criterion together."""
         for part in PARTS.split(item.text):
             found, most = PATTERNS["cap_of_all"].search(part), cap(part)
             if found is None or most is None or any(amounts(part)):
                 continue
-            if found["where"] and evolve(item, number=found["where"]).parts != self.item.parts:
+            if found["where"] and Label(found["where"]).parts != self._capped.label.parts:
                 self.questions.append(ask(item, "elsewhere", found["where"]))
             elif not item.effect or "tổng" in part.casefold():
                 self.limits |= {EFFECTS[one]: most for one in found["of"].casefold().split(", ")}
@@ -308,16 +403,20 @@ def _alike(item: Item) -> tuple[str, str]:
     return item.effect, (band(item.title) or ("", ""))[1]
 
 
-def _runs(options: Sequence[Item], points: Fraction) -> list[list[Item]]:
-    """Return the choices among *options*: one that reaches the *points*, or several that add up to them."""
-    if not options or max(one.worth for one in options) == points:
-        return [[*options]] if options else []
-    runs: list[list[Item]] = []
-    for one in options:  # each choice begins with its best
-        if not runs or one.worth >= runs[-1][-1].worth:
-            runs.append([])
-        runs[-1].append(one)
-    return runs if sum(run[0].worth for run in runs) == points else []
+def _unexplained(item: Item, standard: Fraction) -> bool:
+    """Say whether a row names points that are no amount, no cap and not its standard points."""
+    for part in PARTS.split(item.text):
+        rest = part
+        for name in ("cap", "amount"):
+            rest = re.sub(PATTERNS[name].expression, "", rest, flags=re.IGNORECASE)
+        for match in re.finditer(PATTERNS["figure"].expression, rest, re.IGNORECASE):
+            if number(match[0]) not in (standard, item.worth or standard):
+                return True
+    return False
+
+
+def _has_more(item: Item) -> bool:
+    return item.is_cut or (has_more(item.text) and not says("steps", item.text))
 
 
 def _is_beyond(gap: tuple[Sequence[Fraction], Sequence[Fraction]], rows: Sequence[Row]) -> bool:

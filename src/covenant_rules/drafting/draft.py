@@ -1,238 +1,277 @@
-"""The draft of a bloc-year from the scoring table of a document: contents, criteria, and what is left open."""
+"""Import the scoring table of an office, and prove the result against what the table prints."""
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
-from itertools import groupby
-from pathlib import Path
-from textwrap import shorten
+from os import PathLike
+from pathlib import Path, PurePath
+from typing import Any
 
-from attrs import define, field, frozen
+from attrs import evolve, field, frozen
 
-from covenant_rules.drafting.criteria import Body, Criterion, Line, Question, ask
-from covenant_rules.drafting.outline import Item, outline
-from covenant_rules.drafting.tables import Table, read_tables, refuse_much
-from covenant_rules.drafting.writing import Noted, written
-from covenant_rules.files.covenant.builder import MOST_LINES
-from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
-from covenant_rules.text.language import id_of, number_text, say
+from covenant_rules.drafting.criteria import Body
+from covenant_rules.drafting.definition import DefinitionBuilder, Role
+from covenant_rules.drafting.selection import Candidate, select_tables
+from covenant_rules.drafting.writing import plain_values, values, written
+from covenant_rules.files.documents.problems import read_data
+from covenant_rules.files.loader import load
+from covenant_rules.files.tabular.cells import DEFAULT_STAGE
+from covenant_rules.files.tabular.formats import SUFFIXES, read_grids
+from covenant_rules.files.tabular.grid import Grid
+from covenant_rules.files.tabular.scoring_tables.columns import Choice
+from covenant_rules.files.tabular.scoring_tables.table import (
+    NO_CHOICE,
+    ScoringTable,
+    find_scoring_tables,
+)
+from covenant_rules.rules.registry import Registry
+from covenant_rules.scoring.scorecard import score_units
+from covenant_rules.sheet.caps import Limits
+from covenant_rules.text.diagnostics import (
+    Diagnostic,
+    ReportError,
+    Span,
+    column_letters,
+    diagnostic,
+)
+from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.language import Text, id_of, say
+from covenant_rules.text.names import clean_name
 
+UNKNOWN_FORMAT = "E940"
+NO_SCORING_TABLE = "E941"
+NO_SUCH_TABLE = "E950"
+TOTAL_DIFFERS = "W950"
+OPEN_ROW = "W951"
+UNUSED_ROWS = "W952"
+TABLES_SKIPPED = "W953"
+HIDDEN_ROWS = "W954"
+
+KINDS = (".docx", ".xlsx", ".xls", ".ods", ".csv")
 # What no table says, so that the bloc has to decide it.
 DECIDED: Body = {
     "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
     "ranking": {"method": "dense", "precision": "rounded", "ties": "shared"},
     "when_missing": "pending",
 }
-EXAMPLES = 2  # units
-LONGEST_NAME = 50  # letters of an id, its end
-LONGEST_QUOTE = 80  # of a row whose whole words stand with its measure
+EXAMPLE_UNITS = 2
+
+
+@frozen
+class RowAccount:
+    """What became of one row, called `15` or, among several tables, `2:15`; and what it leaves open."""
+
+    row: str
+    role: Role
+    title: str
+    points: Fraction | None
+    location: Span
+    questions: tuple[Text, ...]
 
 
 @frozen
 class Draft:
-    """The sheet of a bloc-year, and how much of the table it rests on.
+    """A covenant read from a table, with the account of every row.
 
     Attributes:
-        file: the name of the document.
-        body: what `covenant.yaml` says, with remarks.
-        rows: how many rows the table has under its head.
-        questions: what they leave open, in their order.
+        covenant: the text of `covenant.yaml`; its comments quote the table.
+        printed_total: the total that the table prints, if any.
+        perfect_total: the standard points that a perfect unit gets when the covenant is scored.
+        highest_total: its points with every bonus.
+        agrees: whether one of the two is the printed total, or none is printed.
+        tables: which tables or worksheets were read, from 1.
+        columns: the letter and header of each column that was read, by what it holds.
         once: rows that take points once, since nothing in them says `each`.
     """
 
-    file: str
-    body: Body
-    rows: int
-    questions: tuple[Question, ...]
+    covenant: str = field(repr=False)
+    printed_total: Fraction | None
+    perfect_total: Fraction
+    highest_total: Fraction
+    agrees: bool
+    tables: tuple[int, ...]
+    columns: Mapping[str, tuple[str, str]]
+    rows: tuple[RowAccount, ...] = field(repr=False)
     once: tuple[str, ...]
+    diagnostics: tuple[Diagnostic, ...]
+    _body: Body = field(repr=False, eq=False)
 
-    @property
-    def covenant(self) -> str:
-        """The text of `covenant.yaml`; its comments are the remarks."""
-        return f"{say('drafting.intro', 'vi', self.file)}\n{written(self.body)}"
+    def definition(self, *, with_notes: bool = False) -> dict[str, Any]:
+        """Return the covenant as new dicts that `load` takes; with notes, as a workbook takes it."""
+        return dict(values(self._body) if with_notes else plain_values(self._body))
 
     @property
     def registrations(self) -> str:
         """The text of `registrations.yaml`, with units to be renamed."""
-        units = [
-            {"unit": f"don-vi-{n}", "title": say("drafting.unit", "vi", n)}
-            for n in range(1, EXAMPLES + 1)
-        ]
-        return written({"covenant": self.body["covenant"], "units": units})
+        return written(_example_units(self._body))
 
 
-def draft(path: Path) -> Draft:
-    """Read the scoring table of a Word document or a workbook.
+def draft(
+    source: str | PathLike[str] | bytes,
+    *,
+    name: str | None = None,
+    tables: Sequence[int] = (),
+    columns: Choice = NO_CHOICE,
+    rules: bool = True,
+) -> Draft:
+    r"""Read the scoring table of a Word, Excel, ods or CSV file, given as a path or as its bytes.
+
+    Args:
+        source: the file.
+        name: what the file is called in the covenant and in diagnostics.
+        tables: the tables or worksheets to read as one, from 1; by default the table is found.
+        columns: the columns of numbers, text and points; by default they are found.
+        rules: whether words such as `mỗi vụ trừ 1 điểm` become rules. If not, people enter the points.
 
     Raises:
-        ReportError: the file cannot be read, or no table in it is one for scoring.
+        CovenantError: the file cannot be read, or has no scoring table.
+
+    >>> table = "TT;Nội dung;Điểm\n1;Dự họp;4\n2;Gửi báo cáo;6\n;Tổng cộng;10"
+    >>> result = draft(table.encode())
+    >>> int(result.perfect_total), result.agrees
+    (10, True)
     """
-    return drafted(read_tables(path), path)
+    if not isinstance(source, bytes):
+        path = Path(source)
+        name = name or path.name
+        if path.suffix.lower() not in SUFFIXES:
+            raise ReportError(diagnostic(UNKNOWN_FORMAT, file=name, kinds=", ".join(KINDS)))
+        source = read_data(path, name)
+    name = clean_name(name or "") or "bang-diem"
+    grids = _chosen_grids(read_grids(source, name), tables, name)
+    candidate, skipped = select_tables(
+        [*find_scoring_tables(grids, columns)],
+        join_all=bool(tables),
+        columns_chosen=bool(columns.points),
+    )
+    if candidate is None:
+        raise ReportError(diagnostic(NO_SCORING_TABLE, Span(name, 1, 1)))
+    if unread := set(tables) - {table.position for table in candidate.tables}:
+        raise ReportError(
+            diagnostic(NO_SCORING_TABLE, grids[sorted({*tables}).index(min(unread))].span(1, 1))
+        )
+    return _draft(candidate, skipped, name, rules=rules)
 
 
-def drafted(tables: Sequence[Table], path: Path) -> Draft:
-    """Return the draft from the *tables* of the file *path*.
+def _chosen_grids(grids: Sequence[Grid], positions: Sequence[int], name: str) -> list[Grid]:
+    by_position = {grid.sheet.number if grid.sheet else 1: grid for grid in grids}
+    for position in positions:
+        if position not in by_position:
+            location = Span(name, 1, 1)
+            raise ReportError(diagnostic(NO_SUCH_TABLE, location, table=position, count=len(grids)))
+    if positions:
+        return [by_position[position] for position in sorted({*positions})]
+    return [grid for grid in grids if not grid.hidden]
 
-    Raises:
-        ReportError: they are too long, or none is one for scoring.
-    """
-    if sum(map(len, tables)) > MOST_LINES:
-        raise ReportError(diagnostic("E116", Span(path.name, 1, 1), limit=MOST_LINES))
-    texts = (text for table in tables for row in table.values() for text in row.values())
-    refuse_much(sum(map(len, texts)), Span(path.name, 1, 1))
-    top, rows = outline(tables)
-    name = id_of(path.stem)[:60] or "bang-diem"
-    nodes = [one for one in _nodes(top) if one.id]
-    counted = Counter(one.id for one in nodes)
-    sheet = _Sheet(path.stem, repeated={one.under for one in nodes if counted[one.id] > 1})
-    contents = [*sheet.contents(top)]
+
+def _draft(
+    candidate: Candidate, skipped: Sequence[ScoringTable], name: str, *, rules: bool
+) -> Draft:
+    outline = candidate.outline
+    title = PurePath(name).stem.strip() or name
+    builder = DefinitionBuilder(outline.root, title, rules, [*outline.questions])
+    contents = builder.contents()
     if not contents:
-        raise ReportError(diagnostic("E941", Span(path.name, 1, 1)))
-    head = {"covenant": name, "edition": "1", "title": path.stem, "source": path.name}
-    rest = {"contents": contents, "measures": sheet.measures}
-    body = {**head, "scale": top.points, **DECIDED, **rest}
-    questions = sorted(sheet.questions, key=lambda one: [*map(int, one.item.row.split(":"))])
-    return Draft(path.name, body, rows, tuple(questions), tuple(sheet.once))
+        raise ReportError(diagnostic(NO_SCORING_TABLE, Span(name, 1, 1)))
+    printed = outline.total.worth if outline.total else None
+    body = {
+        "covenant": id_of(title)[:60] or "bang-diem",
+        "edition": "1",
+        "title": title,
+        "source": name,
+        "scale": printed,
+        **DECIDED,
+        "limits": builder.limits,
+        "contents": contents,
+        "measures": builder.measures,
+    }
+    text = f"{say('drafting.intro', 'vi', name)}\n{written(body)}"
+    perfect, highest = _score_perfect_unit(text, body)
+    rows = tuple(_account(candidate, builder))
+    agrees = printed in (None, perfect) or (printed == highest and outline.root.points == perfect)
+    diagnostics = [*_warnings(candidate, rows, skipped)]
+    if outline.total and not agrees:
+        location = next(row.location for row in rows if row.row == outline.total.row)
+        diagnostics.insert(0, diagnostic(TOTAL_DIFFERS, location, printed=printed, perfect=perfect))
+    return Draft(
+        covenant=text,
+        printed_total=printed,
+        perfect_total=perfect,
+        highest_total=highest,
+        agrees=agrees,
+        tables=tuple(table.position for table in candidate.tables),
+        columns=_columns_read(candidate.tables[0]),
+        rows=rows,
+        once=tuple(builder.once),
+        diagnostics=tuple(diagnostics),
+        body=body,
+    )
 
 
-@define
-class _Sheet:
-    """Gathers what the criteria share; what is under *repeated* items is numbered with them."""
+def _example_units(body: Body) -> Body:
+    units = [
+        {"unit": f"don-vi-{index}", "title": say("drafting.unit", "vi", index)}
+        for index in range(1, EXAMPLE_UNITS + 1)
+    ]
+    return {"covenant": body["covenant"], "units": units}
 
-    title: str
-    measures: dict[str, Body] = field(factory=dict)
-    questions: list[Question] = field(factory=list)
-    once: list[str] = field(factory=list)
-    names: dict[Item, str] = field(factory=dict)
-    taken: set[str] = field(factory=set)
-    repeated: set[Item | None] = field(factory=set)
 
-    def contents(self, around: Item, notes: Sequence[str] = ()) -> Iterator[Noted]:
-        """Yield the contents: the groups that hold a criterion, and what stands in no group."""
-        for is_group, found in groupby(around.items, _is_group):
-            run = [*found]
-            if not is_group:
-                name = self.free(f"muc-{run[0].id or len(self.taken)}")
-                yield from self.content(name, run[0] if len(run) == 1 else around, run, notes)
-            for one in run if is_group else ():
-                if any(inner.worth and not _is_group(inner) for inner in one.items):
-                    yield from self.content(self.name(one), one, one.items, notes)
-                else:
-                    yield from self.contents(one, [*notes, _heading(one)])
-                notes = ()
+def _score_perfect_unit(text: str, body: Body) -> tuple[Fraction, Fraction]:
+    """Load the very text that is written, and return its best total without and with bonuses."""
+    bloc = load(text.encode(), registry=Registry.of(), registrations=_example_units(body))
+    without_bonus = evolve(bloc.covenant, limits=Limits(bonus=Fraction()))
+    perfect, highest = (
+        score_units(evolve(bloc, covenant=covenant), DEFAULT_STAGE)[0].unrounded.high or Fraction()
+        for covenant in (without_bonus, bloc.covenant)
+    )
+    return perfect, highest
 
-    def content(
-        self, name: str, item: Item, items: Sequence[Item], notes: Sequence[str]
-    ) -> Iterator[Noted]:
-        """Yield the content that *items* make, unless they only remark something."""
-        limits: dict[str, Fraction] = {}
-        criteria = [*self.criteria(items, limits)]
-        if criteria:
-            total = sum((one.worth for one in items), Fraction())
-            points = total if item.points is None or items is not item.items else item.points
-            if points != total:
-                self.questions.append(ask(item, "sum", points, total))
-                notes = [*notes, _open(self.questions[-1])]
-            head = {"id": name, "title": item.title if item.under else self.title, "points": points}
-            yield Noted({**head, "limits": limits, "criteria": criteria}, notes)
 
-    def criteria(self, items: Sequence[Item], limits: dict[str, Fraction]) -> Iterator[Noted]:
-        """Yield the criteria of a content, those of its groups one after another."""
-        notes: list[str] = []
-        for item in items:
-            if _is_group(item):
-                first, *others = self.criteria(item.items, limits)
-                yield Noted(first.body, [*notes, _heading(item), *first.notes])
-                yield from others
-                notes = []
-                continue
-            found = Criterion(item, self.name(item), self.measures).read()
-            self.questions += found.questions
-            notes += [_open(one) for one in found.questions]
-            if found.lines:
-                yield Noted(self.criterion(found), notes)
-                notes = []
-            else:  # a remark, or a limit of the whole content
-                limits |= found.limits
+def _account(candidate: Candidate, builder: DefinitionBuilder) -> Iterator[RowAccount]:
+    roles = {item.row: Role.UNUSED for item in candidate.items if item.has_figure}
+    roles |= {item.row: Role.TOTAL for item in candidate.items if item.is_total}
+    roles |= builder.roles
+    reasons: dict[str, dict[Text, None]] = {}
+    for question in builder.questions:
+        reasons.setdefault(question.item.row, {})[question.reason] = None
+    for name, row in candidate.rows.items():
+        location = row.table.grid.span(row.number, row.table.columns.text)
+        role = roles.get(name, Role.NOTE)
+        yield RowAccount(name, role, row.title, row.points, location, tuple(reasons.get(name, ())))
 
-    def criterion(self, found: Criterion) -> Body:
-        """Return a criterion as a sheet writes it."""
-        awards = sum("award" in one.body for one in found.lines)
-        return {
-            "id": found.id,
-            "title": found.item.title,
-            "points": found.item.worth,
-            "limits": found.limits,
-            "combine": "sum" if awards > 1 else None,
-            "lines": [self.line(one) for one in found.lines],
+
+def _warnings(
+    candidate: Candidate, rows: Sequence[RowAccount], skipped: Sequence[ScoringTable]
+) -> Iterator[Diagnostic]:
+    for row in rows:
+        for reason in row.questions:
+            yield diagnostic(OPEN_ROW, row.location, row=row.row, reason=reason)
+    if unused := [row for row in rows if row.role is Role.UNUSED and not row.questions]:
+        yield diagnostic(UNUSED_ROWS, unused[0].location, rows=", ".join(row.row for row in unused))
+    for table in candidate.tables:
+        if hidden := [row for row in table.grid.hidden_rows if row in table.body]:
+            location = table.grid.span(hidden[0], 1)
+            yield diagnostic(HIDDEN_ROWS, location, rows=", ".join(map(str, hidden)))
+    if skipped:
+        positions = ", ".join(str(table.position) for table in skipped)
+        yield diagnostic(TABLES_SKIPPED, skipped[0].grid.span(1, 1), tables=positions)
+
+
+def _columns_read(table: ScoringTable) -> Mapping[str, tuple[str, str]]:
+    columns = table.columns
+    by_role = {
+        "text": columns.text,
+        "points": columns.points or columns.text,
+        "detail": columns.detail,
+        "bonus": columns.bonus,
+        "penalty": columns.penalty,
+        "method": columns.method,
+    }
+    return FrozenDict(
+        {
+            role: (column_letters(column), " ".join(table.headers.get(column, ())))
+            for role, column in by_role.items()
+            if column
         }
-
-    def line(self, line: Line) -> Noted:
-        """Return a line with the rows that it was read from."""
-        rows = ", ".join(dict.fromkeys(one.row for one in line.items))
-        is_once = line.body.get("penalty") == "core.if_any"
-        self.once += [rows] * is_once
-        if line.question is not None:
-            self.questions.append(line.question)
-            return Noted(line.body, [_open(line.question)])
-        if not line.items:
-            return Noted(line.body)
-        told = say("drafting.row_once" if is_once else "drafting.row", "vi", rows).capitalize()
-        quote = shorten(line.items[0].title, LONGEST_QUOTE, placeholder="…")
-        return Noted(line.body, [told if len(line.items) > 1 else f"{told}: {quote}"])
-
-    def name(self, item: Item) -> str:
-        """Return the id of a content or criterion: as the table numbers it, where it does so once."""
-        around = item.under
-        if around is None:
-            return ""
-        if item not in self.names:
-            name = item.id or f"{self.name(around) or 'muc'}-{around.items.index(item) + 1}"
-            if item.id and around in self.repeated:
-                name = f"{self.name(around)}.{name}".strip(".")
-            self.names[item] = self.free(name)
-        return self.names[item]
-
-    def free(self, name: str) -> str:
-        """Return *name*, or one like it where it is taken."""
-        name = name[-LONGEST_NAME:].lstrip(".-")
-        while name in self.taken:
-            name = f"{name}-{len(self.taken)}"
-        self.taken.add(name)
-        return name
-
-
-def _is_group(item: Item) -> bool:
-    """Return whether what stands under *item* are criteria, not ways to reach its points."""
-    parts = [one for one in item.items if one.worth]
-    if not any(one.id or one.items for one in parts):
-        return False
-    if len(parts) == 1:
-        return item.points is None or bool(parts[0].items)
-    return item.points is None or max(one.worth for one in parts) < item.points
-
-
-def _nodes(item: Item) -> Iterator[Item]:
-    """Yield the contents and criteria under *item*."""
-    for one in item.items:
-        yield one
-        if _is_group(one):
-            yield from _nodes(one)
-
-
-def _row(item: Item) -> str:
-    return say("drafting.row", "vi", item.row).capitalize()
-
-
-def _heading(item: Item) -> str:
-    title = f"{item.number}. {item.title}".strip(" .:")
-    return f"{title}: {number_text(item.worth, 'vi')}"
-
-
-def _open(question: Question) -> str:
-    """Return what is open, with all words of the row."""
-    item = question.item
-    words = " ".join([item.number, *item.text.split()]).strip()
-    return f"{say('drafting.open', 'vi')}: {question.reason.vi}. {_row(item)}: «{words}»"
+    )

@@ -9,11 +9,14 @@ from typing import Literal
 
 from attrs import evolve, frozen
 
+from covenant_rules.files.tabular.scoring_tables.printed import parse_figure
 from covenant_rules.text.frozen import FrozenDict
 
 PARTS = re.compile(r"[;\n]|(?<=điểm)\.\s")
-N = r"(\d+(?:[.,]\d+)?)"
-_OF_POINTS = r"\s*(?:điểm|đ\b)"
+N = r"(?<![\d/])(?<!\d[.,])((?<!\d )[13]/[24](?!\d)|\d{1,9}+(?:[.,]\d{1,6}+)?+)"
+_OF_POINTS = (
+    r"\s*(?:điểm|đ\b)(?<!/\d điểm(?= (?:chuẩn|của|tối|tiêu|mục|nội)))"  # not `1/2 điểm chuẩn`
+)
 _THOUSANDS = re.compile(r"\d{1,3}[.,]\d{3}")
 
 Effect = Literal["bonus", "penalty"]
@@ -34,8 +37,10 @@ class Pattern:
 PATTERNS = FrozenDict(
     {
         "amount": Pattern(
-            rf"(?:\b(?P<loss>trừ)|(?<!tổng )\b(?:cộng|thưởng)|(?<!\d)(?<!\d )(?P<sign>[+-]))"
-            rf"(?: thêm| đi| ngay)?\s*\(?\s*{N}{_OF_POINTS}",
+            rf"(?:(?<!bài )(?<!phòng )(?<!không )(?<!không bị )\b(?P<loss>trừ)"
+            rf"|(?<!tổng )(?<!khen )(?<!giải )(?<!công )\b(?:cộng|thưởng)"
+            rf"|(?<![\w%])(?<!\d )(?P<sign>\+|-(?=\d)|(?<=: )-|(?<=\()-))"
+            rf"(?: thêm| đi| ngay)?:?\s*\(?\s*{N}{_OF_POINTS}",
             "mỗi trường hợp trừ 0,5 điểm",
         ),
         "cap": Pattern(
@@ -43,8 +48,9 @@ PATTERNS = FrozenDict(
             "điểm trừ không quá 2 điểm",
         ),
         "each": Pattern(
-            r"\bmỗi\b|\bcứ\b|\d\s*(?:điểm|đ)\s*/\s*(?:0?1\s)?\s*[^\W\d]"
-            r"|(?<!tháng )(?<!ngày )\b(?:01|1|một)\s+(?!trong|số|điểm|hàng|năm|tháng)[^\W\d]",
+            r"\bmỗi\b|\bcứ\b|(?:\d\s*(?:điểm|đ)|(?:^|\n)[-+–]? ?[\d.,]+)\s*/\s*(?:0?1\s)?\s*[^\W\d]"
+            r"|(?<!tháng )(?<!ngày )(?<!\d[/.,])\b(?:01|1|một)"
+            r"\s+(?!trong|đến|cửa|cách|phần|số|điểm|hàng|năm|tháng)[^\W\d]",
             "không tham gia 01 phong trào",
         ),
         "cap_of_all": Pattern(
@@ -62,18 +68,48 @@ PATTERNS = FrozenDict(
         ),
         "falls": Pattern(r"\bcứ (?:giảm|thiếu|hụt|thấp hơn)\b", "đạt 100%: 10 điểm; cứ giảm 1% trừ 0,5 điểm"),
         "beyond": Pattern(
-            r"(?:không (?:vượt )?quá|tối đa)(?: trừ| cộng)? \d|\b(?:cứ|mỗi)(?: \w+)? (?:0?[2-9]|[1-9]\d+)\b",
+            r"(?:không (?:vượt )?quá|tối đa)(?: trừ| cộng)? \d|\b(?:cứ|mỗi)(?: \w+)? (?:0?[2-9]|[1-9]\d+|\d[.,]\d+)\b"
+            r"|điểm ?/ ?(?:0?[2-9]|[1-9]\d)",
             "cứ 02 vụ trừ 1 điểm, không quá 3 lần",
         ),
-        "choice": Pattern(r"\b(?:một|01) trong\b", "cộng điểm đối với 01 trong 02 trường hợp sau"),
+        "choice": Pattern(
+            r"\b(?:một|0?1) trong\b|\bchỉ (?:chọn|tính|lấy)\b|\bmức cao nhất",
+            "cộng điểm đối với 01 trong 02 trường hợp sau",
+        ),
         "if_full": Pattern(r"đạt (?:đủ )?điểm chuẩn", "trường hợp đạt điểm chuẩn mục này thì cộng điểm"),
         "unranked": Pattern(r"không (?:được )?(?:xếp loại|xếp hạng|xét thi đua)", "(không xếp loại)"),
         "judged": Pattern(
             r"\b(?:hội đồng|tổ thẩm định|khối)\b.{0,40}?\b(?:chấm|cho điểm|bình xét)",
             "Hội đồng chấm từ 0 đến 5 điểm",
         ),
-        "share": Pattern(r"\btheo tỷ lệ\b", "Chấm điểm theo tỷ lệ hoàn thành"),
-        "total": Pattern(r"^(?:tổng(?: cộng| điểm| số điểm| số)?|cộng)(?: mục| phần)?[IVX\d\s+(),]*:?$", "Tổng cộng"),
+        "share": Pattern(
+            r"(?:^|\b(?:chấm|tính|cho)(?: điểm)? )theo t[ỷỉ] lệ\b", "Chấm điểm theo tỷ lệ hoàn thành"
+        ),
+        "adjustments": Pattern(
+            r"^(?:(?:các|phần|mục|nội dung|tiêu chí|trường hợp|hành vi|lỗi|vi phạm|bị|được|tính) ){0,5}"
+            r"(?:điểm (?:thưởng|cộng(?! đồng)|khuyến khích|ưu tiên|trừ|phạt)"
+            r"|(?:trừ|cộng|thưởng) điểm|(?:thưởng|phạt)$)"
+            r"|\(điểm (?:thưởng|cộng|trừ)\)$",
+            "Các trường hợp bị trừ điểm",
+        ),
+        "figure": Pattern(
+            rf"{N}{_OF_POINTS}|: ?{N}\.?(?:$|\n)|không (?:được |cho |tính |có |đánh giá chấm )điểm(?! dưới)"
+            r"|trừ (?:hết|toàn bộ|một nửa|\d|\[)|\d ?% (?:số )?điểm|\d/\d (?:số )?điểm",
+            "không ban hành: 0",
+        ),
+        "formula": Pattern(r"(?<![<>])=|×|công thức|\d ?%? ?[x*] ?\d|\bnhân với", "Điểm = tỷ lệ x 15"),
+        "rate": Pattern(r"\b(?:mỗi|cứ)\b", "mỗi mô hình được 2 điểm"),
+        "level": Pattern(
+            r"^(?:đạt |có )?(?:từ|dưới|trên|[<>≥≤]) ?\d|\btrở (?:lên|xuống)\b|^mức\b|\bgiải (?:nhất|nhì|ba|khuyến)"
+            r"|(?:^|\b(?:loại|đạt|hoàn thành) )(?:xuất sắc|giỏi|tốt|khá|trung bình|yếu|kém)\b|^hoàn thành nhiệm vụ$",
+            "xếp loại khá",
+        ),
+        "exempt": Pattern(
+            r"không (?:đánh giá|áp dụng) (?:chấm điểm )?(?:nội dung|tiêu chí|mục)", "không đánh giá nội dung này"
+        ),
+        "conditions": Pattern(r"%[^(]{0,80}?\b(?:nhưng|hoặc|đồng thời|và không|và có)\b", "đạt 90% nhưng nộp chậm"),
+        "overall": Pattern(r"= ?[(\[]* ?\w{1,3}\)? ?\+ ?\(?\w{1,3}\b", "Điểm đánh giá = (a+b+c)/3"),
+        "note": Pattern(r"^\(?(?:ghi chú|lưu ý|chú ý)\b", "Ghi chú: chấm vào tháng 12"),
         "aside": Pattern(
             r"theo dõi, kiểm tra|^\(?(?:ghi chú|căn cứ|tài liệu|hồ sơ) (?:chấm|kiểm chứng|minh chứng)|không trừ điểm",
             "(Văn phòng Sở theo dõi, kiểm tra, đánh giá tiêu chuẩn 2)",
@@ -88,10 +124,13 @@ BANDS = (
     (Pattern(rf"trên {_FROM} đến dưới {_TO}", "trên 80 đến dưới 90%"), "{} <..< {}"),
     (Pattern(rf"trên {_FROM} đến {_TO}", "trên 80% đến 90%"), "{} <.. {}"),
     (Pattern(rf"từ {_FROM} đến {_TO}", "từ 80% đến 89%"), "{} .. {}"),
+    (Pattern(rf"trên {_TO} trở lên", "trên 90% trở lên"), "> {}"),
     (Pattern(rf"(?:từ )?{_TO} trở lên", "đạt từ 90% trở lên"), ">= {}"),
+    (Pattern(rf"(?:≥|>=) ?{_TO}", "≥ 90%"), ">= {}"),
+    (Pattern(rf"(?:≤|<=) ?{_TO}", "≤ 5%"), "<= {}"),
     (Pattern(rf"(?:từ )?{_TO} trở xuống", "từ 5% trở xuống"), "<= {}"),
-    (Pattern(rf"dưới {_TO}", "dưới 70%"), "< {}"),
-    (Pattern(rf"(?:trên|vượt) {_TO}", "đạt trên 98%"), "> {}"),
+    (Pattern(rf"(?:dưới |< ?){_TO}", "dưới 70%"), "< {}"),
+    (Pattern(rf"(?:trên |vượt |> ?){_TO}", "đạt trên 98%"), "> {}"),
     (Pattern(_TO, "đạt 100%"), "{}"),
 )
 
@@ -109,14 +148,28 @@ class Amount:
 
 def number(text: str) -> Fraction | None:
     """Return the one number of a cell, such as `+ 0,5` or `100 điểm`; None where it may mean thousands."""
-    found = re.findall(N, text)
+    found = re.findall(N, text.partition("/")[0] if says("each", text) else text)
     alone = len(found) == 1 and not _THOUSANDS.fullmatch(found[0])
-    return Fraction(found[0].replace(",", ".")) if alone else None
+    return (Fraction(found[0]) if "/" in found[0] else parse_figure(found[0])) if alone else None
 
 
 def says(name: str, text: str) -> bool:
     """Return whether the pattern called *name* stands in *text*."""
     return PATTERNS[name].search(text) is not None
+
+
+def sign_of(title: str) -> Effect | None:
+    """Return whether a title opens a section of bonuses or of penalties; None for neither or both."""
+    if not says("adjustments", title):
+        return None
+    words = re.findall(r"\w+", title.casefold().partition("(")[0])[:8]
+    if says("adjustments", "(" + title.rpartition("(")[2]) and "(" in title:
+        words = re.findall(r"\w+", title.casefold().rpartition("(")[2])
+    takes = not {"trừ", "phạt"}.isdisjoint(words)
+    gives = not {"thưởng", "cộng", "khích", "tiên"}.isdisjoint(words)
+    if takes == gives:
+        return None
+    return "penalty" if takes else "bonus"
 
 
 def cap(text: str) -> Fraction | None:
@@ -164,6 +217,9 @@ def has_more(text: str) -> bool:
 
 def band(text: str) -> tuple[str, str] | None:
     """Return the one band of per cents in *text*, as a sheet writes it, and the words around it."""
+    if "%" not in text or re.search(r"\d/\d|\d[.,]\d{3}|không (?:dưới|trên|vượt)", text):
+        return None
+    text = re.sub(r"(?<=[\d%]) ?[-–] ?(?=\d|dưới)", " đến ", text)
     for pattern, written in BANDS:
         found = pattern.search(text)
         if found is not None:

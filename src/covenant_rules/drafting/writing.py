@@ -41,6 +41,15 @@ def values(value: object) -> Any:
     return unmistakable_text(value) if isinstance(value, Fraction) else str(value)
 
 
+def plain_values(value: object) -> Any:
+    """Return *value* as new dicts and lists with exact numbers, without its remarks."""
+    if isinstance(value, Noted):
+        return plain_values(value.body)
+    if isinstance(value, Mapping):
+        return {key: plain_values(inner) for key, inner in value.items() if inner not in (None, {})}
+    return [*map(plain_values, value)] if isinstance(value, list | tuple) else value
+
+
 def written(body: Mapping[str, object]) -> str:
     """Return *body* as the text of a file; what is None or empty is left out."""
     return "\n".join(_mapping(body, "")) + "\n"

@@ -121,7 +121,8 @@ class _Reader:
                 lines.append(self._paragraph(block))
                 continue
             for row in _rows(block):
-                lines.append(": ".join(filter(None, map(self._cell, _children(row, "tc")))))
+                texts = map(self._cell, _children(row, "tc"))
+                lines.append(": ".join(filter(None, texts)))
         return clean_text("\n".join(filter(None, lines)))
 
     def _paragraph(self, paragraph: Element) -> str:

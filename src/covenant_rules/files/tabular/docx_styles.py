@@ -15,7 +15,9 @@ Properties = Mapping[str, str]
 MAX_INHERITANCE = 10  # styles based on each other; a damaged file may have a cycle
 MAX_SPELLED = 400  # larger numbers are shown in digits
 MAX_LABEL = 100
-_ROMAN = ((100, "C"), (90, "XC"), (50, "L"), (40, "XL"), (10, "X"), (9, "IX"), (5, "V"), (4, "IV"), (1, "I"))  # fmt: skip
+_ROMAN = (
+    (100, "C"), (90, "XC"), (50, "L"), (40, "XL"), (10, "X"), (9, "IX"), (5, "V"), (4, "IV"), (1, "I"),
+)  # fmt: skip
 
 
 def attribute(element: Element, name: str, default: str = "") -> str:

@@ -1,0 +1,166 @@
+"""Which printed sum belongs to what, and which sections stand outside the total."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Sequence
+from fractions import Fraction
+
+from attrs import frozen
+
+from covenant_rules.drafting.arithmetic import Regrouper, attach_rules, is_proved, settle_choices
+from covenant_rules.drafting.items import Item, Question, ask
+from covenant_rules.drafting.outline import Total, outline_by_numbers
+from covenant_rules.drafting.words import Effect, sign_of
+from covenant_rules.files.tabular.scoring_tables.printed import section_named
+
+
+@frozen
+class Outline:
+    """The rows of a table as a tree.
+
+    Attributes:
+        total: the row that prints the total of the whole table.
+    """
+
+    root: Item
+    total: Item | None
+    questions: tuple[Question, ...]
+
+    @property
+    def has_proof(self) -> bool:
+        """Whether some printed sum is that of the rows under it."""
+        sums = (item for item in self.root.walk() if item.points and len(item.scoring) > 1)
+        return any(item.points == item.parts_sum for item in sums)
+
+
+def build_outline(items: Sequence[Item], regrouper: Regrouper) -> Outline:
+    """Arrange the rows of a table by their numbers and their sums."""
+    root, totals = outline_by_numbers(items)
+    questions: list[Question] = []
+    grand_totals = _place_subtotals(
+        root, [total for total in totals if total.item.points], questions
+    )
+    printed = {total.item.worth for total in grand_totals}
+    root.points = max(printed, default=None)
+    for section in root.items:
+        settle_choices(section)
+    _mark_adjustments(root, printed)
+    settle_choices(root)
+    _cut_after_total(root, grand_totals)
+    bonus = sum(section.limit or 0 for section in root.items if section.sign == "bonus")
+    total = _whole_total(root, [total.item for total in grand_totals])
+    if total is not None:
+        includes_bonus = total.worth == root.parts_sum + bonus
+        root.points = root.parts_sum if includes_bonus else total.worth
+    regrouper.regrouped.clear()
+    regrouper.repair(root)
+    attach_rules(root)
+    questions += [ask(item, "regrouped") for item in dict.fromkeys(regrouper.regrouped)]
+    return Outline(root, _unwrap(root, total), tuple(questions))
+
+
+def _whole_total(root: Item, totals: Sequence[Item]) -> Item | None:
+    """Return the largest total, or the one before bonuses where the table prints both."""
+    has_bonus = any(row.sign == "bonus" or row.bonus for row in root.walk())
+    standard = root.parts_sum
+    return max(
+        totals, key=lambda row: (has_bonus and row.worth == standard, row.worth), default=None
+    )
+
+
+def _place_subtotals(root: Item, totals: Sequence[Total], questions: list[Question]) -> list[Total]:
+    """Give each subtotal to its section, and return the totals of the whole table."""
+    standard = [section for section in root.items if section.worth and not sign_of(section.title)]
+    grand_totals = []
+    closed: set[Item] = set()
+    for total in totals:
+        title = total.item.title
+        headings = [row for row in total.after.ancestry() if row.items and row not in closed]
+        named = [row for row in headings if row.label.number == section_named(title)]
+        equal = [row for row in headings if row.worth == total.item.worth]
+        section = headings[-1] if headings and headings[-1].under is root else None
+        if section is None:
+            is_subtotal = False
+        elif sign_of(section.title):
+            is_subtotal = total.item.worth < sum(row.worth for row in standard)
+        else:
+            is_running = re.search(r"[+,]|\b(và|đến)\b", title)
+            is_partial = total.item.worth < sum(row.worth for row in standard[:2]) or equal
+            is_early = section in standard[:-1] and is_partial
+            is_usual = (
+                closed and total.item.worth < sum(row.worth for row in closed) + section.worth
+            )
+            is_subtotal = bool(is_early or is_usual) and not is_running
+        if not (named or is_subtotal):
+            grand_totals.append(total)
+            continue
+        owner = (named or equal or headings)[-1]
+        closed.add(owner)
+        if owner.points is None:
+            owner.points = total.item.worth
+        elif owner.points != total.item.worth:
+            questions.append(ask(total.item, "sum", total.item.worth, owner.points))
+    return grand_totals
+
+
+def _mark_adjustments(parent: Item, printed: Collection[Fraction | None]) -> None:
+    """Turn the points under `Điểm thưởng` or `Điểm trừ` into bonuses or penalties.
+
+    A bonus that the printed sum counts among the standard points stays there: it must not count twice.
+    """
+    signs = {child: sign_of(child.title) for child in parent.items if not child.is_how}
+    standard = sum(child.worth for child, sign in signs.items() if sign is None)
+    with_bonus = sum(child.worth for child, sign in signs.items() if sign != "penalty")
+    is_counted = with_bonus in printed and standard not in printed
+    for child, sign in signs.items():
+        if sign is None:
+            _mark_adjustments(child, [child.points])
+        elif sign == "penalty" or not (is_counted and all(map(is_proved, child.walk()))):
+            _give_sign(child, sign)
+
+
+def _give_sign(item: Item, sign: Effect) -> None:
+    item.sign = sign
+    item.limit = item.points
+    item.points = None
+    if sign == "penalty" and "/" in item.unread:
+        item.penalty = item.unread
+        item.unread = ""
+    for child in item.items:
+        _give_sign(child, sign_of(child.title) or sign)
+
+
+def _cut_after_total(root: Item, totals: Sequence[Total]) -> None:
+    """Remove the standard points below a total that the rows above it reach, such as a table of classes."""
+    for total in totals:
+        if total.after is root or total.item.worth != root.points:
+            continue
+        later = [row for row in root.walk() if row.position > total.item.position]
+        outermost = [row for row in later if row.under and row.under.position < total.item.position]
+        surplus = [row for row in outermost if row.worth]
+        counted = [
+            row for row in surplus if all(above.points is None for above in row.ancestry()[1:])
+        ]
+        if root.parts_sum - sum(row.worth for row in counted) != root.points:
+            return
+        for row in surplus:
+            (row.under or root).items.remove(row)
+        return
+
+
+def _unwrap(root: Item, total: Item | None) -> Item | None:
+    """Take an unnumbered title above all sections for the total, and return the row of the total."""
+    sections = root.scoring
+    if len(sections) != 1 or sections[0].label.parts or not sections[0].is_section:
+        return total
+    title = sections[0]
+    if len(title.scoring) <= 1 or not all(section.scoring for section in title.scoring):
+        return total
+    index = root.items.index(title)
+    root.items[index : index + 1] = title.items
+    for section in title.items:
+        section.under = root
+    title.is_total = True
+    root.points = root.points or title.points
+    return total or (title if title.points else None)

@@ -1,0 +1,117 @@
+"""The numbers of an outline: `II`, `1.3`, `a)`, `Tiêu chí 2`, and bullets."""
+
+from __future__ import annotations
+
+import re
+from functools import cached_property
+
+from attrs import frozen
+
+ROMAN = tuple(
+    tens + ones
+    for tens in ("", "X", "XX")
+    for ones in ("", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX")
+)
+ALPHABETS = (" abcdđeghiklmnopqrstuvxy", " abcdefghijklmnopqrstuvwxyz", " abcdeêghiklmnoôơpqrstuưv")
+MAX_ID = 20
+_WORD = (
+    r"(?i:(?P<word>phần|mục|nhóm(?: tiêu chí)?|tiêu chuẩn|tiêu chí|chỉ tiêu|chỉ số|nội dung"
+    r"|lĩnh vực|điều|tc|nd|part|section|criterion)(?: số)?(?: |\.?(?=\d)))?"
+)
+_NUMBER = (
+    r"(?P<number>(?:[IVX]{1,6}|[ivx]{1,4}|[A-Za-zđĐêôơư]|\d{1,3}+)(?:[.,]?\d{1,2}+){0,7}"
+    r"(?:\.[a-zđ]\b|(?<=\d)[a-zđ]\b)?)"
+)
+_ALONE = re.compile(rf"\(?{_WORD}{_NUMBER} ?[.):/-]{{0,2}}")
+_LEADING = re.compile(rf"\(?{_WORD}{_NUMBER}(?P<end>[.):/-]{{1,2}}(?!\d)| [-–:](?= \D)|(?=\s))\s*")
+_BULLETS = {"+": "+", "*": "*"} | dict.fromkeys("-–—•·", "-")
+
+
+@frozen
+class Label:
+    """What stands before the text of a row: a *number*, perhaps after a *word*, or a *bullet*."""
+
+    number: str = ""
+    word: str = ""
+    bullet: str = ""
+
+    @cached_property
+    def parts(self) -> tuple[str, ...]:
+        """The steps of the number; `a.7.1` and `a7.01` have the same."""
+        return tuple(part.lstrip("0") or "0" for part in re.findall(r"[^\W\d_]+|\d+", self.number))
+
+    @cached_property
+    def style(self) -> str:
+        """The first number of its kind: `2.3` gives `1.1`, `IV` gives `I`. Siblings share it."""
+        return ".".join(map(_kind, self.parts))
+
+    @property
+    def id(self) -> str:
+        """The number in the characters that an id may have."""
+        spelled = {"đ": "dd", "Đ": "DD", "ê": "ee", "ô": "oo", "ơ": "ow", "ư": "uw"}
+        number = "".join(spelled.get(letter, letter) for letter in self.number)
+        return re.sub(r"[^A-Za-z0-9.\-]", "", number)[:MAX_ID].strip(".-")
+
+    @property
+    def is_first(self) -> bool:
+        """Whether a list begins with this number."""
+        return bool(self.parts) and self.parts[-1] in ("1", "a", "A", "I", "i")
+
+    def extends(self, parent: Label) -> bool:
+        """Say whether the number begins with that of *parent*, as `2.1` does with `2`."""
+        own = [part.casefold() for part in self.parts]
+        prefix = [part.casefold() for part in parent.parts]
+        return 0 < len(prefix) < len(own) and own[: len(prefix)] == prefix
+
+    def follows(self, before: Label, *, any_case: bool = False) -> bool:
+        """Say whether the number is the next one after *before*."""
+        if not (self.parts and before.parts) or self.parts[:-1] != before.parts[:-1]:
+            return False
+        own = self.parts[-1]
+        previous = before.parts[-1]
+        if own.isdecimal() or previous.isdecimal():
+            return (own + previous).isdecimal() and int(own) == int(previous) + 1
+        if own.islower() != previous.islower() and not any_case:
+            return False
+        if own.upper() in ROMAN and previous.upper() in ROMAN:
+            return ROMAN.index(own.upper()) == ROMAN.index(previous.upper()) + 1
+        return any((previous + own).lower() in alphabet for alphabet in ALPHABETS)
+
+
+def _kind(part: str) -> str:
+    if part.isdecimal():
+        return "1"
+    if part in ROMAN:
+        return "I"
+    return "a" if part.islower() else "A"
+
+
+def parse_label(text: str) -> Label | None:
+    """Return the label that is all of *text*, or None."""
+    if text in _BULLETS:
+        return Label(bullet=_BULLETS[text])
+    match = _ALONE.fullmatch(text)
+    return _label(match) if match else None
+
+
+def split_label(text: str) -> tuple[Label, str]:
+    """Return the label with which *text* begins, and the rest.
+
+    >>> split_label("2.4.Tủ sách")[0].number, split_label("100 hộ dân")[0].number
+    ('2.4', '')
+    """
+    text = text.lstrip("' ")
+    if text[:1] in _BULLETS:
+        return Label(bullet=_BULLETS[text[0]]), text[1:].lstrip("* ")
+    match = _LEADING.match(text)
+    if match is None or match.end() == len(text):
+        return Label(), text
+    rest = text[match.end() :]
+    # `1.5 triệu đồng` begins with a figure, and `V/v` or `E-mail` with no number at all.
+    is_marked = match["end"] and (match[0][-1].isspace() or rest[0].isupper())
+    is_plain = (match["word"] or "." in match["number"]) and rest[0].isupper()
+    return (_label(match), rest) if is_marked or is_plain else (Label(), text)
+
+
+def _label(match: re.Match[str]) -> Label:
+    return Label(match["number"].replace(",", "."), (match["word"] or "").casefold())
