@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
+from itertools import islice
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from covenant_rules.files.documents.in_memory import Given
 from covenant_rules.files.documents.problems import read_data
-from covenant_rules.files.tabular.cells import Cell
+from covenant_rules.files.tabular.cells import UNIT, Cell
 from covenant_rules.files.tabular.formats import (
     SUFFIXES,
     USUAL_SUFFIXES,
@@ -18,10 +19,13 @@ from covenant_rules.files.tabular.formats import (
 )
 from covenant_rules.files.tabular.frame_reader import read_frame
 from covenant_rules.files.tabular.rows import file_cells, table_cells
+from covenant_rules.files.tabular.tables import MAX_TITLE_ROWS
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Span, diagnostic
+from covenant_rules.text.language import unmarked
 
 if TYPE_CHECKING:
+    from covenant_rules.files.tabular.grid import Grid
     from covenant_rules.sheet.bloc import Bloc
 
 EMPTY_FOLDER = "E931"
@@ -106,7 +110,26 @@ def _read(
 
         if is_form(grids):
             return read_form(grids, bloc, problems)
+    if any(map(_speaks_of_points, grids)):
+        from covenant_rules.files.reports.scoring_table import read_scoring_tables  # noqa: PLC0415
+
+        scores = read_scoring_tables(grids, bloc, problems)
+        if scores is not None:
+            return scores
     if any(grid.lines for grid in grids) and b"\0" not in data:
         with suppress(UnicodeDecodeError):
             texts[TABLE] = data.decode()
     return file_cells(grids, shown, Vocabulary.of(bloc), problems)
+
+
+def _speaks_of_points(grid: Grid) -> bool:
+    """Tell at a glance whether a grid may be a scoring table, so that plain figures do not wait."""
+    if UNIT in next(iter(grid.values.values()), ()):
+        return False
+    rows = islice(grid.values.values(), MAX_TITLE_ROWS)
+    words = unmarked(
+        " ".join(value[:100] for row in rows for value in row[:20] if isinstance(value, str))
+    )
+    return any(
+        sign in words for sign in ("diem", "cham", "danh gia", "tham dinh", "point", "score")
+    )
