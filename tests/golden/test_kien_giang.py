@@ -1,8 +1,8 @@
 """Kiên Giang, covenants of 2017: what the two printed reports allow, and what they do not.
 
-The sources are two articles of the province's home-affairs department: `000_8ab3eef507f571ff.txt` on bloc no. 1 and
-`002_b4f1f19c5bed23a5.txt` on cluster no. 1. Sentences quoted here are theirs; every number beside them was worked
-out by hand from the sentence.
+The sources are two articles of the province's home-affairs department: Kết quả thi đua Khối số 1 Kiên Giang
+(02/02/2018) on bloc no. 1 and Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018) on cluster no. 1. Sentences quoted
+here are theirs; every number beside them was worked out by hand from the sentence.
 """
 
 from __future__ import annotations

@@ -29,6 +29,13 @@ FOLDERS = {
     "003": "bac-giang/noi-chinh/2019",
     "004": "nam-dinh/noi-chinh/2023",
 }
+CITATIONS = {
+    "000": "Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)",
+    "001": "Thi đua 6 tháng của Kiên Giang (18/07/2018)",
+    "002": "Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)",
+    "003": "Sơ kết Khối Nội chính Bắc Giang (01/08/2019)",
+    "004": "Thi đua Khối Nội chính Nam Định (23/02/2024)",
+}
 LAST = {"000": 35, "001": 15, "002": 14, "003": 3, "004": 5}  # rows of each document's table
 # Rows that are no result of a unit, and what holds them instead.
 FRAME = {
@@ -75,7 +82,7 @@ def cases() -> dict[str, str]:
         document = yaml.safe_load(file.read_text(encoding="utf-8"))
         for case in document["cases"]:
             source = case.get("source") or document.get("source", "")
-            found[f"{document['rule']}: {case['name']}"] = source.partition("_")[0]
+            found[f"{document['rule']}: {case['name']}"] = source
     return found
 
 
@@ -93,7 +100,7 @@ def test_an_indicator_has_its_line_and_its_case(row: dict[str, str]) -> None:
     card = scored(row["source"])[row["unit"]].card
     (line,) = [line for line in card.filled.lines if line.id == row["line"]]
     assert card.lines[line.id].exact is not None
-    assert cases()[row["case"]] == row["source"]
+    assert cases()[row["case"]] == CITATIONS[row["source"]]
     assert line.rule.id in (row["case"].partition(":")[0], *CORE)
 
 
@@ -114,7 +121,7 @@ def test_an_illustration_adds_to_what_is_printed(source: str) -> None:
     evidence, added = rows(printed), rows(completed)
     for row in evidence:
         added.remove(row)
-    assert all(row["note"].startswith(("000_", f"{source}_")) for row in evidence)
+    assert all(row["note"].startswith((CITATIONS["000"], CITATIONS[source])) for row in evidence)
     assert added
     assert all(row["note"].startswith("minh họa") for row in added)
     assert not cr.load(printed).illustrative

@@ -1,7 +1,7 @@
 rule: communes.traffic
 cases:
   - name: "cách tính của cấp huyện: số người chết tăng nên không đạt"
-    source: 001_d273c28c48bdecee.txt
+    source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
     says: "Tai nạn giao thông đã xảy ra 101 vụ (giảm 10 vụ), làm chết 73 người (tăng 14 người), bị thương 65 người, (giảm 12 người)"
     evidence: {accidents: 101, deaths: 73, injuries: 65, accidents_before: 111, deaths_before: 59, injuries_before: 77}
     with: {none_left: met}

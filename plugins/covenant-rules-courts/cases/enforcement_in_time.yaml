@@ -1,5 +1,5 @@
 rule: courts.enforcement_in_time
-source: 004_72995b8e2951c8b5.txt
+source: Thi đua Khối Nội chính Nam Định (23/02/2024)
 cases:
   - name: 100 % các bản án, quyết định
     says: đã ra quyết định về thi hành án … đúng thời hạn, đúng pháp luật đối với 100% các bản án, quyết định về dân sự

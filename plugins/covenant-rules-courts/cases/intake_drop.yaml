@@ -1,5 +1,5 @@
 rule: courts.intake_drop
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: giảm 54 vụ; hai số gốc không in, lấy 500 và 446 làm ví dụ
     says: số án Viện Kiểm sát 2 cấp đã thụ lý giảm 54 vụ so 2016

@@ -1,5 +1,5 @@
 rule: courts.intake_growth
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: thụ lý tăng 67 vụ, việc, từ 930 lên 997
     says: so cùng kỳ thụ lý tăng 67 vụ, việc

@@ -1,5 +1,5 @@
 rule: courts.no_acquittal
-source: 004_72995b8e2951c8b5.txt
+source: Thi đua Khối Nội chính Nam Định (23/02/2024)
 cases:
   - name: không có bị cáo nào được tuyên không phạm tội
     says: không có bị cáo nào Tòa án tuyên không phạm tội

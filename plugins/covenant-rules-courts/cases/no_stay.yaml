@@ -1,5 +1,5 @@
 rule: courts.no_stay
-source: 004_72995b8e2951c8b5.txt
+source: Thi đua Khối Nội chính Nam Định (23/02/2024)
 cases:
   - name: không có vụ án, bị can nào bị đình chỉ
     says: không có vụ án, bị can nào phải đình chỉ do không phạm tội

@@ -1,5 +1,5 @@
 rule: courts.prosecution_on_time_excess
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: truy tố đúng hạn 100 % vượt 95 là 5 điểm %
     says: các quyết định truy tố đúng hạn 100%, vượt 5% về số vụ

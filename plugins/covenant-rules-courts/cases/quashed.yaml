@@ -1,5 +1,5 @@
 rule: courts.quashed
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: 0,39 % dưới mức 1,16 % (0,39 + 0,77)
     says: án do Tòa án tỉnh xử bị hủy chỉ chiếm 0,39% , giảm 0,77% so với quy định

@@ -1,5 +1,5 @@
 rule: courts.quashed_excess
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: 3 án trên 887 vụ, việc đã giải quyết là 0,34 %, không phải 0,39 %
     says: giải quyết 887 vụ, việc … bị hủy chỉ chiếm 0,39%

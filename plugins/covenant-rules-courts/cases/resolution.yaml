@@ -1,5 +1,5 @@
 rule: courts.resolution
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: giải quyết 97,55 % số vụ, chỉ tiêu 95
     says: đã giải quyết đạt 97,55% vụ, vượt 2,55% so chỉ tiêu đăng ký thi đua

@@ -1,5 +1,5 @@
 rule: courts.right_charges
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: bị can đúng tội 100 %, chỉ tiêu 95
     says: 100% bị can đúng tội, vượt 5% so chỉ tiêu đăng ký

@@ -1,5 +1,5 @@
 rule: courts.settled_growth
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: tăng 109 vụ, việc, từ 778 lên 887
     says: giải quyết tăng 109 vụ, việc tăng 14%

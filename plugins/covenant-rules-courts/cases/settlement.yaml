@@ -1,5 +1,5 @@
 rule: courts.settlement
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: giải quyết 887/997 vụ, việc, tỷ lệ tính trên 100
     says: thụ lý 997 vụ, việc, giải quyết 887 vụ, việc các loại đạt 89%

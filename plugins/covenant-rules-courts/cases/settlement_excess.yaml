@@ -1,5 +1,5 @@
 rule: courts.settlement_excess
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: 887/997 hơn tỷ lệ năm trước 83,66 là 5,31 điểm % (không in trong bài)
     says: thụ lý 997 vụ, việc, giải quyết 887 vụ, việc các loại đạt 89%

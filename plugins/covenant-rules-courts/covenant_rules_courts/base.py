@@ -64,7 +64,7 @@ def fallen(now: Number, before: Number, counted_in: CountedIn) -> Number:
 def movements(held: Count, /, *, each: Value) -> Amount:
     """Give *each* for every emulation movement or theme that was held; a cap is that of the line.
 
-    Source: 004_72995b8e2951c8b5.txt names four movements of the procuracy and three of the court,
-    000_8ab3eef507f571ff.txt one of the procuracy.
+    Source: Thi đua Khối Nội chính Nam Định (23/02/2024) names four movements of the procuracy and three of the court,
+    Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018) one of the procuracy.
     """
     return held * each

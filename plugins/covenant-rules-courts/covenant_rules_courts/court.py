@@ -29,8 +29,8 @@ def settlement(
     """Give the standard where the share of accepted cases that were settled reaches the target.
 
     Counts of cases; the target in per cent. With no case accepted the target is met.
-    Source: 000_8ab3eef507f571ff.txt, "thụ lý 997 vụ, việc, giải quyết 887 vụ, việc các loại đạt 89%";
-    it prints no target.
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "thụ lý 997 vụ, việc, giải quyết 887 vụ, việc các loại
+    đạt 89%"; it prints no target.
     """
     return points * reached(share(settled, received, if_none=100), target, below)
 
@@ -53,7 +53,7 @@ def settlement_excess(
 
     "Vượt" is read in percentage points, as the same document does for the procuracy (97,55 and 95).
     With no case accepted nothing is passed.
-    Source: 000_8ab3eef507f571ff.txt, "đạt 89%"; what it passes is not printed.
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "đạt 89%"; what it passes is not printed.
     """
     return each * passed(share(settled, received, if_none=0), target) / per
 
@@ -69,7 +69,7 @@ def settled_growth(
     """Give *each* for every *per* cases, or per cent of the year before, settled more than then.
 
     `counted_in: cases` is the difference, `percent` is relative to the year before.
-    Source: 000_8ab3eef507f571ff.txt, "giải quyết tăng 109 vụ, việc tăng 14%"; so 778 before.
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "giải quyết tăng 109 vụ, việc tăng 14%"; so 778 before.
     """
     return each * grown(now, before, counted_in) / per
 
@@ -85,7 +85,7 @@ def intake_growth(
     """Give *each* for every *per* cases, or per cent of the year before, accepted more than then.
 
     For sheets that allow for a grown load of work; counted as in the growth of cases settled.
-    Source: 000_8ab3eef507f571ff.txt, "so cùng kỳ thụ lý tăng 67 vụ, việc"; so 930 before.
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "so cùng kỳ thụ lý tăng 67 vụ, việc"; so 930 before.
     """
     return each * grown(now, before, counted_in) / per
 
@@ -101,8 +101,8 @@ def quashed(
     """Give the standard where the share of judgments quashed is at or under the ceiling.
 
     Both in per cent. `above: proportion` falls from the standard at the ceiling to nothing at twice it.
-    Source: 000_8ab3eef507f571ff.txt, "án do Tòa án tỉnh xử bị hủy chỉ chiếm 0,39% , giảm 0,77% so
-    với quy định"; so the ceiling is 1,16.
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "án do Tòa án tỉnh xử bị hủy chỉ chiếm 0,39% , giảm 0,77%
+    so với quy định"; so the ceiling is 1,16.
     """
     if above == "nothing":
         return when(quashed_share <= ceiling, points, 0)
@@ -121,7 +121,7 @@ def quashed_margin(
 
     "Giảm 0,77% so với quy định" is read in percentage points: 0,39 + 0,77 = 1,16, the ceiling of the
     court sector; relatively, 0,39 is 66 per cent under it.
-    Source: 000_8ab3eef507f571ff.txt, "bị hủy chỉ chiếm 0,39% , giảm 0,77% so với quy định".
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "bị hủy chỉ chiếm 0,39% , giảm 0,77% so với quy định".
     """
     return each * maximum(ceiling - quashed_share, 0) / per
 
@@ -142,6 +142,7 @@ def quashed_excess(
     """Give *each* for every *per* percentage points above the ceiling; for penalty lines.
 
     Counts of judgments, so that nothing is taken for a rounded share. Without judgments nothing is taken.
-    Source: 000_8ab3eef507f571ff.txt, "0,39%"; no whole number of its 887 settled cases gives that.
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "0,39%"; no whole number of its 887 settled cases gives
+    that.
     """
     return each * passed(share(quashed_cases, judged, if_none=0), ceiling) / per

@@ -17,8 +17,8 @@ def enforcement_in_time(
     """Give the standard where the share of judgments with a decision in time reaches the target.
 
     Both in per cent of the judgments in force, so at a target of 100 it cannot be passed.
-    Source: 004_72995b8e2951c8b5.txt, "đã ra quyết định về thi hành án … đúng thời hạn, đúng pháp luật
-    đối với 100% các bản án, quyết định".
+    Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "đã ra quyết định về thi hành án … đúng thời hạn, đúng pháp
+    luật đối với 100% các bản án, quyết định".
     """
     return points * reached(in_time, target, below)
 
@@ -33,8 +33,8 @@ def judgments_enforced(
 ) -> Points:
     """Give the standard where the share of judgments enforced in time reaches the target; per cent.
 
-    Source: 004_72995b8e2951c8b5.txt, "tổ chức thi hành án đúng thời hạn, đúng pháp luật đối với 100%
-    các bản án, quyết định về dân sự đã có hiệu lực pháp luật".
+    Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "tổ chức thi hành án đúng thời hạn, đúng pháp luật đối với
+    100% các bản án, quyết định về dân sự đã có hiệu lực pháp luật".
     """
     return points * reached(enforced, target, below)
 
@@ -48,7 +48,7 @@ def money_recovered(
     """Give the standard where the share of the money due that was recovered reaches the target.
 
     Money in đồng; the target in per cent. With nothing due the target is met.
-    Source: the money side of 004_72995b8e2951c8b5.txt, "100% các bản án, quyết định về dân sự"; it
+    Source: the money side of Thi đua Khối Nội chính Nam Định (23/02/2024), "100% các bản án, quyết định về dân sự"; it
     prints no sums.
     """
     return points * reached(share(recovered, due, if_none=100), target, below)

@@ -29,7 +29,8 @@ def resolution(
 ) -> Points:
     """Give the standard where the share of cases resolved reaches the target; both in per cent.
 
-    Source: 000_8ab3eef507f571ff.txt, "đã giải quyết đạt 97,55% vụ, vượt 2,55%"; so the target is 95.
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "đã giải quyết đạt 97,55% vụ, vượt 2,55%"; so the target
+    is 95.
     """
     return points * reached(resolved, target, below)
 
@@ -45,7 +46,7 @@ def resolution_excess(
     """Give *each* for every *per* percentage points above the target, parts of a step too.
 
     "Vượt" is read in percentage points: 97,55 - 2,55 gives the round target 95.
-    Source: 000_8ab3eef507f571ff.txt, "đạt 97,55% vụ, vượt 2,55% so chỉ tiêu đăng ký thi đua".
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "đạt 97,55% vụ, vượt 2,55% so chỉ tiêu đăng ký thi đua".
     """
     return each * passed(resolved, target) / per
 
@@ -58,7 +59,8 @@ def prosecution_on_time(
 ) -> Points:
     """Give the standard where the share of prosecutions decided in time reaches the target; per cent.
 
-    Source: 000_8ab3eef507f571ff.txt, "truy tố đúng hạn 100%, vượt 5% về số vụ"; so the target is 95.
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "truy tố đúng hạn 100%, vượt 5% về số vụ"; so the target
+    is 95.
     """
     return points * reached(in_time, target, below)
 
@@ -74,7 +76,7 @@ def prosecution_on_time_excess(
     """Give *each* for every *per* percentage points above the target, parts of a step too.
 
     "Vượt" is read in percentage points: 100 - 5 = 95.
-    Source: 000_8ab3eef507f571ff.txt, "truy tố đúng hạn 100%, vượt 5% về số vụ".
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "truy tố đúng hạn 100%, vượt 5% về số vụ".
     """
     return each * passed(in_time, target) / per
 
@@ -86,7 +88,7 @@ def right_charges(
     """Give the standard where the share of accused charged with the right offence reaches the target.
 
     Both in per cent of the accused.
-    Source: 000_8ab3eef507f571ff.txt, "100% bị can đúng tội, vượt 5%"; so the target is 95.
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "100% bị can đúng tội, vượt 5%"; so the target is 95.
     """
     return points * reached(right, target, below)
 
@@ -102,7 +104,7 @@ def right_charges_excess(
     """Give *each* for every *per* percentage points above the target, parts of a step too.
 
     "Vượt" is read in percentage points: 100 - 5 = 95.
-    Source: 000_8ab3eef507f571ff.txt, "100% bị can đúng tội, vượt 5% so chỉ tiêu đăng ký".
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "100% bị can đúng tội, vượt 5% so chỉ tiêu đăng ký".
     """
     return each * passed(right, target) / per
 
@@ -117,7 +119,7 @@ def intake_drop(
 ) -> Amount:
     """Give *each* for every *per* cases, or per cent of the year before, accepted fewer than then.
 
-    Source: 000_8ab3eef507f571ff.txt, "số án Viện Kiểm sát 2 cấp đã thụ lý giảm 54 vụ so 2016";
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "số án Viện Kiểm sát 2 cấp đã thụ lý giảm 54 vụ so 2016";
     neither of the two numbers is printed.
     """
     return each * fallen(now, before, counted_in) / per
@@ -129,7 +131,7 @@ def intake_drop(
 def no_overdue(overdue: Count, /, *, points: Points) -> Points:
     """Give the standard where no case is past its time limit, and nothing from the first one on.
 
-    Source: 004_72995b8e2951c8b5.txt, "không có vụ án, vụ việc nào quá thời hạn giải quyết".
+    Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "không có vụ án, vụ việc nào quá thời hạn giải quyết".
     """
     return when(equals(overdue, 0), points, 0)
 
@@ -142,7 +144,7 @@ def no_overdue(overdue: Count, /, *, points: Points) -> Points:
 def no_stay(stayed: Count, /, *, points: Points) -> Points:
     """Give the standard where no case or accused was stayed for innocence, else nothing.
 
-    Source: 004_72995b8e2951c8b5.txt, "không có vụ án, bị can nào phải đình chỉ do không phạm tội".
+    Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "không có vụ án, bị can nào phải đình chỉ do không phạm tội".
     """
     return when(equals(stayed, 0), points, 0)
 
@@ -153,6 +155,6 @@ def no_stay(stayed: Count, /, *, points: Points) -> Points:
 def no_acquittal(acquitted: Count, /, *, points: Points) -> Points:
     """Give the standard where no defendant was acquitted, and nothing from the first one on.
 
-    Source: 004_72995b8e2951c8b5.txt, "không có bị cáo nào Tòa án tuyên không phạm tội".
+    Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "không có bị cáo nào Tòa án tuyên không phạm tội".
     """
     return when(equals(acquitted, 0), points, 0)

@@ -1,8 +1,8 @@
 """What a court, a procuracy and an enforcement agency usually sign for content 1, slot by slot.
 
-Targets are those that 000_8ab3eef507f571ff.txt implies (95 = 97,55 - 2,55 = 100 - 5; 1,16 = 0,39 + 0,77)
-and those that 004_72995b8e2951c8b5.txt names (100 per cent, none at all). What no document prints is
-`registered`: the unit gives it. One bonus point for each percentage point is ours.
+Targets are those that Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018) implies (95 = 97,55 - 2,55 = 100 - 5; 1,16 =
+0,39 + 0,77) and those that Thi đua Khối Nội chính Nam Định (23/02/2024) names (100 per cent, none at all). What no
+document prints is `registered`: the unit gives it. One bonus point for each percentage point is ours.
 """
 
 from __future__ import annotations

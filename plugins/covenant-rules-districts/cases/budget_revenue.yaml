@@ -1,5 +1,5 @@
 rule: districts.budget_revenue
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "57,75% dự toán, lấy dự toán bằng 10 000"
     says: "Tổng thu ngân sách ước đạt 57,75% dự toán Hội đồng nhân dân tỉnh giao, tăng 15,35% so cùng kỳ"
@@ -8,7 +8,7 @@ cases:
     gives: "57.75"
     printed: {value: 57.75, decimals: 2, mode: half_up}
   - name: "vượt kế hoạch vẫn chỉ đủ điểm chuẩn"
-    source: 002_b4f1f19c5bed23a5.txt
+    source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)
     says: "Tổng thu ngân sách trên địa bàn 5 huyện của Cụm thi đua 192,583 tỷ đồng đạt 141,29% kế hoạch giao"
     evidence: {collected: 192583, plan: 136303}
     points: 35

@@ -1,5 +1,5 @@
 rule: districts.budget_revenue_completion
-source: 002_b4f1f19c5bed23a5.txt
+source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)
 cases:
   - name: "kế hoạch 136,303 tỷ đồng cho đúng tỷ lệ đã in"
     says: "Tổng thu ngân sách trên địa bàn 5 huyện của Cụm thi đua 192,583 tỷ đồng đạt 141,29% kế hoạch giao"

@@ -1,5 +1,5 @@
 rule: districts.budget_revenue_excess
-source: 002_b4f1f19c5bed23a5.txt
+source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)
 cases:
   - name: "Gò Quao, lấy kế hoạch bằng 10 000"
     says: "một số đơn vị thu vượt cao như huyện Gò Quao vượt 50,8%, huyện Vĩnh Thuận vượt 44%, huyện U Minh Thượng vượt 39,74%"

@@ -1,5 +1,5 @@
 rule: districts.budget_revenue_growth
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "tăng 15,35%, lấy cùng kỳ bằng 10 000"
     says: "Tổng thu ngân sách ước đạt 57,75% dự toán Hội đồng nhân dân tỉnh giao, tăng 15,35% so cùng kỳ"

@@ -1,5 +1,5 @@
 rule: districts.cultural_hamlets
-source: 002_b4f1f19c5bed23a5.txt
+source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)
 cases:
   - name: "70% trên chỉ tiêu 65% thì đủ điểm chuẩn"
     says: "tỷ lệ ấp đạt chuẩn văn hoá có 4/5 huyện đạt và vượt chỉ tiêu kế hoạch"

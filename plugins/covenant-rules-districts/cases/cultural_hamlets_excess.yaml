@@ -1,5 +1,5 @@
 rule: districts.cultural_hamlets_excess
-source: 002_b4f1f19c5bed23a5.txt
+source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)
 cases:
   - name: "An Minh, tính tương đối: 70% trên chỉ tiêu 65% là 1/13"
     says: "các đơn vị vượt cao như huyện U Minh Thượng vượt 23,4%, huyện An Minh vượt 7,69%"

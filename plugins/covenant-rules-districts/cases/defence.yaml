@@ -1,5 +1,5 @@
 rule: districts.defence
-source: 002_b4f1f19c5bed23a5.txt
+source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)
 cases:
   - name: "được bảo đảm"
     says: "công tác quốc phòng, an ninh trong Cụm được đảm bảo"

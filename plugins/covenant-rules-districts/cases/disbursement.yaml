@@ -1,5 +1,5 @@
 rule: districts.disbursement
-source: 002_b4f1f19c5bed23a5.txt
+source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)
 cases:
   - name: "đúng 80% là đạt"
     says: "Tỷ lệ giải ngân vốn xây dựng cơ bản trên địa bàn có 4/5 đơn vị đạt từ 80% trở lên"

@@ -1,5 +1,5 @@
 rule: districts.dropout
-source: 002_b4f1f19c5bed23a5.txt
+source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)
 cases:
   - name: "đúng mức kế hoạch ở cả hai cấp"
     says: "các đơn vị trong Cụm đều giảm tỷ lệ trẻ em bỏ học bậc tiểu học và trung học cơ sở trên địa bàn theo kế hoạch"

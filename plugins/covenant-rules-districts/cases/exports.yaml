@@ -1,5 +1,5 @@
 rule: districts.exports
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "51,71% kế hoạch, lấy kế hoạch bằng 10 000"
     says: "Tổng kim ngạch xuất khẩu ước đạt 51,71% kế hoạch và tăng 45,03% so cùng kỳ"

@@ -1,5 +1,5 @@
 rule: districts.exports_growth
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "tăng 45,03%, lấy cùng kỳ bằng 10 000"
     says: "Tổng kim ngạch xuất khẩu ước đạt 51,71% kế hoạch và tăng 45,03% so cùng kỳ"

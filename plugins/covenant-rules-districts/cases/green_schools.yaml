@@ -1,5 +1,5 @@
 rule: districts.green_schools
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "602 trên 686, cắt bỏ phần lẻ thì khớp"
     says: "có 602 đơn vị, trường học đạt chuẩn xanh - sạch - đẹp và an toàn, đạt tỷ lệ 87,75%"

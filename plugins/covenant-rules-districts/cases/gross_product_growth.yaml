@@ -1,5 +1,5 @@
 rule: districts.gross_product_growth
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "tăng 8,52%, lấy cùng kỳ bằng 10 000"
     says: "Tổng sản phẩm trên địa bàn (GRDP) 6 tháng đầu năm 2018 tăng 8,52% so cùng kỳ"

@@ -1,5 +1,5 @@
 rule: districts.health_insurance_completion
-source: 002_b4f1f19c5bed23a5.txt
+source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)
 cases:
   - name: "An Minh: 84,973% khi lấy chỉ tiêu 70%"
     says: "3/5 đơn vị trong Cụm đạt và vượt chỉ tiêu trên giao như huyện An Minh đạt 121,39%, huyện An Biên đạt 110,45%, huyện U Minh Thượng đạt 100,7%"

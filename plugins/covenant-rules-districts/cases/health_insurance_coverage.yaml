@@ -1,5 +1,5 @@
 rule: districts.health_insurance_coverage
-source: 002_b4f1f19c5bed23a5.txt
+source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)
 cases:
   - name: "trên 70% là đạt"
     says: "tỷ lệ tham gia bảo hiểm y tế toàn dân trong toàn Cụm đạt trên 70%"

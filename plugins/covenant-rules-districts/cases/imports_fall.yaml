@@ -1,5 +1,5 @@
 rule: districts.imports_fall
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "giảm 1,12%, lấy cùng kỳ bằng 10 000"
     says: "tổng kim ngạch nhập khẩu ước đạt đạt 74% kế hoạch và giảm 1,12% so cùng kỳ"

@@ -1,5 +1,5 @@
 rule: districts.jobs_added
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "cùng kỳ 16.368 lượt"
     says: "giải quyết việc làm cho 19.972 lượt người lao động …, tăng 3.604 lượt lao động so cùng kỳ"

@@ -1,5 +1,5 @@
 rule: districts.jobs_completion
-source: 002_b4f1f19c5bed23a5.txt
+source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)
 cases:
   - name: "chỉ kế hoạch 12.899 cho đúng tỷ lệ đã in"
     says: "toàn Cụm giải quyết việc làm cho 20.802 lượt lao động đạt 161,27% kế hoạch"

@@ -1,5 +1,5 @@
 rule: districts.jobs_excess
-source: 002_b4f1f19c5bed23a5.txt
+source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)
 cases:
   - name: "Vĩnh Thuận, lấy kế hoạch bằng 1 000"
     says: "huyện Vĩnh Thuận vượt 107,4%, huyện U Minh Thượng vượt 98,9%, huyện An Minh vượt 88,2%"

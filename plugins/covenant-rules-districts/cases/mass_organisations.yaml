@@ -1,5 +1,5 @@
 rule: districts.mass_organisations
-source: 002_b4f1f19c5bed23a5.txt
+source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)
 cases:
   - name: "An Minh và Vĩnh Thuận: cả 7"
     says: "có 2 đơn vị là huyện An Minh và Vĩnh Thuận cả 7 tổ chức chính trị- xã hội đạt từ loại tốt trở lên"

@@ -1,5 +1,5 @@
 rule: districts.new_countryside
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "49 trên 118 xã"
     says: "nâng tổng số lên 49/118 xã, chiếm 41,5%"

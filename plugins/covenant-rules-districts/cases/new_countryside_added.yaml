@@ -1,5 +1,5 @@
 rule: districts.new_countryside_added
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "đầu năm 40 xã"
     says: "từ đầu năm đến nay đã công nhận thêm 9 xã nông thôn mới, nâng tổng số lên 49/118 xã"

@@ -1,5 +1,5 @@
 rule: districts.new_countryside_criteria
-source: 002_b4f1f19c5bed23a5.txt
+source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)
 cases:
   - name: "đủ 19 tiêu chí"
     says: "một số xã đạt 19 tiêu chí nông thôn mới và đang lập thủ tục đề nghị công nhận"

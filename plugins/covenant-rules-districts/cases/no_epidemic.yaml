@@ -1,5 +1,5 @@
 rule: districts.no_epidemic
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "không xảy ra"
     says: "khống chế kịp thời không để dịch bệnh xảy ra trên diện rộng"

@@ -1,5 +1,5 @@
 rule: districts.policies_in_time
-source: 002_b4f1f19c5bed23a5.txt
+source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)
 cases:
   - name: "mọi văn bản kịp thời"
     says: "tập trung chỉ đạo triển khai kịp thời các chủ trương, nghị quyết của Đảng, pháp luật của Nhà nước"

@@ -1,5 +1,5 @@
 rule: districts.poverty_reduction
-source: 002_b4f1f19c5bed23a5.txt
+source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)
 cases:
   - name: "giảm đúng chỉ tiêu 1,5 điểm %"
     says: "giảm tỷ lệ hộ nghèo, có 4/5 huyện vượt chỉ tiêu trên giao"

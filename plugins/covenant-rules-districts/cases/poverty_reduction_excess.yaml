@@ -1,5 +1,5 @@
 rule: districts.poverty_reduction_excess
-source: 002_b4f1f19c5bed23a5.txt
+source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)
 cases:
   - name: "giảm 2 trên chỉ tiêu 1,6 điểm % là vượt 25%"
     says: "giảm tỷ lệ hộ nghèo, có 4/5 huyện vượt chỉ tiêu trên giao"

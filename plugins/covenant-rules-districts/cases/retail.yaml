@@ -1,5 +1,5 @@
 rule: districts.retail
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "50,16% kế hoạch, lấy kế hoạch bằng 10 000"
     says: "tổng mức bán lẻ hàng hóa và doanh thu dịch vụ ước đạt 50,16% kế hoạch và tăng 14,65% so cùng kỳ"

@@ -1,5 +1,5 @@
 rule: districts.standard_schools
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "232 trên 672 trường"
     says: "toàn tỉnh có 232 trường đạt chuẩn quốc gia, đạt 34,52%"

@@ -1,5 +1,5 @@
 rule: districts.standard_schools_added
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "năm học trước 201 trường"
     says: "có 232 trường đạt chuẩn quốc gia, …, tăng 31 trường so với năm học trước"

@@ -1,5 +1,5 @@
 rule: districts.universal_primary
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "145/145 xã, phường, thị trấn"
     says: "có 145/145 xã, phường, thị trấn đạt chuẩn quốc gia về phổ cập giáo dục tiểu học đúng độ tuổi"

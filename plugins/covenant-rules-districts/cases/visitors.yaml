@@ -1,5 +1,5 @@
 rule: districts.visitors
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "tổng lượt khách; kế hoạch 7,079 triệu lượt"
     says: "Tổng lượt khách đến tham quan, du lịch 3,83 triệu lượt, đạt 54,1% kế hoạch, tăng 21,2% so cùng kỳ"

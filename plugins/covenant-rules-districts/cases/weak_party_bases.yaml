@@ -1,5 +1,5 @@
 rule: districts.weak_party_bases
-source: 002_b4f1f19c5bed23a5.txt
+source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)
 cases:
   - name: "hai cơ sở yếu kém"
     says: "thi đua xây dựng cơ sở đảng trong sạch, vững mạnh, hạn chế cơ sở yếu kém"

@@ -25,7 +25,7 @@ def new_countryside(
 ) -> Points:
     """Give the standard times share of recognised communes / target share, at most the standard.
 
-    Source: 001_d273c28c48bdecee.txt, "nâng tổng số lên 49/118 xã, chiếm 41,5%".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "nâng tổng số lên 49/118 xã, chiếm 41,5%".
     """
     return points * minimum(rate(recognised, communes) / target, 1)
 
@@ -36,7 +36,7 @@ def new_countryside(
 def new_countryside_added(recognised: Count, before: Count, /, *, each: Value) -> Amount:
     """Give *each* for every commune recognised since.
 
-    Source: 001_d273c28c48bdecee.txt, "từ đầu năm đến nay đã công nhận thêm 9 xã nông thôn mới".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "từ đầu năm đến nay đã công nhận thêm 9 xã nông thôn mới".
     """
     return each * maximum(recognised - before, 0)
 
@@ -47,7 +47,7 @@ def new_countryside_added(recognised: Count, before: Count, /, *, each: Value) -
 def new_countryside_criteria(met: NewCountryside, /, *, points: Points) -> Points:
     """Give the standard times criteria met / 19, the whole standard for all 19.
 
-    Source: 002_b4f1f19c5bed23a5.txt, "một số xã đạt 19 tiêu chí nông thôn mới".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "một số xã đạt 19 tiêu chí nông thôn mới".
     """
     return points * met / 19
 
@@ -56,7 +56,8 @@ def new_countryside_criteria(met: NewCountryside, /, *, points: Points) -> Point
 def cultural_hamlets(achieved: Rate, /, *, target: RateTarget, points: Points) -> Points:
     """Give the standard times rate / target rate, at most the standard; both in per cent of the hamlets.
 
-    Source: 002_b4f1f19c5bed23a5.txt, "tỷ lệ ấp đạt chuẩn văn hoá có 4/5 huyện đạt và vượt chỉ tiêu kế hoạch".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "tỷ lệ ấp đạt chuẩn văn hoá có 4/5 huyện đạt và vượt chỉ
+    tiêu kế hoạch".
     """
     return points * minimum(achieved / target, 1)
 
@@ -71,6 +72,7 @@ def cultural_hamlets_excess(
 
     The document does not say how it reads "vượt" of a rate: 7,69 % is 1/13 to two decimals, such as 70 against
     65 with `counted: relative`; with `counted: points` the same rate passes by 5 percentage points.
-    Source: 002_b4f1f19c5bed23a5.txt, "huyện U Minh Thượng vượt 23,4%, huyện An Minh vượt 7,69%".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "huyện U Minh Thượng vượt 23,4%, huyện An Minh vượt
+    7,69%".
     """
     return each * over(achieved, target, counted) / per

@@ -23,7 +23,7 @@ from covenant_rules_districts.sector import (
 def budget_revenue(collected: Money, plan: Money, /, *, points: Points) -> Points:
     """Give the standard times collected / plan, at most the standard; both in one scale of money.
 
-    Source: 001_d273c28c48bdecee.txt, "Tổng thu ngân sách ước đạt 57,75% dự toán".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "Tổng thu ngân sách ước đạt 57,75% dự toán".
     """
     return points * minimum(completion(collected, plan), 1)
 
@@ -36,7 +36,8 @@ def budget_revenue(collected: Money, plan: Money, /, *, points: Points) -> Point
 def budget_revenue_completion(collected: Money, plan: Money, /, *, points: Points) -> Amount:
     """Give the standard times collected / plan, beyond the standard too.
 
-    Source: 002_b4f1f19c5bed23a5.txt, "Tổng thu ngân sách … 192,583 tỷ đồng đạt 141,29% kế hoạch giao".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "Tổng thu ngân sách … 192,583 tỷ đồng đạt 141,29% kế
+    hoạch giao".
     """
     return points * completion(collected, plan)
 
@@ -48,7 +49,8 @@ def budget_revenue_excess(collected: Money, plan: Money, /, *, per: Percent, eac
     """Give *each* for every *per* per cent of the plan that was collected beyond it.
 
     "Vượt" is relative to the plan: an excess of money cannot be percentage points.
-    Source: 002_b4f1f19c5bed23a5.txt, "huyện Gò Quao vượt 50,8%, huyện Vĩnh Thuận vượt 44%, …".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "huyện Gò Quao vượt 50,8%, huyện Vĩnh Thuận vượt 44%,
+    …".
     """
     return each * change(collected, plan) / per
 
@@ -61,7 +63,7 @@ def budget_revenue_growth(
 ) -> Amount:
     """Give *each* for every *per* per cent by which revenue grew on the same period, relatively.
 
-    Source: 001_d273c28c48bdecee.txt, "Tổng thu ngân sách … tăng 15,35% so cùng kỳ".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "Tổng thu ngân sách … tăng 15,35% so cùng kỳ".
     """
     return each * change(collected, before) / per
 
@@ -74,7 +76,7 @@ def disbursement(
 ) -> Points:
     """Give the standard from the target rate on, the target included, and else nothing.
 
-    Source: 002_b4f1f19c5bed23a5.txt, "có 4/5 đơn vị đạt từ 80% trở lên".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "có 4/5 đơn vị đạt từ 80% trở lên".
     """
     return when(rate(disbursed, allocated) >= target, points, 0)
 
@@ -87,7 +89,7 @@ def gross_product_growth(
 ) -> Points:
     """Give the standard times growth / target growth, both in per cent of the same period, at most the standard.
 
-    Source: 001_d273c28c48bdecee.txt, "Tổng sản phẩm trên địa bàn (GRDP) … tăng 8,52% so cùng kỳ".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "Tổng sản phẩm trên địa bàn (GRDP) … tăng 8,52% so cùng kỳ".
     """
     return points * clamp(change(product, before) / target, 0, 1)
 
@@ -98,7 +100,8 @@ def gross_product_growth(
 def retail(sold: Money, plan: Money, /, *, points: Points) -> Points:
     """Give the standard times sold / plan, at most the standard.
 
-    Source: 001_d273c28c48bdecee.txt, "tổng mức bán lẻ hàng hóa và doanh thu dịch vụ ước đạt 50,16% kế hoạch".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "tổng mức bán lẻ hàng hóa và doanh thu dịch vụ ước đạt 50,16%
+    kế hoạch".
     """
     return points * minimum(completion(sold, plan), 1)
 
@@ -107,7 +110,7 @@ def retail(sold: Money, plan: Money, /, *, points: Points) -> Points:
 def retail_growth(sold: Money, before: Money, /, *, per: Percent, each: Value) -> Amount:
     """Give *each* for every *per* per cent by which sales grew on the same period, relatively.
 
-    Source: 001_d273c28c48bdecee.txt, "tăng 14,65% so cùng kỳ".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "tăng 14,65% so cùng kỳ".
     """
     return each * change(sold, before) / per
 
@@ -116,7 +119,7 @@ def retail_growth(sold: Money, before: Money, /, *, per: Percent, each: Value) -
 def exports(exported: Money, plan: Money, /, *, points: Points) -> Points:
     """Give the standard times exported / plan, at most the standard.
 
-    Source: 001_d273c28c48bdecee.txt, "Tổng kim ngạch xuất khẩu ước đạt 51,71% kế hoạch".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "Tổng kim ngạch xuất khẩu ước đạt 51,71% kế hoạch".
     """
     return points * minimum(completion(exported, plan), 1)
 
@@ -125,7 +128,7 @@ def exports(exported: Money, plan: Money, /, *, points: Points) -> Points:
 def exports_growth(exported: Money, before: Money, /, *, per: Percent, each: Value) -> Amount:
     """Give *each* for every *per* per cent by which exports grew on the same period, relatively.
 
-    Source: 001_d273c28c48bdecee.txt, "tăng 45,03% so cùng kỳ".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "tăng 45,03% so cùng kỳ".
     """
     return each * change(exported, before) / per
 
@@ -134,7 +137,7 @@ def exports_growth(exported: Money, before: Money, /, *, per: Percent, each: Val
 def imports(imported: Money, plan: Money, /, *, points: Points) -> Points:
     """Give the standard times imported / plan, at most the standard.
 
-    Source: 001_d273c28c48bdecee.txt, "tổng kim ngạch nhập khẩu ước đạt đạt 74% kế hoạch".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "tổng kim ngạch nhập khẩu ước đạt đạt 74% kế hoạch".
     """
     return points * minimum(completion(imported, plan), 1)
 
@@ -143,7 +146,7 @@ def imports(imported: Money, plan: Money, /, *, points: Points) -> Points:
 def imports_fall(imported: Money, before: Money, /, *, per: Percent, each: Value) -> Amount:
     """Give *each* for every *per* per cent by which imports fell on the same period, relatively.
 
-    Source: 001_d273c28c48bdecee.txt, "nhập khẩu … giảm 1,12% so cùng kỳ".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "nhập khẩu … giảm 1,12% so cùng kỳ".
     """
     return each * fall(imported, before) / per
 
@@ -152,7 +155,8 @@ def imports_fall(imported: Money, before: Money, /, *, per: Percent, each: Value
 def visitors(received: Count, plan: Count, /, *, points: Points) -> Points:
     """Give the standard times visitors / plan, at most the standard; international visitors alike.
 
-    Source: 001_d273c28c48bdecee.txt, "3,83 triệu lượt, đạt 54,1% kế hoạch"; "khách quốc tế 308 ngàn lượt, đạt 71,8%".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "3,83 triệu lượt, đạt 54,1% kế hoạch"; "khách quốc tế 308 ngàn
+    lượt, đạt 71,8%".
     """
     return points * minimum(completion(received, plan), 1)
 
@@ -161,6 +165,6 @@ def visitors(received: Count, plan: Count, /, *, points: Points) -> Points:
 def visitors_growth(received: Count, before: Count, /, *, per: Percent, each: Value) -> Amount:
     """Give *each* for every *per* per cent by which visitors grew on the same period, relatively.
 
-    Source: 001_d273c28c48bdecee.txt, "tăng 21,2% so cùng kỳ"; "khách quốc tế … tăng 59,8%".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "tăng 21,2% so cùng kỳ"; "khách quốc tế … tăng 59,8%".
     """
     return each * change(received, before) / per

@@ -1,7 +1,7 @@
 """The criteria of content 1 that cluster no. 1 names, ready to fill the slots of a sheet in their order.
 
-002_b4f1f19c5bed23a5.txt counts 22 criteria and names these eleven. Targets that it does not print are `registered`:
-each district gives its own. Our reading: one bonus point for each 10 % of the plan.
+Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018) counts 22 criteria and names these eleven. Targets that it does not
+print are `registered`: each district gives its own. Our reading: one bonus point for each 10 % of the plan.
 """
 
 from __future__ import annotations

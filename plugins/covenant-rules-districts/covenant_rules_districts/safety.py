@@ -49,7 +49,8 @@ def traffic(  # noqa: PLR0913  (three measures of two years)
     """Give the standard where accidents, deaths and injuries all fell on the year before, and else nothing.
 
     A measure that was zero and stays zero cannot fall: `none_left` says whether it counts as met.
-    Source: 002_b4f1f19c5bed23a5.txt, "huyện Gò Quao và An Biên giảm tai nạn giao thông cả 3 tiêu chí so năm 2016".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "huyện Gò Quao và An Biên giảm tai nạn giao thông cả 3
+    tiêu chí so năm 2016".
     """
     pairs = (
         (accidents, accidents_before),
@@ -65,7 +66,7 @@ def traffic(  # noqa: PLR0913  (three measures of two years)
 def traffic_fewer(now: Count, before: Count, /, *, each: Value) -> Amount:
     """Give *each* for every accident, death or injury fewer than before; a difference, not a per cent.
 
-    Source: 001_d273c28c48bdecee.txt, "101 vụ (giảm 10 vụ), … bị thương 65 người, (giảm 12 người)".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "101 vụ (giảm 10 vụ), … bị thương 65 người, (giảm 12 người)".
     """
     return each * maximum(before - now, 0)
 
@@ -74,7 +75,7 @@ def traffic_fewer(now: Count, before: Count, /, *, each: Value) -> Amount:
 def traffic_more(now: Count, before: Count, /, *, each: Value) -> Amount:
     """Give *each*, to be used as a penalty, for every accident, death or injury more than before.
 
-    Source: 001_d273c28c48bdecee.txt, "làm chết 73 người (tăng 14 người)".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "làm chết 73 người (tăng 14 người)".
     """
     return each * maximum(now - before, 0)
 
@@ -83,7 +84,7 @@ def traffic_more(now: Count, before: Count, /, *, each: Value) -> Amount:
 def defence(ensured: YesNo, /, *, points: Points) -> Points:
     """Give the standard where defence was ensured, and else nothing.
 
-    Source: 002_b4f1f19c5bed23a5.txt, "công tác quốc phòng, an ninh trong Cụm được đảm bảo".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "công tác quốc phòng, an ninh trong Cụm được đảm bảo".
     """
     return points * ensured
 
@@ -92,7 +93,7 @@ def defence(ensured: YesNo, /, *, points: Points) -> Points:
 def security(ensured: YesNo, /, *, points: Points) -> Points:
     """Give the standard where security was ensured, and else nothing.
 
-    Source: 002_b4f1f19c5bed23a5.txt, "công tác quốc phòng, an ninh trong Cụm được đảm bảo".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "công tác quốc phòng, an ninh trong Cụm được đảm bảo".
     """
     return points * ensured
 
@@ -105,7 +106,8 @@ def security(ensured: YesNo, /, *, points: Points) -> Points:
 def mass_organisations(good: Count, /, *, organisations: AtLeastOne, points: Points) -> Points:
     """Give the standard where all of the organisations are rated good or better, and else nothing.
 
-    Source: 002_b4f1f19c5bed23a5.txt, "cả 7 tổ chức chính trị- xã hội đạt từ loại tốt trở lên".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "cả 7 tổ chức chính trị- xã hội đạt từ loại tốt trở
+    lên".
     """
     return when(good >= organisations, points, 0)
 
@@ -116,7 +118,7 @@ def mass_organisations(good: Count, /, *, organisations: AtLeastOne, points: Poi
 def party_bases(strong: Count, bases: Count, /, *, target: RateTarget, points: Points) -> Points:
     """Give the standard times share of strong bases / target share, at most the standard.
 
-    Source: 002_b4f1f19c5bed23a5.txt, "thi đua xây dựng cơ sở đảng trong sạch, vững mạnh".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "thi đua xây dựng cơ sở đảng trong sạch, vững mạnh".
     """
     return points * minimum(rate(strong, bases) / target, 1)
 
@@ -125,7 +127,7 @@ def party_bases(strong: Count, bases: Count, /, *, target: RateTarget, points: P
 def weak_party_bases(weak: Count, /, *, each: Value) -> Amount:
     """Give *each*, to be used as a penalty, for every weak base.
 
-    Source: 002_b4f1f19c5bed23a5.txt, "hạn chế cơ sở yếu kém".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "hạn chế cơ sở yếu kém".
     """
     return each * weak
 
@@ -138,6 +140,7 @@ def weak_party_bases(weak: Count, /, *, each: Value) -> Amount:
 def policies_in_time(in_time: Count, received: Count, /, *, points: Points) -> Points:
     """Give the standard times documents carried out in time / documents received.
 
-    Source: 002_b4f1f19c5bed23a5.txt, "triển khai kịp thời các chủ trương, nghị quyết của Đảng, pháp luật của Nhà nước".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "triển khai kịp thời các chủ trương, nghị quyết của
+    Đảng, pháp luật của Nhà nước".
     """
     return points * minimum(completion(in_time, received), 1)

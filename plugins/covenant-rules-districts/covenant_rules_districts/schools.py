@@ -22,7 +22,8 @@ def dropout(
 ) -> Points:
     """Give the standard where both rates are at or under what the plan allows, and else nothing.
 
-    Source: 002_b4f1f19c5bed23a5.txt, "giảm tỷ lệ trẻ em bỏ học bậc tiểu học và trung học cơ sở … theo kế hoạch".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "giảm tỷ lệ trẻ em bỏ học bậc tiểu học và trung học cơ
+    sở … theo kế hoạch".
     """
     kept = all_of(primary <= primary_at_most, lower_secondary <= lower_secondary_at_most)
     return when(kept, points, 0)
@@ -34,7 +35,7 @@ def standard_schools(
 ) -> Points:
     """Give the standard times share of the schools / target share, at most the standard.
 
-    Source: 001_d273c28c48bdecee.txt, "có 232 trường đạt chuẩn quốc gia, đạt 34,52%".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "có 232 trường đạt chuẩn quốc gia, đạt 34,52%".
     """
     return points * minimum(rate(standard, schools) / target, 1)
 
@@ -45,7 +46,7 @@ def standard_schools(
 def standard_schools_added(standard: Count, before: Count, /, *, each: Value) -> Amount:
     """Give *each* for every school more than in the year before.
 
-    Source: 001_d273c28c48bdecee.txt, "tăng 31 trường so với năm học trước".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "tăng 31 trường so với năm học trước".
     """
     return each * maximum(standard - before, 0)
 
@@ -56,7 +57,8 @@ def standard_schools_added(standard: Count, before: Count, /, *, each: Value) ->
 def green_schools(green: Count, schools: Count, /, *, target: RateTarget, points: Points) -> Points:
     """Give the standard times share of units and schools / target share, at most the standard.
 
-    Source: 001_d273c28c48bdecee.txt, "602 đơn vị, trường học đạt chuẩn xanh - sạch - đẹp và an toàn, … 87,75%".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "602 đơn vị, trường học đạt chuẩn xanh - sạch - đẹp và an toàn,
+    … 87,75%".
     """
     return points * minimum(rate(green, schools) / target, 1)
 
@@ -69,7 +71,8 @@ def green_schools(green: Count, schools: Count, /, *, target: RateTarget, points
 def universal_primary(reached: Count, communes: Count, /, *, points: Points) -> Points:
     """Give the standard where every commune reached the standard, and nothing where one did not.
 
-    Source: 001_d273c28c48bdecee.txt, "có 145/145 xã, phường, thị trấn đạt chuẩn quốc gia về phổ cập giáo dục tiểu học".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "có 145/145 xã, phường, thị trấn đạt chuẩn quốc gia về phổ cập
+    giáo dục tiểu học".
     """
     return when(reached >= communes, points, 0)
 
@@ -80,6 +83,6 @@ def universal_primary(reached: Count, communes: Count, /, *, points: Points) -> 
 def no_epidemic(outbreaks: Count, /, *, points: Points) -> Points:
     """Give the standard where no disease spread widely, and nothing as soon as one did.
 
-    Source: 001_d273c28c48bdecee.txt, "khống chế kịp thời không để dịch bệnh xảy ra trên diện rộng".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "khống chế kịp thời không để dịch bệnh xảy ra trên diện rộng".
     """
     return when(equals(outbreaks, 0), points, 0)

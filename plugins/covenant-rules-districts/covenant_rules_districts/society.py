@@ -26,7 +26,8 @@ from covenant_rules_districts.sector import (
 def jobs(found: Count, plan: Count, /, *, points: Points) -> Points:
     """Give the standard times jobs / plan, at most the standard.
 
-    Source: 001_d273c28c48bdecee.txt, "giải quyết việc làm cho 19.972 lượt người lao động đạt 57,06% kế hoạch".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "giải quyết việc làm cho 19.972 lượt người lao động đạt 57,06%
+    kế hoạch".
     """
     return points * minimum(completion(found, plan), 1)
 
@@ -39,7 +40,7 @@ def jobs(found: Count, plan: Count, /, *, points: Points) -> Points:
 def jobs_completion(found: Count, plan: Count, /, *, points: Points) -> Amount:
     """Give the standard times jobs / plan, beyond the standard too.
 
-    Source: 002_b4f1f19c5bed23a5.txt, "20.802 lượt lao động đạt 161,27% kế hoạch".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "20.802 lượt lao động đạt 161,27% kế hoạch".
     """
     return points * completion(found, plan)
 
@@ -49,7 +50,8 @@ def jobs_excess(found: Count, plan: Count, /, *, per: Percent, each: Value) -> A
     """Give *each* for every *per* per cent of the plan that was found beyond it.
 
     "Vượt" is relative to the plan: 107,4 % cannot be percentage points of a rate.
-    Source: 002_b4f1f19c5bed23a5.txt, "huyện Vĩnh Thuận vượt 107,4%, huyện U Minh Thượng vượt 98,9%, …".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "huyện Vĩnh Thuận vượt 107,4%, huyện U Minh Thượng vượt
+    98,9%, …".
     """
     return each * change(found, plan) / per
 
@@ -58,7 +60,7 @@ def jobs_excess(found: Count, plan: Count, /, *, per: Percent, each: Value) -> A
 def jobs_added(found: Count, before: Count, /, *, per: Step, each: Value) -> Amount:
     """Give *each* for every *per* jobs more than in the same period; a difference, not a per cent.
 
-    Source: 001_d273c28c48bdecee.txt, "tăng 3.604 lượt lao động so cùng kỳ".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "tăng 3.604 lượt lao động so cùng kỳ".
     """
     return each * maximum(found - before, 0) / per
 
@@ -69,7 +71,8 @@ def poverty_reduction(
 ) -> Points:
     """Give the standard times reduction / target, both in percentage points, at most the standard.
 
-    Source: 002_b4f1f19c5bed23a5.txt, "giảm tỷ lệ hộ nghèo, có 4/5 huyện vượt chỉ tiêu trên giao".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "giảm tỷ lệ hộ nghèo, có 4/5 huyện vượt chỉ tiêu trên
+    giao".
     """
     return points * clamp((before - now) / target, 0, 1)
 
@@ -83,7 +86,7 @@ def poverty_reduction_excess(
     """Give *each* for every *per* per cent of the target by which the reduction passes it.
 
     "Vượt" is relative to the target reduction, as all excesses of the document are.
-    Source: 002_b4f1f19c5bed23a5.txt, "có 4/5 huyện vượt chỉ tiêu trên giao".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "có 4/5 huyện vượt chỉ tiêu trên giao".
     """
     return each * (100 * maximum(before - now - target, 0) / target) / per
 
@@ -98,7 +101,8 @@ def health_insurance_coverage(
 ) -> Points:
     """Give the standard where the covered per cent of the population is above the limit, itself excluded.
 
-    Source: 002_b4f1f19c5bed23a5.txt, "tỷ lệ tham gia bảo hiểm y tế toàn dân trong toàn Cụm đạt trên 70%".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "tỷ lệ tham gia bảo hiểm y tế toàn dân trong toàn Cụm
+    đạt trên 70%".
     """
     return when(rate(insured, population) > above, points, 0)
 
@@ -111,7 +115,8 @@ def health_insurance_coverage(
 def health_insurance(coverage: Rate, /, *, target: RateTarget, points: Points) -> Points:
     """Give the standard times coverage / target coverage, at most the standard; both in per cent of the people.
 
-    Source: 002_b4f1f19c5bed23a5.txt, "có 3/5 đơn vị trong Cụm đạt và vượt chỉ tiêu trên giao".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "có 3/5 đơn vị trong Cụm đạt và vượt chỉ tiêu trên
+    giao".
     """
     return points * minimum(coverage / target, 1)
 
@@ -125,7 +130,8 @@ def health_insurance_completion(coverage: Rate, /, *, target: RateTarget, points
     """Give the standard times coverage / target coverage, beyond the standard too.
 
     The coverage is a rate, yet the document prints it relative to its target: 121,39 % of the target.
-    Source: 002_b4f1f19c5bed23a5.txt, "huyện An Minh đạt 121,39%, huyện An Biên đạt 110,45%, …".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "huyện An Minh đạt 121,39%, huyện An Biên đạt 110,45%,
+    …".
     """
     return points * coverage / target
 
@@ -139,6 +145,7 @@ def health_insurance_excess(
     """Give *each* for every *per* by which the coverage passes its target.
 
     The document reads it relatively (`counted: relative`); `counted: points` takes percentage points.
-    Source: 002_b4f1f19c5bed23a5.txt, "huyện An Minh đạt 121,39%", that is 21,39 % beyond the target.
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "huyện An Minh đạt 121,39%", that is 21,39 % beyond the
+    target.
     """
     return each * over(coverage, target, counted) / per

@@ -1,5 +1,5 @@
 rule: military.border_crime
-source: 004_72995b8e2951c8b5.txt
+source: Thi đua Khối Nội chính Nam Định (23/02/2024)
 cases:
   - name: bài không in số vụ; 12 vụ so với chỉ tiêu 10
     says: đẩy mạnh công tác đấu tranh với các loại tội phạm

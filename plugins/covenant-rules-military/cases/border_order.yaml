@@ -1,5 +1,5 @@
 rule: military.border_order
-source: 004_72995b8e2951c8b5.txt
+source: Thi đua Khối Nội chính Nam Định (23/02/2024)
 cases:
   - name: giữ vững trật tự, không có vụ nào
     says: giữ vững trật tự an toàn xã hội trên địa bàn

@@ -1,14 +1,14 @@
 rule: military.drills
 cases:
   - name: diễn tập khu vực phòng thủ tỉnh năm 2017
-    source: 000_8ab3eef507f571ff.txt
+    source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
     says: có đợt thi đua thực hiện tốt diễn tập khu vực phòng thủ tỉnh kiên Giang năm 2017
     evidence: {held: 1, planned: 1}
     with: {below: nothing}
     points: 110
     gives: "110"
   - name: bộ đội biên phòng năm 2023, hai cuộc được nêu tên
-    source: 004_72995b8e2951c8b5.txt
+    source: Thi đua Khối Nội chính Nam Định (23/02/2024)
     says: tổ chức thành công diễn tập ứng phó sự cố tràn dầu trên biển; … tham gia diễn tập tác chiến phòng thủ Quân khu 3
     evidence: {held: 2, planned: 2}
     with: {below: nothing}

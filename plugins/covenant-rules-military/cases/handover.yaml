@@ -1,5 +1,5 @@
 rule: military.handover
-source: 004_72995b8e2951c8b5.txt
+source: Thi đua Khối Nội chính Nam Định (23/02/2024)
 cases:
   - name: lễ giao, nhận quân tổ chức tốt
     says: tổ chức tốt lễ giao, nhận quân

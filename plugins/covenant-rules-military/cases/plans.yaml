@@ -1,5 +1,5 @@
 rule: military.plans
-source: 004_72995b8e2951c8b5.txt
+source: Thi đua Khối Nội chính Nam Định (23/02/2024)
 cases:
   - name: hai kế hoạch được nêu tên, chống khai thác bất hợp pháp và bảo đảm an ninh thu hồi đất
     says: kế hoạch … chống khai thác hải sản bất hợp pháp (IUU) năm 2023; kế hoạch về đảm bảo an ninh trật tự trong thu hồi đất đai …

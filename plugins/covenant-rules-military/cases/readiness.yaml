@@ -1,5 +1,5 @@
 rule: military.readiness
-source: 004_72995b8e2951c8b5.txt
+source: Thi đua Khối Nội chính Nam Định (23/02/2024)
 cases:
   - name: duy trì nghiêm, không có vi phạm
     says: duy trì nghiêm nền nếp huấn luyện, sẵn sàng chiến đấu

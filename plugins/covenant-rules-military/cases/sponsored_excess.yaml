@@ -1,7 +1,7 @@
 # "vượt 20%" of a count: exactly 20 per cent needs a target of 100/1.2 = 83.33 pupils, and there is none.
 # Only the nearest whole number, 83, still rounds to the printed 20; the round targets beside it do not.
 rule: military.sponsored_excess
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: chỉ tiêu 80 em thì vượt 25 %, không phải 20 %
     says: nhận đỡ đầu được 100 em học sinh …, vượt 20% chỉ tiêu thi đua

@@ -1,5 +1,5 @@
 rule: military.sponsored_pupils
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: 100 em, chỉ tiêu không in, lấy 80
     says: trong năm nhận đỡ đầu được 100 em học sinh có hoàn cảnh khó khăn nơi biên giới, hải đảo

@@ -1,5 +1,5 @@
 rule: military.support
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: 100 em, mỗi em 500.000 đồng một tháng, là 50.000.000 đồng (tổng không in trong bài)
     says: 100 em học sinh … với mức hỗ trợ 500.000 đồng/em/tháng

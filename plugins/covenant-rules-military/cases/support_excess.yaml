@@ -1,7 +1,7 @@
 # The other reading of "500.000 đồng/em/tháng, vượt 20%": 500 000/1.2 = 416 666.67 đồng, no whole amount,
 # and the round amounts beside it do not give 20 per cent.
 rule: military.support_excess
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: nếu đăng ký 400.000 đồng thì vượt 25 %, không phải 20 %
     says: với mức hỗ trợ 500.000 đồng/em/tháng, vượt 20% chỉ tiêu thi đua

@@ -1,5 +1,5 @@
 rule: military.training
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: bộ đội biên phòng, 100 % đạt yêu cầu và 77,4 % khá, giỏi
     says: huấn luyện chính trị, quân sự, hậu cần, kỹ thuật, nghiệp vụ 100% đạt yêu cầu, trong đó khá, giỏi đạt 77,4%

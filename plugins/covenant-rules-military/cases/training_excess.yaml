@@ -1,5 +1,5 @@
 rule: military.training_excess
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: bộ chỉ huy quân sự, 80 % vượt 75 là 5 điểm %
     says: tỷ lệ khá, giỏi đạt 80%, vượt 5% chỉ tiêu thi đua

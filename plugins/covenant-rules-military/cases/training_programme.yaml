@@ -1,5 +1,5 @@
 rule: military.training_programme
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: thực hiện 100 % chương trình
     says: thực hiện chương trình huấn luyện cho các đối tượng đạt 100% chương trình

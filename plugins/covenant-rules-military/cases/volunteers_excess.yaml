@@ -1,5 +1,5 @@
 rule: military.volunteers_excess
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: 75,10 % vượt 70 là 5,10 điểm %
     says: có 75,10% thanh niên viết đơn tình nguyện nhập ngũ, vượt 5,10% so chỉ tiêu thi đua

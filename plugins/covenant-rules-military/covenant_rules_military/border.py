@@ -16,7 +16,8 @@ def border_crime(
 ) -> Points:
     """Give the standard where as many cases of crime were handled as registered; counts of cases.
 
-    Source: 004_72995b8e2951c8b5.txt, "đẩy mạnh công tác đấu tranh với các loại tội phạm"; no figures.
+    Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "đẩy mạnh công tác đấu tranh với các loại tội phạm"; no
+    figures.
     """
     return points * reached(handled, target, below)
 
@@ -29,6 +30,6 @@ def border_crime(
 def border_order(incidents: Count, /, *, points: Points) -> Points:
     """Give the standard where nothing broke the order of the border area, else nothing.
 
-    Source: 004_72995b8e2951c8b5.txt, "giữ vững trật tự an toàn xã hội trên địa bàn".
+    Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "giữ vững trật tự an toàn xã hội trên địa bàn".
     """
     return when(equals(incidents, 0), points, 0)

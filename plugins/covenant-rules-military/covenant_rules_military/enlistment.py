@@ -25,8 +25,8 @@ def enlistment(
     """Give the standard where the share of the quota that was enlisted reaches the target.
 
     Both in per cent of the quota, so at a target of 100 it cannot be passed.
-    Source: 000_8ab3eef507f571ff.txt, "gọi thanh niên nhập ngũ đạt 100% chỉ tiêu";
-    004_72995b8e2951c8b5.txt, "hoàn thành 100% chỉ tiêu giao quân".
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "gọi thanh niên nhập ngũ đạt 100% chỉ tiêu";
+    Thi đua Khối Nội chính Nam Định (23/02/2024), "hoàn thành 100% chỉ tiêu giao quân".
     """
     return points * reached(fulfilled, target, below)
 
@@ -41,7 +41,8 @@ def volunteers(
 ) -> Points:
     """Give the standard where the share of volunteers reaches the target; both in per cent.
 
-    Source: 000_8ab3eef507f571ff.txt, "75,10% thanh niên viết đơn tình nguyện nhập ngũ"; target 70.
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "75,10% thanh niên viết đơn tình nguyện nhập ngũ"; target
+    70.
     """
     return points * reached(volunteered, target, below)
 
@@ -57,7 +58,7 @@ def volunteers_excess(
     """Give *each* for every *per* percentage points above the target, parts of a step too.
 
     "Vượt" is read in percentage points: 75,10 - 5,10 gives the round target 70.
-    Source: 000_8ab3eef507f571ff.txt, "75,10% thanh niên …, vượt 5,10% so chỉ tiêu thi đua".
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "75,10% thanh niên …, vượt 5,10% so chỉ tiêu thi đua".
     """
     return each * passed(volunteered, target) / per
 
@@ -68,6 +69,6 @@ def volunteers_excess(
 def handover(well_held: YesNo, /, *, points: Points) -> Points:
     """Give the standard where the handing over of recruits was held in good order, else nothing.
 
-    Source: 004_72995b8e2951c8b5.txt, "tổ chức tốt lễ giao, nhận quân".
+    Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "tổ chức tốt lễ giao, nhận quân".
     """
     return when(well_held > 0, points, 0)

@@ -1,7 +1,7 @@
 """What a military command and a border guard usually sign for content 1, slot by slot.
 
-Targets are those that 000_8ab3eef507f571ff.txt implies (70 = 75,10 - 5,10; 75 = 80 - 5 = 77,4 - 2,4) and
-those of completeness (100 per cent, none at all). How many pupils were registered is not printed, so it
+Targets are those that Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018) implies (70 = 75,10 - 5,10; 75 = 80 - 5 = 77,4
+- 2,4) and those of completeness (100 per cent, none at all). How many pupils were registered is not printed, so it
 is `registered`: the unit gives it. One bonus point for each percentage point, or for each per cent of a
 count, is ours.
 """

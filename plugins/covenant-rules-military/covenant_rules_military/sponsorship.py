@@ -30,7 +30,7 @@ def sponsored_pupils(
 ) -> Points:
     """Give the standard where as many pupils are sponsored as registered; counts.
 
-    Source: 000_8ab3eef507f571ff.txt, "nhận đỡ đầu được 100 em học sinh"; it prints no target.
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "nhận đỡ đầu được 100 em học sinh"; it prints no target.
     """
     return points * reached(pupils, target, below)
 
@@ -51,7 +51,7 @@ def sponsored_excess(
 
     A count is no share, so there are no percentage points: the sheet says whether "vượt 20" are
     pupils (a target of 80) or per cent (of no whole number exactly; of 83 rounded).
-    Source: 000_8ab3eef507f571ff.txt, "100 em học sinh …, vượt 20% chỉ tiêu thi đua".
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "100 em học sinh …, vượt 20% chỉ tiêu thi đua".
     """
     excess = passed(pupils, target) if counted_in == "pupils" else passed_relatively(pupils, target)
     return each * excess / per
@@ -64,7 +64,7 @@ def support(pupils: Count, monthly: Money, /, *, per: MoneyTarget, each: Value) 
     """Give *each* for every *per* đồng of monthly support of all pupils together.
 
     *monthly* is what each pupil gets a month, in đồng.
-    Source: 000_8ab3eef507f571ff.txt, "100 em học sinh … với mức hỗ trợ 500.000 đồng/em/tháng".
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "100 em học sinh … với mức hỗ trợ 500.000 đồng/em/tháng".
     """
     return each * pupils * monthly / per
 
@@ -78,7 +78,7 @@ def support_excess(monthly: Money, /, *, target: MoneyTarget, per: Step, each: V
     """Give *each* for every *per* per cent of the registered amount by which it is passed.
 
     "Vượt" is relative, as for all money; in đồng for a pupil and a month.
-    Source: 000_8ab3eef507f571ff.txt, "500.000 đồng/em/tháng, vượt 20%": the other reading of that
-    sentence, which gives no round amount.
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "500.000 đồng/em/tháng, vượt 20%": the other reading of
+    that sentence, which gives no round amount.
     """
     return each * passed_relatively(monthly, target) / per

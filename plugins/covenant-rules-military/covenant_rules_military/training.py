@@ -24,8 +24,8 @@ def training_programme(
 ) -> Points:
     """Give the standard where the share of the programme carried out reaches the target; per cent.
 
-    Source: 000_8ab3eef507f571ff.txt, "thực hiện chương trình huấn luyện cho các đối tượng đạt 100%
-    chương trình".
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "thực hiện chương trình huấn luyện cho các đối tượng đạt
+    100% chương trình".
     """
     return points * reached(done, target, below)
 
@@ -39,8 +39,8 @@ def training(passing: Share, good: Share, /, *, target: ShareTarget, points: Poi
     """Give the standard where all passed and the share of good and very good reaches the target.
 
     Both in per cent of those trained. One who failed, or a share under the target, costs everything.
-    Source: 000_8ab3eef507f571ff.txt, "100% đạt yêu cầu, trong đó khá, giỏi đạt 77,4%" and "tỷ lệ khá,
-    giỏi đạt 80%"; target 75, which is also that of the whole army.
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "100% đạt yêu cầu, trong đó khá, giỏi đạt 77,4%" and "tỷ
+    lệ khá, giỏi đạt 80%"; target 75, which is also that of the whole army.
     """
     return when(all_of(passing >= EVERYONE, good >= target), points, 0)
 
@@ -56,6 +56,7 @@ def training_excess(
     """Give *each* for every *per* percentage points above the target, parts of a step too.
 
     "Vượt" is read in percentage points: 80 - 5 and 77,4 - 2,4 both give the target 75.
-    Source: 000_8ab3eef507f571ff.txt, "khá, giỏi đạt 80%, vượt 5%", "khá, giỏi đạt 77,4% vượt 2,4%".
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "khá, giỏi đạt 80%, vượt 5%", "khá, giỏi đạt 77,4% vượt
+    2,4%".
     """
     return each * passed(good, target) / per

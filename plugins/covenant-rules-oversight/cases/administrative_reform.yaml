@@ -1,5 +1,5 @@
 rule: oversight.administrative_reform
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: "80 trên 100 điểm"
     says: "công tác cải cách hành chính... các đơn vị thành viên khối thi đua thực hiện đạt kết quả tốt"

@@ -1,5 +1,5 @@
 rule: oversight.any_case
-source: 004_72995b8e2951c8b5.txt
+source: Thi đua Khối Nội chính Nam Định (23/02/2024)
 cases:
   - name: "không có vụ nào"
     says: "không có vụ án, vụ việc nào quá thời hạn giải quyết"

@@ -1,5 +1,5 @@
 rule: oversight.backlog
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "giải quyết dứt điểm"
     says: "Tập trung giải quyết dứt điểm hồ sơ thành tích kháng chiến còn tồn đọng"

@@ -1,5 +1,5 @@
 rule: oversight.commendations
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "56 tập thể và 62 cá nhân"
     says: "đã tặng 118 Bằng khen của Chủ tịch UBND tỉnh cho 56 tập thể, 62 cá nhân"

@@ -1,5 +1,5 @@
 rule: oversight.common_theme
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: "chưa tổ chức được"
     says: "chưa tổ chức được chuyên đề thi đua chung của Khối"

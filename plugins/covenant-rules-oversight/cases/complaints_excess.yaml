@@ -1,5 +1,5 @@
 rule: oversight.complaints_excess
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: "70/70 đơn, đạt 100% khi chỉ tiêu bằng 0"
     says: "giải quyết 70/70 đơn khiếu nại, tố cáo thuộc thẩm quyền …, đạt 100%, vượt 5% so chỉ tiêu kế hoạch"

@@ -1,5 +1,5 @@
 rule: oversight.faulty_files
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "hai hồ sơ sai"
     says: "đảm bảo chính xác, kịp thời, công khai, minh bạch"

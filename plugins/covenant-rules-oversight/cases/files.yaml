@@ -1,5 +1,5 @@
 rule: oversight.files
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "9 trên 10 hồ sơ"
     says: "đảm bảo chính xác, kịp thời, công khai, minh bạch"

@@ -1,5 +1,5 @@
 rule: oversight.findings_amount
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: "ba phần đã in cộng lại là 5.485, không phải 5.486"
     says: "phát hiện sai phạm 5 tỷ 486 triệu đồng, trong đó thu về cho đơn vị 681 triệu đồng, xử lý khác 768 triệu đồng; thu nộp ngân sách 4 tỷ 036 triệu đồng"

@@ -1,5 +1,5 @@
 rule: oversight.legal_documents
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: "mọi văn bản đúng hạn"
     says: "Công tác tham mưu xây dựng văn bản quy phạm pháp luật thuộc lĩnh vực phụ trách; … thực hiện đạt kết quả tốt"

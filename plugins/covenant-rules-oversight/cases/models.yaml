@@ -1,5 +1,5 @@
 rule: oversight.models
-source: 002_b4f1f19c5bed23a5.txt
+source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)
 cases:
   - name: "đạt chỉ tiêu 2 mô hình"
     says: "đã xuất hiện một số mô hình mới hiệu quả trên một số lĩnh vực được giới thiệu để các đơn vị học tập, giao lưu"

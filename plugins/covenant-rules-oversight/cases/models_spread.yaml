@@ -1,5 +1,5 @@
 rule: oversight.models_spread
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: "nhân rộng 3 mô hình"
     says: "phát hiên, bồi dưỡng … điển hình tiên tiến, người tốt, việc tốt chưa nhiều"

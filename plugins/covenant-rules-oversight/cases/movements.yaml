@@ -1,5 +1,5 @@
 rule: oversight.movements
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "3 phong trào trọng tâm"
     says: "Tổ chức, triển khai thực hiện tốt 3 phong trào thi đua (PTTĐ) trọng tâm do Thủ tướng Chính phủ phát động"

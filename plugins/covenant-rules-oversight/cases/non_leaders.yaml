@@ -1,5 +1,5 @@
 rule: oversight.non_leaders
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "55,31% chưa đến 60%"
     says: "Khen cấp tỉnh, tổng số 3.304 tập thể, cá nhân, trong đó cá nhân không là lãnh đạo, quản lý chiếm 55,31%"

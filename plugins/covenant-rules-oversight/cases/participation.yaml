@@ -1,5 +1,5 @@
 rule: oversight.participation
-source: 003_a29f40bac5d3b0d7.txt
+source: Sơ kết Khối Nội chính Bắc Giang (01/08/2019)
 cases:
   - name: "7/7 đơn vị xây dựng kế hoạch"
     says: "7/7 đơn vị trong khối đã xây dựng kế hoạch thực hiện PTTĐ"
@@ -12,13 +12,13 @@ cases:
     points: 10
     gives: "10"
   - name: "6/6 đơn vị đạt 6 tiêu chí"
-    source: 000_8ab3eef507f571ff.txt
+    source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
     says: "có 6/6 đơn vị đều đạt 6 tiêu chí trong nội dung này"
     evidence: {joined: 6, members: 6}
     points: 10
     gives: "10"
   - name: "5/6 đơn vị"
-    source: 000_8ab3eef507f571ff.txt
+    source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
     says: "kết quả có 5/6 đơn vị đạt điểm số từ 75/100 điểm chuẩn"
     evidence: {joined: 5, members: 6}
     points: 10

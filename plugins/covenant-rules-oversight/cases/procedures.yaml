@@ -1,5 +1,5 @@
 rule: oversight.procedures
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "19 trên 20 thủ tục"
     says: "Đẩy mạnh cải cách thủ tục hành chính trong công tác TĐKT"

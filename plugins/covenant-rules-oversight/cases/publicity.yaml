@@ -1,5 +1,5 @@
 rule: oversight.publicity
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 cases:
   - name: "12 tin, bài"
     says: "Đẩy mạnh công tác tuyên truyền tư tưởng về thi đua yêu nước của Chủ tịch Hồ Chí Minh"

@@ -1,5 +1,5 @@
 rule: oversight.recovered
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: "đã nộp đủ 4.036 triệu đồng"
     says: "thu nộp ngân sách 4 tỷ 036 triệu đồng, đạt 100%, vượt 20% so chỉ tiêu thi đua"

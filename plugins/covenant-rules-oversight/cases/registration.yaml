@@ -1,5 +1,5 @@
 rule: oversight.registration
-source: 003_a29f40bac5d3b0d7.txt
+source: Sơ kết Khối Nội chính Bắc Giang (01/08/2019)
 cases:
   - name: "đúng hạn"
     says: "Các đơn vị trong Khối đã tham gia Giao ước thi đua của Khối đầy đủ, nghiêm túc"

@@ -1,5 +1,5 @@
 rule: oversight.report_lateness
-source: 003_a29f40bac5d3b0d7.txt
+source: Sơ kết Khối Nội chính Bắc Giang (01/08/2019)
 cases:
   - name: "đúng hạn"
     says: "trên cơ sở báo cáo của các cơ quan, đơn vị thành viên trong Khối"

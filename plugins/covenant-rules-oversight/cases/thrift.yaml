@@ -1,5 +1,5 @@
 rule: oversight.thrift
-source: 003_a29f40bac5d3b0d7.txt
+source: Sơ kết Khối Nội chính Bắc Giang (01/08/2019)
 cases:
   - name: "đạt kế hoạch"
     says: "thi đua thực hành tiết kiệm chống lãng phí, đẩy lùi tệ nạn tham nhũng"

@@ -27,7 +27,7 @@ def non_leaders(
 ) -> Points:
     """Give the standard where the share of the awarded individuals is at least the target, and else nothing.
 
-    Source: 001_d273c28c48bdecee.txt, "phấn đấu đạt từ 60% so với tổng số cá nhân được khen thưởng".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "phấn đấu đạt từ 60% so với tổng số cá nhân được khen thưởng".
     """
     return when(rate(not_leading, individuals) >= target, points, 0)
 
@@ -48,7 +48,7 @@ def non_leaders_excess(
 ) -> Amount:
     """Give *each* for every *per* percentage points by which the share passes its target, parts counted.
 
-    Source: 001_d273c28c48bdecee.txt, "cá nhân không là lãnh đạo, quản lý chiếm 55,31%"; "từ 60%".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "cá nhân không là lãnh đạo, quản lý chiếm 55,31%"; "từ 60%".
     """
     return each * maximum(rate(not_leading, individuals) - target, 0) / per
 
@@ -65,7 +65,7 @@ def non_leaders_short(
 ) -> Amount:
     """Give *each*, to be used as a penalty, for every *per* percentage points short of the target, parts counted.
 
-    Source: 001_d273c28c48bdecee.txt, "chiếm 55,31%" against "từ 60%": 4,69 percentage points short.
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "chiếm 55,31%" against "từ 60%": 4,69 percentage points short.
     """
     return each * maximum(target - rate(not_leading, individuals), 0) / per
 
@@ -74,7 +74,7 @@ def non_leaders_short(
 def commendations(collectives: Count, individuals: Count, /, *, each: Value) -> Amount:
     """Give *each* for every collective and individual commended.
 
-    Source: 001_d273c28c48bdecee.txt, "tặng 118 Bằng khen … cho 56 tập thể, 62 cá nhân".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "tặng 118 Bằng khen … cho 56 tập thể, 62 cá nhân".
     """
     return each * (collectives + individuals)
 
@@ -83,7 +83,8 @@ def commendations(collectives: Count, individuals: Count, /, *, each: Value) -> 
 def state_awards(titles: Count, flags: Count, /, *, each: Value) -> Amount:
     """Give *each* for every honorary title and Government flag.
 
-    Source: 001_d273c28c48bdecee.txt, "tổng số 82 tập thể, cá nhân, trong đó 74 Danh hiệu … và 08 Cờ thi đua".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "tổng số 82 tập thể, cá nhân, trong đó 74 Danh hiệu … và 08 Cờ
+    thi đua".
     """
     return each * (titles + flags)
 
@@ -92,7 +93,7 @@ def state_awards(titles: Count, flags: Count, /, *, each: Value) -> Amount:
 def files(correct: Count, submitted: Count, /, *, points: Points) -> Points:
     """Give the standard times files in order and in time / files submitted, at most the standard.
 
-    Source: 001_d273c28c48bdecee.txt, "đảm bảo chính xác, kịp thời, công khai, minh bạch".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "đảm bảo chính xác, kịp thời, công khai, minh bạch".
     """
     return points * minimum(share(correct, submitted), 1)
 
@@ -101,7 +102,7 @@ def files(correct: Count, submitted: Count, /, *, points: Points) -> Points:
 def faulty_files(faulty: Count, /, *, each: Value) -> Amount:
     """Give *each*, to be used as a penalty, for every file that is late or wrong.
 
-    Source: 001_d273c28c48bdecee.txt, as for `files`.
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), as for `files`.
     """
     return each * faulty
 
@@ -110,7 +111,8 @@ def faulty_files(faulty: Count, /, *, each: Value) -> Amount:
 def backlog(settled: Count, outstanding: Count, /, *, points: Points) -> Points:
     """Give the standard times files settled / files outstanding, at most the standard.
 
-    Source: 001_d273c28c48bdecee.txt, "giải quyết dứt điểm hồ sơ thành tích kháng chiến còn tồn đọng".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "giải quyết dứt điểm hồ sơ thành tích kháng chiến còn tồn
+    đọng".
     """
     return points * minimum(share(settled, outstanding), 1)
 
@@ -119,7 +121,7 @@ def backlog(settled: Count, outstanding: Count, /, *, points: Points) -> Points:
 def procedures(in_time: Count, received: Count, /, *, points: Points) -> Points:
     """Give the standard times procedures settled in time / received, at most the standard.
 
-    Source: 001_d273c28c48bdecee.txt, "Đẩy mạnh cải cách thủ tục hành chính trong công tác TĐKT".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "Đẩy mạnh cải cách thủ tục hành chính trong công tác TĐKT".
     """
     return points * minimum(share(in_time, received), 1)
 
@@ -128,6 +130,7 @@ def procedures(in_time: Count, received: Count, /, *, points: Points) -> Points:
 def national_rank(rank: Rank, /, *, first: Value, among: CountTarget, leading: Value) -> Amount:
     """Give *first* for the first rank, *leading* for a rank among the leading *among*, and else nothing.
 
-    Source: 004_72995b8e2951c8b5.txt, "xếp thứ nhất toàn quốc"; "là một trong 2 đơn vị đứng đầu toàn quốc".
+    Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "xếp thứ nhất toàn quốc"; "là một trong 2 đơn vị đứng đầu toàn
+    quốc".
     """
     return when(equals(rank, 1), first, when(rank <= among, leading, 0))

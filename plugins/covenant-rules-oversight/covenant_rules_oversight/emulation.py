@@ -10,7 +10,7 @@ from covenant_rules_oversight.sector import Count, CountTarget, Days, Value, Yes
 def registration(days_late: Days, /, *, each: Value, points: Points) -> Points:
     """Take *each* from the standard for every day late, down to nothing; the fact is `registration.days_late`.
 
-    Source: 003_a29f40bac5d3b0d7.txt, "tham gia Giao ước thi đua của Khối đầy đủ, nghiêm túc".
+    Source: Sơ kết Khối Nội chính Bắc Giang (01/08/2019), "tham gia Giao ước thi đua của Khối đầy đủ, nghiêm túc".
     """
     return clamp(points - each * days_late, 0, points)
 
@@ -19,7 +19,7 @@ def registration(days_late: Days, /, *, each: Value, points: Points) -> Points:
 def participation(joined: Count, members: Count, /, *, points: Points) -> Points:
     """Give the standard times members (or branches of a unit) that joined / all of them.
 
-    Source: 003_a29f40bac5d3b0d7.txt, "7/7 đơn vị trong khối đã xây dựng kế hoạch thực hiện PTTĐ".
+    Source: Sơ kết Khối Nội chính Bắc Giang (01/08/2019), "7/7 đơn vị trong khối đã xây dựng kế hoạch thực hiện PTTĐ".
     """
     return points * minimum(share(joined, members), 1)
 
@@ -30,7 +30,8 @@ def participation(joined: Count, members: Count, /, *, points: Points) -> Points
 def movements(launched: Count, planned: Count, /, *, points: Points) -> Points:
     """Give the standard times drives and themes launched / planned, at most the standard.
 
-    Source: 001_d273c28c48bdecee.txt, "Tổ chức, triển khai thực hiện tốt 3 phong trào thi đua (PTTĐ) trọng tâm".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "Tổ chức, triển khai thực hiện tốt 3 phong trào thi đua (PTTĐ)
+    trọng tâm".
     """
     return points * minimum(share(launched, planned), 1)
 
@@ -41,7 +42,7 @@ def movements(launched: Count, planned: Count, /, *, points: Points) -> Points:
 def common_theme(organised: YesNo, /, *, points: Points) -> Points:
     """Give the standard where the common theme was organised, and else nothing.
 
-    Source: 000_8ab3eef507f571ff.txt, "chưa tổ chức được chuyên đề thi đua chung của Khối".
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "chưa tổ chức được chuyên đề thi đua chung của Khối".
     """
     return points * organised
 
@@ -52,7 +53,8 @@ def common_theme(organised: YesNo, /, *, points: Points) -> Points:
 def models(found: Count, /, *, target: CountTarget, points: Points) -> Points:
     """Give the standard times models found and introduced / target, at most the standard.
 
-    Source: 002_b4f1f19c5bed23a5.txt, "đã xuất hiện một số mô hình mới hiệu quả trên một số lĩnh vực".
+    Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "đã xuất hiện một số mô hình mới hiệu quả trên một số
+    lĩnh vực".
     """
     return points * minimum(found / target, 1)
 
@@ -61,7 +63,7 @@ def models(found: Count, /, *, target: CountTarget, points: Points) -> Points:
 def models_spread(spread: Count, /, *, each: Value) -> Amount:
     """Give *each* for every model that others took over; a cap is `at_most` of the line.
 
-    Source: 000_8ab3eef507f571ff.txt, on finding and spreading good examples: "chưa nhiều".
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), on finding and spreading good examples: "chưa nhiều".
     """
     return each * spread
 
@@ -72,7 +74,8 @@ def models_spread(spread: Count, /, *, each: Value) -> Amount:
 def exchange(attended: Count, held: Count, /, *, points: Points) -> Points:
     """Give the standard times meetings and exchanges attended / held, at most the standard.
 
-    Source: 000_8ab3eef507f571ff.txt, "trao đổi thông tin, học tập kinh nghiệm … chưa thực hiện tốt".
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "trao đổi thông tin, học tập kinh nghiệm … chưa thực hiện
+    tốt".
     """
     return points * minimum(share(attended, held), 1)
 
@@ -81,7 +84,8 @@ def exchange(attended: Count, held: Count, /, *, points: Points) -> Points:
 def publicity(articles: Count, /, *, each: Value) -> Amount:
     """Give *each* for every article or programme; a cap is `at_most` of the line.
 
-    Source: 001_d273c28c48bdecee.txt, "Đẩy mạnh công tác tuyên truyền … trên các phương tiện thông tin đại chúng".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "Đẩy mạnh công tác tuyên truyền … trên các phương tiện thông
+    tin đại chúng".
     """
     return each * articles
 
@@ -90,7 +94,8 @@ def publicity(articles: Count, /, *, each: Value) -> Amount:
 def reports(in_time: Count, due: Count, /, *, points: Points) -> Points:
     """Give the standard times reports sent in time / reports due, at most the standard.
 
-    Source: 003_a29f40bac5d3b0d7.txt, "trên cơ sở báo cáo của các cơ quan, đơn vị thành viên trong Khối".
+    Source: Sơ kết Khối Nội chính Bắc Giang (01/08/2019), "trên cơ sở báo cáo của các cơ quan, đơn vị thành viên trong
+    Khối".
     """
     return points * minimum(share(in_time, due), 1)
 
@@ -99,7 +104,7 @@ def reports(in_time: Count, due: Count, /, *, points: Points) -> Points:
 def report_lateness(days: Days, /, *, each: Value, points: Points) -> Points:
     """Take *each* from the standard for every day late, down to nothing.
 
-    Source: 003_a29f40bac5d3b0d7.txt, as for `reports`; a table of days instead is `core.banded`.
+    Source: Sơ kết Khối Nội chính Bắc Giang (01/08/2019), as for `reports`; a table of days instead is `core.banded`.
     """
     return clamp(points - each * days, 0, points)
 
@@ -108,7 +113,7 @@ def report_lateness(days: Days, /, *, each: Value, points: Points) -> Points:
 def late_reports(late: Count, /, *, each: Value) -> Amount:
     """Give *each*, to be used as a penalty, for every late report.
 
-    Source: 003_a29f40bac5d3b0d7.txt, as for `reports`.
+    Source: Sơ kết Khối Nội chính Bắc Giang (01/08/2019), as for `reports`.
     """
     return each * late
 
@@ -119,6 +124,6 @@ def late_reports(late: Count, /, *, each: Value) -> Amount:
 def training(trained: Count, staff: Count, /, *, points: Points) -> Points:
     """Give the standard times staff trained / staff, at most the standard.
 
-    Source: 001_d273c28c48bdecee.txt, "tiếp tục tập huấn, bồi dưỡng nghiệp vụ, chuyên môn".
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "tiếp tục tập huấn, bồi dưỡng nghiệp vụ, chuyên môn".
     """
     return points * minimum(share(trained, staff), 1)

@@ -22,7 +22,7 @@ from covenant_rules_oversight.sector import (
 def recovered(paid_in: Money, due: Money, /, *, target: RateTarget, points: Points) -> Points:
     """Give the standard from the target rate on, the target included; nothing due counts as met.
 
-    Source: 000_8ab3eef507f571ff.txt, "thu nộp ngân sách 4 tỷ 036 triệu đồng, đạt 100%".
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "thu nộp ngân sách 4 tỷ 036 triệu đồng, đạt 100%".
     """
     return when(rate(paid_in, due) >= target, points, 0)
 
@@ -36,7 +36,7 @@ def recovered_excess(
     """Give *each* for every *per* percentage points by which the rate passes its target, parts counted.
 
     "Vượt 20%" of a rate of 100 % is 100 − 80: relatively the target would be 83,33.
-    Source: 000_8ab3eef507f571ff.txt, "đạt 100%, vượt 20% so chỉ tiêu thi đua".
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "đạt 100%, vượt 20% so chỉ tiêu thi đua".
     """
     return each * maximum(rate(paid_in, due) - target, 0) / per
 
@@ -49,7 +49,8 @@ def findings_handled(
 ) -> Points:
     """Give the standard times money returned, dealt with otherwise and paid in / money found, at most the standard.
 
-    Source: 000_8ab3eef507f571ff.txt, "phát hiện sai phạm 5 tỷ 486 triệu đồng, … thu về … 681 …, xử lý khác 768 …".
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "phát hiện sai phạm 5 tỷ 486 triệu đồng, … thu về … 681
+    …, xử lý khác 768 …".
     """
     return points * minimum(share(returned + otherwise + paid_in, found), 1)
 
@@ -60,7 +61,8 @@ def findings_amount(
 ) -> Amount:
     """Give *each* for every *per* of money that was dealt with, parts counted; its three parts are added.
 
-    Source: 000_8ab3eef507f571ff.txt, "5 tỷ 486 triệu đồng" against parts of 681, 768 and 4.036 million.
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "5 tỷ 486 triệu đồng" against parts of 681, 768 and 4.036
+    million.
     """
     return each * (returned + otherwise + paid_in) / per
 
@@ -73,7 +75,8 @@ def complaints(
 ) -> Points:
     """Give the standard from the target rate on, the target included; none received counts as met.
 
-    Source: 000_8ab3eef507f571ff.txt, "giải quyết 70/70 đơn khiếu nại, tố cáo thuộc thẩm quyền …, đạt 100%".
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "giải quyết 70/70 đơn khiếu nại, tố cáo thuộc thẩm quyền
+    …, đạt 100%".
     """
     return when(rate(resolved, received) >= target, points, 0)
 
@@ -88,6 +91,6 @@ def complaints_excess(
 ) -> Amount:
     """Give *each* for every *per* percentage points by which the rate passes its target, parts counted.
 
-    Source: 000_8ab3eef507f571ff.txt, "đạt 100%, vượt 5% so chỉ tiêu kế hoạch": 100 − 95.
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "đạt 100%, vượt 5% so chỉ tiêu kế hoạch": 100 − 95.
     """
     return each * maximum(rate(resolved, received) - target, 0) / per

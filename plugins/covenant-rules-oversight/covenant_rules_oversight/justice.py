@@ -14,7 +14,8 @@ from covenant_rules_oversight.sector import Count, Mark, Money, Value, oversight
 def legal_documents(in_time: Count, planned: Count, /, *, points: Points) -> Points:
     """Give the standard times documents advised on in time / documents planned, at most the standard.
 
-    Source: 000_8ab3eef507f571ff.txt, "tham mưu xây dựng văn bản quy phạm pháp luật thuộc lĩnh vực phụ trách".
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "tham mưu xây dựng văn bản quy phạm pháp luật thuộc lĩnh
+    vực phụ trách".
     """
     return points * minimum(share(in_time, planned), 1)
 
@@ -23,7 +24,8 @@ def legal_documents(in_time: Count, planned: Count, /, *, points: Points) -> Poi
 def administrative_reform(reached: Mark, possible: Mark, /, *, points: Points) -> Points:
     """Give the standard times marks of the reform index / marks that were possible, at most the standard.
 
-    Source: 000_8ab3eef507f571ff.txt, "công tác cải cách hành chính"; 003_a29f40bac5d3b0d7.txt, "cải cách … tư pháp".
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "công tác cải cách hành chính"; Sơ kết Khối Nội chính Bắc
+    Giang (01/08/2019), "cải cách … tư pháp".
     """
     return points * minimum(share(reached, possible), 1)
 
@@ -34,7 +36,7 @@ def administrative_reform(reached: Mark, possible: Mark, /, *, points: Points) -
 def thrift(saved: Money, planned: Money, /, *, points: Points) -> Points:
     """Give the standard times money saved / saving planned, at most the standard.
 
-    Source: 003_a29f40bac5d3b0d7.txt, "thi đua thực hành tiết kiệm chống lãng phí".
+    Source: Sơ kết Khối Nội chính Bắc Giang (01/08/2019), "thi đua thực hành tiết kiệm chống lãng phí".
     """
     return points * minimum(share(saved, planned), 1)
 
@@ -44,7 +46,7 @@ def none_allowed(cases: Count, /, *, points: Points) -> Points:
     """Give the standard where there is no case, and nothing as soon as there is one.
 
     For overdue or wrong cases, organised crime, corruption: several are added under `from: {cases: {sum: …}}`.
-    Source: 004_72995b8e2951c8b5.txt, "không để phát sinh tội phạm có tổ chức …".
+    Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "không để phát sinh tội phạm có tổ chức …".
     """
     return when(equals(cases, 0), points, 0)
 
@@ -53,6 +55,6 @@ def none_allowed(cases: Count, /, *, points: Points) -> Points:
 def any_case(cases: Count, /, *, lose: Value) -> Amount:
     """Give *lose*, to be used as a penalty, as soon as there is one case; more cases lose no more.
 
-    Source: 004_72995b8e2951c8b5.txt, "không có vụ án, vụ việc nào quá thời hạn giải quyết".
+    Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "không có vụ án, vụ việc nào quá thời hạn giải quyết".
     """
     return when(cases > 0, lose, 0)

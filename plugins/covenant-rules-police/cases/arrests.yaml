@@ -1,5 +1,5 @@
 rule: police.arrests
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: 1.107 đối tượng, chỉ tiêu không in, lấy 1.000
     says: bắt 1.107 đối tượng

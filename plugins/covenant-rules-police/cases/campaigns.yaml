@@ -1,5 +1,5 @@
 rule: police.campaigns
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: mở 6 đợt cao điểm, chỉ tiêu không in, lấy 6
     says: mở 6 đợt cao điểm tấn công, trấn áp tội phạm

@@ -1,5 +1,5 @@
 rule: police.clearance
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: khám phá 796/867 vụ, tỷ lệ tính trên 100
     says: điều tra khám phá 796/867 vụ … đạt 91,8%

@@ -1,5 +1,5 @@
 rule: police.crime_reports
-source: 004_72995b8e2951c8b5.txt
+source: Thi đua Khối Nội chính Nam Định (23/02/2024)
 cases:
   - name: tỷ lệ đạt cao, bài không in số; lấy 95 trên 100 với chỉ tiêu 90
     says: tỷ lệ giải quyết nguồn tin về tội phạm, điều tra tội phạm đạt cao

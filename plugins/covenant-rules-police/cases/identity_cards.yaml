@@ -1,5 +1,5 @@
 rule: police.identity_cards
-source: 004_72995b8e2951c8b5.txt
+source: Thi đua Khối Nội chính Nam Định (23/02/2024)
 cases:
   - name: cấp cho 100 % công dân đủ điều kiện
     says: đã hoàn thành cấp căn cước công dân gắn chíp cho 100% công dân đủ điều kiện trên địa bàn

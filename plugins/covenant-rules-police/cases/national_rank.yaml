@@ -1,5 +1,5 @@
 rule: police.national_rank
-source: 004_72995b8e2951c8b5.txt
+source: Thi đua Khối Nội chính Nam Định (23/02/2024)
 cases:
   - name: xếp thứ nhất toàn quốc
     says: xếp thứ nhất toàn quốc về chỉ tiêu kích hoạt tài khoản định danh điện tử

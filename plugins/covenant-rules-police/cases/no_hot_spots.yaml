@@ -1,5 +1,5 @@
 rule: police.no_hot_spots
-source: 004_72995b8e2951c8b5.txt
+source: Thi đua Khối Nội chính Nam Định (23/02/2024)
 cases:
   - name: không còn tụ điểm nào
     says: không để tồn tại tụ điểm tệ nạn xã hội phức tạp

@@ -1,5 +1,5 @@
 rule: police.no_organised_crime
-source: 004_72995b8e2951c8b5.txt
+source: Thi đua Khối Nội chính Nam Định (23/02/2024)
 cases:
   - name: không có băng, nhóm nào
     says: không để phát sinh tội phạm có tổ chức, băng, nhóm tội phạm

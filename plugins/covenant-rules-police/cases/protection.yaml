@@ -1,5 +1,5 @@
 rule: police.protection
-source: 004_72995b8e2951c8b5.txt
+source: Thi đua Khối Nội chính Nam Định (23/02/2024)
 cases:
   - name: an toàn tuyệt đối
     says: đảm bảo tuyệt đối an toàn Đoàn các đồng chí lãnh đạo Đảng, Nhà nước về thăm, làm việc …

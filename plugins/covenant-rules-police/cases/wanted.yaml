@@ -1,5 +1,5 @@
 rule: police.wanted
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: 125 trong 289 đối tượng (289 suy ra từ 43,25 %), tỷ lệ tính trên 100
     says: bắt, vận động đối tượng … trong tổng số đối tượng truy nã là 125 đối tượng đạt 43,25%

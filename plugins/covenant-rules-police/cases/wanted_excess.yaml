@@ -1,5 +1,5 @@
 rule: police.wanted_excess
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: 125 trong 289 đối tượng vượt 30 là 13,25 điểm %
     says: đạt 43,25%, vượt 13,25% so chỉ tiêu kế hoạch

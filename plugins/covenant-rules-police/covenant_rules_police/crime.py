@@ -29,7 +29,7 @@ def clearance(
     """Give the standard where the share of offences cleared up reaches the target.
 
     Counts of offences; the target in per cent. With no offence at all the target is met.
-    Source: 000_8ab3eef507f571ff.txt, "điều tra khám phá 796/867 vụ … đạt 91,8%", target 75.
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "điều tra khám phá 796/867 vụ … đạt 91,8%", target 75.
     """
     return points * reached(share(solved, received, if_none=100), target, below)
 
@@ -52,7 +52,7 @@ def clearance_excess(
 
     "Vượt" is read in percentage points: the source's 91,8 - 16,8 gives the round target 75.
     With no offence at all nothing is passed.
-    Source: 000_8ab3eef507f571ff.txt, "đạt 91,8% vượt 16,8% so chỉ tiêu đăng ký thi đua".
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "đạt 91,8% vượt 16,8% so chỉ tiêu đăng ký thi đua".
     """
     return each * passed(share(solved, received, if_none=0), target) / per
 
@@ -63,7 +63,7 @@ def clearance_excess(
 def arrests(arrested: Count, /, *, target: CountTarget, below: Below, points: Points) -> Points:
     """Give the standard where as many suspects were arrested as registered; counts of persons.
 
-    Source: 000_8ab3eef507f571ff.txt, "bắt 1.107 đối tượng"; it prints no target.
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "bắt 1.107 đối tượng"; it prints no target.
     """
     return points * reached(arrested, target, below)
 
@@ -79,8 +79,8 @@ def wanted(
     """Give the standard where the share of wanted persons caught reaches the target.
 
     Counts of persons; the target in per cent. With nobody wanted the target is met.
-    Source: 000_8ab3eef507f571ff.txt, "125 đối tượng đạt 43,25%", target 30; of all wanted persons
-    only the share is printed, and 289 is the one whole number that gives it.
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "125 đối tượng đạt 43,25%", target 30; of all wanted
+    persons only the share is printed, and 289 is the one whole number that gives it.
     """
     return points * reached(share(caught, listed, if_none=100), target, below)
 
@@ -102,7 +102,7 @@ def wanted_excess(
     """Give *each* for every *per* percentage points above the target, parts of a step too.
 
     "Vượt" is read in percentage points: 43,25 - 13,25 gives the round target 30.
-    Source: 000_8ab3eef507f571ff.txt, "đạt 43,25%, vượt 13,25% so chỉ tiêu kế hoạch".
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "đạt 43,25%, vượt 13,25% so chỉ tiêu kế hoạch".
     """
     return each * passed(share(caught, listed, if_none=0), target) / per
 
@@ -116,8 +116,8 @@ def crime(now: Count, before: Count, /, *, drop: Share, points: Points) -> Point
     """Give the standard where offences fell by at least *drop* per cent of the year before, else nothing.
 
     With `drop: 0` it is enough that there were not more. Counts of offences of like periods.
-    Source: 000_8ab3eef507f571ff.txt, "giảm được 117 vụ phạm pháp hình sự so năm trước" (met);
-    001_d273c28c48bdecee.txt, "xảy ra 497 vụ, tăng 44 vụ" (not met).
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "giảm được 117 vụ phạm pháp hình sự so năm trước" (met);
+    Thi đua 6 tháng của Kiên Giang (18/07/2018), "xảy ra 497 vụ, tăng 44 vụ" (not met).
     """
     return when(100 * now <= (100 - drop) * before, points, 0)
 
@@ -134,7 +134,7 @@ def crime_drop(
 
     `counted_in: cases` is the difference, `percent` is relative to the year before; the two are
     different numbers (117 offences of 984 are 11,89 %). Without a year before nothing fell.
-    Source: 000_8ab3eef507f571ff.txt, "giảm được 117 vụ"; 867 now, so 984 before.
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "giảm được 117 vụ"; 867 now, so 984 before.
     """
     if counted_in == "cases":
         return each * maximum(before - now, 0) / per
@@ -151,7 +151,7 @@ def crime_rise(
     """Give *each* for every *per* offences, or per cent of the year before, by which they rose.
 
     For penalty lines; counted as in the bonus for a fall. A rise from nothing has no per cent.
-    Source: 001_d273c28c48bdecee.txt, "xảy ra 497 vụ, tăng 44 vụ so với cùng kỳ"; so 453 before.
+    Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "xảy ra 497 vụ, tăng 44 vụ so với cùng kỳ"; so 453 before.
     """
     if counted_in == "cases":
         return each * maximum(now - before, 0) / per
@@ -169,7 +169,8 @@ def crime_reports(
     """Give the standard where the share of resolved reports of crime reaches the target.
 
     Counts of reports; the target in per cent. With no report the target is met.
-    Source: 004_72995b8e2951c8b5.txt, "tỷ lệ giải quyết nguồn tin về tội phạm … đạt cao"; no figures.
+    Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "tỷ lệ giải quyết nguồn tin về tội phạm … đạt cao"; no
+    figures.
     """
     return points * reached(share(resolved, received, if_none=100), target, below)
 
@@ -182,7 +183,7 @@ def crime_reports(
 def no_organised_crime(groups: Count, /, *, points: Points) -> Points:
     """Give the standard where no organised group or gang arose, and nothing from the first one on.
 
-    Source: 004_72995b8e2951c8b5.txt, "không để phát sinh tội phạm có tổ chức, băng, nhóm tội phạm".
+    Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "không để phát sinh tội phạm có tổ chức, băng, nhóm tội phạm".
     """
     return when(equals(groups, 0), points, 0)
 
@@ -195,6 +196,6 @@ def no_organised_crime(groups: Count, /, *, points: Points) -> Points:
 def no_hot_spots(spots: Count, /, *, points: Points) -> Points:
     """Give the standard where no hot spot of social evils remains, and nothing from the first one on.
 
-    Source: 004_72995b8e2951c8b5.txt, "không để tồn tại tụ điểm tệ nạn xã hội phức tạp".
+    Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "không để tồn tại tụ điểm tệ nạn xã hội phức tạp".
     """
     return when(equals(spots, 0), points, 0)

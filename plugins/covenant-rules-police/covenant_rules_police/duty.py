@@ -14,7 +14,7 @@ from covenant_rules_police.base import Below, Count, CountTarget, Value, police,
 def protection(incidents: Count, /, *, points: Points) -> Points:
     """Give the standard where nothing happened to a protected delegation or event, else nothing.
 
-    Source: 004_72995b8e2951c8b5.txt, "đảm bảo tuyệt đối an toàn Đoàn các đồng chí lãnh đạo Đảng,
+    Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "đảm bảo tuyệt đối an toàn Đoàn các đồng chí lãnh đạo Đảng,
     Nhà nước về thăm, làm việc và tham dự các sự kiện chính trị của tỉnh".
     """
     return when(equals(incidents, 0), points, 0)
@@ -28,7 +28,8 @@ def protection(incidents: Count, /, *, points: Points) -> Points:
 def campaigns(opened: Count, /, *, target: CountTarget, below: Below, points: Points) -> Points:
     """Give the standard where as many peak campaigns were opened as registered; counts.
 
-    Source: 000_8ab3eef507f571ff.txt, "mở 6 đợt cao điểm tấn công, trấn áp tội phạm"; no target.
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "mở 6 đợt cao điểm tấn công, trấn áp tội phạm"; no
+    target.
     """
     return points * reached(opened, target, below)
 
@@ -39,6 +40,7 @@ def campaigns(opened: Count, /, *, target: CountTarget, below: Below, points: Po
 def movements(held: Count, /, *, each: Value) -> Amount:
     """Give *each* for every emulation movement or theme that was held; a cap is that of the line.
 
-    Source: 000_8ab3eef507f571ff.txt names two of 2017, 004_72995b8e2951c8b5.txt two of 2023.
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018) names two of 2017, Thi đua Khối Nội chính Nam Định
+    (23/02/2024) two of 2023.
     """
     return held * each

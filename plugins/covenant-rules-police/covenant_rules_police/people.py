@@ -21,7 +21,7 @@ def identity_cards(
     """Give the standard where the share of eligible citizens with a card reaches the target.
 
     Both in per cent, so at a target of 100 it cannot be passed.
-    Source: 004_72995b8e2951c8b5.txt, "hoàn thành cấp căn cước công dân gắn chíp cho 100% công dân
+    Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "hoàn thành cấp căn cước công dân gắn chíp cho 100% công dân
     đủ điều kiện".
     """
     return points * reached(issued, target, below)
@@ -36,7 +36,7 @@ def national_rank(place: Place, /, *, within: Place, points: Points) -> Points:
     """Give the standard to a place in the national list not worse than *within*, else nothing.
 
     "Một trong 2 đơn vị đứng đầu" is `within: 2`: which of the two places it was need not be known.
-    Source: 004_72995b8e2951c8b5.txt, "xếp thứ nhất toàn quốc về chỉ tiêu kích hoạt tài khoản định
+    Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "xếp thứ nhất toàn quốc về chỉ tiêu kích hoạt tài khoản định
     danh điện tử", "một trong 2 đơn vị đứng đầu toàn quốc về tiến độ".
     """
     return when(place <= within, points, 0)

@@ -1,7 +1,7 @@
 """What a provincial police usually signs for content 1; the five slots of a bloc, in order.
 
-Targets are those that 000_8ab3eef507f571ff.txt implies (75 = 91,8 - 16,8; 30 = 43,25 - 13,25) and
-those that 004_72995b8e2951c8b5.txt names (100 per cent, none at all). One bonus point for each
+Targets are those that Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018) implies (75 = 91,8 - 16,8; 30 = 43,25 - 13,25)
+and those that Thi đua Khối Nội chính Nam Định (23/02/2024) names (100 per cent, none at all). One bonus point for each
 percentage point is ours: no document prints it.
 """
 

@@ -2,7 +2,7 @@
 
 ```yaml
 rule: police.clearance_excess
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 cases:
   - name: khám phá 796/867 vụ
     says: điều tra khám phá 796/867 vụ … vượt 16,8% so chỉ tiêu đăng ký

@@ -1,10 +1,10 @@
 # Bắc Giang 2019: seven units registered for one flag. `check` says so (W870), and `awards` reports the conflict.
 #
-# Source: 003_a29f40bac5d3b0d7.txt: "có 7/7 đơn vị trong Khối đăng ký danh hiệu thi đua “Cờ thi đua của UBND tỉnh”".
+# Source: Sơ kết Khối Nội chính Bắc Giang (01/08/2019): "có 7/7 đơn vị trong Khối đăng ký danh hiệu thi đua “Cờ thi đua của UBND tỉnh”".
 # Our reading: one flag for the bloc, to the first place; the document gives no quota. "Bảng điểm xếp loại thi đua" says that
 # there are classes; which, and from how many points, is our reading too.
 covenant: bac-giang-noi-chinh
-source: 003_a29f40bac5d3b0d7.txt
+source: Sơ kết Khối Nội chính Bắc Giang (01/08/2019)
 compare: rounded
 classes:
   - {id: xuat-sac, title: {vi: Xuất sắc, en: Excellent}, points: ">= 90"}

@@ -5,7 +5,7 @@
 # seven units registered for the flag, which one can get, so registration decides nothing. And what seven units all do
 # (a plan, a theme, a registration) gives each of them the same points: it separates nobody.
 #
-# Source: 003_a29f40bac5d3b0d7.txt, the article of 01/08/2019 on the half-year meeting. "Hội nghị cũng đã thông qua bảng điểm
+# Source: Sơ kết Khối Nội chính Bắc Giang (01/08/2019), the article of 01/08/2019 on the half-year meeting. "Hội nghị cũng đã thông qua bảng điểm
 # xếp loại thi đua": the sheet was adopted and is not printed. The frame below is our reading of what the article names;
 # nobody but this project stands for it.
 covenant: bac-giang-noi-chinh
@@ -13,7 +13,7 @@ edition: "2019, thông qua ngày 24/7/2019"
 title:
   vi: Giao ước thi đua năm 2019, Khối thi đua các cơ quan Nội chính tỉnh Bắc Giang
   en: Emulation covenant of 2019, bloc of the internal-affairs agencies of Bắc Giang province
-source: 003_a29f40bac5d3b0d7.txt
+source: Sơ kết Khối Nội chính Bắc Giang (01/08/2019)
 scale: 100  # our reading
 year: {from: 2019-01-01, to: 2019-12-31}
 rounding: {decimals: 2, mode: half_up, at: total}  # our reading

@@ -1,6 +1,6 @@
 # Kiên Giang, emulation cluster no. 1 (five districts), covenant of 2017.
 #
-# Source: 002_b4f1f19c5bed23a5.txt: "Cụm thi đua số 1 đã suy tôn bình chọn đơn vị dẫn đầu là huyện An Biên với số điểm
+# Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018): "Cụm thi đua số 1 đã suy tôn bình chọn đơn vị dẫn đầu là huyện An Biên với số điểm
 # đạt 892,5/1000 điểm chuẩn, đơn vị đạt hạng nhì là huyện An Minh đạt 884,8/1000 điểm chuẩn, cũng tại Hội nghị này Cụm
 # thi đua số 1 đã bầu chọn đơn vị huyện An Biên làm Cụm trưởng và huyện Vĩnh Thuận làm Cụm phó". Here the leader is also
 # elected head, in bloc no. 1 of the same year it is not: the office follows from a ballot alone.
@@ -10,7 +10,7 @@
 # The sheet is only partly printed, so totals are intervals: flag and commendation stay undecided here, while the
 # elections, which the document states, do not.
 covenant: kien-giang-cum-1
-source: 002_b4f1f19c5bed23a5.txt
+source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)
 compare: rounded  # our reading: scores are printed as they were rounded
 
 awards:
@@ -71,6 +71,6 @@ ballots:
 
 facts:
   ballots:
-    suy-ton: {stated: [an-bien], source: "002_b4f1f19c5bed23a5.txt"}
-    cum-truong: {stated: [an-bien], source: "002_b4f1f19c5bed23a5.txt"}
-    cum-pho: {stated: [vinh-thuan], source: "002_b4f1f19c5bed23a5.txt"}
+    suy-ton: {stated: [an-bien], source: "Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)"}
+    cum-truong: {stated: [an-bien], source: "Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)"}
+    cum-pho: {stated: [vinh-thuan], source: "Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)"}

@@ -1,5 +1,5 @@
 # "Cụm thi đua số 1 gồm 5 huyện: An Minh (Cụm trưởng), An Biên (Cụm phó), U Minh Thượng, Vĩnh Thuận và Gò Quao"
-# (002_b4f1f19c5bed23a5.txt). Plans and targets are not printed, only how far they were completed; so the sheet
+# (Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)). Plans and targets are not printed, only how far they were completed; so the sheet
 # measures results against a plan of 100, or in per cent of it, and there is nothing to register.
 covenant: kien-giang-cum-1
 units:

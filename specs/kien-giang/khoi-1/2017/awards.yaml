@@ -1,6 +1,6 @@
 # Kiên Giang, emulation bloc no. 1, covenant of 2017: who is proposed for what, and who leads the bloc in 2018.
 #
-# Source: 000_8ab3eef507f571ff.txt: "Công an Kiên Giang đạt 986,25/1000 điểm chuẩn, được các thành viên trong Khối thi
+# Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018): "Công an Kiên Giang đạt 986,25/1000 điểm chuẩn, được các thành viên trong Khối thi
 # đua số 1 suy tôn đơn vị dẫn đầu ... đề nghị tặng Cờ thi đua của UBND tỉnh; đơn vị Bộ Chỉ huy Quân sự tỉnh ... xếp
 # thứ nhì đề nghị Chủ tịch UBND tỉnh tặng Bằng khen"; "đã bầu đơn vị Bộ Chỉ huy Bộ đội Biên phòng tỉnh ... làm Khối
 # trưởng và Viện Kiểm sát Nhân dân tỉnh làm Khối phó Khối thi đua số 1 năm 2018". So the first place goes with a flag,
@@ -10,7 +10,7 @@
 # The sheet is only partly printed, so totals are intervals: flag and commendation stay undecided here, while the
 # elections, which the document states, do not.
 covenant: kien-giang-khoi-1
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 compare: rounded  # our reading: scores are printed as they were rounded
 
 awards:
@@ -71,6 +71,6 @@ ballots:
 
 facts:
   ballots:
-    suy-ton: {stated: [cong-an-tinh], source: "000_8ab3eef507f571ff.txt"}
-    khoi-truong: {stated: [bo-doi-bien-phong], source: "000_8ab3eef507f571ff.txt"}
-    khoi-pho: {stated: [vien-kiem-sat], source: "000_8ab3eef507f571ff.txt"}
+    suy-ton: {stated: [cong-an-tinh], source: "Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)"}
+    khoi-truong: {stated: [bo-doi-bien-phong], source: "Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)"}
+    khoi-pho: {stated: [vien-kiem-sat], source: "Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)"}

@@ -1,6 +1,6 @@
 # What the six units registered for the five quantitative targets, as far as the document implies it.
 #
-# Source: 000_8ab3eef507f571ff.txt. It prints results and by how much they passed ("vượt", "giảm"); the registered
+# Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018). It prints results and by how much they passed ("vượt", "giảm"); the registered
 # target is the difference of the two. Every difference gives a round number when "vượt x%" is read as percentage
 # points (75,10 - 5,10 = 70), and none does when it is read relatively (75,10 / 1,051 = 71,46): so these excesses are
 # percentage points, as the rules `…_excess` of the sectors police, military, courts and oversight count them.

@@ -1,12 +1,12 @@
 # Kiên Giang, first half of 2018: who leads at mid-year.
 #
-# Source: 001_d273c28c48bdecee.txt: "thực hiện tốt việc bình xét, suy tôn đơn vị dẫn đầu". Classes and the number of
+# Source: Thi đua 6 tháng của Kiên Giang (18/07/2018): "thực hiện tốt việc bình xét, suy tôn đơn vị dẫn đầu". Classes and the number of
 # leading units are our reading. "Nâng tỷ lệ khen thưởng cá nhân trực tiếp lao động, ... phấn đấu đạt từ 60%": at least
 # 60 % of the individuals awarded hold no leading post.
 # ILLUSTRATION (minh họa): the people are made up; the article prints none. Six are proposed, three of them leaders; the
 # last leader of the list gives way, so that three of five lead nobody: just the 60 %.
 covenant: kien-giang-tinh
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 compare: rounded
 classes:
   - {id: xuat-sac, title: {vi: Xuất sắc, en: Excellent}, points: ">= 90"}

@@ -1,10 +1,10 @@
 # Kiên Giang, first half of 2018: who leads at mid-year.
 #
-# Source: 001_d273c28c48bdecee.txt: "thực hiện tốt việc bình xét, suy tôn đơn vị dẫn đầu". Classes and the number of
+# Source: Thi đua 6 tháng của Kiên Giang (18/07/2018): "thực hiện tốt việc bình xét, suy tôn đơn vị dẫn đầu". Classes and the number of
 # leading units are our reading. That 60 % of the individuals awarded should be no leaders ("phấn đấu đạt từ 60%") is
 # criterion 3.2 of the sheet: the article prints their share, not who they are, so there is nobody to decide about here.
 covenant: kien-giang-tinh
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 compare: rounded
 classes:
   - {id: xuat-sac, title: {vi: Xuất sắc, en: Excellent}, points: ">= 90"}

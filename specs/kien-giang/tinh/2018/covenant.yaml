@@ -7,7 +7,7 @@
 # the criterion gives nothing. And blocs of agencies, which have no exports or schools, stand beside clusters of
 # districts, because contents that do not apply to them are left out and the others scaled up.
 #
-# Source: 001_d273c28c48bdecee.txt, the article of 18.07.2018 on the half-year. It prints results of the province and no
+# Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), the article of 18.07.2018 on the half-year. It prints results of the province and no
 # sheet: no contents, points or rules. All of the frame is our reading; nobody but this project stands for it.
 covenant: kien-giang-tinh
 edition: "2018, 6 tháng đầu năm"

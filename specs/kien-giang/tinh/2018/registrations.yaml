@@ -1,6 +1,6 @@
 # The article prints results of the whole province, "toàn tỉnh", and calls upon "các cụm, khối thi đua thuộc tỉnh" without
-# their figures. Two of these are known by name from the reports on 2017 (000_8ab3eef507f571ff.txt and
-# 002_b4f1f19c5bed23a5.txt), which elect their heads for 2018. Targets are not printed (W410).
+# their figures. Two of these are known by name from the reports on 2017 (Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018) and
+# Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)), which elect their heads for 2018. Targets are not printed (W410).
 covenant: kien-giang-tinh
 units:
   - unit: toan-tinh

@@ -5,7 +5,7 @@
 # others keep, and "một trong 2 đơn vị đứng đầu" is met without knowing which of the two. What is done to 100 % cannot be
 # passed, so it earns no bonus. And movements count by how many were launched, which says nothing of their effect.
 #
-# Source: 004_72995b8e2951c8b5.txt, the article of 23/02/2024. It prints no sheet, points, quota or total: "thống nhất xây dựng
+# Source: Thi đua Khối Nội chính Nam Định (23/02/2024), the article of 23/02/2024. It prints no sheet, points, quota or total: "thống nhất xây dựng
 # các tiêu chí thi đua" is all. The frame is our reading; nobody but this project stands for it.
 covenant: nam-dinh-noi-chinh
 edition: "2023"

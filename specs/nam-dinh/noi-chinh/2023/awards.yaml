@@ -1,10 +1,10 @@
 # Nam Định 2023: whom the bloc proposes.
 #
-# Source: 004_72995b8e2951c8b5.txt: "thống nhất xây dựng các tiêu chí thi đua để có căn cứ đánh giá, bình xét", "đề nghị biểu
+# Source: Thi đua Khối Nội chính Nam Định (23/02/2024): "thống nhất xây dựng các tiêu chí thi đua để có căn cứ đánh giá, bình xét", "đề nghị biểu
 # dương, khen thưởng". Neither awards nor classes nor quotas are printed: all of this is our reading, with one flag for the
 # first place and one commendation for the second, as in the bloc of Kiên Giang.
 covenant: nam-dinh-noi-chinh
-source: 004_72995b8e2951c8b5.txt
+source: Thi đua Khối Nội chính Nam Định (23/02/2024)
 compare: rounded
 classes:
   - {id: xuat-sac, title: {vi: Xuất sắc, en: Excellent}, points: ">= 90"}

@@ -1,5 +1,5 @@
 # Every figure that the article prints, held against arithmetic and against the sheet beside this file.
-source: 002_b4f1f19c5bed23a5.txt
+source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018)
 title:
   vi: Số liệu công bố của Cụm thi đua số 1 tỉnh Kiên Giang, năm 2017
   en: Published figures of cluster no. 1 of Kiên Giang province, 2017

@@ -2,7 +2,7 @@
 #
 # `target:` is the target that registrations.yaml holds for the unit; where the article implies it only by
 # "vượt", the figure says that result, excess and registered target agree. Decimals are written with a point.
-source: 000_8ab3eef507f571ff.txt
+source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
 title:
   vi: Số liệu công bố của Khối thi đua số 1 tỉnh Kiên Giang, năm 2017
   en: Published figures of bloc no. 1 of Kiên Giang province, 2017

@@ -1,5 +1,5 @@
 # Every figure of the province's half-year report of 2018. There is no sheet: figures are held against arithmetic alone.
-source: 001_d273c28c48bdecee.txt
+source: Thi đua 6 tháng của Kiên Giang (18/07/2018)
 title:
   vi: Số liệu công bố của tỉnh Kiên Giang, 6 tháng đầu năm 2018
   en: Published figures of Kiên Giang province, first half of 2018

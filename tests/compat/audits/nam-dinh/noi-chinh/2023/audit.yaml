@@ -1,5 +1,5 @@
 # The article prints no score, quota or total: none of its figures can be recomputed.
-source: 004_72995b8e2951c8b5.txt
+source: Thi đua Khối Nội chính Nam Định (23/02/2024)
 title:
   vi: Số liệu công bố của Khối thi đua các cơ quan Nội chính tỉnh Nam Định, năm 2023
   en: Published figures of the internal-affairs bloc of Nam Định province, 2023
