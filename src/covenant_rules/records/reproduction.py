@@ -126,7 +126,7 @@ class _Replay:
         today = self._attempt([])
         if today.matches:
             return Reproduction(tuple(self._check_rules(today)), today.standings)
-        closest = today
+        attempts = [today]
         for semantics in self._claimed_semantics():
             corrections = corrections_since(semantics)
             if not corrections:
@@ -134,9 +134,15 @@ class _Replay:
             earlier = self._attempt(corrections)
             if earlier.matches:
                 return self._explain(earlier, today, corrections)
-            if closest is today and earlier.standings is not None:
-                closest = earlier
+            attempts.append(earlier)
+        closest = max(attempts, key=self._agreement)
         return Reproduction((*self._check_rules(closest), *self._describe_failure(closest)))
+
+    def _agreement(self, attempt: _Attempt) -> int:
+        """Count the equal values, so that the difference which is named is not one that a correction explains."""
+        if attempt.standings is None:
+            return -1
+        return _count_equal(comparable(self.record.parts["results"]), attempt.results)
 
     def _claimed_semantics(self) -> tuple[int, ...]:
         stated = self.record.parts.get("semantics")
@@ -207,3 +213,11 @@ class _Replay:
 
     def _with_versions(self, code: str, **values: Json) -> Diagnostic:
         return diagnostic(code, recorded=self.recorded_with, installed=self.installed, **values)
+
+
+def _count_equal(recorded: Json, recomputed: Json) -> int:
+    if isinstance(recorded, dict) and isinstance(recomputed, dict):
+        return sum(_count_equal(recorded.get(key), value) for key, value in recomputed.items())
+    if isinstance(recorded, list) and isinstance(recomputed, list):
+        return sum(map(_count_equal, recorded, recomputed))
+    return int(recorded == recomputed)
