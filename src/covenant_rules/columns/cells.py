@@ -55,6 +55,11 @@ class BadCell:
     value: object
     found: Diagnostic
 
+    @property
+    def at(self) -> int:
+        """The row, counted from 0."""
+        return self.row - 1
+
 
 @frozen(eq=False)
 class Cells:

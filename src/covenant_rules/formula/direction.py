@@ -20,6 +20,7 @@ from covenant_rules.formula.quantity import ANY
 from covenant_rules.formula.ranges import holds, ranges
 from covenant_rules.formula.table import Table, regions_of
 from covenant_rules.formula.tree import Apply, Calculation, Node, Op, Symbol
+from covenant_rules.text.semantics import undone
 
 MOST_TRIED = 400  # values of evidence without a direction, together
 
@@ -165,6 +166,10 @@ def along(table: Table, column: int, move: Direction, within: Sequence[Interval]
 
     *within* are the ranges of all columns.
     """
+    if undone("table-directions-proved"):
+        if len(within) > 1:
+            return UNKNOWN
+        within = [ANY.range]
     if move is STEADY:
         return STEADY
     axes = [
@@ -341,7 +346,7 @@ def _axes(
         if move is not UNKNOWN:
             axes.append((symbol, ((high, low) if move is FALLING else (low, high),)))
             continue
-        if grain is None:
+        if grain is None or undone("ranges-by-trial"):
             return None
         first, last = ceil(low / grain), floor(high / grain)
         count *= last - first + 1

@@ -271,7 +271,9 @@ def _in_force(evidence: UnitEvidence, line: str, period: str | None) -> bool:
 
 
 def _absent(evidence: UnitEvidence, line: str, period: str | None) -> bool:
-    return Unknown.ZERO in evidence.treatments(evidence.participation.lines[line], period)
+    periods = evidence.covenant.period_ids if undone("gap-stays-in-its-period") else (period,)
+    scored_line = evidence.participation.lines[line]
+    return any(Unknown.ZERO in evidence.treatments(scored_line, each) for each in periods)
 
 
 _SWITCHES: Mapping[Role | None, Callable[[UnitEvidence, str, str | None], bool]] = FrozenDict(

@@ -138,6 +138,8 @@ def whole(
     around = {
         c.id: nodes[content.id].applies for content in covenant.contents for c in content.criteria
     }
+    if undone("exemptions-break-no-tie"):
+        around = {}
     ties = []
     for breaker in covenant.ranking.tie_breakers:
         if breaker.source is not None:
@@ -349,7 +351,7 @@ class _Builder:
             parts = evolve(chosen(applies, parts, given), applies=applies)
             for criterion in [node] if isinstance(node, Criterion) else node.criteria:
                 for line in criterion.lines:
-                    if line.effect is Effect.VETO:
+                    if line.effect is Effect.VETO and not undone("exempt-vetoes-strike-nobody"):
                         self.vetoes[line.id] = tree.when(applies, self.vetoes[line.id], ZERO)
             self._note(key, "not_applicable", parts.points)
         if any(mark.startswith(f"{node.id}@") for mark in self.stated):
@@ -379,6 +381,8 @@ class _Builder:
         The hold never bites. Without it a cap further up would see the award move as far as an open
         bonus or penalty does, and the least and greatest totals would lie far beyond what can be.
         """
+        if undone("rounded-ranges-narrower"):
+            return award
         limit, decimals = range_of(before), self.covenant.rounding.decimals
         step = Fraction(1, 10**decimals)
         if limit.low is not None:

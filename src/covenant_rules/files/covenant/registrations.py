@@ -34,6 +34,7 @@ from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text, exact_text
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import clean_name
+from covenant_rules.text.semantics import undone
 
 if TYPE_CHECKING:
     from covenant_rules.files.covenant.lines import LineScope
@@ -63,7 +64,7 @@ def registrations(
             first = problems.places.of(("units", seen[unit.unit], "unit"))
             problems.add("E402", (*path, "unit"), related=(first,), unit=unit.unit)
         seen.setdefault(unit.unit, number)
-        if unit.unit in unit.merged_from:
+        if unit.unit in unit.merged_from and not undone("merged-from-itself"):
             problems.add("E411", (*path, "merged_from"), unit=unit.unit)
         found.append(_registration(unit, path, covenant, scope, asked))
     _doubt_shares(shape, found, asked, problems)
