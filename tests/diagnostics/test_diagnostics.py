@@ -48,6 +48,10 @@ ELSEWHERE = {
     "W204": "needs a rule of a plugin that had another name: made below",
     "W318": "needs a sector whose bodies have ended: made below",
     "E150": "a float comes from Python or a data frame, never from text",
+    **dict.fromkeys(
+        ("W163", "E611", "E612", "W620", "W621", "E622", "W623"),
+        "speaks of a workbook, a folder of reports or a generator: made in the tests of files and forms",
+    ),
     "E506": "speaks of a data frame where pyarrow is absent",
     "E540": "speaks of the stage asked for on the command line",
     "E541": "speaks of the stage asked for on the command line",

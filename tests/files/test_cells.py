@@ -1,29 +1,32 @@
 """Cells of reports: CSV in both forms, frames, and the place of each of them."""
 
 import sys
-from collections import deque
 from fractions import Fraction
 
 import pytest
-from tests.support.folders import load_bloc
+from tests.support.cells import cells_of
+from tests.support.folders import CORE, HEAD, load_bloc
 
 import covenant_rules as cr
-from covenant_rules.files.tabular.csv_reader import from_csv
-from covenant_rules.files.tabular.frame_reader import from_arrow
 from covenant_rules.text.diagnostics import ReportError, SpecError
+
+
+def open_bloc():
+    """Return a bloc that takes any unit."""
+    return cr.load((HEAD + SHEET).encode(), registry=CORE)
 
 
 def codes(text):
     """Return the codes of the problems of a CSV file."""
     problems = []
-    deque(from_csv(text, "r.csv", problems), maxlen=0)
-    return [problem.code for problem in problems]
+    cells_of(text, open_bloc(), problems)
+    return [problem.code for problem in problems if problem.severity == "error"]
 
 
 def values(text):
     """Return unit, stage, measure, value and note of each cell."""
     problems = []
-    cells = [*from_csv(text, "r.csv", problems)]
+    cells = cells_of(text, open_bloc(), problems)
     assert problems == []
     return [(c.unit, c.stage, c.measure, c.value, c.note) for c in cells]
 
@@ -56,7 +59,7 @@ def test_quotes_and_empty_rows():
 def test_places_of_cells():
     """A cell knows its line and column, after quoted cells and line breaks too."""
     text = 'unit,measure,value,note\n"a,a",n,10,"x\ny"\nb,n,20,\n'
-    first, second = from_csv(text, "r.csv", [])
+    first, second = cells_of(text, open_bloc(), [])
     assert (first.at.line, first.at.column, first.at.length) == (2, 9, 2)
     assert (second.at.line, second.at.column, second.at.text) == (4, 5, "b,n,20,")
 
@@ -126,7 +129,7 @@ def test_a_float_that_does_not_fit(tmp_path):
 def test_a_frame_without_units():
     """A frame that lacks the column of units is refused."""
     with pytest.raises(ReportError) as caught:
-        from_arrow(frame_of("pyarrow", {"r": [1]}))
+        cr.with_frame(open_bloc(), frame_of("pyarrow", {"r": [1]}))
     assert caught.value.diagnostics[0].code == "E501"
 
 
@@ -134,6 +137,6 @@ def test_frames_need_pyarrow(monkeypatch):
     """Without pyarrow a frame is refused with the command that installs it."""
     monkeypatch.setitem(sys.modules, "pyarrow", None)
     with pytest.raises(ReportError) as caught:
-        from_arrow(object())
+        cr.with_frame(open_bloc(), {})
     assert caught.value.diagnostics[0].code == "E506"
     assert "covenant-rules[columns]" in caught.value.diagnostics[0].help("en")

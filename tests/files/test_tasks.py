@@ -117,7 +117,7 @@ def test_a_month_of_leave_is_said_in_the_report(tmp_path: Path) -> None:
     [
         ("coefficient", "coeficient", "E501"),
         ("Đề án,2,1,0", "Đề án,2,1,", "W507"),
-        ("Đề án,2,1,0", 'Đề án,2,1,"0,5"', "E153"),
+        ("Đề án,2,1,0", 'Đề án,2,1,"0,5"', "E157"),
         ("lan,Đề án", "lam,Đề án", "E510"),
         ("unit,task", "unit,list,task", "E504"),
     ],

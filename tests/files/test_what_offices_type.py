@@ -128,12 +128,12 @@ def test_a_measure_of_three_decimals_has_a_decimal_point(folder, door):
 @pytest.mark.parametrize(
     ("text", "wanted"),
     [
-        ("33.125", ["E160"]), ("33.1250", 226.13), ("33.5", 226.5),
+        ("33.125", 226.13), ("33.1250", 226.13), ("33.5", 226.5),
         ("80/100", ["E161"]), ("2/3", ["E161"]), ("100/3", 226.33), ("2/3.0", 193.67),
     ],
 )  # fmt: skip
 def test_stated_points_may_mean_something_else(folder, door, text, wanted):
-    """Three decimals may be thousands, and 80/100 is 80 points of 100. By hand: 100 + 33.125 + 100 - 7."""
+    """Nobody has 33,125 points, and 80/100 is 80 points of 100. By hand: 100 + 33.125 + 100 - 7."""
     assert answer(folder, wide({"share": "", "points:1.2": text, "fine": "100"}), door) == wanted
 
 
@@ -204,6 +204,8 @@ def test_a_mark_holds_where_its_cell_says_so(folder, door, form, mark, held, tex
     By hand: 100 + 50 + 50 - 7, and with the mark 50 more, 50 less, or 7 more.
     """
     wanted = {"có": held, "x": held, "không áp dụng": held, "9": ["E154"], "không chấp nhận": ["E154"]}.get(text, 193)
+    if not text and form is long and not mark.startswith("waiver"):
+        wanted = held  # a reason on a row of its own
     assert answer(folder, form({mark: text}), door) == wanted
 
 
@@ -346,7 +348,7 @@ def test_a_first_line_without_words_is_no_header(folder, first):
 @pytest.mark.parametrize(
     ("stages", "told"),
     [
-        (("final", "Final"), ["Final"]),
+        (("final", "Final"), []),
         (("chính thức", "chinh thuc"), ["chinh thuc"]),
         (("final", "fianl"), ["fianl"]),
         (("final", "self"), []),

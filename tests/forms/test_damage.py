@@ -106,7 +106,8 @@ def in_sheet(old: str, new: str):
 def bomb(data: bytes) -> bytes:
     stream = BytesIO(data)
     with zipfile.ZipFile(stream, "a", zipfile.ZIP_DEFLATED) as archive:
-        archive.writestr("xl/media/image1.png", bytes(101_000_000))
+        archive.writestr("xl/media/image1.png", b"")
+        archive.getinfo("xl/media/image1.png").file_size = 501_000_000
     return stream.getvalue()
 
 
@@ -121,7 +122,7 @@ OF_FILE = {
     "cut off half-way": (lambda data: data[: len(data) // 2], ["E901"]),
     "a sheet that is no XML": (in_sheet("</sheetData>", ""), ["E901"]),
     "a document type with entities": (in_sheet("<worksheet ", DTD), ["E901"]),
-    "a million cells without a value": (in_sheet("</sheetData>", EMPTY), ["E108"]),
+    "a million cells without a value": (in_sheet("</sheetData>", EMPTY), ["E611"]),
     "a tag of megabytes": (in_sheet("<sheetData>", f'<sheetData x="{"a" * 1_000_000}">'), ["E901"]),
     "one part for two sheets": (in_part("workbook.xml", "</sheets>", TWICE), ["E901"]),
     "a cell that has no place": (in_sheet('r="F10"', 'r="10F"'), ["E901"]),
@@ -170,8 +171,8 @@ OF_FORM = {
     "a waiver by nobody": (put("waiver:1.1/2", "thiên tai", NOTE), ["E925 Trường hợp khác!F11"]),
     "a waiver without a reason": (put("waiver:1.1/2", "UBND tỉnh"), ["E517 Trường hợp khác!F11"]),
     "a rejection without a reason": (put("invalid:ho_so", "bác bỏ"), ["E519 Trường hợp khác!F20"]),
-    "a decimal comma in text": (put("ho_so", "95,5"), [f"E153 {HO_SO}"]),
-    "a unit beside the number": (put("ho_so", "95 hồ sơ"), [f"E151 {HO_SO}"]),
+    "two commas in text": (put("ho_so", "9,5,5"), [f"E151 {HO_SO}"]),
+    "a unit beside the number": (put("ho_so", "95 hồ sơ"), [f"E162 {HO_SO}"]),
     "a number above its limit": (put("ho_so", 100.5), [f"E156 {HO_SO}"]),
     "too many decimals": (put("ho_so", 95.125), [f"E157 {HO_SO}"]),
     "the remains of a computation": (put("ho_so", 100 / 3), [f"E157 {HO_SO}"]),
@@ -181,8 +182,8 @@ OF_FORM = {
     "a day as a bare number": (put("ngay_nop", 46053, number_format="General"), ["E159 Nội dung 2!F12"]),
     "points above the standard": (put("points:1.1", 11), ["E522 Trường hợp khác!F14"]),
     "several wrong cells": (
-        several(put("ho_so", "95,5"), put("bao_cao_tre", "=1"), put("xep_loai", "giỏi"), put("ke_hoach", "rồi")),
-        [f"E153 {HO_SO}", f"E917 {TRE}", "E154 Nội dung 1!F13", "E155 Nội dung 2!F10"],
+        several(put("ho_so", "9,5,5"), put("bao_cao_tre", "=1"), put("xep_loai", "giỏi"), put("ke_hoach", "rồi")),
+        [f"E151 {HO_SO}", f"E917 {TRE}", "E154 Nội dung 1!F13", "E155 Nội dung 2!F10"],
     ),
 }  # fmt: skip
 
@@ -249,9 +250,7 @@ def test_a_form_of_an_older_edition_is_refused_with_the_difference(folder, tmp_p
     assert one.code == "E907"
     assert str(one.span) == f"{tmp_path}/now/filled.xlsx:Nội dung 1!A1"
     assert one.values["differences"].vi == (
-        "ấn bản từ “2026” thành “2026-2”; “Báo cáo trễ hạn (trường hợp)”: Nội dung, tiêu chí, số liệu từ “Báo cáo trễ hạn (trường hợp)” thành “Báo cáo chậm (trường hợp)”; "
-        "“2.1 Xếp loại”: Điểm chuẩn từ “6” thành “7”; "
-        "“Báo cáo trễ hạn”: Nội dung, tiêu chí, số liệu từ “Báo cáo trễ hạn” thành “Báo cáo chậm”"
+        "ấn bản từ “2026” thành “2026-2”; “2.1 Xếp loại”: Điểm chuẩn từ “6” thành “7”"
     )
     assert found.bloc.reports == ()
 

@@ -10,10 +10,10 @@ from attrs import evolve
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from tests.support import strategies as some
+from tests.support.cells import cells_of
 
 from covenant_rules.files.loader import take_reports
 from covenant_rules.files.reports.readers import read_reports
-from covenant_rules.files.tabular.csv_reader import from_csv
 from covenant_rules.output.data.standings import reports_csv
 from covenant_rules.output.xlsx.form import form
 from covenant_rules.sheet.bloc import Bloc, Report
@@ -116,7 +116,7 @@ def test_reports_written_as_csv_are_the_same_reports(data, bloc):
         notes = {key: note for key in list(report.values)[:2] if (note := data.draw(words))}
         reports.append(evolve(report, notes={**report.notes, **notes}))
     found = []
-    cells = from_csv(reports_csv(evolve(bloc, reports=tuple(reports))), "reports.csv", found)
+    cells = cells_of(reports_csv(evolve(bloc, reports=tuple(reports))), bloc, found)
     again = take_reports(evolve(bloc, reports=()), cells, found)
     assert [d for d in found if d.code not in JUDGED] == []
     assert again.at("final") == {report.unit: report for report in reports}

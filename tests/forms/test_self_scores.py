@@ -60,7 +60,7 @@ def test_a_self_score_is_read_as_people_write_it(folder, typed):
     assert found.bloc.reports[0].self_scores == {"1.1": 8}
 
 
-@pytest.mark.parametrize("typed", ["=10-2", "tốt", "8 điểm"])
+@pytest.mark.parametrize("typed", ["=10-2", "tốt", "khoảng 8"])
 def test_a_self_score_that_is_no_number_stops_nothing(folder, typed):
     """It is told at its cell, and the unit is scored by its evidence."""
     found = filled(folder, {"1.1": typed})

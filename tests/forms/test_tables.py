@@ -127,7 +127,7 @@ def test_a_folder_may_hold_any_kind_of_reports(folder, name):
 def test_wrong_cells_of_a_table_are_told_with_sheet_and_cell(folder):
     """Every fault of a table is told at once, at its cell."""
     rows = [
-        ["so-noi-vu", "final", "ho_so", "95,5", None],
+        ["so-noi-vu", "final", "ho_so", "9,5,5", None],
         ["so-noi-vu", "final", "bao_cao_tre", "=1+2", None],
         ["so-noi-vu", "final", "ngay_nop", datetime(2026, 12, 5, 8, 0), None],
         ["so-noi-vuu", "final", "ho_so", 90, None],
@@ -138,9 +138,10 @@ def test_wrong_cells_of_a_table_are_told_with_sheet_and_cell(folder):
     found = inspect(Files.of(folder, reports=path), person.CORE)
     told = [text for text in person.told(found, folder) if text[0] == "E"]
     assert told == [
-        "E153 Báo cáo!D2", "E917 Báo cáo!D3", "E921 Báo cáo!D4",
-        "E510 Báo cáo!A5", "E513 Báo cáo!C6", "E504 Báo cáo!F7",
+        "E151 Báo cáo!D2", "E917 Báo cáo!D3", "E921 Báo cáo!D4",
+        "E510 Báo cáo!A5", "E513 Báo cáo!C6",
     ]  # fmt: skip
+    assert "W614 Báo cáo!F7" in person.told(found, folder)
 
 
 def test_cells_that_are_mended_as_advised_are_read(folder):
@@ -155,13 +156,14 @@ def test_cells_that_are_mended_as_advised_are_read(folder):
     assert reports(folder, written(folder, "a.xlsx", person.saved(workbook(HEAD, *rows)))) == expected
 
 
-def test_a_table_without_units_is_told_at_its_head(folder):
-    """A second sheet that is no table of reports is not skipped."""
+def test_a_worksheet_without_reports_is_named(folder):
+    """A second sheet that is no table of reports is skipped with a warning."""
     book = workbook(HEAD, *ROWS)
     book.create_sheet("Khác").append(["đơn vị", "điểm"])
     path = written(folder, "a.xlsx", person.saved(book))
     found = inspect(Files.of(folder, reports=path), person.CORE)
-    assert person.told(found.errors, folder) == ["E501 Khác!A1"]
+    assert found.errors == ()
+    assert "W901 Khác!A1" in person.told(found, folder)
 
 
 def test_a_hidden_sheet_is_told_and_not_read(folder):

@@ -18,12 +18,12 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from tests.properties.effort import examples
 from tests.support import strategies as some
+from tests.support.cells import cells_of
 from tests.support.lines import core
 
 from covenant_rules.files.documents.problems import Problems
 from covenant_rules.files.documents.yaml_parser import parse_yaml
 from covenant_rules.files.loader import read_sheet, take_reports, with_frame
-from covenant_rules.files.tabular.csv_reader import from_csv
 from covenant_rules.formula.quantity import Unit, number_from_text, unmistakable_text
 from covenant_rules.sheet.caps import Limits
 from covenant_rules.sheet.covenant import Combine, Line
@@ -141,7 +141,7 @@ def test_long_wide_and_frames_give_the_same_reports(bloc):
         out = StringIO()
         csv.writer(out, lineterminator="\n").writerows(rows)
         found = []
-        cells = from_csv(out.getvalue(), "reports.csv", found)
+        cells = cells_of(out.getvalue(), bloc, found)
         taken = take_reports(evolve(bloc, reports=()), cells, found)
         assert not found
         return measured(taken)

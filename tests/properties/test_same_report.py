@@ -17,12 +17,12 @@ import pytest
 from attrs import evolve
 from hypothesis import assume, given, settings
 from hypothesis import strategies as st
+from tests.support.cells import cells_of
 from tests.support.folders import HEAD, write
 
 import covenant_rules as cr
 from covenant_rules.files.loader import load, take_reports
 from covenant_rules.files.reports.readers import read_reports
-from covenant_rules.files.tabular.frame_reader import from_arrow
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.output.data.standings import reports_csv
 from covenant_rules.output.xlsx.form import form
@@ -215,7 +215,7 @@ def test_every_file_of_a_report_is_that_report(one, other):
             assert {one["unit"]: (Fraction(one["low"]), Fraction(one["high"])) for one in scores} == totals
             if path.suffix == ".parquet":
                 frame, found = pyarrow.parquet.read_table(path), []
-                assert take_reports(bloc, from_arrow(frame), found).at("final") == reports
+                assert take_reports(bloc, cells_of(frame, bloc, found), found).at("final") == reports
                 assert pyarrow.table(cr.score(bloc, frame)).select(["unit", "low", "high"]).to_pylist() == scores
 
 
@@ -223,7 +223,7 @@ def test_every_file_of_a_report_is_that_report(one, other):
 def test_a_number_in_a_column_of_levels_is_a_name(cell):
     """Levels are often called 1, 2 and 3: a typed column means these, not their places on the list."""
     frame = pyarrow.table({"unit": ["a"], "class": [cell]})
-    bloc = take_reports(loaded(), from_arrow(frame), [])
+    bloc = cr.with_frame(loaded(), frame)
     assert bloc.at("final")["a"].values == {"class": 2}
     scores = pyarrow.table(cr.score(loaded(), frame)).to_pylist()
     assert [one["low"] for one in scores] == [43]  # by hand: 50 of the level, 7 less for files that are not known

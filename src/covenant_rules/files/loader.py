@@ -21,13 +21,15 @@ from covenant_rules.files.covenant.shapes import RegistrationsShape, SheetShape,
 from covenant_rules.files.documents.in_memory import Frame, Given, Text, Values
 from covenant_rules.files.documents.problems import (
     LARGEST,
+    LARGEST_FILE,
+    LARGEST_REGISTRATIONS,
     Document,
     Places,
     Problems,
     decoded,
     read_data,
 )
-from covenant_rules.files.documents.yaml_parser import parse_yaml
+from covenant_rules.files.documents.yaml_parser import MAX_UNIT_VALUES, MOST_VALUES, parse_yaml
 from covenant_rules.files.reports.builder import take_reports
 from covenant_rules.files.reports.readers import TABLE, read_reports, report_files
 from covenant_rules.files.tabular.frame_reader import read_frame
@@ -262,14 +264,7 @@ def inspect(
 def _inspected(
     files: Files, registry: Registry, found: list[Diagnostic], *, concludes: bool, doubts: bool
 ) -> Loaded:
-    if files.rivals:
-        names = ", ".join(path.name for path in files.rivals)
-        found.append(diagnostic("E927", Span(str(files.rivals[0].parent), 1, 1), files=names))
-    found += files.misnamed
-    if isinstance(files.covenant, Path) and files.covenant.name in (COVENANT, WORKBOOK):
-        both = [files.covenant.with_name(name) for name in (WORKBOOK, COVENANT)]
-        if all(path.exists() for path in both):
-            found.append(_twice(both[0], COVENANT))
+    _check_file_names(files, found)
     texts: dict[str, str] = {}
     files = _opened(files, found)
     document = _document(COVENANT, files.covenant, found, texts)
@@ -316,6 +311,18 @@ def _inspected(
     return Loaded(bloc, ordered, document.places, None if written is None else written.places)
 
 
+def _check_file_names(files: Files, found: list[Diagnostic]) -> None:
+    """Name files that rival each other, or are nearly called like a missing one."""
+    if files.rivals:
+        names = ", ".join(path.name for path in files.rivals)
+        found.append(diagnostic("E927", Span(str(files.rivals[0].parent), 1, 1), files=names))
+    found += files.misnamed
+    if isinstance(files.covenant, Path) and files.covenant.name in (COVENANT, WORKBOOK):
+        both = [files.covenant.with_name(name) for name in (WORKBOOK, COVENANT)]
+        if all(path.exists() for path in both):
+            found.append(_twice(both[0], COVENANT))
+
+
 def _errors(found: Iterable[Diagnostic]) -> tuple[Diagnostic, ...]:
     return tuple(one for one in found if one.severity is Severity.ERROR)
 
@@ -340,11 +347,11 @@ def _twice(workbook: Path, other: str) -> Diagnostic:
     return diagnostic("E945", Span(str(workbook), 1, 1), file=workbook.name, other=other, what=what)
 
 
-def _workbook(path: Path) -> Mapping[str, Document]:
+def _workbook(path: Path, warnings: list[Diagnostic]) -> Mapping[str, Document]:
     """Return what a workbook holds by the names of the files that would say the same."""
     from covenant_rules.files.covenant_xlsx.reader import read_bloc_workbook  # noqa: PLC0415  (needs an extra)
 
-    return read_bloc_workbook(path, str(path))
+    return read_bloc_workbook(path, str(path), warnings)
 
 
 def _opened(files: Files, found: list[Diagnostic]) -> Files:
@@ -352,7 +359,7 @@ def _opened(files: Files, found: list[Diagnostic]) -> Files:
     path, units = files.covenant, files.registrations
     if is_workbook(path):
         try:
-            parts = _workbook(path)
+            parts = _workbook(path, found)
         except CovenantError as error:
             found += error.diagnostics
             return evolve(files, covenant=None)
@@ -371,7 +378,7 @@ def _document(
     shown = str(part)
     try:
         if is_workbook(part):
-            part = _workbook(part).get(name)
+            part = _workbook(part, found).get(name)
         if part is None or isinstance(part, Document):
             texts |= {} if part is None else {name: part.text}
             return part
@@ -379,7 +386,11 @@ def _document(
             data, in_paths = part.data, part.in_paths
         else:
             data, in_paths = read_data(part, shown), False
-        document = parse_yaml(decoded(data, shown), shown, in_paths=in_paths)
+        is_units = name == REGISTRATIONS
+        text = decoded(data, shown, LARGEST_REGISTRATIONS if is_units else LARGEST_FILE)
+        document = parse_yaml(
+            text, shown, in_paths=in_paths, limit=MAX_UNIT_VALUES if is_units else MOST_VALUES
+        )
     except CovenantError as error:
         found += error.diagnostics
         return None

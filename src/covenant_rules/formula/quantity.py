@@ -262,7 +262,12 @@ class Quantity:
             raise NumberError(diagnostic("E922", value=written, unit=self.name))
         if self.decimals is None and _RATIO.fullmatch(written) and len(written) <= LONGEST_NUMBER:
             return _ratio(written)
-        return number_from_text(written.removesuffix("%"), self.decimals)
+        digits = written.removesuffix("%")
+        if (decimal := as_decimal(digits, self)) != digits and not self.range.contains(
+            Fraction(digits) * 10**GROUP
+        ):
+            digits = decimal
+        return number_from_text(digits, self.decimals)
 
     def check(self, value: Fraction) -> None:
         """Raise NumberError unless *value* is allowed: in range, on the grain of the quantity."""

@@ -36,6 +36,7 @@ from covenant_rules.text.diagnostics import (
 from covenant_rules.text.former import also_accepts, former_position, was_called
 from covenant_rules.text.language import Text, environment_language, say
 from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.stages import FINAL, stage_key
 from covenant_rules.version import engine
 
 if TYPE_CHECKING:
@@ -225,6 +226,10 @@ def choose_stage(bloc: Bloc, stage: str | None) -> str:
         ReportError: no report has the stage, or there are several and none is `final`.
     """
     stages = bloc.stages
+    if (stage or FINAL) not in stages:
+        for known in stages:
+            if stage_key(known) == stage_key(stage or FINAL):
+                return known
     if stage is None:
         if len(stages) == 1:
             return stages[0]

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from functools import lru_cache
+from zlib import crc32
 
-from covenant_rules.text.language import Text, unmarked
+from covenant_rules.text.language import Text, id_of, unmarked
 
 _INVISIBLE = frozenset({"Cc", "Cf", "Cs", "Co", "Zl", "Zp"})
 # Word stores characters of the Symbol font in the private use area.
@@ -63,6 +64,28 @@ def _syllable_key(syllable: str) -> str:
     decomposed = unicodedata.normalize("NFD", syllable)
     letters = _FINAL_Y.sub(r"\1i", _TONES.sub("", decomposed))
     return letters + "".join(_TONES.findall(decomposed))
+
+
+def distinct_ids(names: Collection[str]) -> dict[str, str]:
+    """Return `id_of` each name; names that differ only in diacritics get a checksum after it.
+
+    >>> len(set(distinct_ids(["Tân Thạnh", "Tân Thành", "TÂN THÀNH"]).values()))
+    2
+    """
+    keys: dict[str, set[str]] = {}
+    for name in names:
+        keys.setdefault(id_of(name), set()).add(name_key(name))
+    return {
+        name: id_of(name)
+        if len(keys[id_of(name)]) == 1
+        else f"{id_of(name)}-{checksum(name_key(name))}"
+        for name in names
+    }
+
+
+def checksum(text: str) -> str:
+    """Return four characters that tell *text* from similar ones."""
+    return f"{crc32(text.encode()):08x}"[:4]
 
 
 class NameIndex:

@@ -27,7 +27,7 @@ from cattrs.errors import (
 from cattrs.gen import make_dict_structure_fn, override
 
 from covenant_rules.files.documents.values import Plain, Scalar
-from covenant_rules.formula.quantity import Unit, number_from_text
+from covenant_rules.formula.quantity import ANY, Unit, as_decimal, number_from_text, parse_date
 from covenant_rules.sheet.caps import CAPS, GAIN, LOSS, Cap
 from covenant_rules.sheet.covenant import (
     ALWAYS,
@@ -369,7 +369,7 @@ def _number(value: Plain, _: object = None) -> Fraction:
     scalar = _scalar(value)
     if scalar.quoted:
         raise NumberError(diagnostic("E212", value=scalar.text))
-    return number_from_text(scalar.text)
+    return number_from_text(as_decimal(scalar.text, ANY))
 
 
 def _whole(limit: int, value: Plain, _: object) -> int:
@@ -390,8 +390,8 @@ def _date(value: Plain, _: object) -> date:
     text = _scalar(value).text
     try:
         return date.fromisoformat(text)
-    except ValueError as error:
-        raise SpecError(diagnostic("E159", value=text[:LONGEST_ID])) from error
+    except ValueError:
+        return parse_date(text)
 
 
 def _bilingual(value: Plain, _: object) -> Text:

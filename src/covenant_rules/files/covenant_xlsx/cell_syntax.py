@@ -12,10 +12,12 @@ from attrs import evolve
 from covenant_rules.files.documents.in_memory import written
 from covenant_rules.files.documents.values import Plain, Scalar
 from covenant_rules.files.documents.yaml_parser import parse_yaml
+from covenant_rules.files.tabular.values import canonical_number
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.text.diagnostics import Span, SpecError, diagnostic
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Language, Text, id_of, word, words
+from covenant_rules.text.names import name_key
 
 CLOSED = (
     "rounding.mode", "rounding.at", "ranking.method", "ranking.ties", "combine", "when_missing", "unit", "merge",
@@ -28,11 +30,18 @@ NAMES = ("merged_from", "registered")
 """Those whose cells hold names with commas between them."""
 OWN_WORDS = ("id", "title.vi", "title.en", "title", "source", "note", "because", "authority")
 SHALLOW = ("with", "from")  # below their keys stand names that people gave
-_COUNT = ("present", "written", "spoilt", "votes", "stated", "illustrative", "source")  # of a ballot
+_COUNT = (
+    "present",
+    "written",
+    "spoilt",
+    "votes",
+    "stated",
+    "illustrative",
+    "source",
+)  # of a ballot
 _LINE = re.compile(r"(.+?)\s*:\s*(.+)")
 _BAND = re.compile(r"(.+?)\s*:\s*([^:]+|[{\[].+)")  # what comes before the points may have a colon
 _LIMIT = re.compile(r"(:\s*)([<>][^,}\]]*)")
-_COMMA = re.compile(r"-?[0-9]+,[0-9]{1,2}")
 _BANDS = (
     ("từ {} đến dưới {}", "{} ..< {}"),
     ("trên {} đến dưới {}", "{} <..< {}"),
@@ -77,10 +86,10 @@ def told(value: Any, key: str, language: Language, *, awards: bool = False) -> A
 def meant(value: Any, key: str, *, awards: bool = False) -> Any:
     """Return *value* with the ids for its words, of either language."""
     known = _known(key, awards=awards)
-    ids = {text.casefold(): one for one, said in known for text in (said.vi, said.en)}
+    ids = {name_key(text): one for one, said in known for text in (said.vi, said.en)}
     bands = awards or key == "with.table"
     return renamed(
-        value, lambda text: ids.get(text.casefold()) or (band(text) if bands else text), key
+        value, lambda text: ids.get(name_key(text)) or (band(text) if bands else text), key
     )
 
 
@@ -180,7 +189,7 @@ def cell_value(text: str, at: Span, key: str = "") -> Any:
         name, value = parts.groups()
         if name in found:
             raise SpecError(diagnostic("E113", at, key=name))
-        found[name] = cell_value(value, at) if value.startswith(_YAML) else with_point(value)
+        found[name] = cell_value(value, at) if value.startswith(_YAML) else canonical_number(value)
     return found
 
 
@@ -194,11 +203,6 @@ def _in_brackets(text: str, at: Span) -> Any:
     raise SpecError([evolve(one, span=at, related=()) for one in found])
 
 
-def with_point(text: str) -> str:
-    """Return a number with a decimal comma as the files write it; before three digits it could part thousands."""
-    return text.replace(",", ".") if _COMMA.fullmatch(text) else text
-
-
 def band(text: str) -> str:
     """Return the band that *text* tells in Vietnamese as the files write it; any other text as it is.
 
@@ -207,7 +211,7 @@ def band(text: str) -> str:
     """
     for said, written_as in _BANDS:
         if found := re.fullmatch(said.replace("{}", _SAID), text, re.IGNORECASE):
-            return written_as.format(*map(with_point, found.groups()))
+            return written_as.format(*map(canonical_number, found.groups()))
     return text
 
 
@@ -243,7 +247,11 @@ def facts_from_lines(section: str, value: Any) -> Any:
     if section == "violations" and isinstance(value, dict):
         done = ((unit, what) for unit, kinds in value.items() for what in re.split("[,;] *", kinds))
         return [
-            {"unit": unit, "kind": id_of(what) or what, **({"note": what} if id_of(what) != what else {})}
+            {
+                "unit": unit,
+                "kind": id_of(what) or what,
+                **({"note": what} if id_of(what) != what else {}),
+            }
             for unit, what in done
         ]
     return value

@@ -1,14 +1,18 @@
 """`covenant.xlsx`: a whole bloc-year as a workbook, a row for each criterion, line, measure, unit, class and award.
 
-It is read into the plain values of the three YAML files, with the cell of each, and the loader does the rest. The first
-row of a worksheet holds the key of each column, so columns may be moved, and those without a key hold remarks.
+It is read into the plain values of the three YAML files, with the cell of each, and the loader does the rest. A hidden
+row holds the key of each column, so columns may be moved, and those without a key hold remarks. Where that row was
+deleted, the visible headers stand in.
 """
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from fractions import Fraction
+from functools import cache
+from itertools import islice
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeAlias
 
@@ -25,17 +29,28 @@ from covenant_rules.files.covenant_xlsx.cell_syntax import (
     facts_from_lines,
     meant,
     renamed,
-    with_point,
 )
 from covenant_rules.files.documents.in_memory import written
 from covenant_rules.files.documents.problems import read_data
-from covenant_rules.files.documents.yaml_parser import parse_yaml
+from covenant_rules.files.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
 from covenant_rules.files.tabular.grid import Box, CellNumber, Grid
+from covenant_rules.files.tabular.labels import is_signature, is_total
+from covenant_rules.files.tabular.rows import HIDDEN_CELLS, skipped_rows
+from covenant_rules.files.tabular.tables import MAX_TITLE_ROWS
+from covenant_rules.files.tabular.values import canonical_number
 from covenant_rules.files.tabular.xlsx_reader import read_workbook
-from covenant_rules.formula.quantity import unmistakable_text
+from covenant_rules.formula.quantity import parse_date, unmistakable_text
 from covenant_rules.sheet.covenant import MAX_HEADINGS, Combine, Effect
-from covenant_rules.text.diagnostics import Diagnostic, Findings, Span, SpecError, diagnostic
+from covenant_rules.text.diagnostics import (
+    Diagnostic,
+    Findings,
+    NumberError,
+    Span,
+    SpecError,
+    diagnostic,
+)
 from covenant_rules.text.language import Text, id_of, word, words
+from covenant_rules.text.names import NameIndex, distinct_ids, name_key
 
 if TYPE_CHECKING:
     from covenant_rules.files.documents.problems import Document, PathKey
@@ -55,6 +70,14 @@ POLICY = (
     "quota.order", "quota.ties", "quota.unused", RESULT, MORE, "id", "title.en",
 )  # fmt: skip
 HEAD = ("meaning", VALUE, KEY)
+WORKSHEETS = {  # by the key that only they have
+    KIND: ("criteria", CRITERIA),
+    UNIT: ("measures", MEASURES),
+    MERGED: ("units", UNITS),
+    SORT: (AWARDS, POLICY),
+    KEY: ("head", HEAD),
+}
+EXACT_POINTS = "W623"
 STRUCTURED = {
     "with.table", "with.levels", "with", "from", MORE, "names", "periods", "tasks", *LISTED, *NAMES, "ballots",
     "reports", "quota.of",
@@ -81,7 +104,6 @@ RESULTS: Mapping[str, str | None] = {
 ELECTED: Mapping[str, str] = {"quota.at_most": "seats", "quota.ties": "ties"}
 """What an election says in the columns of a quota."""
 DAYS = ("active.from", "active.to", "signed", "year.from", "year.to", "registration_due")
-_DAY = re.compile(r"([0-9]{1,2})[/.-]([0-9]{1,2})[/.-]([0-9]{4})")
 
 
 def kind_text(depth: int, key: str) -> Text:
@@ -118,7 +140,9 @@ def _heads(part: str) -> Mapping[str, Text]:
     return {**spoken, **inner, **own, "quota": heading(AWARDS, "quota.at_most")}
 
 
-def read_bloc_workbook(path: Path, shown: str) -> Mapping[str, Document]:
+def read_bloc_workbook(
+    path: Path, shown: str, warnings: list[Diagnostic]
+) -> Mapping[str, Document]:
     """Return the sheet, the units and the awards of a workbook, by the names of the files that say the same.
 
     The text of that YAML goes with each; its places are the cells. Units and awards that nobody wrote are left out.
@@ -127,7 +151,7 @@ def read_bloc_workbook(path: Path, shown: str) -> Mapping[str, Document]:
         SpecError: a cell cannot be taken, or a row stands where it belongs to nothing.
         ReportError: it is no workbook, or holds no sheet.
     """
-    reader = _Reader()
+    reader = _Reader(warnings)
     grids = [grid for grid in read_workbook(read_data(path, shown), shown) if grid.values]
     known = [mark for grid in grids for mark in reader.read(grid)]
     if KIND not in known:
@@ -135,6 +159,39 @@ def read_bloc_workbook(path: Path, shown: str) -> Mapping[str, Document]:
     if reader.found:
         raise SpecError(reader.found)
     return reader.documents(shown)
+
+
+def _find_header(grid: Grid) -> tuple[str, int, Mapping[int, str]] | None:
+    """Return the key that tells what a worksheet holds, the row of its header, and the key of each column."""
+    for row in islice(grid.values, MAX_TITLE_ROWS):
+        keys = {column: grid.text(row, column) for column in grid.filled_columns(row)}
+        is_first = row == next(iter(grid.values))
+        for mark, (_, known) in WORKSHEETS.items():
+            if mark in keys.values() and (
+                is_first or len({*known} & {*keys.values()}) >= len(HEAD)
+            ):
+                return mark, row, keys
+            if titled := _keys_by_title(grid, row, mark):
+                return mark, row, titled
+    return None
+
+
+def _keys_by_title(grid: Grid, row: int, mark: str) -> dict[int, str]:
+    """Return the key of each column, if *row* holds the visible headers of such a worksheet."""
+    index = _header_index(mark)
+    keys = {
+        column: key
+        for column in grid.filled_columns(row)
+        if (key := index.find(grid.text(row, column)))
+    }
+    is_header = mark in keys.values() and 2 * len(keys) > len(WORKSHEETS[mark][1])
+    return keys if is_header else {}
+
+
+@cache
+def _header_index(mark: str) -> NameIndex:
+    sheet, keys = WORKSHEETS[mark]
+    return NameIndex({key: heading(sheet, key) for key in keys})
 
 
 _Row: TypeAlias = list[tuple[str, Box]]
@@ -153,6 +210,7 @@ class _Node:
 class _Reader:
     """Puts what cells say where `covenant.yaml` would hold it."""
 
+    warnings: list[Diagnostic]
     values: dict[str, Any] = field(factory=dict)
     cells: dict[PathKey, Span] = field(factory=dict)
     lines: list[dict[str, Any]] = field(factory=list)
@@ -170,7 +228,14 @@ class _Reader:
             parts["awards.yaml"] = ((AWARDS,), {"covenant": name, **policy})
         found = {}
         for part, (around, values) in parts.items():
-            document, start = parse_yaml(written(values), shown), len(around)
+            document, start = (
+                parse_yaml(
+                    written(values, shown=shown, limit=MAX_UNIT_VALUES),
+                    shown,
+                    limit=MAX_UNIT_VALUES,
+                ),
+                len(around),
+            )
             cells = {path[start:]: at for path, at in self.cells.items() if path[:start] == around}
             places = evolve(document.places, cells=cells, heads=_heads(part))
             found[part] = evolve(document, places=places)
@@ -179,17 +244,26 @@ class _Reader:
     def _referred(self) -> dict[str, Any]:
         """Return all values with ids where people wrote names; a name that two things have stands for neither."""
         ids = {name: next(iter(known)) for name, known in self.named.items() if len(known) == 1}
+        index = NameIndex(dict.fromkeys(self.named, ()))
+
+        def id_for(text: str) -> str:
+            # What is written like an id is a key or an id, unless it is exactly a title.
+            title = text if IDENTIFIER.fullmatch(text) else index.find(text)
+            return ids.get(title or text, text)
+
         for line in self.lines:
-            line["from"] = renamed(line["from"], lambda text: ids.get(text, text))
-        for unit in self.values.get("units", ()):
+            line["from"] = renamed(line["from"], id_for)
+        units = self.values.get("units", ())
+        former_ids = distinct_ids([name for unit in units for name in unit.get(MERGED, ())])
+        for unit in units:
             named = {
-                one if IDENTIFIER.fullmatch(one) else id_of(one): one
+                one if IDENTIFIER.fullmatch(one) else former_ids[one]: one
                 for one in unit.get(MERGED, ())
             }
             former = {one: name for one, name in named.items() if one != name}
             unit.update({MERGED: [*named]} if named else {})
             unit.update({"former_names": former} if former else {})
-        policy = renamed(self.values.get(AWARDS, {}), lambda text: ids.get(text, text))
+        policy = renamed(self.values.get(AWARDS, {}), id_for)
         for rule in (one for section in RESULTS for one in policy.get(section, ())):
             of = rule.get("quota", {}).get("of")
             if isinstance(of, dict):
@@ -198,21 +272,50 @@ class _Reader:
 
     def read(self, grid: Grid) -> Iterator[str]:
         """Read a worksheet; yield the key that tells what it holds, nothing for one that is no part of the sheet."""
-        top = next(iter(grid.values))
-        keys = {n: grid.text(top, n) for n in grid.filled_columns(top)}
         readers = {
             KIND: self._criteria, UNIT: self._measures, MERGED: self._units, SORT: self._policy, KEY: self._head,
         }  # fmt: skip
-        for mark, take in readers.items():
-            if mark in keys.values():
-                yield mark
-                take(self._rows(grid, keys, mark))
-                return
+        header = _find_header(grid)
+        if header is None:
+            return
+        mark, top, keys = header
+        if hidden := [row for row in grid.hidden_rows if row > top]:
+            self.warnings.append(
+                diagnostic(HIDDEN_CELLS, grid.span(hidden[0], 1), count=len(hidden))
+            )
+        yield mark
+        readers[mark](self._rows(grid, self._body(grid, top, keys, mark), keys, mark))
 
-    def _rows(self, grid: Grid, keys: Mapping[int, str], mark: str) -> Iterator[_Row]:
-        """Yield what the rows under the first hold, without the one that names the columns for people."""
+    def _body(self, grid: Grid, top: int, keys: Mapping[int, str], mark: str) -> list[int]:
+        """Return the rows under *top* without titles, totals and signatures, which are named."""
+        rows = [row for row in grid.values if row > top and grid.filled_columns(row)]
+        head = next((row for row in rows[:MAX_TITLE_ROWS] if _keys_by_title(grid, row, mark)), top)
+        # A row that says what it is, or has an id, belongs to the table whatever its title.
+        telling = [column for column, key in keys.items() if key in (mark, "id")]
+        body = []
+        skipped = []
+        is_signed = False
+        for row in rows:
+            columns = grid.filled_columns(row)
+            first = grid.text(row, columns[0])
+            is_entry = len(columns) > 1 and any(column in columns for column in telling)
+            is_entry &= not (columns[0] in telling and (is_total(first) or is_signature(first)))
+            is_signed = not is_entry and (is_signed or is_signature(first))
+            is_title = row < head or (len(columns) == 1 and (row, columns[0]) in grid.anchors)
+            if not is_entry and (is_title or is_signed or is_total(first)):
+                skipped.append(grid.at(row, columns[0]))
+            elif row != head:
+                body.append(row)
+        if skipped:
+            self.warnings.append(skipped_rows(skipped))
+        return body
+
+    def _rows(
+        self, grid: Grid, rows: Sequence[int], keys: Mapping[int, str], mark: str
+    ) -> Iterator[_Row]:
+        """Yield what *rows* hold, without one that names the columns for people."""
         heading = word(f"worksheets.{mark}")
-        for row in [*grid.values][1:]:
+        for row in rows:
             asked = (
                 keys if mark == KEY else grid.filled_columns(row)
             )  # of a general rule also the cell that is empty
@@ -228,21 +331,21 @@ class _Reader:
         """Read contents, criteria and lines, each under the last row that stands one step higher."""
         above = [_Node((), self.values, "contents")]
         said_as = ((kind, kind_text(*kind)) for kind in KINDS)
-        kinds = {text.casefold(): kind for kind, told in said_as for text in (told.vi, told.en)}
+        kinds = {name_key(text): kind for kind, told in said_as for text in (told.vi, told.en)}
         open_criteria: list[_Node] = []
         for row in rows:
             marks = [box for key, box in row if key == KIND]
             at = (marks[0] if marks else row[0][1]).span
             said = marks[0].text.replace("- ", "– ", 1) if marks else ""
             level = 0
-            if kinds.get(said.lstrip("–- ").casefold()) == (1, "criterion"):
+            if kinds.get(name_key(said.lstrip("–- "))) == (1, "criterion"):
                 level = said.count("–") + said.count("-")
                 said = said.lstrip("–- ")
-            if said.casefold() not in kinds:
+            if name_key(said) not in kinds:
                 known = Text.joined(", ", (kind_text(*kind) for kind in KINDS))
                 self.found.append(diagnostic("E216", at, word=said, words=known))
                 continue
-            depth, kind = kinds[said.casefold()]
+            depth, kind = kinds[name_key(said)]
             del above[depth + 1 :]
             inner = above[depth].inner if depth < len(above) else None
             if inner is None or level > min(len(open_criteria), MAX_HEADINGS + 1):
@@ -283,24 +386,32 @@ class _Reader:
 
     def _units(self, rows: Iterator[_Row]) -> None:
         units = self.values.setdefault("units", [])
-        for row in rows:
-            self._entry(units, ("units",), dict(row), "unit")
+        entries = [dict(row) for row in rows]
+        titled = [cells for cells in entries if "id" not in cells and "title.vi" in cells]
+        ids = distinct_ids([cells["title.vi"].text for cells in titled])
+        for cells in titled:
+            cells["id"] = Box(ids[cells["title.vi"].text], cells["title.vi"].span)
+        for cells in entries:
+            self._entry(units, ("units",), cells, "unit")
 
     def _policy(self, rows: Iterator[_Row]) -> None:
         """Read classes, awards, ballots and what else awards rest on, with the facts that stand beside them."""
         said_as = {section: word(f"worksheets.sort_{section}") for section in RESULTS}
         sections = {
-            text.casefold(): one for one, said in said_as.items() for text in (said.vi, said.en)
+            name_key(text): one for one, said in said_as.items() for text in (said.vi, said.en)
         }
         policy = self.values.setdefault(AWARDS, {})
         for row in rows:
             cells = dict(row)
             at = cells.pop(SORT, row[0][1])
-            section = sections.get(at.text.casefold())
+            section = sections.get(name_key(at.text))
             if section is None:
                 known = Text.joined(", ", said_as.values())
                 self.found.append(diagnostic("E216", at.span, word=at.text, words=known))
                 continue
+            points = cells.get("points")
+            if section == "classes" and points and re.fullmatch("[0-9]+([.,][0-9]+)?", points.text):
+                self.warnings.append(diagnostic(EXACT_POINTS, points.span, points=points.text))
             fact = RESULTS[section]
             result = cells.pop(RESULT, None) if fact else None
             if section == "elections":
@@ -388,12 +499,15 @@ def _value(box: Box, key: str, *, awards: bool) -> Any:
         text = unmistakable_text(Fraction(value.shown))
     elif isinstance(value, bool):
         text = str(value).lower()
+    elif isinstance(value, CellNumber) and value.percent:
+        text = f"{value.shown}%"
     elif key in RULES:
         text = text.split()[-1]
-    elif key in DAYS and (day := _DAY.fullmatch(text)):
-        text = f"{day[3]}-{day[2]:0>2}-{day[1]:0>2}"
+    elif key in DAYS:
+        with suppress(NumberError):  # the loader names the cell
+            text = parse_date(text).isoformat()
     if key not in OWN_WORDS:
-        text = with_point(text.rstrip("% ") if key == "quota.percent" else text)
+        text = canonical_number(text.rstrip("% ") if key == "quota.percent" else text)
     structured = key in STRUCTURED or key.startswith("facts.")
     found = meant(cell_value(text, box.span, key) if structured else text, key, awards=awards)
     if key in CLOSED and found not in choices(key):

@@ -17,7 +17,7 @@ from typing import Protocol, TypeAlias
 import yaml
 from attrs import frozen
 
-from covenant_rules.files.documents.yaml_parser import DEEPEST, MOST_VALUES
+from covenant_rules.files.documents.yaml_parser import DEEPEST, MAX_UNIT_VALUES, MOST_VALUES
 from covenant_rules.formula.quantity import exact, shortest_decimal, unmistakable_text
 from covenant_rules.text.diagnostics import Span, SpecError, diagnostic
 from covenant_rules.text.language import normalise
@@ -64,7 +64,8 @@ class Given:
         given = self.content
         try:
             if isinstance(given, Mapping):
-                return written(given, shown=self.name).encode()
+                limit = MAX_UNIT_VALUES if "units" in given else MOST_VALUES
+                return written(given, shown=self.name, limit=limit).encode()
             found = given.read() if hasattr(given, "read") else given
             if isinstance(found, bytes | str):
                 return found.encode() if isinstance(found, str) else found
@@ -79,7 +80,13 @@ class Given:
         return isinstance(self.content, Mapping)
 
 
-def written(values: Values | Sequence[object], *, flow: bool = False, shown: str = "") -> str:
+def written(
+    values: Values | Sequence[object],
+    *,
+    flow: bool = False,
+    shown: str = "",
+    limit: int = MOST_VALUES,
+) -> str:
     """Return plain values as the YAML that says the same; with *flow* in brackets, on one line.
 
     A float stands for the decimal of its first fifteen digits, as in a workbook.
@@ -93,7 +100,7 @@ def written(values: Values | Sequence[object], *, flow: bool = False, shown: str
     stream = (
         yaml.StreamStartEvent(),
         yaml.DocumentStartEvent(explicit=False),
-        *_bounded(_events(values, 0, flow=flow), shown),
+        *_bounded(_events(values, 0, flow=flow), shown, limit),
         yaml.DocumentEndEvent(explicit=False),
         yaml.StreamEndEvent(),
     )
@@ -102,12 +109,12 @@ def written(values: Values | Sequence[object], *, flow: bool = False, shown: str
     return found
 
 
-def _bounded(events: Iterator[yaml.Event], shown: str) -> Iterator[yaml.Event]:
+def _bounded(events: Iterator[yaml.Event], shown: str, limit: int) -> Iterator[yaml.Event]:
     count = 0
     for event in events:
         count += isinstance(event, yaml.NodeEvent)
-        if count > MOST_VALUES:
-            raise SpecError(diagnostic("E108", Span(shown, 1, 1), limit=MOST_VALUES))
+        if count > limit:
+            raise SpecError(diagnostic("E108", Span(shown, 1, 1), limit=limit))
         yield event
 
 

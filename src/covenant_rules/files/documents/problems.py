@@ -237,6 +237,7 @@ class Problems:
 
 LARGEST = 150_000_000  # bytes that some reader takes
 LARGEST_FILE = 2_000_000  # of a sheet
+LARGEST_REGISTRATIONS = 40_000_000  # 3,321 units with 100 targets take 15 MB
 
 
 def read_text(path: Path, shown: str) -> str:

@@ -21,6 +21,7 @@ from covenant_rules.text.language import normalise
 
 DEEPEST = 24
 MOST_VALUES = 200_000
+MAX_UNIT_VALUES = 3_000_000  # of registrations: 3,321 units with 100 targets have 1.4 million
 
 
 def read_yaml(path: Path, shown: str) -> Document:
@@ -32,11 +33,13 @@ def read_yaml(path: Path, shown: str) -> Document:
     return parse_yaml(read_text(path, shown), shown)
 
 
-def parse_yaml(text: str, shown: str, *, in_paths: bool = False) -> Document:
+def parse_yaml(
+    text: str, shown: str, *, in_paths: bool = False, limit: int = MOST_VALUES
+) -> Document:
     """Return YAML *text* as plain values with places, or with *in_paths* the paths to them; see `read_yaml`."""
     places = Places(shown, tuple(text.split("\n")), in_paths)
     loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
-    reader = _Composer(yaml.parse(text, Loader=loader), places)
+    reader = _Composer(yaml.parse(text, Loader=loader), places, limit)
     try:
         documents = reader.documents()
     except yaml.MarkedYAMLError as error:
@@ -76,6 +79,7 @@ class _Composer:
 
     events: Iterator[yaml.Event]
     places: Places
+    limit: int
     problems: list[Diagnostic] = field(factory=Findings)
     count: int = 0
 
@@ -110,8 +114,8 @@ class _Composer:
     def _node(self, event: yaml.Event) -> Mark:
         """Return the place of a key or value, which may have no anchor and no tag."""
         self.count, mark = self.count + 1, self._mark(event)
-        if self.count > MOST_VALUES:
-            raise self._stop("E108", mark, MOST_VALUES)
+        if self.count > self.limit:
+            raise self._stop("E108", mark, self.limit)
         if getattr(event, "anchor", None) is not None:
             self._refuse("E111", mark)
         if getattr(event, "tag", None) is not None:

@@ -31,7 +31,12 @@ from covenant_rules.files.tabular.cells import (
 from covenant_rules.files.tabular.grid import CellNumber, cell_text
 from covenant_rules.files.tabular.task_lists import Task, figures, repeated_tasks, total_rows
 from covenant_rules.files.tabular.units_of_measure import InUnit
-from covenant_rules.files.tabular.values import may_be_thousands, parse_value, shown_decimal_mark
+from covenant_rules.files.tabular.values import (
+    is_read_as_displayed,
+    may_be_thousands,
+    parse_value,
+    shown_decimal_mark,
+)
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import GROUP, unmistakable_text
 from covenant_rules.scoring.evidence import evidence_of
@@ -56,21 +61,22 @@ VALUE_TOO_LONG = "E152"
 COMPUTED_MEASURE = "E514"
 UNKNOWN_TASK_LIST = "E524"
 REPORTED_IN_TWO_FILES = "E930"
+READ_AS_DISPLAYED = "W163"
 READ_AS_DECIMAL = "W164"
 REASON_WITHOUT_ANSWER = "W501"
 TASK_COUNTED_AGAIN = "W511"
 SKIPPED = "W614"
 
 ILLUSTRATIVE = ("minh họa", "illustrative")
-_PARSED_ONCE = (str, CellNumber, int)  # no value of one equals a value of another, as True equals 1
+# No value of one of these types equals a value of another, as True equals 1.
+_PARSED_ONCE = (str, CellNumber, int)
 
 
 def take_reports(bloc: Bloc, cells: Iterable[Cell], problems: list[Diagnostic]) -> Bloc:
     """Return *bloc* with the reports that *cells* make up, and with their units if it has none."""
     vocabulary = Vocabulary.of(bloc)
     builder = _Builder(vocabulary, problems)
-    for cell in cells:
-        builder.take(cell)
+    builder.take_all(cells)
     builder.finish()
     drafts = {(draft.unit, draft.stage): draft for draft in builder.drafts}
     taken = tuple(draft.report() for draft in drafts.values())
@@ -139,21 +145,36 @@ class _Builder:
         self.in_two_files: dict[tuple[str, str, str], list[tuple[Cell, Cell]]] = defaultdict(list)
         self.unknown_measures: set[Span] = set()
 
-    def take(self, cell: Cell) -> None:
-        """Take one cell into the draft of its unit and stage, or add why it cannot be taken."""
-        draft = self.drafts.of(cell)
-        if draft is None:
-            return
+    def take_all(self, cells: Iterable[Cell]) -> None:
+        """Take each cell into the draft of its unit and stage, or add why it cannot be taken."""
+        parsers = self.vocabulary.plain_parsers
+        owner = None
+        draft = None
+        for cell in cells:
+            unit, stage, key, value, note, origin, _, _, bloc = cell
+            if draft is None or owner != (unit, stage, bloc):
+                owner = (unit, stage, bloc)
+                draft = self.drafts.of(cell)
+                if draft is None:
+                    continue
+            if origin.lists_tasks:
+                self.tasks[draft, key].append(cell)
+                continue
+            if note:
+                draft.notes[key] = note
+            is_plain = type(value) is str and key in parsers and key not in draft.cells
+            if is_plain and (number := parsers[key](str(value))) is not None:
+                draft.cells[key] = cell
+                draft.values[key] = number
+            else:
+                self._take(cell, draft)
+
+    def _take(self, cell: Cell, draft: Draft) -> None:
         key = cell.measure
         value = cell.value
-        if cell.origin.lists_tasks:
-            self.tasks[draft, key].append(cell)
-            return
-        if cell.note:
-            draft.notes[key] = cell.note
         number = self.parsed.get((key, value)) if type(value) in _PARSED_ONCE else None
         if number is None and not cell_text(value):
-            self._take_blank(cell)
+            self._take_blank(cell, draft)
         elif (earlier := draft.cells.setdefault(key, cell)) is not cell:
             self._refuse_repeat(earlier, cell, draft)
         elif number is not None:
@@ -164,7 +185,20 @@ class _Builder:
             self.waiting.append((cell, draft))
         else:
             number = self._parse(cell, draft, None)
-            if number is not None and type(value) in _PARSED_ONCE:
+            if number is None:
+                return
+            figure = value.value if isinstance(value, InUnit) else value
+            if (
+                isinstance(figure, CellNumber)
+                and is_read_as_displayed(figure, self.measures[key].quantity)
+                and number == Fraction(figure.displayed)
+            ):
+                self.problems.append(
+                    diagnostic(
+                        READ_AS_DISPLAYED, cell.at, value=figure.shown, shown=figure.displayed
+                    )
+                )
+            elif type(value) in _PARSED_ONCE:
                 self.parsed[key, value] = number
 
     def finish(self) -> None:
@@ -188,7 +222,7 @@ class _Builder:
             )
         self.drafts.settle_names()
 
-    def _take_blank(self, cell: Cell) -> None:
+    def _take_blank(self, cell: Cell, draft: Draft) -> None:
         """Take a mark that has a reason and no answer as a yes; a waiver needs its authority."""
         mark = cell.measure.partition(":")[0]
         if cell.note and cell.origin.measure_column and mark in (WAIVER, NOT_APPLICABLE, INVALID):
@@ -198,7 +232,7 @@ class _Builder:
                 diagnostic(REASON_WITHOUT_ANSWER, cell.at, measure=cell.measure[:80], answer=answer)
             )
             if holds:
-                self.take(cell._replace(value=True))
+                self._take(cell._replace(value=True), draft)
 
     def _refuse_repeat(self, earlier: Cell, cell: Cell, draft: Draft) -> None:
         first = earlier.origin.grid.file

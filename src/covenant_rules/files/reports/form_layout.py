@@ -17,7 +17,15 @@ from covenant_rules.files.tabular.task_lists import SUMS
 from covenant_rules.formula.quantity import BARE, STATED_POINTS, Quantity, Unit
 from covenant_rules.formula.tree import Symbol, symbols
 from covenant_rules.sheet.bloc import Bloc, Registration, Report, fill, unknown_unit
-from covenant_rules.sheet.covenant import Content, Covenant, Criterion, Effect, Heading, Line
+from covenant_rules.sheet.covenant import (
+    ALWAYS,
+    Content,
+    Covenant,
+    Criterion,
+    Effect,
+    Heading,
+    Line,
+)
 from covenant_rules.sheet.switches import Role, at_period, in_period, role_of
 from covenant_rules.sheet.worth import limits_text, line_text
 from covenant_rules.text.arguments import expect
@@ -209,9 +217,28 @@ def task_sums(covenant: Covenant) -> set[str]:
     }
 
 
+def period_marks(covenant: Covenant) -> Iterator[str]:
+    """Yield the keys for a period away, an absent juror, and marks that hold for one period only."""
+    for period in covenant.period_ids:
+        for juror in covenant.jurors:
+            yield f"{Kind.NOT_APPLICABLE}:{at_period(juror, period)}"
+    for part in covenant.periods:
+        if part.valid != ALWAYS:
+            yield f"{Kind.NOT_APPLICABLE}:{part.mark}"
+        for name, node in covenant.nodes.items():
+            yield f"{Kind.POINTS}:{name}{part.mark}"
+            if node.not_applicable is not None:
+                yield f"{Kind.NOT_APPLICABLE}:{name}{part.mark}"
+        for line in covenant.lines:
+            if line.effect in (Effect.PENALTY, Effect.VETO):
+                yield f"{Kind.WAIVER}:{line.id}{part.mark}"
+
+
 def kind_of(key: str) -> Kind:
     """Return what a key of a report asks for."""
     mark, separator, _ = key.partition(":")
+    if separator and mark == AGREED:
+        return Kind.POINTS
     return Kind(mark) if separator and mark in ASKED else Kind.MEASURE
 
 
@@ -372,8 +399,13 @@ class _Unit:
     def _other(self, key: str) -> Row:
         kind = kind_of(key)
         name = key if kind is Kind.MEASURE else key.partition(":")[2]
+        period = next((part for part in self.sheet.periods if name.endswith(part.mark)), None)
+        if period and kind in (Kind.NOT_APPLICABLE, Kind.WAIVER, Kind.POINTS):
+            row = self._other(key.removesuffix(period.mark))
+            title = ", ".join(filter(None, (row.title, period.title.in_(self.language))))
+            return evolve(row, key=key, texts=(row.number, title, *row.texts[2:]))
         node = self.sheet.nodes.get(name)
-        lines = {line.id: line for line in self.sheet.lines}
+        lines = {line.id: line for line in self.sheet.lines} if kind is Kind.WAIVER else {}
         if kind in (Kind.POINTS, Kind.NOT_APPLICABLE) and node is not None:
             unit = STATED_POINTS if kind is Kind.POINTS else None
             return self._row(key, kind, *self._node(node, kind).texts, quantity=unit)
@@ -381,7 +413,7 @@ class _Unit:
             title, rule = lines[name].title.in_(self.language), lines[name].rule.title
             return self._row(key, kind, name, f"{title} ({rule.in_(self.language)})")
         measure = self.sheet.measures.get(name.partition("@")[0])
-        quantity = None if measure is None or kind is Kind.INVALID else measure.quantity
+        quantity = None if measure is None or kind in CHOICES else measure.quantity
         return self._row(key, kind, "", self._title(name), quantity=quantity)
 
 

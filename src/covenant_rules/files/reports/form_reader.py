@@ -33,7 +33,7 @@ from covenant_rules.files.tabular.headers import is_figure
 from covenant_rules.files.tabular.labels import is_total
 from covenant_rules.files.tabular.layout import Figures
 from covenant_rules.files.tabular.marks import is_clear_answer
-from covenant_rules.files.tabular.rows import SKIPPED, form_task_cells
+from covenant_rules.files.tabular.rows import form_task_cells, skipped_rows
 from covenant_rules.files.tabular.units_of_measure import title_scale
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import (
@@ -223,11 +223,7 @@ class _Reader:
             box, now = self.reworded[0]
             self._problem(REWORDED, box, count=len(self.reworded), text=box.text, now=now)
         if self.skipped:
-            rows = (
-                word("files.skipped_row").filled(box.span.line, box.text[:40])
-                for box in self.skipped
-            )
-            self._problem(SKIPPED, self.skipped[0], parts=Text.joined("; ", rows))
+            self.problems.append(skipped_rows(self.skipped))
         return differences
 
     def _take_tasks(self, grid: Grid, owner: str) -> None:

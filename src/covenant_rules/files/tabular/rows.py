@@ -9,7 +9,7 @@ from attrs import evolve
 from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, STAGE, TASK, UNIT, VALUE, Cell
 from covenant_rules.files.tabular.csv_rows import sound_rows
 from covenant_rules.files.tabular.figures import figure_cells
-from covenant_rules.files.tabular.grid import Grid, Position, cell_text
+from covenant_rules.files.tabular.grid import Box, Grid, Position, cell_text
 from covenant_rules.files.tabular.labels import LIST, PERIOD, TASK_NUMBERS, column_role
 from covenant_rules.files.tabular.layout import Figures
 from covenant_rules.files.tabular.tables import Table, find_tables
@@ -75,6 +75,14 @@ def form_task_cells(
         if TASK in table.layout.roles
     ]
     return list(_cells(tables, vocabulary, problems)) if tables else None
+
+
+def skipped_rows(first_cells: Sequence[Box]) -> Diagnostic:
+    """Return the warning that names rows which were not read."""
+    rows = (
+        word("files.skipped_row").filled(box.span.line, _quoted(box.text)) for box in first_cells
+    )
+    return diagnostic(SKIPPED, first_cells[0].span, parts=Text.joined("; ", rows))
 
 
 def _no_table(grids: Sequence[Grid], shown: str, vocabulary: Vocabulary) -> Diagnostic:

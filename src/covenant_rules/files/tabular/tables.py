@@ -21,6 +21,7 @@ from covenant_rules.files.tabular.labels import (
 )
 from covenant_rules.files.tabular.layout import Figures, Layout, layout_of
 from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.text.memo import once_per_value
 
 MAX_TITLE_ROWS = 40
 _HEADING = re.compile(r"([IVX]+|[A-Z])[.)] |(?i:cụm|khối|nhóm) ")
@@ -103,10 +104,19 @@ def find_tables(grid: Grid, vocabulary: Vocabulary, *, loosely: bool = False) ->
 def _first_layout(
     grid: Grid, rows: Sequence[int], vocabulary: Vocabulary, *, loosely: bool
 ) -> Layout | None:
+    if UNIT in grid.keys and (layout := _layout_of_keys(vocabulary, tuple(grid.keys))):
+        return layout
     for index in range(min(len(rows), 1 if 0 in grid.values else MAX_TITLE_ROWS)):
         if layout := _layout_at(grid, rows, index, vocabulary, loosely=loosely):
             return layout
     return None
+
+
+@once_per_value
+def _layout_of_keys(vocabulary: Vocabulary, keys: tuple[str, ...]) -> Layout | None:
+    """Return the layout of mappings whose keys alone decide it; a server sends the same ones all day."""
+    layout = _layout_at(Grid("", {0: keys}), [0], 0, vocabulary)
+    return None if layout is None or layout.skipped else layout
 
 
 def _layout_at(

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from datetime import date, datetime, time
 from decimal import Decimal
 from fractions import Fraction
+from functools import lru_cache
 from numbers import Integral
 
 from covenant_rules.files.tabular.grid import BadCell, CellNumber
@@ -28,11 +29,11 @@ from covenant_rules.text.semantics import undone
 
 TWO_READINGS = "E160"
 OTHER_UNIT_OF_MEASURE = "E162"
-UNROUNDED_CELL = "E163"
 DATE_FOR_NUMBER = "E920"
 TIME_OF_DAY = "E921"
 PERCENT_FOR_NUMBER = "E922"
 
+_REMEMBERED_NUMBERS = 2048  # of one quantity
 _PLAIN = re.compile(r"([0-9]{1,18})(?:\.([0-9]{1,2}))?")
 _NUMBER_AND_UNIT = re.compile(r"'?([+-]?[0-9](?:[0-9., ]*[0-9])?) ?([^0-9.,/][^0-9]*)?")
 _SPELLINGS = {  # by decimal mark
@@ -67,18 +68,31 @@ def parse_value(
         return _parse_typed(value, quantity, _factor(value, unit, quantity, title))
     if quantity.unit in IN_WORDS:
         return quantity.parse(clean_text(value))
-    if not unit and (plain := _PLAIN.fullmatch(value)):
-        whole, decimals = plain.groups("")
-        number = Fraction(int(whole + decimals), 10 ** len(decimals))
-    else:
-        digits, own_unit = _split(value)
-        readings = _readings(digits)
-        if not readings:
-            return quantity.parse(clean_text(value))  # a ratio, or the reason why it is no number
-        factor = _factor(digits, own_unit or unit, quantity, title)
-        number = _choose(digits, readings, factor, quantity, decimal_mark) * factor
-    quantity.check(number)
-    return number
+    digits, own_unit = _split(value)
+    readings = _readings(digits)
+    if not readings:
+        return quantity.parse(clean_text(value))  # a ratio, or the reason why it is no number
+    factor = _factor(digits, own_unit or unit, quantity, title)
+    return quantity.accept(_choose(digits, readings, factor, quantity, decimal_mark) * factor)
+
+
+def plain_number_parser(quantity: Quantity) -> Callable[[str], Fraction | None]:
+    """Return a quick `parse_value` for most cells, such as `12` or `95.5`; it gives None for all others."""
+
+    @lru_cache(maxsize=_REMEMBERED_NUMBERS)
+    def parse(text: str) -> Fraction | None:
+        plain = None if quantity.unit in IN_WORDS else _PLAIN.fullmatch(text)
+        if plain is None:
+            return None
+        whole, decimals = plain.groups()
+        number = (
+            Fraction(int(whole + decimals), 10 ** len(decimals))
+            if decimals
+            else Fraction(int(whole))
+        )
+        return number if _fits(number, quantity) else None
+
+    return parse
 
 
 def parse_points(value: object, maximum: Fraction, decimal_mark: str | None = None) -> Fraction:
@@ -92,6 +106,18 @@ def parse_points(value: object, maximum: Fraction, decimal_mark: str | None = No
         reach = max(2 * maximum, Fraction("999.999"))
         quantity = quantity.within(-reach, reach)
     return parse_value(value, quantity, decimal_mark=decimal_mark)
+
+
+def canonical_number(text: str) -> str:
+    """Return a number that has one reading as YAML files write it, and any other text as it is.
+
+    >>> canonical_number("2.000.000,5"), canonical_number("2,500"), canonical_number("1.10")
+    ('2000000.5', '2,500', '1.10')
+    """
+    digits = text.removesuffix("%").rstrip()
+    is_plain = re.fullmatch(r"[+-]?[0-9]+(\.[0-9]+)?", digits) or len(text) > LONGEST_NUMBER
+    numbers = set() if is_plain else set(_readings(digits).values())
+    return unmistakable_text(numbers.pop()) + text[len(digits) :] if len(numbers) == 1 else text
 
 
 def may_be_thousands(value: object) -> bool:
@@ -218,14 +244,18 @@ def _parse_cell_number(value: CellNumber, quantity: Quantity, factor: Fraction) 
         raise NumberError(diagnostic(PERCENT_FOR_NUMBER, value=value, unit=quantity.name))
     if quantity.unit in IN_WORDS:
         return quantity.parse(str(value) if str(value) in quantity.names else value.shown)
-    number = Fraction(value.shown) * factor
-    decimals = quantity.decimals
-    if decimals is not None and 10**decimals % number.denominator:
-        places = decimals + 2 if value.percent else decimals
-        raise NumberError(
-            diagnostic(
-                UNROUNDED_CELL, value=quantity.text(number), decimals=decimals, places=places
-            )
-        )
-    quantity.check(number)
-    return number
+    digits = (
+        value.displayed if factor == 1 and is_read_as_displayed(value, quantity) else value.shown
+    )
+    return quantity.accept(Fraction(digits) * factor)
+
+
+def is_read_as_displayed(value: CellNumber, quantity: Quantity) -> bool:
+    """Say whether a cell holds more decimals than the measure has, and shows just as many.
+
+    A count is never rounded: 2.5 is rather what Excel made of `2.500`.
+    """
+    if value.places is None or value.places != quantity.decimals:
+        return False
+    may_round = value.places > 0 or quantity.unit is Unit.PERCENT
+    return may_round and len(value.shown.partition(".")[2]) > value.places

@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
-from functools import cached_property
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from fractions import Fraction
+from functools import cache, cached_property
 
 from attrs import field, frozen
 
 from covenant_rules.files.tabular.cells import MARKS
 from covenant_rules.files.tabular.units_of_measure import split_unit
+from covenant_rules.files.tabular.values import plain_number_parser
 from covenant_rules.formula.quantity import Measure, Unit
 from covenant_rules.sheet.bloc import FACTS, Bloc, Registration
 from covenant_rules.sheet.covenant import Covenant
@@ -34,6 +36,7 @@ class Vocabulary:
 
     covenant: Covenant = field(repr=False)
     registrations: Sequence[Registration] = field(repr=False)
+    _memo: dict[object, object] = field(factory=dict, init=False, repr=False)
 
     @classmethod
     def of(cls, bloc: Bloc) -> Vocabulary:
@@ -65,6 +68,12 @@ class Vocabulary:
             for period in self.covenant.period_ids
             for name, measure in self.covenant.measures.items()
         }
+
+    @cached_property
+    def plain_parsers(self) -> Mapping[str, Callable[[str], Fraction | None]]:
+        """A quick parser for each of `measures`; those of one quantity share it."""
+        parser_of = cache(plain_number_parser)
+        return {key: parser_of(measure.quantity) for key, measure in self.measures.items()}
 
     @cached_property
     def percentages(self) -> Sequence[str]:

@@ -24,16 +24,19 @@ from covenant_rules.files.reports.form_layout import (
     known_reporter,
     name_of,
     pages,
+    period_marks,
     reporters,
+    task_sums,
 )
 from covenant_rules.files.reports.form_reader import KEY, MARK, OF, PASSPORT, Passport, parted
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE, SELF_SCORE
 from covenant_rules.formula.quantity import STATED_POINTS, Quantity, Unit, unmistakable_text
 from covenant_rules.output.atomic_write import write_whole
 from covenant_rules.output.wording.standings import stage_name
+from covenant_rules.output.xlsx.form_tasks import write_task_sheet
 from covenant_rules.output.xlsx.writer import Book, as_number, fit, page, text
 from covenant_rules.scoring.standing import choose_stage
-from covenant_rules.sheet.bloc import Bloc
+from covenant_rules.sheet.bloc import Bloc, fill
 from covenant_rules.text.diagnostics import column_letters
 from covenant_rules.text.language import Language, exact_text, say
 
@@ -116,14 +119,34 @@ class _Writer:
     def data(self) -> bytes:
         """Return the workbook."""
         self.book.names.add(PASSPORT)
-        more = {unit: tuple(said) for unit, said in self.known.items()}
+        registrations = reporters(self.bloc)
+        more = {}
+        for unit in self.units:
+            marks = period_marks(fill(self.bloc.covenant, registrations[unit]))
+            more[unit] = tuple(dict.fromkeys([*marks, *self.known.get(unit, ())]))
         for one in pages(self.bloc, self.units, self.language, more):
-            self.page(one)
+            self.page(evolve(one, rows=tuple(self.without_task_sums(one.rows))))
+        if self.bloc.covenant.tasks:
+            write_task_sheet(self.book, self.bloc, self.units, self.language)
         hidden = self.book.workbook.add_worksheet(PASSPORT)
         hidden.very_hidden()
         self.passport(hidden)
         self.book.workbook.worksheets()[0].activate()
         return self.book.data()
+
+    def without_task_sums(self, rows: Sequence[Row]) -> Iterator[Row]:
+        """Yield *rows* with a pointer to the list of tasks in place of sums that are not filled in."""
+        sums = task_sums(self.bloc.covenant)
+        pointer = ("", say("files.task_see_sheet", self.language), *[""] * (len(COLUMNS) - 2))
+        has_pointer = False
+        for row in rows:
+            is_sum = row.kind in (Kind.MEASURE, Kind.REMARK) and row.key.rpartition(":")[2] in sums
+            if not is_sum or row.key in self.known.get(row.unit, ()):
+                has_pointer &= is_sum
+                yield row
+            elif not has_pointer:
+                has_pointer = True
+                yield Row(row.unit, f"{SAYS}tasks:{row.key}", Kind.REMARK, pointer)
 
     def say(self, key: str, *values: object) -> str:
         return text(say(f"papers.{key}", self.language, *values))
@@ -258,11 +281,11 @@ class _Writer:
             return {"validate": "list", "source": source, **self.told(self.say("filling_choose"))}
         said = self.told(_limits(quantity, self.language))
         if quantity.unit is not Unit.DATE:
-            return {
-                "validate": "custom",
-                "value": f"=AND({','.join(_met(quantity, cell))})",
-                **said,
-            }
+            condition = f"AND({','.join(_met(quantity, cell))})"
+            if quantity.unit is Unit.PERCENT:  # Excel holds a typed 95% as 0.95
+                as_fraction = _met(evolve(quantity, step=None), f"ROUND({cell}*100,9)")
+                condition = f"OR({condition},AND({','.join(as_fraction)}))"
+            return {"validate": "custom", "value": f"={condition}", **said}
         if quantity.low is None or quantity.high is None:
             return None
         first, last = (date.fromordinal(int(end)) for end in (quantity.low, quantity.high))
