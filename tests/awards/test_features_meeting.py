@@ -215,6 +215,14 @@ def test_a_pending_class_is_open_with_its_reason():
     assert (verdict.state, verdict.reasons[0].state, verdict.reasons[0].says.en) == ("open", "open", "Waits")
 
 
+LISTED = flag(quota="at_most: 1, order: listed, ties: none, unused: lost")
+
+
+def test_without_a_list_the_listed_order_waits_for_the_ranks():
+    assert states(concluded({"a": 40, "b": None}, LISTED), "flag") == {"a": "open", "b": "open"}
+    assert given(concluded({"a": 40, "b": 50}, LISTED), "flag") == ["b"]
+
+
 SHARE_CUT = flag('{unit: {points: ">= 50"}}', to="people", facts=PEOPLE) + 'shares: [{id: s, title: S, of: [flag], non_leaders: ">= 50 %", missed: cut}]'
 
 

@@ -8,8 +8,8 @@ from math import ceil, floor, lcm
 
 import polars as pl
 from attrs import evolve, frozen
-from tests.support import trees, units
-from tests.support.lines import Writer
+from tests.support import trees
+from tests.support.years import plain_bloc
 
 from covenant_rules.columns import plan as columns
 from covenant_rules.columns.known import Known
@@ -46,7 +46,7 @@ def draw(seed, rows):
     dice = random.Random(seed)
     tape = Tape(lambda _: dice.randbytes(96))
     kind = KINDS[seed % len(KINDS)]
-    bloc = units.bloc(Writer(tape), 1, 1 + (seed % 8 == 0), complete=True)
+    bloc = plain_bloc(tape, 1, 1 + (seed % 8 == 0), complete=True)
     covenant = fill(bloc.covenant, bloc.registrations[0])
     stated = frozenset(key for key in covenant.nodes if dice.random() < 0.05)
     if kind == "algebra" or (kind == "missing" and seed % 2):

@@ -10,7 +10,7 @@ from hypothesis import given, settings
 from tests.properties import writing
 from tests.properties.effort import examples
 from tests.support import strategies as some
-from tests.support.lines import core
+from tests.support.years import core
 
 from covenant_rules.files.covenant_xlsx.cell_syntax import plain
 from covenant_rules.files.documents.yaml_parser import parse_yaml

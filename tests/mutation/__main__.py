@@ -1,4 +1,4 @@
-"""Change the source in small ways and see whether a test notices: `python -m tests.mutation standing rounding`.
+"""Change the source in small ways and see whether a test notices: `python -m tests.mutation scoring awards.quotas`.
 
 One process collects the tests. Every change is tried in a fork of it, where the changed code stands in for the
 original's, and the tests that reach the changed lines run, the likeliest first, until one fails. What was judged is
@@ -18,40 +18,46 @@ import pytest
 from tests.mutation.changes import SOURCE, name_of
 from tests.mutation.judge import KEPT, LOOPED, LOST, NOTICED, SURVIVED, UNREACHED, Judge
 
-MODULES = ( # of issue and docs/mutation.md, in the order in which they are tried
-    "standing", "rounding", "interval", "scoring", "whole", "parts", "registration", "ledger", "record", "formula", "awards",
-)
-TESTS = ("tests/unit", "tests/awards", "tests/properties", "tests/rule_forms", "tests/golden")
-LEFT_OUT = ( # in other processes, or slow and about other modules
-    "test_columns_plan", "test_plugin_surface", "test_advice", "test_real_lints", "test_registry", "awards/test_awards_docs",
-    "properties/test_no_traceback", "properties/test_lints", "properties/test_loading", "properties/test_gains",
-    "unit/test_whole.py", "unit/test_impact", "unit/test_review", "unit/test_gains",
-)  # fmt: skip
+# Each part of the library, with the tests that are about it.
+TESTS = {
+    "scoring": ("tests/scoring",),
+    "awards": ("tests/awards",),
+    "formula": ("tests/formula",),
+    "sheet": ("tests/scoring", "tests/awards"),
+    "records": ("tests/records",),
+}
 REASONS = Path(__file__).with_name("equivalent")  # a folder, a file for each part of the library
 
 
 def main() -> int:
     """Run the command."""
     parser = argparse.ArgumentParser(prog="python -m tests.mutation", description=__doc__)
-    parser.add_argument("modules", nargs="*", default=MODULES, help="such as standing, formula, awards.seats")
+    parser.add_argument("modules", nargs="*", default=list(TESTS), help="such as scoring or awards.quotas")
     parser.add_argument("--budget", type=float, default=5, help="seconds of tests for one change (default: 5)")
     parser.add_argument("--only", default="", help="only changes whose name holds this, such as standing:rank")
     parser.add_argument("--again", action="store_true", help="try what was noticed already, too")
     parser.add_argument("--workers", type=int, default=2, help="changes tried at once (default: 2)")
-    parser.add_argument("--tests", nargs="*", default=TESTS, help="folders and files of tests")
+    parser.add_argument("--tests", nargs="*", help="folders and files of tests (default: those about the modules)")
+    parser.add_argument("--markers", default="not external", help="which of these tests, as for pytest -m")
+    parser.add_argument("--one-in", type=int, default=1, help="try a random sample, one change in so many")
+    parser.add_argument("--seed", type=int, default=0, help="of the sample (default: 0)")
     parser.add_argument("--show", action="store_true", help="run nothing; print what was not noticed and has no reason")
     parser.add_argument("--table", action="store_true", help="run nothing; print the figures")
     options = parser.parse_args()
     paths = [path for name in options.modules for path in _paths(name)]
+    for path in paths:
+        if not path.exists():
+            parser.error(f"there is no module {name_of(path)}")
+    parts = dict.fromkeys(name.partition(".")[0] for name in options.modules)
+    tests = options.tests or [folder for part in parts for folder in TESTS.get(part, [f"tests/{part}"])]
     if options.show:
         return _show(paths, options.only)
     if not options.table:
         KEPT.mkdir(exist_ok=True)
         off = [word for plugin in ("randomly", "cacheprovider", "xdist", "cov", "benchmark") for word in ("-p", f"no:{plugin}")]
-        without = [f"--ignore-glob=*{name}*" for name in LEFT_OUT]
-        arguments = ["-q", "-s", *off, "-o", "tmp_path_retention_policy=none", *without, *options.tests]
+        arguments = ["-q", "-s", *off, "-o", "tmp_path_retention_policy=none", "-m", options.markers, *dict.fromkeys(tests)]
         code = pytest.main(arguments, plugins=[Judge(paths, options)])
-        if code not in (pytest.ExitCode.OK, pytest.ExitCode.NO_TESTS_COLLECTED):
+        if code != pytest.ExitCode.OK:
             return int(code)
     return _table(options.modules)
 

@@ -7,6 +7,7 @@ running cannot carry it (functions under a decorator, such as properties) is cha
 import gc
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
+from random import Random
 from types import CodeType, FunctionType
 from typing import NamedTuple
 
@@ -71,17 +72,19 @@ class _Visitor(MutationVisitor):
 
 
 def name_of(path: Path) -> str:
-    """Return the name of a module, as in `awards.seats`."""
+    """Return the name of a module, as in `awards.quotas`."""
     return path.relative_to(SOURCE).with_suffix("").as_posix().replace("/", ".")
 
 
-def changes_of(path: Path) -> Iterator[Change]:
-    """Return the changes of the module at *path*, in the order of its functions."""
+def changes_of(path: Path, one_in: int = 1, seed: int = 0) -> Iterator[Change]:
+    """Return the changes of the module at *path*, or a random one in so many of them, in the order of its functions."""
     source = path.read_text(encoding="utf-8")
     name = name_of(path)
     wrapper = MetadataWrapper(cst.parse_module(source))
     visitor = _Visitor(mutation_operators, IgnoredCode(set(), set(), set()))
     wrapper.visit(visitor)
+    dice = Random(f"{seed}/{name}")
+    mutations = [mutation for mutation in visitor.mutations if dice.randrange(one_in) == 0]
     places = wrapper.resolve(PositionProvider)
     outer = wrapper.resolve(OuterFunctionProvider)
     flags = LAZY if "from __future__ import annotations" in source else 0
@@ -92,7 +95,7 @@ def changes_of(path: Path) -> Iterator[Change]:
         place = places[function]
         first = min([place.start.line, *(places[d].start.line for d in function.decorators)])
         before = wrapper.module.code_for_node(function)
-        for mutation in visitor.mutations:
+        for mutation in mutations:
             if outer.get(mutation.original_node) is not function:
                 continue
             if any(_within(d, mutation.original_node) for d in function.decorators):

@@ -17,7 +17,7 @@ from pathlib import Path
 import pytest
 from tests.mutation.changes import SOURCE, changes_of, live_functions, name_of
 
-KEPT = Path(__file__).parents[2] / ".mutation"
+KEPT = Path(os.environ.get("COVENANT_RULES_MUTATION", Path(__file__).parents[2] / ".mutation"))
 NOTICED, SURVIVED, UNREACHED = "noticed", "survived", "unreached"
 LOOPED = "looped"  # a test took twenty times its time of the processor
 LOST = "lost"  # the process was killed: nothing is known
@@ -40,12 +40,14 @@ class Judge:
 
     @pytest.hookimpl(tryfirst=True)
     def pytest_runtestloop(self, session):
+        if session.testsfailed:  # a test file that cannot be imported would let its changes survive
+            raise session.Interrupted("the tests could not all be collected")
         items = {item.nodeid: item for item in session.items}
         for item in items.values():
             _fewer_examples(item)
-        reach = self.reach(items)
         for path in self.paths:  # some are imported only when they are needed
             importlib.import_module(f"covenant_rules.{name_of(path)}")
+        reach = self.reach(items)
         live = live_functions(self.paths)
         gc.collect()
         gc.freeze()
@@ -112,7 +114,7 @@ class Judge:
         if kept.exists():
             known = {(r["where"], r["after"]): r for r in json.loads(kept.read_text(encoding="utf-8"))}
         records, jobs = [], []
-        for change in changes_of(path):
+        for change in changes_of(path, self.options.one_in, self.options.seed):
             record = known.get((change.where, change.after), {})
             record.update(name=change.name, where=change.where, line=change.first, after=change.after, diff=_diff(change))
             records.append(record)
@@ -122,8 +124,7 @@ class Judge:
         began = time.monotonic()
         thunks = []
         for change, _ in jobs:
-            assert change.key in live, change.name
-            tests = _tests_for(change, reach)
+            tests = _tests_for(change, reach) if change.key in live else []  # such as an overload
             thunks.append((lambda change=change, tests=tests: self.trial(change, tests, items, reach, live), 1200))
         for at, answer in self.forked(thunks):
             change, record = jobs[at]

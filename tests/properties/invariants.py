@@ -13,9 +13,9 @@ from tempfile import TemporaryDirectory
 
 import polars as pl
 from attrs import evolve
+from tests.support.years import load_without_lints
 
 import covenant_rules as cr
-from covenant_rules.files.documents.in_memory import Given
 from covenant_rules.files.loader import Files, inspect
 from covenant_rules.scoring.scorecard import reach
 from covenant_rules.testing.years.covenant import nodes_of
@@ -57,13 +57,6 @@ class Run:
     @property
     def outcome(self):
         return self.scores | self.decisions
-
-
-def load_without_lints(year):
-    """Load a year without the advice on its covenant, which is slow and has tests of its own."""
-    parts = {name: getattr(year, name) for name in ("covenant", "registrations", "reports", "awards")}
-    files = Files(**{name: Given(name, part) for name, part in parts.items() if part})
-    return inspect(files, year.registry, doubts=False).sound()
 
 
 def assert_same(expected, actual, what):

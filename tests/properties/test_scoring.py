@@ -10,7 +10,7 @@ from hypothesis import HealthCheck, assume, given, settings
 from hypothesis import strategies as st
 from tests.properties.effort import examples
 from tests.support import strategies as some
-from tests.support.lines import core
+from tests.support.years import core
 
 from covenant_rules.formula import tree
 from covenant_rules.formula.ranges import range_of

@@ -10,8 +10,8 @@ from collections.abc import Mapping
 from fractions import Fraction
 
 from hypothesis import strategies as st
-from tests.support import sheets, trees, units
-from tests.support.lines import Writer
+from tests.support import trees
+from tests.support.years import plain_bloc, plain_covenant
 
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.reading import Shape
@@ -81,7 +81,7 @@ def evidence(
 
 def covenants(*, largest: int = 2) -> st.SearchStrategy[Covenant]:
     """Return sheets with up to *largest* contents of up to *largest* criteria each."""
-    return drawn(lambda tape: sheets.sheet(Writer(tape), largest))
+    return drawn(lambda tape: plain_covenant(tape, largest))
 
 
 def blocs(*, count: int = 2, largest: int = 2, complete: bool = False) -> st.SearchStrategy[Bloc]:
@@ -89,4 +89,4 @@ def blocs(*, count: int = 2, largest: int = 2, complete: bool = False) -> st.Sea
 
     With *complete*, nothing is missing or rejected: every slot is filled, every target registered.
     """
-    return drawn(lambda tape: units.bloc(Writer(tape), count, largest, complete=complete))
+    return drawn(lambda tape: plain_bloc(tape, count, largest, complete=complete))

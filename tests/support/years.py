@@ -1,10 +1,25 @@
 """Bloc-years of the shared strategy by seed, with a small sector so that profiles are drawn too."""
 
 from functools import cache
+from typing import get_args
 
+from attrs import evolve
+
+from covenant_rules.files.documents.in_memory import Given
+from covenant_rules.files.loader import Files, inspect
 from covenant_rules.plugin import Quantity, Sector
 from covenant_rules.rules.registry import Registry
+from covenant_rules.sheet.bloc import Bloc, Report
+from covenant_rules.testing.years.drawing import Feature
 from covenant_rules.testing.years.strategy import draw_year, seeded_tape
+
+# What the reference scorer and the dumper in tests/properties do not know.
+BEYOND_PLAIN = set(get_args(Feature)) - {"forfeits"}
+
+
+@cache
+def core():
+    return Registry.of()
 
 
 @cache
@@ -19,3 +34,25 @@ def registry():
 def year_of(seed, **options):
     """Return the bloc-year of *seed*; *options* are those of `draw_year`."""
     return draw_year(seeded_tape(seed), registry(), **options)
+
+
+def load_without_lints(year):
+    """Load a year without the advice on its covenant, which is slow and has tests of its own."""
+    parts = {name: getattr(year, name) for name in ("covenant", "registrations", "reports", "awards")}
+    files = Files(**{name: Given(name, part) for name, part in parts.items() if part})
+    return inspect(files, year.registry, doubts=False).sound()
+
+
+def plain_bloc(tape, units, largest, *, complete):
+    """Return a loaded year of the plain features, with one report for each unit in their order."""
+    year = draw_year(tape, core(), units=units, largest=largest, complete=complete, without=BEYOND_PLAIN)
+    bloc = load_without_lints(year)
+    reported = bloc.at("final")
+    reports = [reported.get(signed.unit, Report(signed.unit, "final")) for signed in bloc.registrations]
+    return Bloc(bloc.covenant, bloc.registrations, reports)
+
+
+def plain_covenant(tape, largest):
+    year = draw_year(tape, core(), units=1, largest=largest, without=BEYOND_PLAIN)
+    bloc = load_without_lints(evolve(year, registrations=None, rows=[]))
+    return evolve(bloc.covenant, digest="")

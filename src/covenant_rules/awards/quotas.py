@@ -23,6 +23,7 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.rounding import round_exact
 from covenant_rules.sheet.policy import LOST, Amount, AwardRule, ClassRule, Order, Quota
 from covenant_rules.text.language import Text
+from covenant_rules.text.semantics import undone
 
 if TYPE_CHECKING:
     from covenant_rules.awards.facts import Facts
@@ -70,7 +71,7 @@ class Quotas:
         # A part without any candidate has places too, and leaves them all.
         owners = taking_part if division.within else self.facts.results
         among: dict[Part, list[Candidate]] = {division.part_of[who]: [] for who in owners}
-        listed = self._listed(rule)
+        listed = self._listed(rule) if quota.order is Order.LISTED else {}
         for who in possible:
             candidate = Candidate(who, who in meets.sure, self._key(quota, who, listed))
             among[division.part_of[who]].append(candidate)
@@ -239,19 +240,28 @@ class Quotas:
             self.counted[key] = members, members
         return _of_part(self.counted[key], part)
 
-    def _listed(self, rule: ClassRule | AwardRule) -> Mapping[str, int]:
-        """Return the places of all who are proposed or registered for an award, as they are listed."""
+    def _listed(self, rule: ClassRule | AwardRule) -> Mapping[str, int | None]:
+        """Return the places of all who are proposed or registered for an award, as they are listed.
+
+        Without a list the standings are the list, so a unit has no place while its bloc has open ranks.
+        """
         year = self.facts.policy.year
         lists = ((one or {}).get(rule.id) for one in (year.proposed, year.registered))
-        named = next(filter(None, lists), self.facts.units)
-        return {who: place for place, who in enumerate(dict.fromkeys(named))}
+        named = next(filter(None, lists), None)
+        places = {who: place for place, who in enumerate(dict.fromkeys(named or self.facts.units))}
+        if named or undone("listed-order-waits"):
+            return places
+        results = self.facts.standings.results
+        open_blocs = {result.card.bloc for result in results if result.rank is None and result.position.best}
+        return places | {result.unit: None for result in results if result.card.bloc in open_blocs}
 
-    def _key(self, quota: Quota, who: str, listed: Mapping[str, int]) -> Interval:
+    def _key(self, quota: Quota, who: str, listed: Mapping[str, int | None]) -> Interval:
         """Return what decides the order of *who*; the greater the earlier."""
         policy, result = self.facts.policy, self.facts.results[self.facts.units[who]]
         match quota.order:
             case Order.LISTED:
-                return Interval.point(Fraction(-listed[who])) if who in listed else LAST
+                place = listed.get(who, len(listed))
+                return Interval(None, None) if place is None else Interval.point(Fraction(-place))
             case Order.VOTES:
                 count = policy.year.ballots.get(quota.ballot or "")
                 if count is None:

@@ -43,7 +43,8 @@ def draw_evidence(drawing: Drawing, rule: Rule, wanted: Quantity) -> Evidence:
             return _name_it(drawing, _draw_ratio(drawing))
         wanted = evolve(wanted, unit=tape.of(NUMERIC_UNITS))
     is_open = wanted.unit in NUMERIC_UNITS and wanted.high is None and not wanted.low
-    if not is_open or not tape.chance(2):
+    # A rule of a plugin may divide by its evidence, which has no limit if that can be any fraction.
+    if not is_open or not rule.id.startswith("core.") or not tape.chance(2):
         return draw_measure(drawing, wanted)
     draw = tape.of((_draw_sum, _draw_jury, _draw_aggregate, _draw_fact))
     return _name_it(drawing, draw(drawing, wanted))
