@@ -38,7 +38,7 @@ def editions(draw):
         return part
 
     def criterion(part):
-        return node(evolve(part, items=tuple(map(item, part.items))))
+        return node(evolve(part, made_of=(), items=tuple(map(item, part.items))))
 
     contents = tuple(
         node(evolve(c, criteria=tuple(map(criterion, c.criteria)))) for c in old.covenant.contents
