@@ -19,7 +19,7 @@ from hypothesis import strategies as st
 from tests.properties.effort import examples
 from tests.support import strategies as some
 from tests.support.cells import cells_of
-from tests.support.lines import core
+from tests.support.years import core
 
 from covenant_rules.files.documents.problems import Problems
 from covenant_rules.files.documents.yaml_parser import parse_yaml

@@ -252,7 +252,9 @@ class Quotas:
         if named or undone("listed-order-waits"):
             return places
         results = self.facts.standings.results
-        open_blocs = {result.card.bloc for result in results if result.rank is None and result.position.best}
+        open_blocs = {
+            result.card.bloc for result in results if result.rank is None and result.position.best
+        }
         return places | {result.unit: None for result in results if result.card.bloc in open_blocs}
 
     def _key(self, quota: Quota, who: str, listed: Mapping[str, int | None]) -> Interval:
