@@ -20,7 +20,7 @@ from covenant_rules.version import engine
 def main() -> int:
     """Run the command line and return its exit code."""
     atexit.register(gc.freeze)  # nothing is gained by collecting every class before the exit
-    gc.set_threshold(100_000)  # a command is short: looking for garbage takes a tenth of it
+    gc.set_threshold(1_000_000)  # a command is short: looking for garbage takes a tenth of it
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, TextIOWrapper):  # others were put there by a program that knows why
             # The same bytes in every locale: not every code page has Vietnamese.

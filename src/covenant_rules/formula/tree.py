@@ -328,10 +328,12 @@ def apply(op: Op, *args: Node, data: Hashable = None) -> Node:
 def add(*terms: Node) -> Node:
     """Return the sum; constants are gathered and zeros left out."""
     parts: list[Node] = [term for term in terms if not isinstance(term, Constant)]
-    total = sum((term.value for term in terms if isinstance(term, Constant)), NO)
+    total = sum((term.value for term in terms if isinstance(term, Constant) and term.value), NO)
     if total:
         parts.append(Constant(total))
-    return parts[0] if len(parts) == 1 else apply(Op.ADD, *parts)
+    if len(parts) > 1:
+        return Apply(Op.ADD, tuple(parts))
+    return parts[0] if parts else ZERO
 
 
 def subtract(a: Node, b: Node) -> Node:

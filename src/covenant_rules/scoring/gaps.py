@@ -67,9 +67,10 @@ def slots_that_may_veto(evidence: UnitEvidence) -> list[str]:
 
 def missing_evidence(compiled: Compiled, evidence: UnitEvidence) -> tuple[str, ...]:
     """Return the names of the evidence that is not known although a line that counts needs it."""
+    idle = evidence.idle
     unknown = []
     for symbol in compiled.symbols:
-        if symbol.name not in evidence.figures:
+        if symbol.name not in evidence.figures and not symbol.name.endswith(idle):
             role, key = role_of(symbol.name)
             if (evidence.of_symbol(role, key) or symbol.quantity.range).exact is None:
                 unknown.append(f"slot:{key[0]}" if role is Role.SLOT else symbol.name)

@@ -138,6 +138,9 @@ class Participation:
     def derived(self) -> Mapping[str | None, tuple[Criterion, ...]]:
         """For each period that counts, the criteria whose points come from evidence."""
         given = self.exempt | self.stated
+        periods = self.counting
+        if undone("nothing-to-assess"):
+            periods = periods or self.covenant.period_ids
         return {
             period: tuple(
                 criterion
@@ -146,7 +149,7 @@ class Participation:
                 for criterion in content.criteria
                 if not is_marked(given, criterion.id, period)
             )
-            for period in self.counting
+            for period in periods
         }
 
     @cached_property

@@ -10,9 +10,9 @@ from attrs import evolve, field, frozen
 
 from covenant_rules.formula.direction import tight_range
 from covenant_rules.formula.interval import Interval, hull
-from covenant_rules.formula.tree import Node
+from covenant_rules.formula.tree import Calculation, Node
 from covenant_rules.scoring.compiled import Compiled, compile_covenant
-from covenant_rules.scoring.evaluation import Evaluation, Formulas
+from covenant_rules.scoring.evaluation import Evaluation, Formulas, values_of
 from covenant_rules.scoring.evidence import BlocEvidence, UnitEvidence, evidence_of, known_values
 from covenant_rules.scoring.gaps import missing_evidence, slots_that_may_veto, why_unclassified
 from covenant_rules.scoring.periods import terms_of
@@ -201,13 +201,20 @@ def _with_usual_slots(covenant: Covenant) -> Compiled:
 
 def _reach(total: Node, several: Sequence[Mapping[str, Interval]]) -> Interval:
     """Return between which ends *total* lies for any of *several* units."""
+    calculation = Calculation.of([total])
+
+    def range_for(known: Mapping[str, Interval]) -> Interval:
+        return values_of((total,), calculation, known)[total]
+
     first, *others = several
+    if not others:
+        return range_for(first)
     widest = {name: hull(known[name] for known in several) for name in first}
-    found, most = tight_range(total, first), tight_range(total, widest) if others else None
+    found, most = range_for(first), range_for(widest)
     for known in others:
         if found == most:  # as wide as if one unit had the best of all
             break
-        found = hull([found, tight_range(total, known)])
+        found = hull([found, range_for(known)])
     return found
 
 
