@@ -16,6 +16,7 @@ from attrs import frozen
 
 from fuzz.blocs import HEAD, ILLUSTRATION, SHEET, SPECS, UNITS, report
 from fuzz.mutate import hostile_arguments, hostile_bytes, hostile_text, hostile_zip
+from fuzz.scoring_tables import scoring_tables, shuffled_cells
 
 Folder = Mapping[str, bytes]
 COVENANT, REGISTRATIONS, REPORTS, AWARDS = (
@@ -212,6 +213,12 @@ def command_lines() -> Sequence[Folder]:
     return ({**scenarios()[0], **records()[0], "arguments": b""},)
 
 
+def _scoring_table(name: str, change: Callable[[Sequence[bytes], Random], bytes]) -> Kind:
+    """Return the kind in which one table is imported, and read as a unit's report."""
+    commands = (("import", name, "--out", "made"), ("score", "bloc", "--reports", name, "--stage", "self", "--format", "json"))
+    return Kind(name, commands, lambda: scoring_tables(name), change)
+
+
 # every kind of file that holds what people wrote
 _WRITTEN = tuple(("score", "bloc", "--out", f"out.{kind}") for kind in ("html", "xlsx", "docx", "csv"))
 _FORM = ("form", "bloc", "--out", "form.xlsx")
@@ -224,6 +231,8 @@ KINDS: Mapping[str, Kind] = {
     "reports.parquet": Kind("reports.parquet", ((*SCORE, "--reports", "reports.parquet"),), tables, hostile_bytes),
     "batch.parquet": Kind("reports.parquet", (("batch", "bloc", "--in", "reports.parquet", "--out", "s.parquet"),), tables, hostile_bytes),
     "batch.csv": Kind("long.csv", (("batch", "bloc", "--in", "long.csv", "--out", "s.csv"),), long_csv),
+    "scoring table.csv": _scoring_table("table.csv", shuffled_cells),
+    "scoring table.docx": _scoring_table("table.docx", hostile_zip),
     "written sheets": Kind(f"bloc/{COVENANT}", (*_WRITTEN, _FORM), small),
     "written reports": Kind(f"bloc/{REPORTS}", (*_WRITTEN, ("review", "bloc")), small),
     "editions": Kind(f"new/{COVENANT}", (("diff", "bloc", "new", "--format", "json"), ("diff", "new", "bloc")), editions),

@@ -72,7 +72,7 @@ ELSEWHERE = {
         "speaks of a workbook, which is no text: made in the tests of forms",
     ),
     **dict.fromkeys(("E260", "E261"), "made in the tests of nested criteria"),
-    **dict.fromkeys(("E950", "E951", *(f"W{n}" for n in range(950, 955))), "speaks of a table to import: made in the tests of drafts"),
+    **dict.fromkeys(("E950", "E951", "W960", *(f"W{n}" for n in range(950, 955))), "speaks of a table to import: made in the tests of drafts"),
     **dict.fromkeys(
         (*(f"E{n}" for n in range(955, 961)), *(f"W{n}" for n in range(955, 960))),
         "speaks of a filled scoring table: made in the tests of those",

@@ -181,6 +181,12 @@ def test_a_section_gives_no_more_than_it_prints():
     assert [row.title for row in result.rows if row.questions] == ["Xã hội"]
 
 
+def test_weights_are_named_as_not_applied():
+    result = draft(as_csv(table("TT|Nội dung|Điểm|Hệ số / 1|Y tế|10|2 / 2|Thu thuế|10|3")))
+
+    assert [problem.code for problem in result.diagnostics] == ["W960"]
+
+
 def test_a_list_of_figures_is_no_scoring_table():
     with pytest.raises(cr.CovenantError, match="E941"):
         draft(as_csv(table("TT|Thôn|Số hộ / 1|Thôn Đông|40 / 2|Thôn Tây|60" + TOTAL)))

@@ -20,6 +20,7 @@ from covenant_rules.files.tabular.cells import DEFAULT_STAGE
 from covenant_rules.files.tabular.formats import SUFFIXES, read_grids
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.scoring_tables.columns import Choice
+from covenant_rules.files.tabular.scoring_tables.header import Hint
 from covenant_rules.files.tabular.scoring_tables.table import (
     NO_CHOICE,
     ScoringTable,
@@ -47,6 +48,7 @@ OPEN_ROW = "W951"
 UNUSED_ROWS = "W952"
 TABLES_SKIPPED = "W953"
 HIDDEN_ROWS = "W954"
+COLUMN_NOT_APPLIED = "W960"
 
 KINDS = (".docx", ".xlsx", ".xls", ".ods", ".csv")
 # What no table says, so that the bloc has to decide it.
@@ -253,6 +255,12 @@ def _warnings(
         if hidden := [row for row in table.grid.hidden_rows if row in table.body]:
             location = table.grid.span(hidden[0], 1)
             yield diagnostic(HIDDEN_ROWS, location, rows=", ".join(map(str, hidden)))
+    table = candidate.tables[0]
+    filled = {column for cells in table.body.values() for column in cells}
+    for column in sorted(filled - {table.columns.points, table.columns.detail, table.columns.method}):
+        if table.hint(column) in (Hint.WEIGHT, Hint.STANDARD):
+            header = " ".join(table.headers[column])
+            yield diagnostic(COLUMN_NOT_APPLIED, table.grid.span(1, column), column=header)
     if skipped:
         positions = ", ".join(str(table.position) for table in skipped)
         yield diagnostic(TABLES_SKIPPED, skipped[0].grid.span(1, 1), tables=positions)

@@ -1,0 +1,76 @@
+"""A filled scoring table for `import` and `score`, and changes that keep it a table."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Mapping, Sequence
+from functools import cache
+from random import Random
+
+from fuzz.mutate import hostile_text
+
+TABLE = """\
+TT;Nội dung;Điểm chuẩn;Điểm thưởng;Điểm trừ;Cách chấm;Tự chấm;Thẩm định
+I;Kinh tế (30 điểm);30;;;;24;22
+1;Thu thuế;20;;;;18;16
+1.1;Kế hoạch;12;2;;Cứ vượt 1% cộng 0,5 điểm;10;9
+1.2;Báo cáo;8;;;Mỗi lần chậm trừ 1 điểm, tối đa 4 điểm;8;7
+2;Giải ngân;10;;;;;6
+a);Từ 90% trở lên;10;;;;;
+b);Dưới 90%;6;;;;6;
+;Cộng mục I;30;;;;24;22
+II;XÃ HỘI;20;;;;;
+-;Dự họp;15;;;;;15
++;Mỗi lần vắng;;;-1;;2;
+-;Y tế;5;;;Có: 5 điểm, không: 0 điểm;5;5
+;Ghi chú: tổng điểm trừ không quá 5 điểm;;;;;;
+III;Điểm trừ;4;;;;;
+1;Mất tài sản;4;;;;1;
+;Tổng cộng;50;;;;41;42
+"""
+ODD_CELLS = ("", "0", "1.000", "1/0", "9" * 30, "0,0000001", "5-10", "1/lần", "(không xếp loại)", "Xã A", "trừ 0 điểm", "1" * 9_000)
+
+
+def _rows(text: str) -> list[list[str]]:
+    return [line.split(";") for line in text.splitlines()]
+
+
+@cache
+def scoring_tables(name: str) -> Sequence[Mapping[str, bytes]]:
+    """Return the table as the file *name*, beside the covenant that it prints."""
+    from docx import Document
+
+    from covenant_rules.drafting.draft import draft
+
+    data = TABLE.encode()
+    if name.endswith(".docx"):
+        document = Document()
+        rows = _rows(TABLE)
+        table = document.add_table(len(rows), len(rows[0]))
+        for row, texts in zip(table.rows, rows, strict=True):
+            for cell, text in zip(row.cells, texts, strict=True):
+                cell.text = text
+        stream = io.BytesIO()
+        document.save(stream)
+        data = stream.getvalue()
+    return ({name: data, "bloc/covenant.yaml": draft(data).covenant.encode()},)
+
+
+def shuffled_cells(seeds: Sequence[bytes], draw: Random) -> bytes:
+    """Return the table with some cells replaced, and some rows repeated or left out."""
+    if draw.randrange(6) == 0:
+        return hostile_text(seeds, draw)
+    rows = _rows(TABLE)
+    for _ in range(draw.randint(1, 12)):
+        row = draw.choice(rows)
+        column = draw.randrange(len(row))
+        match draw.randrange(6):
+            case 0:
+                rows.insert(draw.randrange(len(rows)), [*row])
+            case 1:
+                rows.remove(row)
+            case 2:
+                row[column] = draw.choice((*ODD_CELLS, *draw.choice(rows)))
+            case _:
+                row[column] = draw.choice(rows)[column]
+    return "\n".join(map(";".join, rows)).encode()
