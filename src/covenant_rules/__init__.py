@@ -26,6 +26,7 @@ __all__ = [
     "CovenantError",
     "Diagnostic",
     "Draws",
+    "Entries",
     "Format",
     "Interval",
     "Ledger",
@@ -49,9 +50,12 @@ __all__ = [
     "batch",
     "check",
     "conclude",
+    "definition",
     "load",
     "questions",
     "rank",
+    "read_entries",
+    "read_value",
     "record",
     "render",
     "score",
@@ -71,6 +75,7 @@ _HOMES = {
     "CovenantError": "text.diagnostics",
     "Diagnostic": "text.diagnostics",
     "Draws": "analysis.assumptions",
+    "Entries": "files.reports.entries",
     "Format": "output.formats",
     "Interval": "formula.interval",
     "Ledger": "scoring.ledger",
@@ -94,9 +99,12 @@ _HOMES = {
     "batch": "columns.scoring",
     "check": "files.loader",
     "conclude": "awards.conclude",
+    "definition": "files.definition",
     "load": "files.loader",
     "questions": "files.reports.form_layout",
     "rank": "scoring.standing",
+    "read_entries": "files.reports.entries",
+    "read_value": "files.reports.entries",
     "record": "records.replay",
     "render": "output.formats",
     "score": "columns.scoring",
@@ -117,7 +125,9 @@ if TYPE_CHECKING:
     from covenant_rules.columns.batch import ScoredFrame
     from covenant_rules.columns.scoring import batch, score
     from covenant_rules.compat.watch import Watch
+    from covenant_rules.files.definition import definition
     from covenant_rules.files.loader import check, load, with_frame
+    from covenant_rules.files.reports.entries import Entries, read_entries, read_value
     from covenant_rules.files.reports.form_layout import questions
     from covenant_rules.formula.interval import Interval
     from covenant_rules.formula.quantity import Quantity

@@ -1,0 +1,39 @@
+"""The definition of a loaded bloc-year as plain values, to change and load again."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from covenant_rules.files.documents.values import Plain, Scalar
+from covenant_rules.files.documents.yaml_parser import parse_yaml
+from covenant_rules.sheet.bloc import Bloc
+from covenant_rules.text.arguments import expect
+
+PARTS = ("covenant", "registrations", "awards")
+
+
+def definition(bloc: Bloc) -> dict[str, Any]:
+    """Return `covenant`, `registrations` and `awards` as new dicts that `load` takes; None for a part it lacks.
+
+    Numbers and dates are text, as they were written.
+
+    >>> import covenant_rules as cr
+    >>> parts = cr.definition(cr.load("specs/kien-giang/khoi-1/2017"))
+    >>> parts["covenant"]["edition"] = "2018"
+    >>> cr.load(parts["covenant"], registrations=parts["registrations"]).covenant.edition
+    '2018'
+    """
+    expect(bloc, Bloc, "bloc")
+    parts: dict[str, Any] = dict.fromkeys(PARTS)
+    for part in PARTS:
+        if text := bloc.texts.get(f"{part}.yaml"):
+            parts[part] = _values(parse_yaml(text.removeprefix("\ufeff"), part).value)
+    return parts
+
+
+def _values(value: Plain) -> Any:
+    if isinstance(value, Scalar):
+        return None if value.is_null else value.text
+    if isinstance(value, list):
+        return [_values(member) for member in value]
+    return {key: _values(member) for key, member in value.items()}

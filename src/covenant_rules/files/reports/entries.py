@@ -1,0 +1,177 @@
+"""What was typed or uploaded, in the one spelling that a program can store and give back."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from fractions import Fraction
+from os import PathLike
+from pathlib import Path
+
+from attrs import frozen
+
+from covenant_rules.files.documents.in_memory import Given
+from covenant_rules.files.reports.builder import take_reports
+from covenant_rules.files.reports.form_layout import answers
+from covenant_rules.files.reports.readers import read_reports, report_files
+from covenant_rules.files.tabular.cells import Cell
+from covenant_rules.files.tabular.labels import TASK_NUMBERS
+from covenant_rules.files.tabular.task_lists import SUMS, Task, total_rows
+from covenant_rules.files.tabular.values import TWO_READINGS, may_be_thousands, parse_value
+from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.formula.quantity import Quantity, Unit, day_text, unmistakable_text
+from covenant_rules.sheet.bloc import Bloc
+from covenant_rules.sheet.switches import at_period
+from covenant_rules.text.diagnostics import (
+    Diagnostic,
+    Findings,
+    NumberError,
+    Severity,
+    SpecError,
+    diagnostic,
+)
+from covenant_rules.text.names import NameIndex, clean_text
+from covenant_rules.text.stages import stage_key
+
+
+@frozen
+class Entries:
+    """Reports as rows of text, with ids for all names. `with_frame` takes either kind of row.
+
+    Attributes:
+        figures: rows with `unit`, `stage`, `measure`, `value` and `note`, without the sums of *tasks*.
+        tasks: rows with `unit`, `stage`, `list`, `period`, `task` and the five numbers of a task.
+        warnings: what reading found worth saying.
+    """
+
+    figures: tuple[dict[str, str], ...]
+    tasks: tuple[dict[str, str], ...] = ()
+    warnings: tuple[Diagnostic, ...] = ()
+
+
+def read_value(text: str, quantity: Quantity | None = None, *, title: str = "") -> str:
+    """Return what a person typed into one field, spelt so that it means the same in any file.
+
+    Args:
+        text: a number, date, yes or no, or level; without a *quantity*, free text such as a note.
+        quantity: the values that the field takes.
+        title: the title of the measure, which may say that it is counted in millions.
+
+    Raises:
+        CovenantError: it is no such value, or it can be read in two ways.
+
+    >>> import covenant_rules as cr
+    >>> cr.read_value("95,5%", cr.Quantity("percent", decimals=1))
+    '95.5'
+    """
+    text = clean_text(text)
+    if quantity is None or not text:
+        return text
+    value = parse_value(text, quantity, title=title)
+    grouped = value
+    if may_be_thousands(text) and "." in text:  # no other number tells which mark its writer uses
+        with suppress(NumberError):
+            grouped = parse_value(text, quantity, title=title, decimal_mark=",")
+    if grouped != value:
+        raise NumberError(
+            diagnostic(TWO_READINGS, value=text, grouped=grouped, decimal=unmistakable_text(value))
+        )
+    return _spell(value, quantity)
+
+
+def read_entries(
+    bloc: Bloc, reports: str | PathLike[str] | bytes | None = None, *, name: str = "reports"
+) -> Entries:
+    r"""Read a form, a table of figures or tasks, or a filled scoring table into rows to store.
+
+    Args:
+        bloc: the covenant with its registered units.
+        reports: a file or its bytes, a folder of files, or the folder of a bloc-year. By default the reports
+            that *bloc* has, in which lists of tasks are already sums.
+        name: what bytes are called in diagnostics. Like a file name, it may say whose table it is.
+
+    Raises:
+        CovenantError: with every cell that cannot be taken.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/kien-giang/khoi-1/2017-illustration")
+    >>> (row,) = cr.read_entries(bloc, "Đơn vị;directive_05\nThanh tra tỉnh;47,5".encode()).figures
+    >>> row["unit"], row["value"]
+    ('thanh-tra-tinh', '47.5')
+    """
+    if reports is None:
+        return Entries(tuple(_figure_rows(bloc)))
+    source: Path | Given = Given(name, reports) if isinstance(reports, bytes) else Path(reports)
+    if isinstance(source, Path) and source.is_dir():
+        source = next(iter(report_files(source)), source)
+    problems = Findings()
+    cells = list(read_reports(source, bloc, problems, {}))
+    filled = take_reports(bloc, cells, problems)
+    if errors := [problem for problem in problems if problem.severity is Severity.ERROR]:
+        raise SpecError(errors)
+    tasks = tuple(_task_rows(filled, (cell for cell in cells if cell.origin.lists_tasks)))
+    sums = {
+        (task["unit"], task["stage"], at_period(f"{task['list']}.{part}", task["period"] or None))
+        for task in tasks
+        for part in SUMS
+    }
+    figures = (
+        row
+        for row in _figure_rows(filled)
+        if (row["unit"], row["stage"], row["measure"]) not in sums
+    )
+    return Entries(tuple(figures), tasks, tuple(problems))
+
+
+def _spell(value: Fraction | str | None, quantity: Quantity | None) -> str:
+    if not isinstance(value, Fraction):
+        return value or ""
+    match quantity:
+        case Quantity(unit=Unit.DATE):
+            return day_text(value)
+        case Quantity(unit=Unit.LEVEL, names=names):
+            return names[int(value)]
+        case Quantity(unit=Unit.YES_NO):
+            return "có" if value else "không"
+    return unmistakable_text(value)
+
+
+def _figure_rows(bloc: Bloc) -> Iterator[dict[str, str]]:
+    for report in bloc.reports:
+        for key, (value, note) in answers(report).items():
+            measure = bloc.covenant.measures.get(key.partition("@")[0])
+            yield {
+                "unit": report.unit,
+                "stage": report.stage,
+                "measure": key,
+                "value": _spell(value, measure.quantity if measure else None),
+                "note": note,
+            }
+
+
+def _task_rows(bloc: Bloc, cells: Iterable[Cell]) -> Iterator[dict[str, str]]:
+    vocabulary = Vocabulary.of(bloc)
+    stages = {stage_key(stage): stage for stage in bloc.stages}
+    lists = bloc.covenant.tasks
+    index = NameIndex({name: task_list.title for name, task_list in lists.items()})
+    grouped: dict[tuple[str, ...], list[Cell]] = {}
+    for cell in cells:
+        written, _, period = cell.measure.partition("@")
+        unit = vocabulary.unit(cell.unit) or cell.unit
+        task_list = index.find(written) or next(iter(lists))
+        owner = (unit, stages[stage_key(cell.stage)], task_list, period)
+        grouped.setdefault(owner, []).append(cell)
+    for names, members in grouped.items():
+        common = dict(zip(("unit", "stage", "list", "period"), names, strict=True))
+        totals = total_rows(members)
+        for cell in members:
+            if cell not in totals:
+                yield {**common, "task": cell.note, **_task_numbers(cell.value)}
+
+
+def _task_numbers(task: object) -> dict[str, str]:
+    """Return the numbers of a task; none of one with a gap, which a warning names."""
+    if not isinstance(task, Task):
+        return dict.fromkeys(TASK_NUMBERS, "")
+    numbers = (unmistakable_text(Fraction(number)) for number in task)
+    return dict(zip(TASK_NUMBERS, numbers, strict=True))
