@@ -139,9 +139,10 @@ def outside(band: Band) -> tuple[Band, ...]:
 def _measured(facts: Facts, asked: Measured, award: str, everybody: AbstractSet[str]) -> Truth:
     values = facts.column(asked, award)
     possible = {who for who in values.keys() & everybody if asked.band.meets(values[who])}
-    sure = possible
-    for beyond in outside(asked.band):
-        sure = {who for who in sure if not beyond.meets(values[who])}
+    ranges = [who for who in possible if values[who].exact is None]
+    sure = possible - {
+        who for beyond in outside(asked.band) for who in ranges if beyond.meets(values[who])
+    }
     return Truth(sure, possible, partial(facts.measured, asked, award))
 
 

@@ -37,6 +37,9 @@ class Numbers:
     policy: Policy
     standings: Standings
     _columns: dict[tuple[str, str], Mapping[str, Interval]] = field(factory=dict, init=False)
+    _standards: dict[tuple[Participation, str], dict[str, Fraction]] = field(
+        factory=dict, init=False
+    )
     _months: dict[Participation, Interval] = field(factory=dict, init=False)
 
     @cached_property
@@ -68,15 +71,20 @@ class Numbers:
         result = self.standings[unit]
         match what:
             case "rank":
-                before = Interval.of(result.position.best, result.position.worst)
+                before = Interval.of(result.position.best or 0, result.position.worst or 0)
                 return said("rank", before) if value == before else said("moved_up", before, value)
             case "measure":
                 return figure_text(self.policy.measures[name], value)
             case "months":
                 return said("months", value)
             case "weakest":
-                shares = self._percentages(result.card, name)
-                nodes = ", ".join(node for node, share in shares.items() if share.low == value.low)
+                shares = {
+                    node: self._percentage(result.card, node)
+                    for node in self._standards_of(result.card, name)
+                }
+                nodes = ", ".join(
+                    node for node, share in shares.items() if share and share.low == value.low
+                )
                 return said("percent", said("weakest_of", said(f"weakest_{name}"), nodes), value)
             case "percent":
                 return said("percent", said("points_of", name) if name else said("total"), value)
@@ -94,8 +102,7 @@ class Numbers:
             case "percent":
                 return self._percentage(card, name)
             case "weakest":
-                shares = self._percentages(card, name)
-                return minimum(shares.values()) if shares else None
+                return self._weakest(card, name)
             case "months":
                 participation = self._evidence(card.unit).participation
                 if participation not in self._months:
@@ -108,29 +115,44 @@ class Numbers:
             return card.score(node).points
         return card.total if self.policy.rounded else card.unrounded
 
-    def _percentage(self, card: Scorecard, name: str) -> Interval | None:
-        covenant = self.standings.covenant
-        if name:
-            node = covenant.nodes[name]
-            standard = node.points
-            if node.not_applicable not in (None, NotApplicable.FULL, NotApplicable.ZERO):
-                # The periods in which it does not apply gave it no points, and ask for none.
-                standard *= self._evidence(card.unit).participation.share(name) or 1
-        else:
-            standard = sum((content.points for content in covenant.contents), Fraction(0))
+    def _percentage(self, card: Scorecard, node: str) -> Interval | None:
+        standard = _standard_points(self._evidence(card.unit).participation, node)
         if not standard:
             return None
-        return self._points(card, name) * Interval.point(100 / standard)
+        return self._points(card, node) * Interval.point(100 / standard)
 
-    def _percentages(self, card: Scorecard, level: str) -> dict[str, Interval]:
-        """Return the percentage of every content, or every criterion, that applies to a unit."""
+    def _standards_of(self, card: Scorecard, level: str) -> Mapping[str, Fraction]:
+        """Return the standard points of every content, or every criterion, that applies to a unit."""
+        participation = self._evidence(card.unit).participation
+        if (participation, level) not in self._standards:
+            scores = card.contents if level == "contents" else card.criteria
+            applying = (
+                scores if undone("conditions-skip-exemptions") else _applying_nodes(participation)
+            )
+            nodes = [node for node, score in scores.items() if score.applies and node in applying]
+            standards = {node: _standard_points(participation, node) for node in nodes}
+            self._standards[participation, level] = {
+                node: points for node, points in standards.items() if points
+            }
+        return self._standards[participation, level]
+
+    def _weakest(self, card: Scorecard, level: str) -> Interval | None:
+        """Return the lowest percentage; exact ones are compared as integers, which is several times faster."""
         scores = card.contents if level == "contents" else card.criteria
-        nodes = [node for node, score in scores.items() if score.applies]
-        if not undone("conditions-skip-exemptions"):
-            applying = _applying_nodes(self._evidence(card.unit).participation)
-            nodes = [node for node in nodes if node in applying]
-        shares = {node: self._percentage(card, node) for node in nodes}
-        return {node: share for node, share in shares.items() if share is not None}
+        shares = []
+        lowest = (1, 0)  # numerator and denominator, above every share
+        for node, standard in self._standards_of(card, level).items():
+            points = scores[node].points.exact
+            if points is None or standard.numerator < 0:
+                shares.append(scores[node].points * Interval.point(100 / standard))
+                continue
+            numerator = points.numerator * standard.denominator
+            denominator = points.denominator * standard.numerator
+            if numerator * lowest[1] < lowest[0] * denominator:
+                lowest = (numerator, denominator)
+        if lowest[1]:
+            shares.append(Interval.point(100 * Fraction(*lowest)))
+        return minimum(shares) if shares else None
 
     def _ranks(self, award: str) -> Iterator[tuple[str, Interval]]:
         """Yield the rank of every ranked unit in its bloc, for an award or (empty name) for none."""
@@ -157,9 +179,21 @@ def _ranks_without(
     for position in positions:
         if position.rank is not None:
             yield position.unit, Interval.point(Fraction(1 + bisect_left(ranks, position.rank)))
-        elif position.best is not None:
+        elif position.best is not None and position.worst is not None:
             others_out = len(positions) - len(staying) - (position.unit in out)
             yield position.unit, Interval.of(max(1, position.best - others_out), position.worst)
+
+
+def _standard_points(participation: Participation, name: str) -> Fraction:
+    """Return the points that a unit is measured against in a node, or (empty name) in the whole covenant."""
+    covenant = participation.covenant
+    if not name:
+        return sum((content.points for content in covenant.contents), Fraction(0))
+    node = covenant.nodes[name]
+    if node.not_applicable in (None, NotApplicable.FULL, NotApplicable.ZERO):
+        return node.points
+    # The periods in which it does not apply gave it no points, and ask for none.
+    return node.points * (participation.share(name) or 1)
 
 
 def _applying_nodes(participation: Participation) -> set[str]:
