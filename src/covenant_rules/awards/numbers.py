@@ -161,7 +161,7 @@ class Numbers:
             *(year.withdrawn if self.policy.withdrawal is Below.MOVE_UP else ()),
             *(year.disqualified if self.policy.disqualification is Below.MOVE_UP else ()),
         ]
-        out = {entry.unit for entry in gone if entry.from_ in (ALL, award)}
+        out: set[str] = {entry.unit for entry in gone if entry.from_ in (ALL, award)}
         blocs = defaultdict[str | None, list[Position]](list)
         for result in self.standings:
             blocs[result.card.bloc].append(result.position)

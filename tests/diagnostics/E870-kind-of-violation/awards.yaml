@@ -7,4 +7,4 @@ awards:
       - not: {violation: ky-luat}
     quota: {at_most: 1, order: rank, ties: none, unused: lost}
 facts:
-  violations: [{unit: so-y-te, kind: ki-luat}]
+  violations: [{unit: so-y-te, kind: ky-luan}]
