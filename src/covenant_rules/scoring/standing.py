@@ -36,6 +36,7 @@ from covenant_rules.text.diagnostics import (
 from covenant_rules.text.former import also_accepts, former_position, was_called
 from covenant_rules.text.language import Text, environment_language, say
 from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.semantics import undone
 from covenant_rules.text.stages import FINAL, stage_key
 from covenant_rules.version import engine
 
@@ -364,6 +365,8 @@ def _places(ranked: Sequence[Scorecard], covenant: Covenant) -> dict[str, Positi
     for card, total in zip(ranked, totals, strict=True):
         # Where nobody has the same total there is no tie to break, whatever a breaker may be.
         ties = card.ties if having[total.exact] > 1 else [Interval.of(0, 0)] * len(card.ties)
+        if undone("unknown-tie-breaker-needs-a-tie"):
+            ties = card.ties
         keys.append(tuple(v.exact for v in (total, *ties) if v.exact is not None))
     units = [card.unit for card in ranked]
     if all(len(key) == 1 + len(card.ties) for card, key in zip(ranked, keys, strict=True)):
