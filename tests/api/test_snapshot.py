@@ -2,6 +2,7 @@
 
 import importlib
 import inspect
+from enum import Enum
 from pathlib import Path
 
 import pytest
@@ -26,6 +27,9 @@ def described(module):
         if not inspect.isclass(found):
             kind = "def" if callable(found) else type(found).__name__
             lines.append(f"{kind} {name}{signature(found) if callable(found) else ''}")
+            continue
+        if issubclass(found, Enum):  # what it inherits differs between versions of Python
+            lines += [f"class {name}", *(f"    {member.name}" for member in found)]
             continue
         lines.append(f"class {name}{signature(found)}")
         for member, value in sorted(inspect.getmembers(found)):
