@@ -263,6 +263,10 @@ def _record_vetoed(evaluator: Evaluator, rule: ClassRule) -> None:
     unrated = evaluator.truth(Marked("unclassified", names))
     sure = vetoed.sure - unrated.possible
     possible = vetoed.possible - unrated.sure - facts.numbers.bystanders
+    if undone("vetoed-people-have-no-class"):
+        people = evaluator.truth(VETOED, people=True)
+        sure = sure | people.sure
+        possible = possible | people.possible
     _record(facts, "class", rule.id, sure, possible)
 
 

@@ -166,7 +166,7 @@ def along(table: Table, column: int, move: Direction, within: Sequence[Interval]
 
     *within* are the ranges of all columns.
     """
-    if undone("table-directions-proved"):
+    if undone("ranges-by-trial"):
         if len(within) > 1:
             return UNKNOWN
         within = [ANY.range]

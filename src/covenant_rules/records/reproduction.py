@@ -7,6 +7,7 @@ results. No mixture of versions is accepted, since no release ever computed so.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from itertools import zip_longest
 
 from attrs import evolve, frozen
 
@@ -135,14 +136,13 @@ class _Replay:
             if earlier.matches:
                 return self._explain(earlier, today, corrections)
             attempts.append(earlier)
-        closest = max(attempts, key=self._agreement)
+        closest = min(attempts, key=self._distance)
         return Reproduction((*self._check_rules(closest), *self._describe_failure(closest)))
 
-    def _agreement(self, attempt: _Attempt) -> int:
-        """Count the equal values, so that the difference which is named is not one that a correction explains."""
-        if attempt.standings is None:
-            return -1
-        return _count_equal(comparable(self.record.parts["results"]), attempt.results)
+    def _distance(self, attempt: _Attempt) -> tuple[bool, int]:
+        """Order failed attempts, so that the difference which is named is not one that a correction explains."""
+        recorded = comparable(self.record.parts["results"])
+        return attempt.standings is None, _count_differences(recorded, attempt.results)
 
     def _claimed_semantics(self) -> tuple[int, ...]:
         stated = self.record.parts.get("semantics")
@@ -215,9 +215,9 @@ class _Replay:
         return diagnostic(code, recorded=self.recorded_with, installed=self.installed, **values)
 
 
-def _count_equal(recorded: Json, recomputed: Json) -> int:
+def _count_differences(recorded: Json, recomputed: Json) -> int:
     if isinstance(recorded, dict) and isinstance(recomputed, dict):
-        return sum(_count_equal(recorded.get(key), value) for key, value in recomputed.items())
+        return sum(_count_differences(recorded.get(key), recomputed[key]) for key in recomputed)
     if isinstance(recorded, list) and isinstance(recomputed, list):
-        return sum(map(_count_equal, recorded, recomputed))
-    return int(recorded == recomputed)
+        return sum(_count_differences(*pair) for pair in zip_longest(recorded, recomputed))
+    return int(recorded != recomputed)

@@ -104,7 +104,11 @@ def needed_registry(bloc: Bloc, registry: Registry) -> Registry:
                 sector_id,
                 sector.title,
                 sector.origin,
-                [_as_applied(r, rules) for name, r in sector.editions.items() if name in rule_names],
+                [
+                    _as_applied(r, rules)
+                    for name, r in sector.editions.items()
+                    if name in rule_names
+                ],
                 [m for name, m in sector.measures.items() if name in bloc.covenant.measures],
                 [p for p in sector.profiles.values() if f"{sector_id}.{p.id}" in profile_names],
             )

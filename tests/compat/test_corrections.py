@@ -1,0 +1,91 @@
+"""Records that a release really wrote are explained by the correction that changed their results, and no others are."""
+
+import re
+from pathlib import Path
+
+import pytest
+
+import covenant_rules as cr
+from covenant_rules.cli import run
+from covenant_rules.compat import corrections
+from covenant_rules.compat.corrections import Correction, all_corrections, decisive_corrections
+from covenant_rules.records.record import read, write
+
+HERE = Path(__file__).parent
+RELEASED = HERE.parent / "released"
+RECORDS = {
+    "dot-may-group-thousands": RELEASED / "666de8e/records/corrected-thousands-with-a-dot.json",
+    "idle-keys-refused": RELEASED / "666de8e/records/corrected-weight-in-a-sum.json",
+    "mark-can-say-no": RELEASED / "666de8e/records/corrected-does-not-apply-no.json",
+    "reason-alone-means-yes": RELEASED / "dc4eef3/records/reason-only-counted-as-no.json",
+    "rescale-keeps-bonus": RELEASED / "666de8e/records/corrected-rescale-lifts-bonus.json",
+    "rescale-whole-content": RELEASED / "666de8e/records/corrected-rescale-whole-content.json",
+    **{path.stem: path for path in HERE.glob("corrections/*.json")},
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("correction", all_corrections(), ids=lambda correction: correction.name)
+def test_a_record_from_before_a_correction_names_it(correction):
+    data = RECORDS[correction.name].read_bytes()
+    if not correction.reproduced:
+        with pytest.raises(cr.CovenantError, match=f"W733.*{correction.name}"):
+            cr.verify(data)
+        return
+    assert correction.name in cr.verify(data).corrections
+
+    forged = read(data, "R.json")
+    forged.parts["results"]["units"][-1]["total"] = "77.77"
+    with pytest.raises(cr.CovenantError, match="E715.*states 77.77"):
+        cr.verify(write(forged))
+
+
+def test_the_engine_asks_for_exactly_the_listed_corrections():
+    sources = (path.read_text("utf-8") for path in Path(cr.__file__).parent.rglob("*.py"))
+    asked = {name for source in sources for name in re.findall(r'\bundone\(\s*"([^"]+)"', source)}
+
+    assert asked == {correction.name for correction in all_corrections() if correction.reproduced}
+
+
+def test_verify_shows_the_correction_and_both_results(capsys):
+    """Scaling bonus and penalty gave 103.13; with the awards alone scaled to 100, 100 + 3 - 0.5 remain."""
+    assert run(["verify", str(RECORDS["rescale-keeps-bonus"]), "--lang", "en"]) == 0
+
+    output = capsys.readouterr().out
+    assert "AS DECIDED" in output
+    assert re.findall(r"correction `(.*?)`", output) == ["rescale-keeps-bonus"]
+    assert re.search(r"xa-a: rank 1, 103.13 points.*\n +today: rank 1, 102.5 points", output)
+
+
+def test_a_replay_leaves_nothing_behind():
+    """What was computed the old way must not be served from a cache afterwards."""
+    old = cr.verify(RECORDS["rescale-keeps-bonus"].read_bytes())
+    parts = {name: old.record.parts[name].encode() for name in ("covenant.yaml", "registrations.yaml", "reports.csv")}
+
+    bloc = cr.load(parts["covenant.yaml"], registrations=parts["registrations.yaml"], reports=parts["reports.csv"])
+
+    assert old.standings["xa-a"].total * 100 == 10313
+    assert cr.score(bloc)["xa-a"].total == 102.5
+
+
+def test_a_new_record_gets_no_earlier_semantics():
+    record = read(RECORDS["rescale-keeps-bonus"].read_bytes(), "R.json")
+    record.parts.update(sectors=None, semantics="3")
+
+    with pytest.raises(cr.CovenantError, match="E715"):
+        cr.verify(write(record))
+
+
+def test_what_cannot_be_reproduced_is_never_called_explained(monkeypatch):
+    lost = Correction("lost", cr.Text.same("lost"), (1,), reproduced=False)
+    monkeypatch.setattr(corrections, "all_corrections", lambda: (lost,))
+
+    with pytest.raises(cr.CovenantError) as caught:
+        cr.verify(RECORDS["rescale-keeps-bonus"].read_bytes())
+
+    assert {problem.code for problem in caught.value.diagnostics} == {"E715", "W733"}
+
+
+@pytest.mark.parametrize("needed", [[0], [6], [2, 3], [0, 4, 6], list(range(7))], ids=str)
+def test_just_the_decisive_corrections_are_found(needed):
+    assert decisive_corrections(list(range(7)), lambda undone: set(needed) <= set(undone)) == needed
