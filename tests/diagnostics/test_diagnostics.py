@@ -58,7 +58,7 @@ ELSEWHERE = {
     "E550": "speaks of the unit asked for, not of a file",
     "E551": "speaks of what a program changed: made in the tests of the interface",
     **dict.fromkeys(
-        ["E430", "E431", "E432", "E433", "W434", "E435", "E436", "E437", "W438", "E439", "E640", "E641", "E642", "E643", "E644", "W645", "W646", "W647", "W648", "W649", "W650", "W651", "W652", "W653", "W654", "W655"],
+        ["E430", "E431", "E432", "E433", "W434", "E435", "E436", "E437", "W438", "E439", "E440", "W656", "E640", "E641", "E642", "E643", "E644", "W645", "W646", "W647", "W648", "W649", "W650", "W651", "W652", "W653", "W654", "W655"],
         "made in tests/scoring/test_consistency.py",
     ),
     "E560": "speaks of the file to write",

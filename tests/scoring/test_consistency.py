@@ -51,6 +51,8 @@ CASES = [
         for effect in ("bonus", "penalty", "veto")
     ),
     ("E439", lambda cap: (BOUNDED, {}, filled({"award": "core.per_case", "at_most": cap, **PER_CASE})), 101, 100),
+    ("E440", lambda stage: (covenant(corrects={"final": stage}), {"a": {}}), "Final", "self"),
+    ("W656", lambda stage: (covenant(corrects={stage: "self"}), rates(a=90)), "final", "review"),
     ("E641", lambda bloc: (covenant(), {"a": {"rate": 9, "bloc": bloc}}, {"a": {"bloc": "Bắc"}}), "Nam", "bắc"),
     ("E642", lambda bloc: (covenant(), {"a": {"rate": 9, "bloc": "I"}, "b": {"rate": 9, "bloc": bloc}, "c": {}}), "II", "I"),
     ("E643", lambda juror: (with_jury("mean", juror, True), {"a": {"not_applicable:m1": "có"}}), "a", True),

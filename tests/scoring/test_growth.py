@@ -93,7 +93,7 @@ def calls(action):
         "score . --format json",
         "score . --period t2",
         "awards .",
-        "explain . u2",
+        "explain . u0",
         "record . --out record.json; verify record.json",
     ],
 )

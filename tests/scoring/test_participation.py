@@ -5,6 +5,7 @@ from fractions import Fraction
 from random import Random
 from statistics import mean, median
 
+import polars as pl
 import pytest
 from rich.console import Console
 
@@ -218,3 +219,25 @@ def test_a_large_bloc_is_printed_whole():
     lines = printed(score(covenant(), figures, units))
     assert "1 Xã u71 71 0 0 71.00" in lines
     assert "70 " + "Ban " * 30 + "cuối 2 0 0 2.00" in " ".join(lines)
+
+
+def test_a_stage_of_corrections_keeps_everything_else():
+    first = criterion(points=50, when_invalid="zero")
+    sheet = covenant(first, criterion("1.2", "other", 50, not_applicable="zero"), corrects={"final": "review", "review": "self"})
+    cells = [
+        ("a", "final", "rate", "60"),
+        ("b", "review", "not_applicable:1.2", "không"),
+        ("c", "final", "invalid:rate", "có"),
+        *((unit, "self", measure, "80") for unit in "abcd" for measure in ("rate", "other")),
+        ("a", "self", "invalid:rate", "có"),
+        ("b", "self", "not_applicable:1.2", "có"),
+        ("d", "self", "agreed:1.2", "45"),
+    ]
+    rows = [dict(zip(("unit", "stage", "measure", "value"), cell, strict=True), note="Hội nghị") for cell in cells]
+    given = parts({unit: {} for unit in "abcd"})
+    bloc = cr.load(sheet, **given | {"reports": rows})
+    final = {"a": 70, "b": 80, "c": 40, "d": 85}
+    assert totals(cr.score(bloc, stage="self")) == {"a": 40, "b": 40, "c": 80, "d": 85}
+    assert totals(cr.score(bloc)) == final
+    assert totals(cr.score(cr.load(sheet, **given | {"reports": reports_csv(bloc).encode()}))) == final
+    assert dict(pl.DataFrame(cr.score(bloc, pl.DataFrame(rows))).select("unit", "total").rows()) == final

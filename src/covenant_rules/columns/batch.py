@@ -39,6 +39,7 @@ from covenant_rules.columns.sources import (
 )
 from covenant_rules.columns.tables import has_self_scores, table_of
 from covenant_rules.files.documents.in_memory import Given
+from covenant_rules.files.tabular.cells import STAGE
 from covenant_rules.files.tabular.formats import SUFFIXES
 from covenant_rules.files.tabular.limits import MAX_CELLS
 from covenant_rules.scoring.periods import for_period
@@ -131,6 +132,8 @@ def _score(
     request: Request, source: Source, original: Path | Given, watch: Watch, folder: Path | None
 ) -> Outcome:
     """Score *source* as columns, or its *original* unit by unit where that reads more of it."""
+    if request.year.corrects and STAGE in source.rows.collect_schema():
+        return score_by_unit(request, original)
     try:
         table = table_of(source, request.roll, request.stage)
         outcome = _score_columns(Scorer(request, table), watch, folder)

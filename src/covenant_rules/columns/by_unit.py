@@ -45,7 +45,7 @@ from covenant_rules.text.diagnostics import (
 )
 from covenant_rules.text.language import Text
 from covenant_rules.text.names import clean_name, name_key
-from covenant_rules.text.stages import stage_key
+from covenant_rules.text.stages import corrected_stages, stage_key
 
 OF_THE_BLOC = (CANNOT_BE_SCORED, NO_BLOC)
 # Errors in the name of a measure or mark, which in a wide table is that of a whole column.
@@ -68,7 +68,8 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
         name: word for name, word in words.items() if word.kind in (Kind.RANKED, Kind.TARGET)
     }
     stage = pick_stage(list(dict.fromkeys(cell.stage for cell in cells)), request.stage)
-    at_stage = [cell for cell in cells if stage_key(cell.stage) == stage_key(stage)]
+    stages = [*reversed(corrected_stages(stage, request.year.corrects)), stage_key(stage)]
+    at_stage = [cell for key in stages for cell in cells if stage_key(cell.stage) == key]
     for cell in at_stage:
         if cell.measure in signing and cell_text(cell.value):
             for unit in members.keys() & units[cell.unit]:
@@ -82,9 +83,7 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
         problems,
     )
     errors = [
-        pair
-        for pair in _cells_at_fault(problems, cells)
-        if stage_key(pair[0].stage) == stage_key(stage)
+        pair for pair in _cells_at_fault(problems, cells) if stage_key(pair[0].stage) in stages
     ]
     first_cells: dict[str, Cell] = {}
     for cell in at_stage:

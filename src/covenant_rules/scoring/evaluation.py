@@ -50,10 +50,12 @@ class Formulas:
                 self.starts[evidence.participation] = start
         return start
 
-    def compute(self, evidence: UnitEvidence) -> tuple[list[Pair | None], dict[str, Interval]]:
+    def compute(
+        self, evidence: UnitEvidence, *, without_figures: bool = False
+    ) -> tuple[list[Pair | None], dict[str, Interval]]:
         """Return the number of every node, None where it is open, and what narrows the open symbols."""
         numbers = list(self._start(evidence))
-        figures = evidence.figures
+        figures = {} if without_figures else evidence.figures
         has_gaps = False
         for place, name in self.measures:
             if name in figures:
@@ -62,7 +64,8 @@ class Formulas:
                 has_gaps = True
         narrowed = {}
         for place, name, role, key in self.switches:
-            value = evidence.of_symbol(role, key)
+            is_withheld = without_figures and role in (Role.ABSENT, Role.BLOC)
+            value = None if is_withheld else evidence.of_symbol(role, key)
             if value is not None and (exact := value.exact) is not None:
                 numbers[place] = exact.as_integer_ratio()
                 continue

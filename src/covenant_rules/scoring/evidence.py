@@ -230,7 +230,7 @@ class UnitEvidence:
             )
         return bool(lines)
 
-    def of_bloc(self, aggregate: str, measure: str) -> Interval | None:
+    def of_bloc(self, aggregate: str, measure: str) -> Interval:
         """Return an aggregate of a measure over the units that take part, an interval while some lack it."""
         every = self.every
         bloc = every.bloc_of(self.registration)
@@ -240,7 +240,9 @@ class UnitEvidence:
             values = [value_of(measure, unit) for unit in units if unit.is_compared(measure)]
             every.aggregates[key] = _AGGREGATE[aggregate](values) if values else None
         of_all = every.aggregates[key]
-        if of_all is None or isinstance(of_all, Interval):
+        if of_all is None:  # nobody takes part, so there is nobody to wait for
+            of_all = _AGGREGATE[aggregate]([value_of(measure, self)])
+        if isinstance(of_all, Interval):
             return of_all
         return of_all(value_of(measure, self) if self.is_compared(measure) else None)
 

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, field, frozen
 
-from covenant_rules.formula.direction import tight_range
 from covenant_rules.formula.interval import Interval, hull
 from covenant_rules.formula.tree import Calculation, Node
 from covenant_rules.scoring.compiled import Compiled, compile_covenant
@@ -20,7 +19,6 @@ from covenant_rules.scoring.text import AccountRow, points_text, table
 from covenant_rules.scoring.whole import step_symbols, whole
 from covenant_rules.sheet.bloc import Bloc, Registration, Report, fill
 from covenant_rules.sheet.covenant import Covenant, Criterion
-from covenant_rules.sheet.switches import Role, switch
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.former import also_accepts, former_scorecard, was_called
 from covenant_rules.text.frozen import FrozenDict
@@ -233,17 +231,13 @@ def limits_of_evidence(evidence: UnitEvidence, mark: str) -> Interval:
     return Evaluation(_derived_points(evidence.covenant, mark), evidence).values()[0]
 
 
-@once_per_value
-def limits_of_node(covenant: Covenant, mark: str, /) -> Interval:
-    """Return the points that a node can have, with nothing and its standard points among them."""
-    standard = covenant.nodes[mark.partition("@")[0]].points
-    (points,) = _derived_points(covenant, mark).roots
-    counting = {
-        switch(role, period.mark).name: Interval.of(1, 1)
-        for period in covenant.periods
-        for role in (Role.APPLIES, Role.IN_FORCE)
-    }
-    return hull([tight_range(points, counting), Interval.of(0, 0), Interval.point(standard)])
+def limits_of_node(evidence: UnitEvidence, mark: str) -> Interval:
+    """Return the points that a node can have whatever the unit reports, nothing and its standard among them."""
+    formulas = _derived_points(evidence.covenant, mark)
+    numbers, _ = formulas.compute(evidence, without_figures=True)
+    (limits,) = formulas.open_ranges.at(formulas.calculation.results, numbers, {})
+    standard = evidence.covenant.nodes[mark.partition("@")[0]].points
+    return hull([limits, Interval.of(0, 0), Interval.point(standard)])
 
 
 @once_per_value

@@ -297,12 +297,9 @@ class _Builder:
         """Return the parts of one criterion."""
         if criterion.slot and not criterion.items:
             parts = _unfilled(criterion, usual=self.usual_slots)
-            if not self.usual_slots and self.covenant.rounding.at is Stage.CRITERION:
+            if not self.usual_slots:
                 # A filling is rounded too, perhaps beyond a limit that has more decimals.
-                rounding = self.covenant.rounding
-                parts = evolve(
-                    parts, points=tree.rounded(parts.points, rounding.decimals, rounding.mode)
-                )
+                parts = self._rounded(("node", criterion.id), parts, Stage.CRITERION)
             self._note(("node", criterion.id), "slot", parts.points)
             return self._settled(criterion, parts, ONE)
         by_effect = {

@@ -412,6 +412,7 @@ class Covenant(AddedFields):
         digest: the hash of the sheet's text.
         posts: for each post, the contents and criteria that apply only to those who hold it.
         jurors: the measures that are marks of jurors, each with the unit that gives it, or empty for an outsider.
+        corrects: for each stage that holds only corrections, the stage that it corrects.
     """
 
     id: str
@@ -433,6 +434,7 @@ class Covenant(AddedFields):
     digest: str = ""
     posts: Mapping[str, tuple[str, ...]] = field(factory=FrozenDict, hash=False, kw_only=True)
     jurors: Mapping[str, str] = field(factory=FrozenDict, hash=False, kw_only=True)
+    corrects: Mapping[str, str] = field(factory=FrozenDict, hash=False, kw_only=True)
 
     def __repr__(self) -> str:
         """Return id, edition and size."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from functools import cache
 
 from covenant_rules.text.language import words
@@ -22,6 +23,19 @@ def usual_stage(name: str) -> str | None:
 def stage_key(name: str) -> str:
     """Return a key that all names of one stage share."""
     return usual_stage(name) or name_key(name)
+
+
+def corrected_stages(stage: str, corrects: Mapping[str, str]) -> list[str]:
+    """Return the keys of the stages on which *stage* builds, the nearest first; in a cycle, its own too.
+
+    >>> corrected_stages("final", {"final": "review", "review": "Tự chấm"})
+    ['review', 'self']
+    """
+    earlier = {stage_key(name): stage_key(corrected) for name, corrected in corrects.items()}
+    chain = [stage_key(stage)]
+    while chain[-1] in earlier:
+        chain.append(earlier.pop(chain[-1]))
+    return chain[1:]
 
 
 @cache

@@ -28,6 +28,7 @@ from covenant_rules.sheet.covenant import (
 )
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import exact_text, word
+from covenant_rules.text.stages import corrected_stages, stage_key
 
 if TYPE_CHECKING:
     from covenant_rules.files.covenant.lines import LineScope
@@ -35,6 +36,7 @@ if TYPE_CHECKING:
 
 # That can be read, compared and explained in seconds; the largest that we know has 200.
 MOST_LINES = 2_000
+STAGE_CORRECTS_ITSELF = "E440"
 OF_A_FILLING = ("with", "from", "round_to", "combine", "when_missing", "when_invalid")
 SCALED = (NotApplicable.RESCALE, NotApplicable.RESCALE_SHEET)
 
@@ -78,10 +80,14 @@ def sheet(shape: shapes.SheetShape, scope: LineScope) -> Covenant | None:
         measures=FrozenDict(scope.measures),
         computed=FrozenDict(scope.computed),
         tasks=FrozenDict(shape.tasks or {}),
+        corrects=FrozenDict(shape.corrects or {}),
         posts=FrozenDict(shape.posts or {}),
         jurors=FrozenDict(scope.jurors),
     )
     check_posts(covenant, problems)
+    for stage in covenant.corrects:
+        if stage_key(stage) in corrected_stages(stage, covenant.corrects):
+            problems.add(STAGE_CORRECTS_ITSELF, ("corrects", stage), stage=stage)
     return covenant
 
 

@@ -207,6 +207,7 @@ class SheetShape:
     when_missing: Unknown | None = None
     periods: tuple[Period, ...] = ()
     tasks: dict[str, TaskList] | None = None
+    corrects: dict[str, str] | None = None
     posts: dict[str, tuple[Id, ...]] | None = None
     measures: dict[str, MeasureShape] | None = None
 

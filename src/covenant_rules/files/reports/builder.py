@@ -10,6 +10,7 @@ from pathlib import PurePath
 from attrs import evolve
 
 from covenant_rules.files.reports.consistency import check_reports
+from covenant_rules.files.reports.corrected_stages import complete_corrections
 from covenant_rules.files.reports.drafts import AMBIGUOUS_NAME, Draft, Drafts
 from covenant_rules.files.reports.likely_slips import (
     check_percentages,
@@ -78,7 +79,8 @@ def take_reports(bloc: Bloc, cells: Iterable[Cell], problems: list[Diagnostic]) 
     builder = _Builder(vocabulary, problems)
     builder.take_all(cells)
     builder.finish()
-    drafts = {(draft.unit, draft.stage): draft for draft in builder.drafts}
+    completed = complete_corrections(builder.drafts, bloc.covenant, problems)
+    drafts = {(draft.unit, draft.stage): draft for draft in completed}
     taken = tuple(draft.report() for draft in drafts.values())
     bloc = evolve(
         bloc,

@@ -66,7 +66,7 @@ def _check_stated(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic
         if mark in report.agreed:
             key = f"{AGREED}:{mark}"
             code = AGREED_BEYOND_RANGE
-            limits = limits_of_node(evidence.covenant, mark)
+            limits = limits_of_node(evidence, mark)
         else:
             key = f"{STATED}:{mark}"
             code = IMPOSSIBLE_POINTS

@@ -19,18 +19,28 @@ from attrs import fields, has
 from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.files.reports.form_layout import YES, answers
-from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, STAGE, UNIT, VALUE
+from covenant_rules.files.tabular.cells import (
+    BLOC,
+    MEASURE,
+    NOT_APPLICABLE,
+    NOTE,
+    STAGE,
+    UNIT,
+    VALUE,
+    WAIVER,
+)
 from covenant_rules.files.tabular.csv_reader import DIGITS
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Quantity, Unit, day_text, unmistakable_text
 from covenant_rules.scoring.scorecard import Earned, Scorecard, Status
 from covenant_rules.scoring.subtotals import subtotals
 from covenant_rules.text.language import LIVE, Language, Text, exact_text
+from covenant_rules.text.stages import corrected_stages, stage_key
 
 if TYPE_CHECKING:
     from covenant_rules.awards.reasons import Verdict
     from covenant_rules.scoring.standing import Position, Standings
-    from covenant_rules.sheet.bloc import Bloc
+    from covenant_rules.sheet.bloc import Bloc, Report
     from covenant_rules.text.diagnostics import Diagnostic
 
 _LISTED = ("stated", "missing", "vetoes", "open_vetoes", "because")
@@ -276,14 +286,26 @@ def reports_csv(bloc: Bloc) -> str:
     writer = csv.writer(stream, delimiter=delimiter, lineterminator="\n")
     has_blocs = any(report.bloc for report in bloc.reports)
     writer.writerow([UNIT, STAGE, MEASURE, VALUE, NOTE, *([BLOC] if has_blocs else [])])
+    by_stage = {(report.unit, stage_key(report.stage)): report for report in bloc.reports}
     for report in bloc.reports:
-        said = answers(report) or {next(iter(bloc.covenant.measures), ""): (None, "")}
+        said = dict(answers(report))
+        for stage in corrected_stages(report.stage, bloc.covenant.corrects):
+            if earlier := by_stage.get((report.unit, stage)):
+                _withdraw_marks(said, earlier)
+        said = said or {next(iter(bloc.covenant.measures), ""): (None, "")}
         for key, (value, note) in said.items():
             measure = bloc.covenant.measures.get(key.partition("@")[0])
             quantity = None if measure is None else measure.quantity
             row = [report.unit, report.stage, key, spelt(value, quantity), note]
             writer.writerow([*row, report.bloc] if has_blocs else row)
     return stream.getvalue()
+
+
+def _withdraw_marks(cells: dict[str, tuple[Any, str]], earlier: Report) -> None:
+    """Say no to the marks of a corrected stage that *cells* lack, or they would be inherited again."""
+    for mark, names in ((NOT_APPLICABLE, earlier.not_applicable), (WAIVER, earlier.waivers)):
+        for name in names:
+            cells.setdefault(f"{mark}:{name}", ("không", ""))
 
 
 def spelt(value: Fraction | str | None, quantity: Quantity | None) -> str:
