@@ -62,7 +62,7 @@ def rounded_at(sheet, stage, value):
 
 
 def reference(bloc, registration, stage="final"):
-    """Return what one unit earned."""
+    """Return what one unit earned, or None where it has nothing to assess."""
     sheet = fill(bloc.covenant, registration)
     weights = {p.id: p.weight for p in sheet.periods} or {None: Fraction(1)}
     years = {period: Year(bloc, sheet, registration, stage, period) for period in weights}
@@ -74,6 +74,8 @@ def reference(bloc, registration, stage="final"):
         return Earned(*(mean(lambda year, n=n: earned_in(year)[n]) for n in range(3)))
 
     one = next(iter(years.values()))
+    if not one.is_assessed(registration):
+        return None
     exact = mean_earned(lambda year: year.earned)
     return Scored(
         total=rounded_at(sheet, Stage.TOTAL, exact.points),
@@ -189,10 +191,10 @@ class Year:
         change = rounded_at(self.sheet, stage, earned.points) - earned.points
         return earned._replace(award=earned.award + change)
 
-    def in_force(self, item):
+    def in_force(self, item, registration=None):
         if isinstance(item, Group):
             return any(self.in_force(line) for line in item.members)
-        spans = (self.sheet.year, self.registration.active)
+        spans = (self.sheet.year, (registration or self.registration).active)
         return all(
             (item.valid.first is None or s.last is None or item.valid.first <= s.last)
             and (item.valid.last is None or s.first is None or s.first <= item.valid.last)
@@ -246,10 +248,36 @@ class Year:
         if role is None:
             return self.measured(self.registration, name)
         aggregate, measure = key
-        found = [self.measured(r, measure) for r in self.bloc.registrations]
+        compared = [r for r in self.bloc.registrations if self.is_compared(r, measure)]
+        found = [self.measured(r, measure) for r in compared or [self.registration]]
         return {"maximum": max, "minimum": min, "mean": lambda v: sum(v) / len(v), "sum": sum}[aggregate](found)
 
+    def applying(self, registration):
+        """Return the criteria that apply to a unit."""
+        report = self.reports[registration.unit]
+        exempt = report.not_applicable.keys() - report.stated.keys()
+        criteria = []
+        for content in fill(self.bloc.covenant, registration).contents:
+            for criterion in content.criteria if content.id not in exempt else ():
+                awards = [self.in_force(line, registration) for line in criterion.lines if line.effect is Effect.AWARD]
+                is_away = criterion.id in exempt or (criterion.not_applicable and awards and not any(awards))
+                if not is_away or {content.id, criterion.id} & report.stated.keys():
+                    criteria.append(criterion)
+        return criteria
+
+    def is_assessed(self, registration):
+        scored = {c.id for c in self.sheet.criteria if c.points} or {c.id for c in self.sheet.criteria}
+        return any(criterion.id in scored for criterion in self.applying(registration))
+
+    def is_compared(self, registration, measure):
+        lines = fill(self.bloc.covenant, registration).lines
+        using = {line.id for line in lines if any(s.name.split(":")[-1] == measure for s in symbols(line.formula))}
+        live = {line.id for c in self.applying(registration) for line in c.lines if self.in_force(line, registration)}
+        return self.is_assessed(registration) and (not using or bool(using & live))
+
     def measured(self, registration, measure):
+        if measure == "registration.periods_worked":
+            return Fraction(len(self.sheet.periods) * self.is_assessed(registration))
         known = facts(self.bloc.covenant, registration)
         if measure in known:
             return known[measure]

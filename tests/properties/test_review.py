@@ -51,6 +51,8 @@ def test_deltas_add_up_to_the_difference_of_the_ends(bloc):
     """With all evidence, the deltas of a total are together the last total less the first, exactly."""
     for unit in review(bloc).units:
         total = unit.rows[0]
+        if None in total.points:  # a unit with nothing to assess has no total
+            continue
         first, last = total.points[0].exact, total.points[-1].exact
         assert sum(delta.exact for delta in total.deltas) == last - first
 

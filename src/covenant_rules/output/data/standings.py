@@ -21,6 +21,7 @@ from covenant_rules.awards.evaluate import State
 from covenant_rules.files.reports.form_layout import YES, answers
 from covenant_rules.files.tabular.cells import (
     BLOC,
+    INVALID,
     MEASURE,
     NOT_APPLICABLE,
     NOTE,
@@ -296,7 +297,10 @@ def reports_csv(bloc: Bloc) -> str:
         for key, (value, note) in said.items():
             measure = bloc.covenant.measures.get(key.partition("@")[0])
             quantity = None if measure is None else measure.quantity
-            row = [report.unit, report.stage, key, spelt(value, quantity), note]
+            text = spelt(value, quantity)
+            if not text and key.startswith((f"{NOT_APPLICABLE}:", f"{INVALID}:", f"{WAIVER}:")):
+                text = "không"  # a reason without an answer would be read as a yes
+            row = [report.unit, report.stage, key, text, note]
             writer.writerow([*row, report.bloc] if has_blocs else row)
     return stream.getvalue()
 
@@ -305,7 +309,7 @@ def _withdraw_marks(cells: dict[str, tuple[Any, str]], earlier: Report) -> None:
     """Say no to the marks of a corrected stage that *cells* lack, or they would be inherited again."""
     for mark, names in ((NOT_APPLICABLE, earlier.not_applicable), (WAIVER, earlier.waivers)):
         for name in names:
-            cells.setdefault(f"{mark}:{name}", ("không", ""))
+            cells.setdefault(f"{mark}:{name}", (None, ""))
 
 
 def spelt(value: Fraction | str | None, quantity: Quantity | None) -> str:
