@@ -16,7 +16,10 @@ from attrs import evolve
 from tests.support.years import load_without_lints
 
 import covenant_rules as cr
+from covenant_rules.files.covenant_xlsx.cell_syntax import plain
+from covenant_rules.files.documents.yaml_parser import parse_yaml
 from covenant_rules.files.loader import Files, inspect
+from covenant_rules.output.xlsx.covenant import bloc_workbook
 from covenant_rules.scoring.scorecard import reach
 from covenant_rules.testing.years.covenant import nodes_of
 from covenant_rules.testing.years.reports import existed
@@ -266,6 +269,17 @@ def by_form(run, folder):
     assert_same(run.outcome, Run(run.year, bloc).outcome, "form differs")
 
 
+def by_workbook(run, folder):
+    year = run.year
+    parts = {}
+    for path in sorted(year.write(folder).glob("*.yaml")):
+        parts[path.name] = plain(parse_yaml(path.read_text(encoding="utf-8"), path.name).value)
+        path.unlink()
+    (folder / "covenant.xlsx").write_bytes(bloc_workbook(parts, year.registry, "vi"))
+    bloc = inspect(Files.of(folder), year.registry, doubts=False).sound()
+    assert_same(run.outcome, Run(year, bloc).outcome, "workbook differs")
+
+
 def by_frame(run, folder):
     table = pl.DataFrame(cr.score(run.bloc, pl.DataFrame(run.year.reports)))
     assert_same(run.scores, scores_of(table), "frame differs")
@@ -285,7 +299,7 @@ def scores_of(table):
     return scores
 
 
-ROUTES = {"folder": by_folder, "form": by_form, "frame": by_frame, "batch": by_batch}
+ROUTES = {"folder": by_folder, "form": by_form, "frame": by_frame, "batch": by_batch, "workbook": by_workbook}
 
 
 def input_is_never_ignored(run, tape):
