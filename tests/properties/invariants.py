@@ -280,13 +280,21 @@ def by_workbook(run, folder):
     assert_same(run.outcome, Run(year, bloc).outcome, "workbook differs")
 
 
+def rows_of_every_unit(run):
+    """Return the reports with a blank row for each silent unit: a table scores only the units that it names."""
+    rows = run.year.reports
+    named = {row["unit"] for row in rows}
+    blank = rows[-1] | {"value": "", "note": ""}
+    return [*rows, *(blank | {"unit": unit["unit"]} for unit in run.units if unit["unit"] not in named)]
+
+
 def by_frame(run, folder):
-    table = pl.DataFrame(cr.score(run.bloc, pl.DataFrame(run.year.reports)))
+    table = pl.DataFrame(cr.score(run.bloc, pl.DataFrame(rows_of_every_unit(run))))
     assert_same(run.scores, scores_of(table), "frame differs")
 
 
 def by_batch(run, folder):
-    write_rows(folder / "in.csv", run.year.reports)
+    write_rows(folder / "in.csv", rows_of_every_unit(run))
     cr.batch(run.bloc, folder / "in.csv", folder / "out.parquet", strict=True)
     assert_same(run.scores, scores_of(pl.read_parquet(folder / "out.parquet")), "batch differs")
 

@@ -24,6 +24,7 @@ from covenant_rules.formula.tree import (
 )
 from covenant_rules.formula.words import describe
 from covenant_rules.formula.worth import SHARE, Piece, Worth, worth
+from covenant_rules.rules.rule import bind
 from covenant_rules.sheet.bloc import Registration
 from covenant_rules.sheet.covenant import Combine, Criterion, Effect, Group, Item, Line
 from covenant_rules.sheet.switches import Role, role_of, switch
@@ -40,6 +41,19 @@ def limits_text(criterion: Criterion, language: Language) -> Iterator[str]:
         yield say(f"caps.{name}_told", language, points)
 
 
+def _with_juries_named(line: Line, language: Language) -> Node:
+    """Return the formula of *line* with a name in place of each jury's mark, whose formula nobody can read."""
+    juries = {
+        name: Symbol(say("worth.jury", language), source.quantity)
+        for name, source in line.sources.items()
+        if any(role_of(symbol.name)[0] is Role.PRESENT for symbol in symbols(source.node))
+    }
+    if not juries:
+        return line.formula
+    evidence = {name: source.clamped for name, source in line.sources.items()}
+    return bind(line.rule, evidence | juries, line.bound)
+
+
 def line_text(
     line: Line,
     criterion: Criterion,
@@ -52,8 +66,9 @@ def line_text(
     signed = {switch(Role.TARGET, *key).name: value for key, value in targets}
     teller = _Teller(line.effect, measures, language)
     settled: dict[Node, Node] = {}
-    put_in(arrange([line.formula]), signed, settled)
-    formula, rule = settled[line.formula], line.rule.title
+    shown = _with_juries_named(line, language)
+    put_in(arrange([shown]), signed, settled)
+    formula, rule = settled[shown], line.rule.title
     if any(role_of(one.name)[0] is Role.TARGET for one in symbols(formula)):
         told = teller.say("unsigned", rule)
     else:

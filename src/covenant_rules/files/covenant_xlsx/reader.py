@@ -80,7 +80,7 @@ WORKSHEETS = {  # by the key that only they have
 EXACT_POINTS = "W623"
 STRUCTURED = {
     "with.table", "with.levels", "with", "from", MORE, "names", "periods", "tasks", *LISTED, *NAMES, "ballots",
-    "reports", "quota.of",
+    "reports", "quota.of", "posts",
 }  # fmt: skip
 """The keys whose cells hold lines such as `>= 90: 5`, or YAML in brackets or quotes."""
 
