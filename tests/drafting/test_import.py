@@ -92,7 +92,7 @@ KEPT = (("I", "Họp", "", "40", ""), ("1", "Dự họp", "", "40", "Khối ch�
         ("20", "Từ 90% trở lên: 20 điểm, dưới 90%: 5 điểm", 'core.banded, with: {table: {">= 90": 20, "< 90": 5}}', 0),
         ("", "Cứ 02 vụ trừ 1 điểm", "penalty: core.graded", 1),
         ("", "Mỗi vụ trừ 1 điểm, không quá 50% số điểm", "penalty: core.graded", 1),
-        ("5-10", "Khối chấm", "", 1),
+        ("5 hoặc 10", "Khối chấm", "", 1),
         ("20", "Tốt: 15-20 điểm; khá: dưới 15 điểm", "core.graded", 0),
         ("20", "Đạt 100%: 20 điểm; cứ giảm 1% trừ 0,5 điểm", "{award: core.full}", 0),
     ],

@@ -90,7 +90,7 @@ KINDS = {
     "unnumbered headings in a section": (
         HEAD + "I|Chung|100 / " + PLAIN.replace("II|", "|").replace("I|", "|"), f"100({USUAL})",
     ),
-    "levels that only the sum shows": (HEAD + "I|Kinh tế|15 / 1|Sáng kiến| / a|Của tỉnh|10 / b|Của xã|5 / 2|Y tế|5", "15(10:levels 5)"),
+    "levels that only the sum shows": (HEAD + "I|Kinh tế|15 / 1|Sáng kiến| / a|Của tỉnh|10 / b|Của xã|5 / 2|Y tế|5", "15(10 5)"),
     "levels beside merged text": (
         "TT|Nội dung|Cách chấm|Điểm / 1|Hồ sơ|≥ 90%|10 / ^|^|Từ 70% - dưới 90%|6 / ^|^|Dưới 70%|0 / 2|Họp|Khối chấm|5", "15(10:banded 5)",
     ),
@@ -98,6 +98,24 @@ KINDS = {
     "rates in the column of points": (HEAD + "1|Dự họp|10 / |Vắng họp|-1/lần / 2|Y tế|5 / 3|Thu thuế|5 / |Có giải|+2", "20(10:full-per_case 5 5+yes_no)"),
     "words that only look like rules": (
         HEAD + "1|Vệ sinh nơi công cộng (5 điểm)|5 / 2|Công tác Đảng - 10 điểm|10 / 3|Tổng số hộ nghèo|2 / 4|Chi theo tỷ lệ quy định|3", "20(5 10 2 3)",
+    ),
+    "sections earned by plus points": (
+        "Nội dung|Thang điểm / I. Học tập (20 điểm)|< / 1. Điểm cộng| / - Đi học đủ|+10 / - Nghiên cứu|+10 / 2. Điểm trừ| / - Bỏ thi|-3 / II. Nội quy (tối đa 25 điểm)|< / 1. Phần cộng điểm| / a. Chấp hành|15 / b. Học phí|5 / c. Dự họp|5 / 2. Phần trừ điểm| / a. Vi phạm|5",
+        "20(20(10 10) 0-if_any) 25(25(15 5 5) 0(0-graded))",
+    ),
+    "ranges of points": (HEAD + "1|Chất lượng|20 / |Tốt|18-20 / |Khá|14 - <18 / |Kém|dưới 14 / 2|Tiến độ|5 đến 10 / |Tổng|30", "30(20 10)"),
+    "a column for each level": ("TT|Tiêu chí|Tốt|Khá|Yếu|Điểm / 1|Thái độ|10|8|0| / 2|Năng lực|20|15|0|", "30(10 20)"),
+    "several numbers in a cell": (
+        HEAD + "1|Kinh tế¶- Thu thuế¶- Giải ngân|10¶6¶4 / 2|- Y tế¶- Giáo dục|3¶3 / 3|Họp¶Tốt¶Khá|4¶2 / |Tổng số điểm của tập thể|20", "20(10 6 4)",
+    ),
+    "rules in the column of penalties": (
+        "TT|Nội dung|Điểm chuẩn|Điểm trừ / 1|Dự họp|10|Vắng 1 buổi trừ 2 điểm / 2|Y tế|5|-1 điểm/vụ", "15(10:full-per_case 5:full-per_case)",
+    ),
+    "a penalty without its minus": (HEAD + "1|Y tế|10 / 2|Họp|5 / |Mỗi lần vắng trừ 1 điểm|1", "15(10 5:full-per_case)"),
+    "two choices under one row": (HEAD + "1|Báo cáo|10 / a|Đúng hạn|4 / b|Trễ hạn|2 / c|Đủ ý|6 / d|Thiếu ý|3", "10(10)"),
+    "one merged section among many": (
+        "Tiêu chuẩn|Tiêu chí|Điểm / I. Kinh tế|1. Thuế|20 / II. Xã hội¶(10 điểm)|1. Y tế|4 / ^|2. Trường|6 / III. Đảng|1. Họp|5 / IV. Đoàn|1. Thi|5",
+        "20(20) 10(4 6) 5(5) 5(5)",
     ),
     "bonuses outside the total": (
         HEAD + PLAIN + TOTAL + " / III|Điểm thưởng|5 / 1|Mỗi sáng kiến|2 / 2|Mô hình mới|4", USUAL + " 0(0+per_case 0+graded)",

@@ -20,14 +20,24 @@ def choice_runs(options: Sequence[Item], points: Fraction) -> list[list[Item]]:
     if not options or any(option.scoring for option in options):
         return []
     if max(option.worth for option in options) == points:
-        return [[*options]]
+        # Several numbered rows with all the points are criteria under a wrong sum.
+        full = [option for option in options if option.worth == points and option.label.parts]
+        return [[*options]] if len(full) <= 1 or are_levels(options) else []
     runs: list[list[Item]] = []
     for option in options:  # each choice begins with its best
         if not runs or option.worth >= runs[-1][-1].worth:
             runs.append([])
         runs[-1].append(option)
     adds_up = sum(run[0].worth for run in runs) == points
-    return runs if adds_up and all(len(run) > 1 and not run[-1].worth for run in runs) else []
+    return runs if adds_up and all(len(run) > 1 for run in runs) else []
+
+
+def are_levels(options: Sequence[Item]) -> bool:
+    """Say whether rows show, by their words or a zero, that exactly one of them holds."""
+    return any(
+        option.is_how or not option.worth or says("level", option.title) or band(option.title)
+        for option in options
+    )
 
 
 def is_proved(item: Item) -> bool:

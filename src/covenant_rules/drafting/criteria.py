@@ -10,7 +10,7 @@ from operator import itemgetter
 
 from attrs import define, evolve, field, frozen
 
-from covenant_rules.drafting.arithmetic import choice_runs, is_proved
+from covenant_rules.drafting.arithmetic import are_levels, choice_runs, is_proved
 from covenant_rules.drafting.items import Item, Question, ask
 from covenant_rules.drafting.words import (
     PARTS,
@@ -89,6 +89,8 @@ class Criterion:
             return
         if item.unread:
             self.questions.append(ask(item, "more"))
+        if item.is_rough and item.points is None and not (item.under and item.under.points):
+            self.questions.append(ask(item, "stacked", item.worth))
         if not is_proved(item):
             self.questions.append(ask(item, "parts", item.worth, item.parts_sum))
         self.reads_words = reads_rules and self._words_are_clear()
@@ -106,6 +108,8 @@ class Criterion:
     def _words_are_clear(self) -> bool:
         """Say whether rules can stand for the wording, and keep the printed maximum and sign."""
         item = self.item
+        if any(row.is_rough for row in item.walk()) and item.scoring:
+            return False
         worded = [
             row for row in item.walk() if row.points is not None or not (row.cells or row.sign)
         ]
@@ -180,8 +184,9 @@ class Criterion:
         runs = choice_runs(options, points)
         texts = [row.text for row in item.walk()]
         is_lone_part = len(options) == 1 and not penalties
+        is_choice = runs and all(len(run) == 1 or are_levels(run) for run in runs)
         is_share = any(says("share", text) for text in texts)
-        if not self.reads_words or is_lone_part or (options and not runs):
+        if not self.reads_words or is_lone_part or (options and not is_choice):
             yield self._judged("award", item, points, None)
         elif runs:
             for run in runs:
@@ -196,7 +201,10 @@ class Criterion:
     def _award(self, run: Sequence[Item], share: Body, penalties: set[object]) -> Line:
         """Return the line for rows of which one holds; who misses a single one may have a penalty for it."""
         falls = any(says("falls", one.text) for one in self.item.items)  # from all points, by steps
-        if len(run) == 1 and (penalties - {"core.per_case"} or (penalties and falls)):
+        is_yes = run[0].title.casefold().startswith("có ")
+        if len(run) == 1 and (
+            penalties - {"core.per_case"} or (penalties and (falls or not is_yes))
+        ):
             return Line({"award": "core.full", **share}, tuple(run))
         if len(run) == 1:
             return self._line("award", "core.yes_no", run, {"yes": run[0].worth, "no": 0}, share)

@@ -109,12 +109,8 @@ class DefinitionBuilder:
         if depth > MAX_HEADINGS + 1:
             self.notes += notes
             return criteria
-        # The total confirms the points of this section, so they are the most that its rows can give.
-        if (
-            depth == 1
-            and self.root.points == self.root.parts_sum
-            and _leaves_sum(item) > item.worth
-        ):
+        # Unless the total contradicts them, the points of a section are the most that its rows can give.
+        if depth == 1 and self.root.worth == self.root.parts_sum and _leaves_sum(item) > item.worth:
             limits["ceiling"] = item.worth
         body = {"id": name, "title": item.title, "points": item.worth, "limits": limits}
         return [Noted({**body, "criteria": criteria}, [*notes, *self._take_notes()])]

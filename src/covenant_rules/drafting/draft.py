@@ -12,8 +12,9 @@ from attrs import evolve, field, frozen
 
 from covenant_rules.drafting.criteria import Body
 from covenant_rules.drafting.definition import DefinitionBuilder, Role
-from covenant_rules.drafting.selection import Candidate, select_tables
+from covenant_rules.drafting.selection import TOO_MANY_ROWS, Candidate, select_tables
 from covenant_rules.drafting.writing import plain_values, values, written
+from covenant_rules.files.covenant.builder import MOST_LINES
 from covenant_rules.files.documents.problems import read_data
 from covenant_rules.files.loader import load
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
@@ -28,7 +29,9 @@ from covenant_rules.files.tabular.scoring_tables.table import (
 )
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.scorecard import score_units
+from covenant_rules.sheet.bloc import Bloc
 from covenant_rules.sheet.caps import Limits
+from covenant_rules.sheet.covenant import Effect
 from covenant_rules.text.diagnostics import (
     Diagnostic,
     ReportError,
@@ -58,6 +61,7 @@ DECIDED: Body = {
     "when_missing": "pending",
 }
 EXAMPLE_UNITS = 2
+MAX_CELLS = 200_000  # 500 rows, with two columns for each of 168 communes
 
 
 @frozen
@@ -142,17 +146,22 @@ def draft(
         source = read_data(path, name)
     name = clean_name(name or "") or "bang-diem"
     grids = _chosen_grids(read_grids(source, name), tables, name)
-    candidate, skipped = select_tables(
-        [*find_scoring_tables(grids, columns)],
+    # A workbook may hold long lists beside the scoring table.
+    oversized = [grid for grid in grids if len(grid.values) * grid.width > MAX_CELLS]
+    candidate, others = select_tables(
+        [*find_scoring_tables([grid for grid in grids if grid not in oversized], columns)],
         join_all=bool(tables),
         columns_chosen=bool(columns.points),
     )
+    if oversized and (candidate is None or tables):
+        raise ReportError(diagnostic(TOO_MANY_ROWS, oversized[0].span(1, 1), limit=MOST_LINES))
     if candidate is None:
         raise ReportError(diagnostic(NO_SCORING_TABLE, Span(name, 1, 1)))
     if unread := set(tables) - {table.position for table in candidate.tables}:
         raise ReportError(
             diagnostic(NO_SCORING_TABLE, grids[sorted({*tables}).index(min(unread))].span(1, 1))
         )
+    skipped = [*(table.grid for table in others), *oversized]
     return _draft(candidate, skipped, name, rules=rules)
 
 
@@ -167,9 +176,7 @@ def _chosen_grids(grids: Sequence[Grid], positions: Sequence[int], name: str) ->
     return [grid for grid in grids if not grid.hidden]
 
 
-def _draft(
-    candidate: Candidate, skipped: Sequence[ScoringTable], name: str, *, rules: bool
-) -> Draft:
+def _draft(candidate: Candidate, skipped: Sequence[Grid], name: str, *, rules: bool) -> Draft:
     outline = candidate.outline
     title = PurePath(name).stem.strip() or name
     builder = DefinitionBuilder(outline.root, title, rules, [*outline.questions])
@@ -222,12 +229,17 @@ def _example_units(body: Body) -> Body:
 def _score_perfect_unit(text: str, body: Body) -> tuple[Fraction, Fraction]:
     """Load the very text that is written, and return its best total without and with bonuses."""
     bloc = load(text.encode(), registry=Registry.of(), registrations=_example_units(body))
+    bloc = evolve(bloc, registrations=bloc.registrations[:1])
+    highest = _best_total(bloc)
+    if all(line.effect is not Effect.BONUS for line in bloc.covenant.lines):
+        return highest, highest
     without_bonus = evolve(bloc.covenant, limits=Limits(bonus=Fraction()))
-    perfect, highest = (
-        score_units(evolve(bloc, covenant=covenant), DEFAULT_STAGE)[0].unrounded.high or Fraction()
-        for covenant in (without_bonus, bloc.covenant)
-    )
-    return perfect, highest
+    return _best_total(evolve(bloc, covenant=without_bonus)), highest
+
+
+def _best_total(bloc: Bloc) -> Fraction:
+    (card,) = score_units(bloc, DEFAULT_STAGE)
+    return card.unrounded.high or Fraction()
 
 
 def _account(candidate: Candidate, builder: DefinitionBuilder) -> Iterator[RowAccount]:
@@ -244,7 +256,7 @@ def _account(candidate: Candidate, builder: DefinitionBuilder) -> Iterator[RowAc
 
 
 def _warnings(
-    candidate: Candidate, rows: Sequence[RowAccount], skipped: Sequence[ScoringTable]
+    candidate: Candidate, rows: Sequence[RowAccount], skipped: Sequence[Grid]
 ) -> Iterator[Diagnostic]:
     for row in rows:
         for reason in row.questions:
@@ -257,13 +269,15 @@ def _warnings(
             yield diagnostic(HIDDEN_ROWS, location, rows=", ".join(map(str, hidden)))
     table = candidate.tables[0]
     filled = {column for cells in table.body.values() for column in cells}
-    for column in sorted(filled - {table.columns.points, table.columns.detail, table.columns.method}):
+    for column in sorted(
+        filled - {table.columns.points, table.columns.detail, table.columns.method}
+    ):
         if table.hint(column) in (Hint.WEIGHT, Hint.STANDARD):
             header = " ".join(table.headers[column])
             yield diagnostic(COLUMN_NOT_APPLIED, table.grid.span(1, column), column=header)
     if skipped:
-        positions = ", ".join(str(table.position) for table in skipped)
-        yield diagnostic(TABLES_SKIPPED, skipped[0].grid.span(1, 1), tables=positions)
+        positions = ", ".join(str(grid.sheet.number) for grid in skipped if grid.sheet)
+        yield diagnostic(TABLES_SKIPPED, skipped[0].span(1, 1), tables=positions)
 
 
 def _columns_read(table: ScoringTable) -> Mapping[str, tuple[str, str]]:

@@ -10,7 +10,8 @@ from attrs import define, field, frozen
 
 from covenant_rules.drafting.words import PARTS, PATTERNS, Effect, number, says
 from covenant_rules.files.tabular.labels import is_signature
-from covenant_rules.files.tabular.scoring_tables.numbering import Label
+from covenant_rules.files.tabular.scoring_tables.numbering import Label, split_label
+from covenant_rules.files.tabular.scoring_tables.printed import match_points, parse_figure
 from covenant_rules.files.tabular.scoring_tables.rows import PrintedRow, title_of
 from covenant_rules.text.language import Text, word
 
@@ -28,6 +29,8 @@ class Item:
         unread: what its cell of points holds, where that is no number.
         is_how: whether it is a part of how its row is scored.
         is_cut: whether its text was too long to keep.
+        is_rough: whether its points are a range or several numbers, from which no rule can be made.
+        plus: points that are printed with a plus, and so taken for a bonus.
         is_section: whether it is a top section without a number.
         sign: what the section of bonuses or penalties around it does.
         limit: in such a section, the points that the row prints.
@@ -43,6 +46,8 @@ class Item:
     group_level: int = 0
     is_how: bool = False
     is_cut: bool = False
+    is_rough: bool = False
+    plus: Fraction | None = None
     is_total: bool = False
     is_wide: bool = False
     is_section: bool = False
@@ -167,11 +172,24 @@ def _row_items(name: str, row: PrintedRow, *, is_bonus: bool) -> list[Item]:
     method = method[:MAX_RULE_TEXT]
     if item.is_total:
         return [item]
+    printed = match_points(row.points_text)
+    item.is_rough = bool(printed and printed["range"])
+    for effect, column in (("bonus", columns.bonus), ("penalty", columns.penalty)):
+        cell = row.cell(column)[:MAX_RULE_TEXT]
+        if (
+            says("amount", cell)
+            and (says("each", cell) if match_points(cell) else True)
+            and row.points
+        ):
+            method = f"{method}\n{cell}".strip()  # a rule in words, where a figure was expected
+            setattr(item, effect, "")
+    stacked = _stacked_points(item, row)
     if (row.points or 0) < 0:
         item.penalty = item.penalty or row.points_text
         item.points = None
     elif is_bonus:
         item.bonus = item.bonus or row.points_text
+        item.plus = item.points
         item.points = None
     elif "/" in row.points_text:  # so much each time is no maximum
         item.unread = _figure(row.points_text)
@@ -192,10 +210,31 @@ def _row_items(name: str, row: PrintedRow, *, is_bonus: bool) -> list[Item]:
         item.text = f"{item.text}\n{rules}".strip()
         rules = ""
     items = [item] if item.text or item.has_figure else []
-    items += options
+    items += stacked or options
     if rules:
         items.append(Item(name, rules, is_how=True))
     return items
+
+
+def _stacked_points(item: Item, row: PrintedRow) -> list[Item]:
+    """Return the parts of a row whose cell has a number beside each line of its text."""
+    matches = [*map(match_points, row.points_text[:MAX_RULE_TEXT].splitlines())]
+    plain = (match for match in matches if match and not (match["sign"] or match["each"]))
+    figures = [points for match in plain if (points := parse_figure(match["figure"])) is not None]
+    if not 1 < len(figures) == len(matches):
+        return []
+    item.unread = ""
+    item.is_rough = True
+    lines = item.text.splitlines()
+    listed = [line for line in lines[1:] if split_label(line)[0] != Label()]
+    is_list = split_label(row.cell(row.table.columns.text))[0].bullet
+    if len(listed) == len(figures) - 1 and figures[0] == sum(figures[1:]) and not is_list:
+        item.points = figures.pop(0)  # the first stands beside the title
+    texts = lines[-len(figures) :] if len(lines) >= len(figures) else ["…"] * len(figures)
+    return [
+        Item(item.row, text, points=points, is_how=True)
+        for text, points in zip(texts, figures, strict=True)
+    ]
 
 
 def _figure(cell: str) -> str:

@@ -11,7 +11,7 @@ from attrs import frozen
 from covenant_rules.drafting.arithmetic import Regrouper, attach_rules, is_proved, settle_choices
 from covenant_rules.drafting.items import Item, Question, ask
 from covenant_rules.drafting.outline import Total, outline_by_numbers
-from covenant_rules.drafting.words import Effect, sign_of
+from covenant_rules.drafting.words import Effect, amounts, sign_of
 from covenant_rules.files.tabular.scoring_tables.printed import section_named
 
 
@@ -109,15 +109,43 @@ def _mark_adjustments(parent: Item, printed: Collection[Fraction | None]) -> Non
 
     A bonus that the printed sum counts among the standard points stays there: it must not count twice.
     """
+    _settle_signs(parent)
     signs = {child: sign_of(child.title) for child in parent.items if not child.is_how}
     standard = sum(child.worth for child, sign in signs.items() if sign is None)
     with_bonus = sum(child.worth for child, sign in signs.items() if sign != "penalty")
     is_counted = with_bonus in printed and standard not in printed
+    # A section that has nothing else is earned by the rows under `Điểm cộng`.
+    is_only_way = not standard and 0 < (parent.points or 0) <= with_bonus
     for child, sign in signs.items():
-        if sign is None:
+        if sign is None or (sign == "bonus" and is_only_way):
             _mark_adjustments(child, [child.points])
         elif sign == "penalty" or not (is_counted and all(map(is_proved, child.walk()))):
             _give_sign(child, sign)
+
+
+def _settle_signs(parent: Item) -> None:
+    """Let the points of *parent* say what a plus, or a missing minus, means in the rows under it."""
+    if not parent.points or parent.points == parent.parts_sum:
+        return
+    with_plus = [row for row in parent.walk() if row.plus]
+    if (
+        parent.parts_sum
+        < parent.points
+        <= parent.parts_sum + sum(row.plus or 0 for row in with_plus)
+    ):
+        for row in with_plus:
+            row.points = row.plus
+            row.plus = None
+            row.bonus = ""
+    losses = [row for row in parent.scoring if not row.items and _names_own_loss(row)]
+    if parent.parts_sum - sum(row.worth for row in losses) in (0, parent.points):
+        for row in losses:
+            _give_sign(row, "penalty")
+
+
+def _names_own_loss(row: Item) -> bool:
+    spoken = {(amount.effect, amount.points) for amount in amounts(row.text)}
+    return spoken == {("penalty", row.points)} or row.text.rstrip(":").endswith(" trừ")
 
 
 def _give_sign(item: Item, sign: Effect) -> None:

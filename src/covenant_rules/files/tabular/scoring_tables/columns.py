@@ -71,7 +71,9 @@ def choose_columns(
     """Return the columns of a table, or None where it has no text with points beside it."""
     filled = Counter(column for cells in body for column in cells)
     worded = Counter(column for cells in body for column in cells if is_wording(cells[column]))
-    numeric = Counter(column for cells in body for column in cells if match_points(cells[column]))
+    numeric = Counter(
+        column for cells in body for column in cells if _begins_with_points(cells[column])
+    )
     wordy = [
         column
         for column in sorted(worded)
@@ -103,7 +105,7 @@ def choose_columns(
         for column in wordy
         if column < points and hints.get(column) not in (Hint.REMARK, Hint.METHOD)
     ]
-    text = choice.text or _text_column(body, before_points, points) or first_text
+    text = choice.text or _text_column(body, before_points, points, hints) or first_text
     groups = tuple(column for column in before_points if column < text and not choice.text)
     numbers = tuple(column for column in sorted(filled) if column < text and column not in wordy)
 
@@ -145,7 +147,13 @@ def choose_columns(
     )
 
 
-def _text_column(body: Sequence[Cells], candidates: Sequence[int], points: int) -> int:
+def _begins_with_points(text: str) -> bool:
+    return match_points(text.partition("\n")[0]) is not None
+
+
+def _text_column(
+    body: Sequence[Cells], candidates: Sequence[int], points: int, hints: Mapping[int, Hint]
+) -> int:
     """Return the first column that has new words in most rows with points."""
     scored: list[Cells] = [{}, *(cells for cells in body if points in cells)]
     counts = Counter(
@@ -154,5 +162,10 @@ def _text_column(body: Sequence[Cells], candidates: Sequence[int], points: int) 
         for column in cells
         if cells[column] != above.get(column)
     )
+    for outer, inner in pairwise(candidates):
+        if hints.get(inner) is Hint.TEXT and any(
+            inner in cells and outer not in cells for cells in scored
+        ):
+            counts[outer] = 0  # it is merged downwards beside several criteria
     most = max((counts[column] for column in candidates), default=0)
     return next((column for column in candidates if counts[column] >= MOSTLY * most), 0)

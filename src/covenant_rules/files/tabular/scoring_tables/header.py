@@ -46,6 +46,7 @@ _HINTS = (
     (r"diem (bi )?(tru|phat)|^tru|tru$|penalty", Hint.PENALTY),
     (r"diem (thuong|cong)( toi da)?$|^(thuong|cong)( diem)?$|bonus", Hint.BONUS),
     (r"chuan|toi da|(thang|bieu|khung|muc) diem|diem (quy dinh|giao)|max(imum)?|standard", Hint.STANDARD),
+    (r"^(loai |muc )?(xuat sac|gioi|tot)$", Hint.STANDARD),  # the best of a column for each level
     (r"cham|danh gia|tham (dinh|tra)|phuc tra|diem (dat|thuc|cua|do)|thong nhat|chinh thuc|hoi dong", Hint.SCORE),
     (r"self|apprais\w+", Hint.SCORE),
     (r"(?<!thoi )(?<!dia )diem|points?|score", Hint.POINTS),

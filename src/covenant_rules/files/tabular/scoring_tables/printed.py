@@ -13,10 +13,12 @@ MAX_SHORT_TEXT = 100  # of a cell that holds only points, or only names a total
 MAX_SCALE = Fraction(10_000)
 _NOTE_MARK = re.compile(r"(?<!\bm)(?<!\bkm)[⁰¹²³⁴⁵⁶⁷⁸⁹⁽⁾]+(?!/)|\[\d{1,2}\]|\(\*{1,3}\)")
 _FIGURE = r"(?P<figure>\d[\d.,]{0,24}?)"
-_AT_MOST = r"(?:tối đa|không quá|đến|max|≤|<=):? ?"
+_AT_MOST = r"(?:tối đa|không quá|đến|dưới|max|≤|<=?):? ?"
+_FROM = r"(?:từ )?\d{1,3}(?:[.,]\d{1,2})? ?(?:[-–÷→]|->|đến) ?"
 POINTS = re.compile(
-    rf"\(?(?:{_AT_MOST}|(?:từ )?0 ?(?:[-–÷→]|->|đến) ?)?(?P<sign>[-–−+]|trừ|cộng)? ?(?:{_AT_MOST})?"
-    rf"{_FIGURE}\s?(?:điểm|đ|%|points?)?\)?(?:\s?\(?tối đa\)?)?(?P<each> ?/ ?(?:0?1 )?[^\W\d][^\d;]{0, 30})?[.*]?",
+    rf"\(?(?P<range>{_AT_MOST}|{_FROM})?(?P<sign>[-–−+]|trừ|cộng)? ?(?:{_AT_MOST})?"
+    rf"{_FIGURE}\s?(?:điểm|đ|%|points?)?\)?(?:\s?\(?tối đa\)?)?"
+    r"(?P<each> ?/ ?(?:0?1 )?[^\W\d][^\d;]{0,30})?[.*]?",
     re.IGNORECASE,
 )
 IN_TITLE = re.compile(
@@ -41,7 +43,8 @@ def seen_text(value: object) -> str:
 
 def match_points(text: str) -> re.Match[str] | None:
     """Match a cell that holds points, such as `2,5`, `- 1 điểm/lần` or `0-10`."""
-    return POINTS.fullmatch(text) if len(text) <= MAX_SHORT_TEXT else None
+    match = POINTS.fullmatch(text) if len(text) <= MAX_SHORT_TEXT else None
+    return None if match and match["range"] and "%" in text else match  # `dưới 80%` is a level
 
 
 def parse_figure(figure: str | CellNumber, decimal_mark: str | None = None) -> Fraction | None:

@@ -22,6 +22,7 @@ from covenant_rules.files.tabular.values import decimal_mark_of
 
 MAX_TITLE = 1_000
 MAX_CODE = 30
+_TOTAL_START = re.compile("tổng (?:cộng|(?:số )?điểm(?! (?:trừ|thưởng|cộng)))", re.IGNORECASE)
 _RULE = re.compile(
     r"(?<!căn )\b(?:mỗi|cứ)\b|(?<!công )(?<!tổng )\b(?:trừ|cộng)[ :(]{1,3}\d", re.IGNORECASE
 )
@@ -57,6 +58,8 @@ class PrintedRow:
     @property
     def is_total(self) -> bool:
         """Whether it prints a total or subtotal."""
+        if self.points and self.label == Label() and _TOTAL_START.match(self.title):
+            return True
         return names_total(self.title)
 
     def cell(self, column: int) -> str:
