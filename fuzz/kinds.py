@@ -99,6 +99,27 @@ def workbooks() -> Sequence[Folder]:
 
 
 @cache
+def office_tables(suffix: str) -> Sequence[Folder]:
+    """Return bloc-years, with and without registrations, whose reports are laid out as offices do it."""
+    from tests.support import office
+
+    writers = {"csv": office.as_csv, "xlsx": office.as_xlsx, "ods": office.as_ods, "docx": office.as_docx}
+    files = [path.read_bytes() for path in (SPECS.parent / "tests/files").glob(f"saved.{suffix}")]
+    if suffix in writers:
+        for draw in map(Random, range(6)):
+            header, rows = office.draw_table(office.draw_figures(draw), draw)
+            files.append(writers[suffix](office.decorate(header, rows, draw)))
+    covenant = {f"bloc/{COVENANT}": office.COVENANT.encode()}
+    registered = {**covenant, f"bloc/{REGISTRATIONS}": office.REGISTRATIONS.encode()}
+    return tuple({**base, f"office.{suffix}": data} for base in (registered, covenant) for data in files)
+
+
+def _office_kind(suffix: str, change: Callable[[Sequence[bytes], Random], bytes]) -> Kind:
+    file = f"office.{suffix}"
+    return Kind(file, ((*SCORE, "--reports", file),), lambda: office_tables(suffix), change)
+
+
+@cache
 def tables() -> Sequence[Folder]:
     """Return bloc-years with reports in Parquet: of text, of numbers, of numbers that are none."""
     import pyarrow as pa
@@ -229,6 +250,11 @@ KINDS: Mapping[str, Kind] = {
     "reports.csv": Kind(f"bloc/{REPORTS}", (CHECK, SCORE), rule_forms),
     "reports.xlsx": Kind("reports.xlsx", ((*SCORE, "--reports", "reports.xlsx"),), workbooks, hostile_zip),
     "reports.parquet": Kind("reports.parquet", ((*SCORE, "--reports", "reports.parquet"),), tables, hostile_bytes),
+    "office.csv": _office_kind("csv", hostile_text),
+    "office.xlsx": _office_kind("xlsx", hostile_zip),
+    "office.xls": _office_kind("xls", hostile_bytes),
+    "office.ods": _office_kind("ods", hostile_zip),
+    "office.docx": _office_kind("docx", hostile_zip),
     "batch.parquet": Kind("reports.parquet", (("batch", "bloc", "--in", "reports.parquet", "--out", "s.parquet"),), tables, hostile_bytes),
     "batch.csv": Kind("long.csv", (("batch", "bloc", "--in", "long.csv", "--out", "s.csv"),), long_csv),
     "scoring table.csv": _scoring_table("table.csv", shuffled_cells),

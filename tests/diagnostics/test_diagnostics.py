@@ -18,7 +18,6 @@ import pytest
 from fuzz.blocs import put_bloc
 
 from covenant_rules.cli import run
-from covenant_rules.files.documents import yaml_parser as source
 from covenant_rules.files.documents.problems import LARGEST_FILE
 from covenant_rules.files.loader import check
 from covenant_rules.plugin import Points, Sector
@@ -222,7 +221,7 @@ def test_a_file_has_at_most_two_megabytes(tmp_path: Path) -> None:
 
 def test_a_file_has_a_limited_number_of_values(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The first value that is too many is named (E108)."""
-    monkeypatch.setattr(source, "MOST_VALUES", 1_000)  # 200 000 would take seconds
+    monkeypatch.setattr("covenant_rules.files.loader.MOST_VALUES", 1_000)  # 200 000 would take seconds
     found = one(tmp_path, "source: [" + "a," * 1_000 + "]\n")
     # the mapping, the key and the list come first: the item that is too many is no. 998
     column = len("source: [") + 2 * 997 + 1

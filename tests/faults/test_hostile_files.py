@@ -73,21 +73,21 @@ def workbook(rows: str = "", after: str = "", before: str = "", sheets: str = ""
 
 WORKBOOKS: dict[str, tuple[Callable[[], dict[str, str]], str]] = {
     "nothing hostile": (workbook, ""),
-    "rows": (lambda: workbook("".join(ROW.format(n, "u", "final", "n", "5") for n in range(3, 200_000))), "E108"),
-    "empty cells": (lambda: workbook('<row r="3">' + "<c/>" * 2_000_000 + "</row>"), "E108"),
+    "rows": (lambda: workbook("<row/>" * 2_200_000), "E611"),
+    "empty cells": (lambda: workbook('<row r="3">' + "<c/>" * 2_000_000 + "</row>"), "E611"),
     "merged areas": (lambda: workbook(after="".join(f'<mergeCell ref="A{n}:E{n}"/>' for n in range(3, 300_000))), "E904"),
-    "areas upon each other": (lambda: workbook(after='<mergeCell ref="A1:D2"/>' * 90_000), "E904"),
-    "texts": (lambda: workbook(sharedStrings="<si><t>x</t></si>" * 1_000_000), "E108"),
-    "styles": (lambda: workbook(styles='<cellXfs><xf numFmtId="9"/></cellXfs>' * 800_000), "E108"),
+    "areas upon each other": (lambda: workbook(after='<mergeCell ref="A1:D2"/>' * 190_000), "E904"),
+    "texts": (lambda: workbook(sharedStrings="<si><t/></si>" * 2_600_000), "E611"),
+    "styles": (lambda: workbook(styles='<cellXfs><xf numFmtId="9"/></cellXfs>' * 800_000), "E611"),
     "sheets": (lambda: workbook(sheets='<sheet name="b" sheetId="2" r:id="r1"/>' * 50_000), "E901"),
     "something of everything": (
-        lambda: workbook("<row/>" * 250_000, sharedStrings="<si/>" * 60_000, styles="<numFmt/>" * 60_000), "E108",
+        lambda: workbook(sharedStrings="<si/>" * 100_000, styles="<numFmt/>" * 990_000), "E611",
     ),
-    "cells in cells": (lambda: workbook("<row>" + "<c>" * 800_000 + "</c>" * 800_000 + "</row>"), "E108"),
+    "cells in cells": (lambda: workbook("<row>" + "<c>" * 800_000 + "</c>" * 800_000 + "</row>"), "E611"),
     "a long text": (lambda: workbook(ROW.format(3, "a" * 60_000_000, "final", "n", "5")), "E510"),
     "a long tag": (lambda: workbook(f'<row r="3" x="{"a" * 30_000_000}"/>'), "E901"),
     "entities": (lambda: workbook(before='<!DOCTYPE a [<!ENTITY b "bbbb">]>'), "E901"),
-    "a picture of gigabytes": (lambda: workbook() | {"xl/media/a.png": "\0" * 101_000_000}, "E903"),
+    "a picture of gigabytes": (lambda: workbook() | {"xl/media/a.png": "\0" * 501_000_000}, "E903"),
 }  # fmt: skip
 
 

@@ -69,7 +69,7 @@ def test_places_of_cells():
     [
         ("", ["E110"]),
         ("unit,measure,value,unit\n", ["E502"]),
-        ("units,measure,value\n", ["E501"]),
+        ("units,r\n", ["E501"]),
         ("unit,measure\n", ["E501"]),
         ("unit,value\n", ["E501"]),
         ("unit,measure,value,remark\n", ["E503"]),

@@ -147,7 +147,9 @@ def test_excel_shows_what_a_cell_takes(folder, tmp_path):
         for rule in page.data_validations.dataValidation
     }
     number = rules["Nội dung 1", "F10"]
-    assert number.formula1 == "AND(ISNUMBER(F10),F10>=0,F10<=100,ROUND(F10,2)=F10)"
+    typed = "AND(ISNUMBER(F10),F10>=0,F10<=100,ROUND(F10,2)=F10)"
+    with_sign = typed.replace("F10", "ROUND(F10*100,9)")  # Excel holds 95% as 0.95
+    assert number.formula1 == f"OR({typed},{with_sign})"
     assert number.prompt == "Từ 0 đến 100 %, nhiều nhất 2 số lẻ"
     assert rules["Nội dung 1", "F11"].prompt == "Từ 0 đến 100 trường hợp, số nguyên"
     assert rules["Nội dung 1", "F13"].formula1 == '"Có,Không"'
@@ -213,7 +215,7 @@ def test_a_missing_package_is_named_with_its_extra(
     folder, tmp_path, monkeypatch, capsys, options, package
 ):
     """Where the extra `report` is not installed, the one sentence says which command installs it."""
-    (tmp_path / "a.xlsx").write_bytes(b"PK")
+    (tmp_path / "a.xlsx").write_bytes(person.saved(person.openpyxl.Workbook()))
     for module in [name for name in sys.modules if name.startswith("covenant_rules.output.")]:
         monkeypatch.delitem(sys.modules, module)  # as in a process that has not written yet
     monkeypatch.setitem(sys.modules, package, None)

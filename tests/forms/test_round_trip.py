@@ -91,6 +91,8 @@ def test_what_a_person_fills_in_comes_back(data, bloc, language):
     for key, value in cells.items():
         person.cell(book, key).value = value
         note, evidence = reasons.get(key) or data.draw(words), data.draw(words)
+        if key.startswith("points:"):  # with a note, points beyond the evidence would be agreed ones
+            continue
         plain(person.cell(book, key, person.NOTE), note)
         plain(person.cell(book, key, person.EVIDENCE), evidence)
         told = "\n".join(

@@ -41,7 +41,7 @@ def corrected_stages(stage: str, corrects: Mapping[str, str]) -> list[str]:
 @cache
 def _usual_stages() -> NameIndex:
     titles = {
-        key.removeprefix("stage_").replace("_", "-"): title
+        key.removeprefix("stage_"): title
         for key, title in words("standings").items()
         if key.startswith("stage_")
     }

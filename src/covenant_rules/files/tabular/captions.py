@@ -16,7 +16,8 @@ from covenant_rules.text.names import clean_name
 from covenant_rules.text.stages import usual_stage
 
 _UNNAMED_SHEET = re.compile(
-    r"(sheet|trang[ _]?(tính)?|bảng|biểu|table|báo cáo|số liệu)? ?\d*", re.IGNORECASE
+    r"(sheet|trang[ _]?(tính)?|bảng|biểu|table|báo cáo|phụ lục|mẫu|kết quả|tổng hợp|data|số liệu)? ?\d*",
+    re.IGNORECASE,
 )
 
 
@@ -53,7 +54,10 @@ def _unit(lines: Sequence[str], sheet: str, stem: str, vocabulary: Vocabulary) -
             stated[column_role(label)] = name
     names = [stated[role] for role in (PERSON, UNIT) if role in stated]
     if not vocabulary.unit_titles:
-        return next(iter(names), stem if _UNNAMED_SHEET.fullmatch(sheet) else sheet)
+        is_unnamed = (
+            _UNNAMED_SHEET.fullmatch(sheet) or usual_stage(sheet) or vocabulary.period(sheet)
+        )
+        return next(iter(names), stem if is_unnamed else sheet)
     if names and not any(map(vocabulary.unit, names)):
         return names[0]
     units = set(filter(None, map(vocabulary.unit, [*(names or lines), sheet, stem])))

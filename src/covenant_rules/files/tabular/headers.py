@@ -10,7 +10,13 @@ from attrs import frozen
 
 from covenant_rules.files.tabular.cells import MEASURE, TASK, UNIT
 from covenant_rules.files.tabular.grid import CellNumber, Grid, cell_text
-from covenant_rules.files.tabular.labels import ASIDE, PERSON, TASK_NUMBERS, column_role
+from covenant_rules.files.tabular.labels import (
+    ASIDE,
+    PERSON,
+    TASK_NUMBERS,
+    UNIT_OF_MEASURE,
+    column_role,
+)
 from covenant_rules.files.tabular.units_of_measure import is_unit_of_measure
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.names import clean_name
@@ -136,6 +142,8 @@ def _groups_columns(grid: Grid, row: int, names: Mapping[str, int], vocabulary: 
 def _continues_header(grid: Grid, row: int, top: int, names: Mapping[str, int]) -> bool:
     first = min(names.values())
     if grid.anchors.get((row, first), (row, first))[0] <= top:
+        return True
+    if column_role(grid.text(row, first)) == UNIT_OF_MEASURE:
         return True
     columns = grid.filled_columns(row)
     if not columns or columns[0] <= max(names.values()):

@@ -61,7 +61,8 @@ _TOTAL = re.compile(
 )
 _SIGNATURE = re.compile(
     r"(nguoi (lap|tong hop|bao cao|kiem tra|duyet)|lap bieu|thu truong|(pho )?(chu tich|giam doc)"
-    r"|(cum|khoi) (truong|pho)|truong (cum|khoi)|hieu truong|ke toan truong|xac nhan cua|noi nhan"
+    r"|(cum|khoi) (truong|pho)|truong (cum|khoi)|(truong|pho) (phong|ban)$|chanh van phong|lanh dao"
+    r"|dai dien|thu ky|hieu truong|ke toan truong|xac nhan cua|noi nhan"
     r"|prepared by|approved by|signature)\b"
     r"|(tm|kt|tl)\. ?\w|\(?(da ky\)|ky(,| ten| va))|.*, ngay\b.*\bthang\b.*\bnam\b"
     r"|[*( ]*(ghi chu|luu y|nguon|notes?|source) ?:"

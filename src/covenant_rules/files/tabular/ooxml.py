@@ -59,7 +59,7 @@ class Package:
         count = text.count(b"<") - text.count(b"</")
         self.count += count * min(WEIGHTS.get(name, OTHER_WEIGHT) for name in names)
         too_much = ReportError(diagnostic("E611", self.whole, part=part))
-        if self.count > MAX_ELEMENTS:
+        if self.count > MAX_ELEMENTS or text.count(b"<row") > MAX_YIELDED:
             raise too_much
         local_names: dict[str, str] = {}
         held = 0

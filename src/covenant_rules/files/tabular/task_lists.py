@@ -120,14 +120,21 @@ class _TaskParser:
 
 
 def repeated_tasks(cells: Sequence[Cell]) -> Iterator[tuple[Cell, Cell]]:
-    """Yield each row of a list that says what an earlier one says, after that earlier one."""
+    """Yield each task that stands again, after its first row.
+
+    In another file its name is enough, since that may be a corrected copy of the list.
+    """
     if len({cell.note for cell in cells}) == len(cells):
         return
-    first: dict[tuple[str, object], Cell] = {}
+    by_name: dict[str, Cell] = {}
+    by_content: dict[tuple[str, object], Cell] = {}
     for cell in cells:
-        earlier = first.setdefault((cell.note, cell.value), cell)
-        if earlier is not cell and cell.value is not None:
-            yield earlier, cell
+        namesake = by_name.setdefault(cell.note, cell)
+        twin = by_content.setdefault((cell.note, cell.value), cell)
+        if namesake.origin.grid.file != cell.origin.grid.file:
+            yield namesake, cell
+        elif twin is not cell and cell.value is not None:
+            yield twin, cell
 
 
 def total_rows(cells: Sequence[Cell]) -> list[Cell]:

@@ -142,7 +142,8 @@ class Vocabulary:
         if measures := self._measure_index.matches(name):
             return measures
         plain = _undecorated(name)
-        short = split_unit(plain)[0]
+        this_year = rf",? (trong )?năm {re.escape(self.covenant.edition[:4])}$"
+        short = re.sub(this_year, "", split_unit(plain)[0], flags=re.IGNORECASE)
         return self._measure_index.matches(plain) or self._short_measure_index.matches(short)
 
     @cached_property

@@ -1,0 +1,84 @@
+"""Numbers, dates and answers as people type them. Expected values are model-labelled."""
+
+from datetime import date
+from fractions import Fraction
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from covenant_rules.files.tabular.marks import parse_mark
+from covenant_rules.files.tabular.values import parse_value, plain_number_parser
+from covenant_rules.formula.quantity import Quantity
+from covenant_rules.text.diagnostics import NumberError
+
+COUNT = Quantity("count", 0, 5000)
+PERCENT = Quantity("percent", 0, 100, decimals=1)
+MONEY = Quantity("money", 0, 10**13)
+AMOUNT = Quantity("number", -10**6, 10**6, decimals=2)
+FINE = Quantity("number", 0, 10**6, decimals=3)
+DATE = Quantity("date")
+
+
+def read(text, quantity, **context):
+    try:
+        return parse_value(text, quantity, **context)
+    except NumberError as error:
+        return error.diagnostics[0].code
+
+
+@pytest.mark.parametrize(
+    ("text", "quantity", "decimal_mark", "expected"),
+    [
+        ("1.500", COUNT, None, 1500),
+        ("1.500", COUNT, ".", "E160"),
+        ("2.000", COUNT, None, "E160"),
+        ("2.000", COUNT, ",", 2000),
+        ("2.000", COUNT, ".", "E160"),
+        ("9.000", COUNT, None, "E160"),
+        ("95.500", PERCENT, None, Fraction(191, 2)),
+        ("12.345", AMOUNT, None, "E160"),
+        ("2.500", FINE, None, Fraction(5, 2)),
+        ("2.500", FINE, ",", 2500),
+        ("2,500", FINE, ",", Fraction(5, 2)),
+        ("2,500", FINE, None, "E160"),
+        ("\u22121\xa0234,5", AMOUNT, None, Fraction(-2469, 2)),
+        ("1,234.5", AMOUNT, None, Fraction(2469, 2)),
+        ("1.23.456", AMOUNT, None, "E151"),
+        ("1,500 tỷ", MONEY, None, "E160"),
+        ("2 nghìn tỷ", MONEY, None, 2 * 10**12),
+        ("1 tỷ rưỡi", MONEY, None, "E162"),
+        ("1 tỷ 2", MONEY, None, "E151"),
+        ("5 USD", MONEY, None, "E162"),
+        ("12 trường hợp", COUNT, None, 12),
+        ("12 trở lên", COUNT, None, "E162"),
+        ("2 giờ", Quantity("min"), None, "E162"),
+        ("191/200", PERCENT, None, "E151"),
+        ("2026-03-05 00:00:00", DATE, None, date(2026, 3, 5).toordinal()),
+        ("05/3/26", DATE, None, "E159"),
+    ],
+)
+def test_a_value_is_read_only_if_it_has_one_meaning(text, quantity, decimal_mark, expected):
+    assert read(text, quantity, decimal_mark=decimal_mark) == expected
+
+
+@pytest.mark.parametrize(
+    ("title", "expected"),
+    [("Thu", 3 * 10**9), ("Thu (triệu đồng)", 3000), ("Thu, tỷ đồng", 3), ("Thu (1.000 đồng)", 3 * 10**6), ("Thu (tỷ lệ cao)", 3 * 10**9)],
+)
+def test_the_title_says_in_what_money_is_counted(title, expected):
+    assert read("3 tỷ", MONEY, title=title) == expected
+
+
+@given(st.from_regex(r"[0-9]{1,4}(\.[0-9]{1,3})?", fullmatch=True), st.sampled_from([COUNT, PERCENT, FINE, DATE]))
+def test_the_quick_parser_agrees_with_the_whole_one(text, quantity):
+    assert plain_number_parser(quantity)(text) in (None, read(text, quantity))
+
+
+@pytest.mark.parametrize(
+    ("mark", "yes", "no"),
+    [("invalid", "Không hợp lệ", "Hợp lệ"), ("not_applicable", "không thuộc diện", "áp dụng"), ("waiver", "UBND tỉnh", "không miễn")],
+)
+def test_a_word_is_not_taken_for_its_opposite(mark, yes, no):
+    assert parse_mark(mark, yes)
+    assert not parse_mark(mark, no)
