@@ -93,6 +93,8 @@ def _name_columns(
         }
         return max(filter(scores.get, scores), key=scores.__getitem__, default=None)
 
+    if UNIT not in exact:
+        sample = [row for row in sample if not _lists_names(grid, row, vocabulary)]
     unlabelled = [
         column
         for column in labelled(ASIDE, TASK, None)
@@ -118,6 +120,18 @@ def _name_columns(
         unit = min(named, key=lambda column: texts[column].lower().startswith("mã"), default=None)
     columns = {UNIT: unit, MEASURE: measure, TASK: task}
     return {role: column for role, column in columns.items() if column is not None}
+
+
+def _lists_names(grid: Grid, row: int, vocabulary: Vocabulary) -> bool:
+    """Say whether a row names several units or several measures, as only a header does."""
+    values = grid.values[row][: 2 * _FIRST_COLUMNS]
+    texts = [
+        cell_text(value) for value in values if isinstance(value, str) and not is_figure(value)
+    ]
+    return any(
+        len(set(filter(None, map(find, texts)))) > 1
+        for find in (vocabulary.unit, vocabulary.measure)
+    )
 
 
 def _as_unit_of_measure(text: str) -> Sequence[str]:

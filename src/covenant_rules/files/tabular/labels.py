@@ -53,16 +53,19 @@ _HEADERS = {
     "defects": "sai sót|số lần sai sót|lỗi|số lỗi",
     "late": "trễ hạn|chậm|chậm tiến độ|quá hạn|số lần chậm|số lần trễ hạn",
 }
-# Both are matched without diacritics. `Tổng công ty` and `Cộng Hòa` are names of units.
+# These are matched without diacritics. `Tổng công ty` and `Cộng Hòa` are names of units.
 _TOTAL = re.compile(
     r"(tong( cong| so| diem| hop)?|cong|(diem )?(binh quan|trung binh)|(grand |sub)?totals?|average"
     r"|toan (khoi|cum|tinh|huyen|nganh|thanh pho)|ca nuoc)"
     r"( chung| (toan|ca|khoi|cum|thang|quy) .*| khoi| cum| ?[:(].*| \d.*|\.)?"
 )
+_POST = re.compile(
+    r"(thu truong|(pho )?(chu tich|giam doc)|(cum|khoi) (truong|pho)|(truong|pho) (cum|khoi|phong|ban)"
+    r"|chanh van phong|lanh dao|dai dien|thu ky|hieu truong|ke toan truong)\b"
+    r"( don vi| co quan| hoi dong)?( ?\(.*)?"
+)
 _SIGNATURE = re.compile(
-    r"(nguoi (lap|tong hop|bao cao|kiem tra|duyet)|lap bieu|thu truong|(pho )?(chu tich|giam doc)"
-    r"|(cum|khoi) (truong|pho)|truong (cum|khoi)|(truong|pho) (phong|ban)$|chanh van phong|lanh dao"
-    r"|dai dien|thu ky|hieu truong|ke toan truong|xac nhan cua|noi nhan"
+    r"(nguoi (lap|tong hop|bao cao|kiem tra|duyet)|lap bieu|xac nhan cua|noi nhan"
     r"|prepared by|approved by|signature)\b"
     r"|(tm|kt|tl)\. ?\w|\(?(da ky\)|ky(,| ten| va))|.*, ngay\b.*\bthang\b.*\bnam\b"
     r"|[*( ]*(ghi chu|luu y|nguon|notes?|source) ?:"
@@ -106,7 +109,10 @@ def is_total(text: str) -> bool:
 
 def is_signature(text: str) -> bool:
     """Say whether *text* begins what stands under a table: a date line, a signer or a footnote."""
-    return _SIGNATURE.match(_bare(text)) is not None
+    bare = _bare(text)
+    # `Giám đốc Sở Nội vụ` may be somebody who is scored.
+    post = _POST.match(bare) if text.isupper() else _POST.fullmatch(bare)
+    return bool(post or _SIGNATURE.match(bare))
 
 
 def is_column_numbering(texts: Sequence[str]) -> bool:

@@ -86,6 +86,7 @@ def find_tables(grid: Grid, vocabulary: Vocabulary, *, loosely: bool = False) ->
         if row <= table.layout.header.rows[-1]:
             continue
         if sorter.has_known_name(row):
+            sorter.is_under_table = False
             table.rows.append(row)
         elif sorter.may_be_header(row) and (layout := _layout_at(grid, rows, index, vocabulary)):
             last = table.rows[-1] if table.rows else table.layout.header.rows[-1]
