@@ -58,4 +58,5 @@ def test_columns_forms_and_records_give_the_clean_results(seed, tmp_path):
     from_form = load(tmp_path / "form.xlsx")
     assert from_form.at("final") == clean.at("final")
     assert codes(batch) == codes(scores) == codes(from_form) == codes(clean)
-    assert cr.verify(cr.record(uploaded, registry=CORE), registry=CORE).same
+    replayed = cr.verify(cr.record(uploaded, registry=CORE), registry=CORE).standings
+    assert {result.unit: (result.card.total.low, result.card.total.high) for result in replayed} == expected

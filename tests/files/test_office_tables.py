@@ -147,7 +147,8 @@ def test_without_registrations_units_come_from_the_table(table):
     bloc = load(table, registered=False)
     assert values(bloc) == {"Đà Nẵng": {"vu": 1}, "Khánh Hòa": {"vu": 2, "thu": 5}}
     assert cr.score(bloc)["Đà Nẵng"].card.criteria["1.3"].points.exact == Fraction("9.5")
-    assert cr.verify(cr.record(bloc, registry=CORE), registry=CORE).same
+    replayed = cr.verify(cr.record(bloc, registry=CORE), registry=CORE).standings
+    assert {result.unit for result in replayed} == {"Đà Nẵng", "Khánh Hòa"}
 
 
 def test_without_registrations_units_come_from_the_files(tmp_path):

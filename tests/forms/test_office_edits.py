@@ -62,6 +62,11 @@ def test_a_signed_form_without_its_last_worksheet_outlives_a_new_title():
         load(COVENANT.replace("(đồng)", "(triệu đồng)"), book)
 
 
+def test_a_mark_that_said_no_is_prefilled_as_no():
+    bloc = cr.with_frame(load(), [{"unit": "a", "invalid:ho_so": "hợp lệ", "note": "đã kiểm tra"}])
+    assert load(book=person.opened(form(bloc, unit="a", prefill="final"))).reports == bloc.reports
+
+
 def test_a_title_of_another_row_is_no_rewording():
     book = blank_form()
     person.cell(book, "#1.1", 2).value = "Ngân sách"

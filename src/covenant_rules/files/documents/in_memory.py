@@ -152,6 +152,7 @@ def scalar_text(value: str | Integral | float | Decimal | Fraction | date | None
         case bool():
             return str(value).lower()
         case str():
+            value.encode()  # half a character is refused, since the text was cut
             return normalise(value) if value.replace("\n", "").isprintable() else clean_text(value)
         case int():
             return str(value)

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from covenant_rules.files.tabular.cells import MEASURE, NOTE, UNIT, Cell, Origin, noted
 from covenant_rules.files.tabular.grid import cell_text
 from covenant_rules.files.tabular.labels import EVIDENCE, UNIT_OF_MEASURE, is_total
-from covenant_rules.files.tabular.layout import absent_measures, resembles
+from covenant_rules.files.tabular.layout import MAX_FOREIGN_NAMES, absent_measures, resembles
 from covenant_rules.files.tabular.row_facts import rows_with_facts
 from covenant_rules.files.tabular.tables import Table
 from covenant_rules.files.tabular.units_of_measure import InUnit, bears_on, split_unit
@@ -107,7 +107,9 @@ def _foreign_names(table: Table, vocabulary: Vocabulary) -> set[str]:
         return set()
     names = {table.grid.text(row, table.layout.roles[MEASURE]) for row in table.rows}
     absent = absent_measures([vocabulary.measure(name) or "" for name in names], vocabulary)
-    unknown = (name for name in names if name and not vocabulary.keys(name))
+    unknown = [name for name in names if name and not vocabulary.keys(name)]
+    if len(unknown) > MAX_FOREIGN_NAMES:
+        return set()
     return {name for name in unknown if is_total(name) or not resembles(name, absent)}
 
 

@@ -9,8 +9,14 @@ from itertools import chain, islice
 from types import GeneratorType
 from typing import Any
 
-from covenant_rules.files.tabular.grid import Grid
-from covenant_rules.files.tabular.limits import MAX_CELLS, MAX_ROWS, MAX_TEXT_BYTES, MEGABYTE
+from covenant_rules.files.tabular.grid import TOO_MANY_CELLS, Grid
+from covenant_rules.files.tabular.limits import (
+    MAX_CELLS,
+    MAX_COLUMNS,
+    MAX_ROWS,
+    MAX_TEXT_BYTES,
+    MEGABYTE,
+)
 from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
 
 TOO_MANY_VALUES = "E108"
@@ -45,6 +51,8 @@ def read_frame(frame: object, shown: str = "frame") -> Grid:
 
 
 def _check_size(rows: int, columns: int, shown: str) -> None:
+    if columns > MAX_COLUMNS:
+        raise ReportError(diagnostic(TOO_MANY_CELLS, Span(shown, 1, 1)))
     for count, limit in ((rows, MAX_ROWS), (rows * columns, MAX_CELLS)):
         if count > limit:
             raise ReportError(diagnostic(TOO_MANY_VALUES, Span(shown, 1, 1), limit=limit))

@@ -26,9 +26,10 @@ from covenant_rules.files.tabular.labels import (
 from covenant_rules.files.tabular.units_of_measure import is_unit_of_measure, split_unit
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import did_you_mean
-from covenant_rules.text.language import Text, id_of
+from covenant_rules.text.language import id_of
 from covenant_rules.text.stages import usual_stage
 
+MAX_FOREIGN_NAMES = 1_000  # more take too long to compare, and are refused rather than skipped
 _RESERVED = (UNIT, MEASURE, STAGE, NOTE, BLOC)  # as headers, these never mean a measure
 _ROW_FACTS = (STAGE, NOTE, EVIDENCE, BLOC, ROW_NUMBER, UNIT_OF_MEASURE)
 _LIKE_ID = re.compile(r"[a-z0-9_.:@/-]+")
@@ -177,6 +178,7 @@ def _unmatched_figures(
             column: Figures(measure=name)
             for column, name in names.items()
             if _is_unknown_id(name, header)
+            or len(names) > MAX_FOREIGN_NAMES
             or vocabulary.keys(name)
             or any(resembles(label, absent) for label in header.labels[column])
         }
@@ -205,26 +207,30 @@ def _is_unknown_id(label: str, header: Header) -> bool:
     return header.uses_ids and bool(_LIKE_ID.fullmatch(label)) and column_role(label) is None
 
 
-def absent_measures(keys: Collection[str], vocabulary: Vocabulary) -> dict[str, Text]:
-    """Return the titles of the measures that none of *keys* names."""
+def absent_measures(keys: Collection[str], vocabulary: Vocabulary) -> set[str]:
+    """Return the ids and titles, without diacritics, of the measures that none of *keys* names."""
     present = {key.partition("@")[0] for key in keys}
-    measures = vocabulary.covenant.measures
-    return {name: measure.title for name, measure in measures.items() if name not in present}
+    return {
+        id_of(split_unit(text)[0])
+        for name, measure in vocabulary.covenant.measures.items()
+        if name not in present
+        for text in (name, measure.title.vi, measure.title.en)
+    }
 
 
-def resembles(label: str, titles: Mapping[str, Text]) -> bool:
-    """Say whether *label* is probably one of *titles*, shortened, extended or misspelt."""
+def resembles(label: str, names: Collection[str]) -> bool:
+    """Say whether *label* is probably one of *names*, shortened, extended or misspelt."""
     bare = id_of(split_unit(label)[0])
     if not bare or column_role(label):
         return False
-    names = {
-        id_of(split_unit(text)[0])
-        for name, title in titles.items()
-        for text in (name, title.vi, title.en)
-    }
     words = set(bare.split("-"))
     for name in names:
         other_words = set(name.split("-"))
-        if words <= other_words or (len(other_words) > 1 and other_words <= words):
+        is_mostly_shared = len(words & other_words) > len(words ^ other_words)
+        if (
+            is_mostly_shared
+            or words <= other_words
+            or (len(other_words) > 1 and other_words <= words)
+        ):
             return True
     return did_you_mean(bare, names) is not None

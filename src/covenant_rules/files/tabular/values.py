@@ -60,6 +60,8 @@ def parse_value(
     >>> parse_value("1,5 tỷ", Quantity("money"), title="Thu (triệu đồng)")
     Fraction(1500, 1)
     """
+    if type(value) is Fraction:
+        return quantity.accept(value)
     unit = ""
     if isinstance(value, InUnit):
         unit = value.unit

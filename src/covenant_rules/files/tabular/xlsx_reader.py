@@ -90,7 +90,7 @@ class _Workbook:
         rows: dict[int, list[object]] = {}
         merged: list[Area] = []
         hidden_rows = []
-        hidden_ranges = []
+        hidden_columns: list[int] = []
         row = 0
         for name, element in self.package.elements(part, "mergeCell", "col", "row"):
             is_hidden = element.get("hidden") in _TRUE
@@ -111,10 +111,9 @@ class _Workbook:
                 merged.append(_area(element.get("ref", "")))
             elif is_hidden:
                 first = int(element.get("min", 0))
-                hidden_ranges.append(range(first, int(element.get("max", 0)) + 1))
-            if len(merged) > MAX_MERGED_AREAS or len(hidden_ranges) > MAX_COLUMNS:
+                hidden_columns += range(first, int(element.get("max", 0)) + 1)[:MAX_COLUMNS]
+            if len(merged) > MAX_MERGED_AREAS or len(hidden_columns) > MAX_COLUMNS:
                 raise ReportError(diagnostic(TOO_MANY_CELLS, Span(file, 1, 1, sheet=sheet)))
-        columns = range(1, max(map(len, rows.values()), default=0) + 1)
         return Grid(
             file,
             dict(sorted(rows.items())),
@@ -122,9 +121,7 @@ class _Workbook:
             merged=tuple(merged),
             hidden=hidden,
             hidden_rows=tuple(hidden_rows),
-            hidden_columns=tuple(
-                column for column in columns if any(column in span for span in hidden_ranges)
-            ),
+            hidden_columns=tuple(hidden_columns),
         )
 
     def _row(self, element: Element, row: int) -> list[object]:

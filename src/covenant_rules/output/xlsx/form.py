@@ -240,7 +240,9 @@ class _Writer:
         value, noted = self.known.get(asked.unit, {}).get(asked.key, (None, ""))
         is_date = asked.quantity is not None and asked.quantity.unit is Unit.DATE
         style = self.book.style("fill_date" if is_date and not isinstance(value, str) else "fill")
-        if value is None:
+        if value is None and noted and asked.kind in (*CHOICES, Kind.WAIVER):
+            sheet.write_string(row, column, self.say("no"), style)  # a reason alone is no answer
+        elif value is None:
             sheet.write_blank(row, column, None, style)
         elif is_date and isinstance(value, Fraction):
             sheet.write_datetime(row, column, date.fromordinal(int(value)), style)
