@@ -63,6 +63,9 @@ def test_a_plain_scorer_agrees(bloc):
     """The engine gives, number for number, what a plain recursion over the sheet gives."""
     for registration, card in zip(bloc.registrations, scored(bloc), strict=True):
         plain = reference(bloc, registration)
+        assert card.is_classified == (plain is not None)
+        if plain is None:
+            continue
         assert {k: v.exact for k, v in card.lines.items()} == {k: plain.lines[k] for k in card.lines}
         for key, earned in plain.nodes.items():
             score = card.score(key)
