@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from types import TracebackType
 from typing import Any, Self
@@ -282,7 +282,7 @@ def _kinds(policy: Policy) -> frozenset[str]:
     )
 
 
-def _unknown(what: Text, name: str, known: list[str]) -> ReportError:
+def _unknown(what: Text, name: str, known: Sequence[str]) -> ReportError:
     near = did_you_mean(name, known)
     names = ", ".join(known) or "—"
     found: Diagnostic = diagnostic("E870", what=what, name=name, names=names, suggestion=near)
