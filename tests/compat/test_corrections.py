@@ -1,5 +1,6 @@
 """Records that a release really wrote are explained by the correction that changed their results, and no others are."""
 
+import json
 import re
 from pathlib import Path
 
@@ -32,11 +33,16 @@ def test_a_record_from_before_a_correction_names_it(correction):
         with pytest.raises(cr.CovenantError, match=f"W733.*{correction.name}"):
             cr.verify(data)
         return
-    assert correction.name in cr.verify(data).corrections
+    verification = cr.verify(data)
+    assert correction.name in verification.corrections
+    recorded = verification.record.parts["results"]
+    for document in (verification.standings.to_dict(), json.loads(verification.standings.to_json())):
+        for key in ("total", "awards"):
+            assert [unit[key] for unit in document["units"]] == [unit[key] for unit in recorded["units"]]
 
     forged = read(data, "R.json")
     forged.parts["results"]["units"][-1]["total"] = "77.77"
-    with pytest.raises(cr.CovenantError, match="E715.*states 77.77"):
+    with pytest.raises(cr.CovenantError, match=r"E715.*states 77\.77"):
         cr.verify(write(forged))
 
 

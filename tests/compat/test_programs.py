@@ -74,3 +74,9 @@ def test_former_members_of_a_ledger(standings):
     assert ledger.data() == ledger.to_dict()
     assert ledger.decimals == 2
     assert sum(entry.points.exact for entry in ledger.within("1", "1.1")) == 40 - 0.5 + 3
+
+
+def test_former_members_of_a_fact(standings):
+    fact = next(fact for fact in cr.conclude(standings).verdict("co", "xa-a").facts if fact.kind == "class")
+
+    assert dict(fact.fields) == {"name": "xuat-sac", "what": "class", "who": "xa-a"}

@@ -237,3 +237,10 @@ def test_forged_results_neither_fill_the_screen_nor_pass_for_a_verdict(small, tm
 
     assert "\n  recomputed: yes" not in output
     assert "and 800 more" in output
+
+
+def test_a_stored_record_of_format_2_still_opens():
+    """The file is frozen: it fails when a class that records hold loses or renames a field."""
+    data = Path(__file__).with_name("format-2.json").read_bytes()
+
+    assert cr.verify(data, registry=cr.Registry(())).standings["xa-b"].total == 32 - 1.5 + 1 + 30 + 30

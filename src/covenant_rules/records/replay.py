@@ -163,7 +163,7 @@ class Verification(AddedFields):
         rules: how many rules were applied.
         recorded_with, recomputed_with: the versions of the engine and of the plugins, then and now.
         corrections: the names of later corrections by which the same files give another result today. Then
-            *standings* has the points and ranks as they were decided, and `record.parts["results"]` the awards.
+            *standings* and its `to_dict()` are as they were decided, while `conclude` follows today's rules.
         warnings: what each of these corrections changed, and what could not be compared with an installed plugin.
     """
 

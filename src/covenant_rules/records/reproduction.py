@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import zip_longest
 
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 
 from covenant_rules.compat.corrections import Correction, corrections_since, decisive_corrections
 from covenant_rules.files.documents.in_memory import Given
@@ -60,6 +60,21 @@ class Reproduction:
     def errors(self) -> list[Diagnostic]:
         """The diagnostics by which the record does not verify."""
         return [problem for problem in self.diagnostics if problem.severity is Severity.ERROR]
+
+
+@frozen(repr=False)
+class _StandingsAsDecided(Standings):
+    """Standings from before some corrections. Their document concludes awards anew, and must do so as then."""
+
+    undone: tuple[str, ...] = field(kw_only=True)
+
+    def to_dict(self) -> dict[str, Json]:
+        with undoing(self.undone):
+            return super().to_dict()
+
+    def to_json(self) -> str:
+        with undoing(self.undone):
+            return super().to_json()
 
 
 @frozen
@@ -186,7 +201,13 @@ class _Replay:
             reason = Text.each(refusal.message)
             diagnostics.append(diagnostic(REFUSED_TODAY, refusal=refusal.code, reason=reason))
         names = tuple(correction.name for correction in decisive)
-        return Reproduction(tuple(diagnostics), earlier.standings, names, today.results)
+        then = earlier.standings
+        assert then is not None  # it matched
+        undone = tuple(correction.name for correction in corrections)
+        standings = _StandingsAsDecided(
+            then.bloc, then.stage, then.results, then.receipt, undone=undone
+        )
+        return Reproduction(tuple(diagnostics), standings, names, today.results)
 
     def _describe_failure(self, attempt: _Attempt) -> Iterator[Diagnostic]:
         if attempt.difference is not None:
