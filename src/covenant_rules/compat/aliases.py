@@ -18,7 +18,7 @@ ALIASES: Mapping[str, tuple[str, ...]] = {
     "columns.whatif.weights": ("compat.weights.places",),
     "covenant": ("sheet.covenant", "sheet.caps"),
     "diagnostics": ("text.diagnostics",),
-    "errors": ("text.diagnostics", "compat.inference.errors"),
+    "errors": ("text.diagnostics",),
     "inference": ("compat.inference",),
     "interval": ("formula.interval",),
     "ladder": ("compat.ladder",),

@@ -12,7 +12,6 @@ from attrs import asdict, define, evolve, field, frozen
 from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.awards.reasons import Verdict
-from covenant_rules.compat.inference.errors import InferenceError
 from covenant_rules.scoring.standing import Position, choose_stage, score
 from covenant_rules.sheet import policy as model
 from covenant_rules.sheet.bloc import Bloc, Report
@@ -20,7 +19,13 @@ from covenant_rules.sheet.conditions import ANY, Marked, inside
 from covenant_rules.sheet.covenant import Id
 from covenant_rules.sheet.policy import Gone, Policy, Violation, Year
 from covenant_rules.sheet.switches import at_period
-from covenant_rules.text.diagnostics import Diagnostic, ReportError, diagnostic, did_you_mean
+from covenant_rules.text.diagnostics import (
+    Diagnostic,
+    InferenceError,
+    ReportError,
+    diagnostic,
+    did_you_mean,
+)
 from covenant_rules.text.language import Text, word
 
 _SORT = Text(vi="loại vi phạm", en="kind of violation")

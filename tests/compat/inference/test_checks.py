@@ -8,7 +8,6 @@ import pytest
 
 from covenant_rules.compat.inference import checks
 from covenant_rules.compat.inference.checks import check
-from covenant_rules.compat.inference.errors import InferenceError
 from covenant_rules.compat.inference.facts import LARGEST_NUMBER, LONGEST_TEXT
 from covenant_rules.compat.inference.language import (
     Field,
@@ -22,7 +21,7 @@ from covenant_rules.compat.inference.language import (
     Then,
 )
 from covenant_rules.compat.inference.session import open_session
-from covenant_rules.text.diagnostics import Span, catalogue
+from covenant_rules.text.diagnostics import InferenceError, Span, catalogue
 
 from .words import AWARDS, CLEAN, KINDS, UNIT, rule
 

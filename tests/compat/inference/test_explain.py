@@ -6,7 +6,6 @@ from random import Random
 
 import pytest
 
-from covenant_rules.compat.inference.errors import InferenceError
 from covenant_rules.compat.inference.explain import why
 from covenant_rules.compat.inference.language import (
     Field,
@@ -22,6 +21,7 @@ from covenant_rules.compat.inference.language import (
 from covenant_rules.compat.inference.misses import Barred, Failed, Missing, near_misses
 from covenant_rules.compat.inference.session import open_session
 from covenant_rules.compat.inference.structure import branches
+from covenant_rules.text.diagnostics import InferenceError
 
 from .programs import random_fact, random_program
 from .words import AWARDS, KINDS, SOLE, register, rule, unit, violate

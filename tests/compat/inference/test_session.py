@@ -6,9 +6,9 @@ from random import Random
 
 import pytest
 
-from covenant_rules.compat.inference.errors import InferenceError
 from covenant_rules.compat.inference.language import Pattern, Program, Rule
 from covenant_rules.compat.inference.session import open_session
+from covenant_rules.text.diagnostics import InferenceError
 
 from .brute import brute_force, told
 from .programs import random_fact, random_program

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from covenant_rules.compat.inference.errors import InferenceError
 from covenant_rules.compat.inference.language import Program, Rule
 from covenant_rules.compat.inference.resolve import wrong_words
 from covenant_rules.compat.inference.sense import senseless
 from covenant_rules.compat.inference.structure import all_patterns, branch_count, branches, depth
-from covenant_rules.text.diagnostics import Diagnostic, diagnostic
+from covenant_rules.text.diagnostics import Diagnostic, InferenceError, diagnostic
 from covenant_rules.text.language import Text
 
 MOST_RULES = 1000

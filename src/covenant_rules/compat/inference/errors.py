@@ -1,10 +1,6 @@
-"""The errors of inference."""
+"""An error that only earlier programs name."""
 
 from covenant_rules.text.diagnostics import CovenantError
-
-
-class InferenceError(CovenantError, ValueError):
-    """A program of rules, a fact, or the use of an inference session is wrong."""
 
 
 class InferenceDisagreement(CovenantError, RuntimeError):  # noqa: N818  (a released name)

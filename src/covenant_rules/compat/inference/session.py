@@ -9,12 +9,11 @@ from types import MappingProxyType
 from typing import Literal, Self
 
 from covenant_rules.compat.inference.checks import checked
-from covenant_rules.compat.inference.errors import InferenceError
 from covenant_rules.compat.inference.facts import Blocked, Changes, Fact, FactNo, Finding, Numbering
 from covenant_rules.compat.inference.language import Program
 from covenant_rules.compat.inference.reference import ReferenceEngine
 from covenant_rules.compat.inference.vocabulary import Vocabulary
-from covenant_rules.text.diagnostics import diagnostic
+from covenant_rules.text.diagnostics import InferenceError, diagnostic
 from covenant_rules.text.language import word
 
 NO_SUCH_FACT = "E867"

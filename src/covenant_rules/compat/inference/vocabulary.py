@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from covenant_rules.compat.inference.errors import InferenceError
 from covenant_rules.compat.inference.facts import LONGEST_TEXT, storable
 from covenant_rules.compat.inference.language import Program, Type, Value
 from covenant_rules.compat.inference.structure import derived_kinds
-from covenant_rules.text.diagnostics import Diagnostic, diagnostic, did_you_mean
+from covenant_rules.text.diagnostics import Diagnostic, InferenceError, diagnostic, did_you_mean
 from covenant_rules.text.language import Text
 
 NUMBER = Text(vi="số", en="a number")
