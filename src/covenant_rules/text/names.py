@@ -56,7 +56,7 @@ def name_key(name: str) -> str:
     >>> name_key("Tân Thạnh") == name_key("Tân Thành")
     False
     """
-    text = clean_text(name).casefold().translate(_LOOKALIKES).rstrip(".:")
+    text = unicodedata.normalize("NFKC", clean_text(name)).casefold().translate(_LOOKALIKES).rstrip(".:")
     return " ".join(_syllable_key(token) for token in _TOKEN.findall(text))
 
 
