@@ -226,10 +226,10 @@ def enlarged(bloc: cr.Bloc, units: int) -> tuple[cr.Bloc, pl.DataFrame]:
         name: [_draw(quantity, dice) for _ in range(distinct)]
         for name, quantity in quantities.items()
     }
-    for _ in range(60):  # a part above its whole is drawn again
+    for attempt in range(12):  # a part above its whole is drawn again, ever smaller
         refused = cr.score(large, _with_names(pl.DataFrame(columns))).bad
         for cell in refused:
-            columns[cell.column][cell.row - 1] = _draw(quantities[cell.column], dice, dice.random())
+            columns[cell.column][cell.row - 1] = _draw(quantities[cell.column], dice, 0.3**attempt)
         if not refused:
             break
     accepted = sorted(set(range(distinct)) - {cell.row - 1 for cell in refused})
