@@ -85,11 +85,7 @@ def generated_covenant() -> dict:
                 rule = {"lines": [_proportional(ratio, 90)]}
             case _:
                 measures |= {a: PERCENT, b: COUNT}
-                penalty = {
-                    "penalty": "core.per_case",
-                    "with": {"each": 0.5},
-                    "from": {"count": b},
-                }
+                penalty = {"penalty": "core.per_case", "with": {"each": 0.5}, "from": {"count": b}}
                 rule = {"limits": {"floor": 0}, "lines": [_proportional(a, 80), penalty]}
         rules.append(rule)
     return _covenant(measures, rules)
@@ -216,12 +212,18 @@ def enlarged(bloc: cr.Bloc, units: int) -> tuple[cr.Bloc, pl.DataFrame]:
     large = evolve(bloc, registrations=tuple(copies), reports=())
     dice = np.random.default_rng(SEED)
     marks = [f"@{period.id}" for period in bloc.covenant.periods] or [""]
+    steps = {
+        line.measures[0]: source.quantity.step
+        for line in bloc.covenant.lines
+        for source in line.sources.values()
+        if source.quantity.step and len(line.measures) == 1
+    }
     quantities = {
-        name + mark: measure.quantity
+        name + mark: evolve(measure.quantity, step=steps.get(name, measure.quantity.step))
         for name, measure in bloc.covenant.measures.items()
         for mark in marks
     }
-    distinct = min(units, 200)
+    distinct = min(units, 50)
     columns = {
         name: [_draw(quantity, dice) for _ in range(distinct)]
         for name, quantity in quantities.items()

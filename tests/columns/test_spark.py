@@ -12,6 +12,8 @@ from pathlib import Path
 
 import pyarrow as pa
 import pytest
+from pyarrow import parquet
+from tests.columns.frames import frame_of
 
 import covenant_rules as cr
 from covenant_rules import spark
@@ -151,6 +153,27 @@ def test_refused_cells_stop_the_job_or_are_told(session, tmp_path):
     assert sorted(zip(*(told.column(name).to_pylist() for name in ("unit", "column", "code")), strict=True)) == [
         ("u3", "unit", "E511"), ("u7", "cases", "E156"),
     ]  # fmt: skip
+
+
+def test_the_page_runs_with_plugin_measures_and_registrations(session, tmp_path):
+    """The code of docs/spark.md, with local files, gives the real bloc what one machine gives it."""
+    bloc = cr.load("specs/kien-giang/khoi-1/2017-illustration")
+    table = frame_of(bloc)
+    assert any("." in name for name in table.column_names)
+    parquet.write_table(table, tmp_path / "reports")
+    code = Path("docs/spark.md").read_text(encoding="utf-8").split("```python")[1].split("```")[0]
+    exec(code.replace("hdfs:///", f"{tmp_path.as_posix()}/").replace("/2026", ""), {"session": session})
+    same(session.read.parquet(str(tmp_path / "scores")), cr.score(bloc, table))
+
+
+def test_spellings_medians_and_mergers_are_as_on_one_machine(session, tmp_path):
+    covenant = covenant_of(tmp_path, "competition", "pending", "{bloc: median, of: share}")
+    table = evidence(8).set_column(1, "bloc", pa.array(["Cụm Hòa", "CỤM HOÀ ", "cu\u0323m hòa", "Cụm Bắc"] * 2))
+    frame = session.createDataFrame(table)
+    same(spark.score(frame, covenant), cr.score(covenant, table))
+    signed = [Registration("u0", Text.same("u0"), merged_from=("u1", "u2"))]
+    former = table.slice(1, 2)
+    same(spark.score(session.createDataFrame(former), covenant, registrations=signed), cr.score(covenant, former, registrations=signed))
 
 
 def test_a_frame_that_cannot_be_scored_is_refused_before_anything_runs(session, tmp_path):

@@ -37,7 +37,7 @@ from covenant_rules.columns.sources import (
     kind_of,
     scan,
 )
-from covenant_rules.columns.tables import has_self_scores, table_of
+from covenant_rules.columns.tables import Table, has_self_scores, table_of
 from covenant_rules.files.documents.in_memory import Given
 from covenant_rules.files.tabular.cells import STAGE
 from covenant_rules.files.tabular.formats import SUFFIXES
@@ -136,7 +136,7 @@ def _score(
         return score_by_unit(request, original)
     try:
         table = table_of(source, request.roll, request.stage)
-        outcome = _score_columns(Scorer(request, table), watch, folder)
+        outcome = _score_columns(request, table, watch, folder)
     except NotPlainError as refusal:
         # A folder knows no column of targets, so it could not say which one is meant.
         names_target = any(problem.code == UNKNOWN_TARGET for problem in refusal.problems)
@@ -158,8 +158,8 @@ def _score(
     return second if len(second.bad) < len(outcome.bad) else outcome
 
 
-def _score_columns(scorer: Scorer, watch: Watch, folder: Path | None) -> Outcome:
-    table = scorer.table
+def _score_columns(request: Request, table: Table, watch: Watch, folder: Path | None) -> Outcome:
+    scorer = Scorer(request, table)
     total = len(table.rows) if isinstance(table.rows, pl.DataFrame) else table.source.count
     parts = []
     done = 0
@@ -171,6 +171,8 @@ def _score_columns(scorer: Scorer, watch: Watch, folder: Path | None) -> Outcome
             path = folder / f"{len(parts)}.arrow"
             rows.write_ipc(path)
             parts.append(pl.scan_ipc(path, glob=False))
+        if request.strict and scorer.bad and table.source.cells > SMALL_CELLS:
+            break
         if done < total:
             watch(done, total)
     warnings = tuple(scorer.warnings())
@@ -227,7 +229,7 @@ def score_file(
         state = _state(source)
     with _place(target) as folder:
         with _reading(source):
-            outcome = _score_path(request, source, watch, folder)
+            outcome = _score_path(evolve(request, strict=strict), source, watch, folder)
         if strict and outcome.bad:
             raise ReportError([cell.found for cell in outcome.bad[:MOST_TOLD]])
         count, refused = outcome.rows.select(pl.len(), pl.col(STATUS).null_count()).collect().row(0)

@@ -7,6 +7,7 @@ from fractions import Fraction
 from math import ceil
 
 import numpy as np
+import polars as pl
 from attrs import evolve
 
 from covenant_rules.columns.cells import Wrong
@@ -60,9 +61,7 @@ def _failed_checks(part: Evidence) -> Iterator[tuple[str, Mask]]:
     known = part.known(plan.symbols())
     gaps = set(known.gaps(plan.symbols()))
     stand_ins = [
-        known.table[symbol.name].fill_null(
-            ceil((symbol.quantity.low or 0) * known.scales[symbol.name])
-        )
+        pl.col(symbol.name).fill_null(ceil((symbol.quantity.low or 0) * known.scales[symbol.name]))
         for symbol in plan.symbols()
         if symbol.name in gaps
     ]

@@ -23,6 +23,7 @@ from covenant_rules.columns.program import BeyondError, Code, Ints, Mask, Progra
 FLOAT = 2**53  # whole numbers below it are exact in float64
 QUOTIENT = 2**62  # below it a quotient is estimated in one word
 SURE = 2**49  # below it the estimate is wrong by less than one
+MAX_WORK = 30_000  # steps times words squared: beyond it compiling takes longer than it saves
 ALONE = 2**15  # rows up to which a second thread does not pay
 
 Value = Any  # a value of LLVM
@@ -35,7 +36,7 @@ class Kernel:
     """A program ready to run over any number of rows.
 
     Raises:
-        BeyondError: a quotient is too great to be estimated.
+        BeyondError: a quotient is too great to be estimated, or its numbers are too wide.
     """
 
     def __init__(self, program: Program) -> None:
@@ -240,7 +241,10 @@ def _arithmetic(program: Program, builder: Any) -> _Floats:
         return _Floats(builder)
     if any(sizes[number] >= QUOTIENT for number, *_ in divided):
         raise BeyondError
-    return _Integers(builder, _words(program, program.steps))
+    words = _words(program, program.steps)
+    if words**2 * len(program.steps) > MAX_WORK:
+        raise BeyondError
+    return _Integers(builder, words)
 
 
 def _chosen(test: str) -> Callable[[_Floats, Value, Value], Value]:

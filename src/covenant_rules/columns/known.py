@@ -41,7 +41,8 @@ class Known:
 
     def with_ends(self, symbols: Iterable[Symbol]) -> Known:
         """Return the same with the two ends of each of *symbols*, as `end_formulas` names them."""
-        columns = {column.name: column for column in self.table}
+        present = set(self.table.columns)
+        columns = {}
         scales = dict(self.scales)
         for symbol in symbols:
             name = symbol.name
@@ -49,18 +50,18 @@ class Known:
             bounded = [limit for limit in limits.values() if limit is not None]
             scale = lcm(scales[name], *(limit.denominator for limit in bounded))
             for side, limit in limits.items():
-                end = columns.get(name + side, columns[name])
+                end = pl.col(name + side if name + side in present else name)
                 if limit is None:
                     columns[name + side + UNBOUNDED] = end.is_null().cast(pl.Int64)
                     scales[name + side + UNBOUNDED] = 1
                 filler = int((sum(bounded) if limit is None else limit) * scale)
                 if scale != scales[name] or abs(filler) > np.iinfo(np.int64).max:
-                    end = end.cast(pl.Int128) * pl.Series([scale // scales[name]], dtype=pl.Int128)
-                columns[name + side] = end.fill_null(filler) if end.null_count() else end
+                    end = end.cast(pl.Int128) * (scale // scales[name])
+                columns[name + side] = end.fill_null(filler)
                 scales[name + side] = scale
-                if name + COUNT in columns:
-                    columns[name + side + COUNT] = columns[name + COUNT]
-        return evolve(self, table=pl.DataFrame(columns), scales=scales)
+                if name + COUNT in present:
+                    columns[name + side + COUNT] = pl.col(name + COUNT)
+        return evolve(self, table=self.table.with_columns_seq(**columns), scales=scales)
 
     def arrays(self, names: Iterable[str]) -> dict[str, Ints]:
         """Return columns as arrays: of int64, or of Python's integers where 64 bits are too few."""

@@ -27,6 +27,7 @@ class Request:
         year: the covenant that reports are held against; that of *roll* may score a part of the year.
         lines: whether the points of every line are wanted.
         fractions: whether results are text even where the covenant gives only decimals.
+        strict: whether one refused cell ends the run.
     """
 
     year: Covenant
@@ -34,6 +35,7 @@ class Request:
     stage: str | None
     lines: bool
     fractions: bool = False
+    strict: bool = False
 
 
 @frozen(eq=False)

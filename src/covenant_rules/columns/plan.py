@@ -19,7 +19,7 @@ from covenant_rules.columns.cells import FINEST
 from covenant_rules.columns.known import Known, shape
 from covenant_rules.columns.lowering import COUNT, ENDLESS, Shape, lower
 from covenant_rules.columns.program import BeyondError, Mask, Numbers, Program
-from covenant_rules.columns.results import PLACES, exact_column, folded_column
+from covenant_rules.columns.results import PLACES, exact_column, folded_column, only
 from covenant_rules.formula import tree
 from covenant_rules.formula.direction import needs_trial
 from covenant_rules.formula.ends import LEAST, MOST, UNBOUNDED, UNDECIDED, end_formulas
@@ -36,8 +36,8 @@ from covenant_rules.text.language import decimal_places
 from covenant_rules.text.memo import once_per_value
 
 FEW = 16  # rows that are folded sooner than a program is made of the formulas; measured
-MANY = 1_000_000  # rows from which on it pays to compile it
-WIDE_COST = 50  # how much slower numpy is where numbers need more than 64 bits
+MANY = 2_000_000  # rows from which on it pays to compile it
+WIDE_COST = 70  # how much slower numpy is where numbers need more than 64 bits
 MAX_KEPT = 256  # programs and proofs of one plan
 ROW = "#row"
 MAY_BE_MISSING = (None, Role.TARGET, Role.SLOT, Role.BLOC)
@@ -99,8 +99,10 @@ class Plan:
             found[name] = None if places is None or places > PLACES else places
         return found
 
-    def run(self, known: Known, places: Places) -> pl.DataFrame:
+    def run(self, known: Known, places: Places, if_settled: Collection[str] = ()) -> pl.DataFrame:
         """Return the least value of each result, and under its name with `>` the greatest; null is no limit.
+
+        Of the results *if_settled* nobody needs a range: where their ends differ, both may be null.
 
         Raises:
             KeyError: there is no such result.
@@ -117,7 +119,7 @@ class Plan:
                 numbers, doubtful = self._ranges(places, known)
             else:
                 numbers, doubtful = self.values(places, known, self._seen)
-            columns = _columns(places, numbers, doubtful)
+            columns = _columns(places, numbers, doubtful, if_settled)
         except BeyondError:
             return self._folded(known, places)
         if not doubtful.any():
@@ -217,11 +219,13 @@ def _limits(roots: Sequence[Node], same: Mapping[str, Fraction]) -> dict[Node, I
         raise BeyondError from error
 
 
-def _columns(places: Places, numbers: Results, left_out: Mask) -> pl.DataFrame:
+def _columns(
+    places: Places, numbers: Results, left_out: Mask, if_settled: Collection[str]
+) -> pl.DataFrame:
     """Return the ends of results as exact columns, without the rows that are *left_out*."""
     kept = ~left_out if left_out.any() else slice(None)
 
-    def column(name: str, decimals: int | None) -> pl.Series:
+    def column(name: str, decimals: int | None, kept: Mask | slice = kept) -> pl.Series:
         tops, bottoms = numbers[name]
         if not isinstance(bottoms, int):
             bottoms = bottoms[kept]
@@ -229,17 +233,36 @@ def _columns(places: Places, numbers: Results, left_out: Mask) -> pl.DataFrame:
         if name + UNBOUNDED not in numbers:
             return values
         is_bounded = pl.Series(numbers[name + UNBOUNDED][0][kept] == 0)
-        return values.zip_with(is_bounded, values.clear(len(values)))
+        return only(values, is_bounded)
 
     columns = {}
     for name, decimals in places.items():
         if name in numbers:
             columns[name] = column(name, decimals)
             columns[name + MOST] = columns[name]
+        elif name in if_settled and decimals is None:  # text is dear to write
+            is_settled = _ends_meet(numbers, name) & ~left_out
+            positions = only(
+                pl.Series(np.cumsum(is_settled[kept]) - 1), pl.Series(is_settled[kept])
+            )
+            columns[name] = column(name + LEAST, None, is_settled).gather(positions)
+            columns[name + MOST] = columns[name]
         else:
             columns[name] = column(name + LEAST, decimals)
             columns[name + MOST] = column(name + MOST, decimals)
     return pl.DataFrame(columns)
+
+
+def _ends_meet(numbers: Results, name: str) -> Mask:
+    low, low_bottom = numbers[name + LEAST]
+    high, high_bottom = numbers[name + MOST]
+    if not np.array_equal(low_bottom, high_bottom):
+        low = low.astype(object) * high_bottom
+        high = high.astype(object) * low_bottom
+    meet: Mask = low == high
+    if name + MOST + UNBOUNDED in numbers:
+        meet &= numbers[name + MOST + UNBOUNDED][0] == 0
+    return meet
 
 
 def _fold(

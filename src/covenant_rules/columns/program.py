@@ -19,6 +19,7 @@ Ints = np.ndarray[Any, np.dtype[Any]]  # of int64, or of Python's integers where
 Mask = np.ndarray[Any, np.dtype[np.bool_]]
 Numbers = tuple[Ints, int | Ints]  # numerators over one denominator, or one for each row
 Bounds = tuple[int, int]  # the least and the greatest value
+BLOCK = 2**14  # rows whose steps stay in the cache of the processor
 
 
 class BeyondError(Exception):
@@ -47,7 +48,7 @@ _STEPS: Mapping[Code, Callable[..., Any]] = {
     Code.DIVIDE: operator.floordiv,
     Code.MINIMUM: np.minimum,
     Code.MAXIMUM: np.maximum,
-    Code.AT_LEAST: lambda a, b: (a >= b) * 1,
+    Code.AT_LEAST: lambda a, b: (a >= b).astype(np.int64),
     Code.SELECT: lambda condition, then, otherwise: np.where(condition != 0, then, otherwise),
 }
 _NEUTRAL = {Code.ADD: 0, Code.SUBTRACT: 0, Code.MULTIPLY: 1, Code.DIVIDE: 1}
@@ -92,6 +93,16 @@ class Program:
 
         A step is computed in 64 bits where its bounds allow it, else with Python's integers.
         """
+        if rows <= BLOCK:
+            return self._run_block(columns, rows)
+        blocks = []
+        for start in range(0, rows, BLOCK):
+            block = {name: column[start : start + BLOCK] for name, column in columns.items()}
+            blocks.append(self._run_block(block, min(BLOCK, rows - start)))
+        outputs = {n: np.concatenate([found[n] for found, _ in blocks]) for n in self.outputs}
+        return outputs, np.concatenate([doubtful for _, doubtful in blocks])
+
+    def _run_block(self, columns: Mapping[str, Ints], rows: int) -> tuple[dict[int, Ints], Mask]:
         found: dict[int, Ints] = {}
         doubtful = np.zeros(rows, bool)
         for name, number in self.inputs.items():

@@ -77,7 +77,7 @@ def folded_column(
 
 def only(values: pl.Series, kept: pl.Series) -> pl.Series:
     """Return *values* with null wherever *kept* is false."""
-    return values if kept.all() else values.zip_with(kept, values.clear(1))
+    return values if kept.all() else values.zip_with(kept, pl.Series([None], dtype=values.dtype))
 
 
 def rounded(column: pl.Series, decimals: int, mode: RoundingMode) -> pl.Series:

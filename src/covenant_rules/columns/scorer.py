@@ -13,7 +13,7 @@ from covenant_rules.columns.aggregates import aggregates
 from covenant_rules.columns.cells import BadCell, Wrong, read_cells
 from covenant_rules.columns.checks import judge_rows, suspect_rows
 from covenant_rules.columns.evidence import AT, Evidence
-from covenant_rules.columns.layout import VETO, layout_of
+from covenant_rules.columns.layout import EXACT, TOTAL, VETO, layout_of
 from covenant_rules.columns.names import MARKS, Kind, NotPlainError
 from covenant_rules.columns.outcome import Request, warn_of_absent_units
 from covenant_rules.columns.plan import plan
@@ -237,8 +237,9 @@ class Scorer:
         places = {
             name: decimals for name, decimals in self.layout.places.items() if name in own.results
         }
+        if_settled = places.keys() - {TOTAL, EXACT}
         places |= {name: 0 for name in own.results if name.startswith(VETO)}
-        ends = own.run(part.known(own.symbols(places)), places)
+        ends = own.run(part.known(own.symbols(places)), places, if_settled)
         rows = self.layout.rows(ends, pl.Series(part.unclassified()), part.table[SIGNED])
         return rows.hstack([part.table[AT]])
 

@@ -18,7 +18,7 @@ from operator import and_
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import ANY
 from covenant_rules.formula.ranges import holds, ranges
-from covenant_rules.formula.table import Table, regions_of
+from covenant_rules.formula.table import Table, regions_of, rows_allowing
 from covenant_rules.formula.tree import Apply, Calculation, Node, Op, Symbol
 from covenant_rules.text.semantics import undone
 
@@ -185,7 +185,7 @@ def along(table: Table, column: int, move: Direction, within: Sequence[Interval]
     else:
         # Values that no row tells apart are alike, so most reports ask the same question.
         holding = tuple(
-            tuple(_rows_holding(table, n, value) for value in axis) for n, axis in enumerate(axes)
+            tuple(rows_allowing(table, n, value) for value in axis) for n, axis in enumerate(axes)
         )
         order = _order_along(column, holding, (*(r.points for r in table.rows), table.otherwise))
     if order is UNKNOWN:
@@ -193,21 +193,16 @@ def along(table: Table, column: int, move: Direction, within: Sequence[Interval]
     return move if order is RISING else -move
 
 
-def _rows_holding(table: Table, column: int, value: Fraction) -> int:
-    """Return a bit for each row that allows *value* in *column*, and a last one for `otherwise`."""
-    rows = (n for n, row in enumerate(table.rows) if row.bands[column].holds(value))
-    return sum(1 << n for n in (*rows, len(table.rows)))
-
-
 @lru_cache(maxsize=4096)
 def _order_along(
     column: int, holding: tuple[tuple[int, ...], ...], points: tuple[Fraction | None, ...]
 ) -> Direction:
-    """Return how the points of a table run along *column*, given `_rows_holding` of every probe."""
+    """Return how the points of a table run along *column*, given `rows_allowing` of every probe."""
     pairs: list[tuple[Fraction, Fraction]] = []
     for others in product(*holding[:column], *holding[column + 1 :]):
         rows = (reduce(and_, others, own) for own in holding[column])
-        line = (points[(bits & -bits).bit_length() - 1] for bits in rows)  # the first row counts
+        # The first row counts; without any, the index -1 finds the points of `otherwise`.
+        line = (points[(bits & -bits).bit_length() - 1] for bits in rows)
         # Where there are no points, there is a value of no measure.
         pairs += pairwise(value for value in line if value is not None)
     return _order_of(pairs)

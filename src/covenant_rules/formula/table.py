@@ -10,12 +10,13 @@ from __future__ import annotations
 import re
 from bisect import bisect_left
 from collections import Counter, defaultdict
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from fractions import Fraction
-from functools import cached_property
+from functools import cached_property, reduce
 from heapq import heappop, heappush
 from itertools import product
 from math import prod
+from operator import and_
 from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
@@ -43,7 +44,9 @@ class Band:
 
     def holds(self, value: Fraction) -> bool:
         """Say whether *value* is in the band."""
-        return self.meets(Interval.point(value))
+        if self.low is not None and (value < self.low if self.with_low else value <= self.low):
+            return False
+        return self.high is None or (value <= self.high if self.with_high else value < self.high)
 
     def meets(self, values: Interval) -> bool:
         """Say whether some number of *values* is in the band."""
@@ -329,6 +332,22 @@ class Coverage:
     idle: tuple[int, ...] = ()
 
 
+def rows_allowing(table: Table, column: int, value: Fraction) -> int:
+    """Return a bit for each row whose band in *column* holds *value*; the first row is the lowest bit."""
+    return sum(1 << n for n, row in enumerate(table.rows) if row.bands[column].holds(value))
+
+
+def _probe(table: Table, axes: Sequence[Sequence[Fraction]]) -> Iterator[tuple[int | None, int]]:
+    """Yield for each combination of values the first row that holds, and how many do."""
+    if len(axes) <= 1:
+        yield from map(table._holding, product(*axes))  # noqa: SLF001  (no part of what authors see)
+        return
+    allowed = [[rows_allowing(table, n, value) for value in axis] for n, axis in enumerate(axes)]
+    for by_column in product(*allowed):
+        rows = reduce(and_, by_column)
+        yield ((rows & -rows).bit_length() - 1 if rows else None), rows.bit_count()
+
+
 def coverage(
     table: Table, quantities: Mapping[str, Quantity], *, in_order: bool = False
 ) -> Coverage:
@@ -358,8 +377,7 @@ def coverage(
     doubled: list[Values] = []
     reached: set[int] = set()
     in_gap = False
-    for values in product(*axes):
-        first, holding = table._holding(values)  # noqa: SLF001  (no part of what authors see)
+    for values, (first, holding) in zip(product(*axes), _probe(table, axes), strict=True):
         if first is not None:
             reached.add(first)
         else:
