@@ -7,6 +7,7 @@ from math import lcm
 
 import numpy as np
 import polars as pl
+from attrs import evolve
 
 from covenant_rules.columns.evidence import Evidence
 from covenant_rules.columns.lowering import COUNT
@@ -20,6 +21,7 @@ from covenant_rules.sheet.covenant import Covenant
 from covenant_rules.sheet.switches import role_of
 
 MISSING = "?"  # behind the name of an aggregate: how many units lack the measure; with COUNT, how many take part
+NOBODY = "#"  # whether no unit of the bloc takes part
 _JOINS = {"maximum": pl.Expr.max, "minimum": pl.Expr.min, "sum": pl.Expr.sum, "mean": pl.Expr.sum}
 
 
@@ -65,6 +67,18 @@ def aggregates(
     return blocs, scales
 
 
+def with_own_figures(part: Evidence, wanted: Sequence[Symbol]) -> Evidence:
+    """Return *part* with each unit's own figure as the aggregate of a bloc in which nobody takes part."""
+    columns = {}
+    for symbol in wanted:
+        name = symbol.name
+        if name in part.scales and part.table[name + NOBODY].any():
+            values, scale = part.measure(role_of(name)[1][1])
+            own = pl.when(name + NOBODY).then(values).cast(pl.Int128) * (part.scales[name] // scale)
+            columns |= {name + end: own.fill_null(pl.col(name + end)) for end in ("", LEAST, MOST)}
+    return evolve(part, table=part.table.with_columns(**columns)) if columns else part
+
+
 def _takes_part(part: Evidence, measure: str) -> pl.Series:
     answers = part.ask(lambda situation: situation.evidence.is_compared(measure))
     return pl.Series(np.broadcast_to(answers, len(part.table)).copy())
@@ -76,8 +90,7 @@ def _with_ends(
     """Add the ends of an aggregate: each unit that lacks the measure may have any value within *limits*."""
     name = symbol.name
     kind = role_of(name)[1][0]
-    anything = symbol.quantity.range  # where nobody takes part
-    ends = (limits.low, limits.high, anything.low, anything.high)
+    ends = (limits.low, limits.high)
     scale = lcm(own_scale, *(end.denominator for end in ends if end is not None))
 
     def literal(end: End) -> pl.Expr:
@@ -96,8 +109,9 @@ def _with_ends(
             low, high = (value.fill_null(0) + missing * end for end in (low, high))
     count = pl.col(name + COUNT)
     columns = {name: pl.when((count > 0) & (missing == 0)).then(value).otherwise(None)}
-    for side, end, widest in ((LEAST, low, anything.low), (MOST, high, anything.high)):
+    for side, end, widest in ((LEAST, low, limits.low), (MOST, high, limits.high)):
         narrowed = pl.when(missing > 0).then(end).otherwise(value)
         columns[name + side] = pl.when(count > 0).then(narrowed).otherwise(literal(widest))
+    columns[name + NOBODY] = count == 0
     blocs = blocs.with_columns(count.cast(pl.Int64).clip(1), **columns).drop(name + MISSING)
     return (blocs if kind == "mean" else blocs.drop(name + COUNT)), scale

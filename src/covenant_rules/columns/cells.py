@@ -112,7 +112,7 @@ def _ask(
     number_of = cells.to_physical().replace_strict(keys, range(len(keys)), return_dtype=pl.UInt32)
     tops: list[int | None] = []
     errors = {}
-    problems = []
+    problems: list[tuple[int, Diagnostic]] = []
     for number, cell in enumerate(distinct.to_list()):
         mark = decimal_mark() if may_be_thousands(cell) else "."
         try:

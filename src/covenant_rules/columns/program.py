@@ -116,7 +116,7 @@ class Program:
             if step.code is Code.CONSTANT:
                 found[number] = np.array([step.data], kind)
             elif step.code is not Code.INPUT:
-                args = [found[arg].astype(kind, copy=False) for arg in step.args]
+                args: list[Ints] = [found[arg].astype(kind, copy=False) for arg in step.args]
                 found[number] = _STEPS[step.code](*args)
             for arg in spent:
                 del found[arg]

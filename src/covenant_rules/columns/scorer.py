@@ -9,7 +9,7 @@ import numpy as np
 import polars as pl
 from attrs import evolve
 
-from covenant_rules.columns.aggregates import aggregates
+from covenant_rules.columns.aggregates import aggregates, with_own_figures
 from covenant_rules.columns.cells import BadCell, Wrong, read_cells
 from covenant_rules.columns.checks import judge_rows, suspect_rows
 from covenant_rules.columns.evidence import AT, Evidence
@@ -21,7 +21,8 @@ from covenant_rules.columns.plausibility import ScaleSample, may_be_misscaled
 from covenant_rules.columns.program import Mask
 from covenant_rules.columns.ranking import GROUP, NO_GROUP, RANKED, BlocNumbers
 from covenant_rules.columns.roll import FORM, ID, PEER, SIGNED, Roll, roll_of
-from covenant_rules.columns.tables import ROW, Table
+from covenant_rules.columns.sources import ROW
+from covenant_rules.columns.tables import Table
 from covenant_rules.files.tabular.cells import BLOC, UNIT
 from covenant_rules.sheet.roster import roster_of
 from covenant_rules.sheet.switches import Role, role_of
@@ -79,7 +80,7 @@ class Scorer:
                 scales = {**scales, **bloc_scales}
             self._sample(chunk, numbers, scales)
             findings += self._misplaced(numbers)
-            parts_of_year = list(self._parts(numbers, scales, self._year))
+            parts_of_year = self._parts(numbers, scales, self._year)
             for part in parts_of_year:
                 findings += self._foreign_cells(part)
                 findings += self._inconsistent(part)
@@ -122,6 +123,13 @@ class Scorer:
         return numbers, {**self.roll.scales, **cells.scales}, cells.wrong
 
     def _parts(
+        self, numbers: pl.DataFrame, scales: Mapping[str, int], roll: Roll
+    ) -> list[Evidence]:
+        return [
+            with_own_figures(part, self._aggregates) for part in self._split(numbers, scales, roll)
+        ]
+
+    def _split(
         self, numbers: pl.DataFrame, scales: Mapping[str, int], roll: Roll
     ) -> Iterator[Evidence]:
         """Yield the units that share a form of the covenant and state the points of the same nodes."""
