@@ -241,3 +241,12 @@ def test_a_stage_of_corrections_keeps_everything_else():
     assert totals(cr.score(bloc)) == final
     assert totals(cr.score(cr.load(sheet, **given | {"reports": reports_csv(bloc).encode()}))) == final
     assert dict(pl.DataFrame(cr.score(bloc, pl.DataFrame(rows))).select("unit", "total").rows()) == final
+
+
+@pytest.mark.slow
+def test_a_large_jury_is_one_step_in_the_account():
+    sheet = with_jury("median", *[True] * 21, periods=TWO_MONTHS)
+    criteria = sheet["contents"][0]["criteria"]
+    criteria.append(criteria[0] | {"id": "1.2"})
+    standings = score(sheet, {"a": {f"m{juror}@{month}": 50 + juror for juror in range(21) for month in ("t1", "t2")}})
+    assert standings["a"].ledger.entries[0].steps[0].en == "the median of the jurors' marks: 60"

@@ -66,14 +66,34 @@ class Symbol:
     quantity: Quantity = ANY
 
 
-@frozen(cache_hash=True)
-class Apply:
+class _Compared:
+    """Has room for the token that two nodes share once they were found equal."""
+
+    __slots__ = ("_equal_token",)
+
+
+@frozen(unsafe_hash=True, cache_hash=True)
+class Apply(_Compared):  # noqa: PLW1641  (attrs adds the hash)
     """An operator applied to arguments; *place* is where an author wrote it."""
 
     op: Op
     args: tuple[Node, ...]
     data: Hashable = None
     place: Span | None = field(default=None, eq=False)
+
+    def __eq__(self, other: object) -> bool:
+        """Compare shared parts once; the median of twenty marks reaches each of them on thousands of paths."""
+        if type(other) is not Apply:
+            return NotImplemented
+        token = getattr(self, "_equal_token", None)
+        if token is not None and token is getattr(other, "_equal_token", None):
+            return True
+        if (self.op, self.data) != (other.op, other.data) or self.args != other.args:
+            return False
+        token = token or object()
+        object.__setattr__(self, "_equal_token", token)
+        object.__setattr__(other, "_equal_token", token)
+        return True
 
 
 Node = Constant | Symbol | Apply

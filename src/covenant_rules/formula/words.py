@@ -65,12 +65,26 @@ def steps_of(root: Node, values: Mapping[str, Fraction], language: Language) -> 
     return tuple(steps)
 
 
+class Summary(Text):
+    """The name of a step whose inner workings would tell a reader nothing, such as the sorting of marks."""
+
+    __slots__ = ()
+
+
+def _inside_summaries(order: Sequence[Node]) -> set[Node]:
+    summaries = (
+        node for node in order if isinstance(node, Apply) and isinstance(node.data, Summary)
+    )
+    return set(arrange(node.args[0] for node in summaries))
+
+
 def arithmetic(order: Sequence[Node], values: Mapping[str, Fraction]) -> tuple[Text, ...]:
     """Return what is computed on the way to the last node of *order*, which `arrange` returned."""
+    hidden = _inside_summaries(order)
     return tuple(
         Text.each(partial(_worked, known))
         for known in _computed(order, values)
-        if known.given and not _changes_nothing(known)
+        if known.given and known.node not in hidden and not _changes_nothing(known)
     )
 
 

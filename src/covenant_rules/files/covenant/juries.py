@@ -9,8 +9,10 @@ from covenant_rules.formula import tree
 from covenant_rules.formula.interval import hull
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.tree import ONE, ZERO, Node, Op, Symbol
+from covenant_rules.formula.words import Summary
 from covenant_rules.sheet.covenant import Source
 from covenant_rules.sheet.switches import Role, switch
+from covenant_rules.text.language import word
 
 VERDICTS = ("mean", "median", "mean_without_extremes", "least", "greatest")
 FEWEST_TO_TRIM = 3
@@ -47,7 +49,9 @@ def jury_source(verdict: str, marks: Sequence[Source], jurors: Container[str]) -
     value = tree.minimum(tree.maximum(value, low), high)
     like = marks[0].quantity
     quantity = Quantity(like.unit, limits.low, limits.high, decimals=decimals, names=like.names)
-    return Source(tree.when(tree.any_of(*present), value, low), quantity)
+    value = tree.when(tree.any_of(*present), value, low)
+    name = word(f"standings.jury_{verdict}")
+    return Source(tree.apply(Op.LABEL, value, data=Summary(vi=name.vi, en=name.en)), quantity)
 
 
 def _mean(values: Sequence[Node], counted: Sequence[Node]) -> Node:
