@@ -45,6 +45,11 @@ def scoring_tables(name: str) -> Sequence[Mapping[str, bytes]]:
     data = TABLE.encode()
     if name.endswith(".docx"):
         document = Document()
+        # Only the parts that the reader opens are worth changing.
+        for links in (document.part.package.rels, document.part.rels):
+            for key, link in [*links.items()]:
+                if not link.reltype.endswith(("/officeDocument", "/styles", "/numbering")):
+                    del links[key]
         rows = _rows(TABLE)
         table = document.add_table(len(rows), len(rows[0]))
         for row, texts in zip(table.rows, rows, strict=True):

@@ -73,7 +73,7 @@ ELSEWHERE = {
     **dict.fromkeys(("E260", "E261"), "made in the tests of nested criteria"),
     **dict.fromkeys(("E950", "E951", "W960", *(f"W{n}" for n in range(950, 955))), "speaks of a table to import: made in the tests of drafts"),
     **dict.fromkeys(
-        (*(f"E{n}" for n in range(955, 961)), *(f"W{n}" for n in range(955, 960))),
+        (*(f"E{n}" for n in range(955, 962)), *(f"W{n}" for n in range(955, 960))),
         "speaks of a filled scoring table: made in the tests of those",
     ),
     **dict.fromkeys(("E940", "E941", "E942"), "speaks of a table to draft a sheet from: made in the tests of drafts"),

@@ -117,6 +117,7 @@ def test_the_unit_is_named_around_the_table(load, files):
         ({"D3": "18,5", "D16": "40,5"}, 39.5, ["W955 D3", "W955 D16"]),
         ({"D4": "10/12", "D5": "7.5 điểm", "D13": "- 2", "D15": "-1", "D7": "-"}, 39.5, []),
         ({"D12": "13", "D6": "6"}, 39.5, []),
+        ({"C13": "1"}, 39.5, []),  # the covenant knows that this row takes points
         ({"D12": "15"}, 39.5, []),
         ({"D11": "", "D13": ""}, 39.5, []),  # the section as a whole
         ({"D11": 4.00001}, 39.5, []),
@@ -147,6 +148,15 @@ def test_all_mistakes_of_all_files_come_at_once(load):
     assert "".join(error.span.file[-6] for error in errors) == "aaaabc"
 
 
+def test_a_score_that_may_be_a_loss_is_refused(load):
+    with pytest.raises(cr.CovenantError, match="E961"):
+        load({"a.csv": as_csv(filled(f"Tự chấm|{OWN}", edits={"B13": "Hội nghị quý I", "C13": ""}))})
+
+
+def test_a_row_of_units_of_measure_is_part_of_the_header(load):
+    assert totals(load({"a.csv": as_csv([FIRST[0], ["", "", "(điểm)", "(số)"], *FIRST[1:]])}), "self") == {"a": 39.5}
+
+
 def test_what_is_not_read_is_named(load):
     files = {"a.xlsx": as_xlsx(filled(f"Tự chấm|{OWN}", f"Khảo sát|{OWN}"), [["Số hộ", 12]]), "b.docx": as_docx(BLANK)}
 
@@ -170,6 +180,7 @@ def test_a_real_table_scores_itself(name, total):
 
     assert totals(bloc) == {table.stem: Fraction(total)}
     assert not [place for place in places(bloc.warnings) if place.startswith("W95")]
+    assert "W316" not in {warning.code for warning in bloc.warnings}
 
 
 @pytest.mark.slow

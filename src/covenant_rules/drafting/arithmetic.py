@@ -71,7 +71,7 @@ def settle_choices(item: Item) -> None:
     undecided = [child for child in item.items if child.points is None and _is_monotonic(child)]
     by_words = [child for child in undecided if _reads_as_levels(child)]
     # The sum above them decides; where it cannot, their words do.
-    readings = (by_words, [], undecided)
+    readings: list[list[Item]] = [by_words, [], undecided]
     fitting = (
         choices
         for choices in readings

@@ -163,7 +163,10 @@ def judged(covenant: Covenant, problems: Problems) -> None:
     """Tell for each content how much of it is judged rather than measured, when over half is.
 
     A sheet of one content has nothing to compare it with, and a content of one criterion no share.
+    Nor is it news where people enter all standard points.
     """
+    if {line.rule.id for line in covenant.lines if line.effect is Effect.AWARD} == {"core.graded"}:
+        return
     for content in covenant.contents:
         share = _total(filter(_is_judged, content.criteria)) / (_total(content.criteria) or 1)
         if share > HALF and min(len(content.criteria), len(covenant.contents)) >= SEVERAL:

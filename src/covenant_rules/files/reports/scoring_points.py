@@ -9,7 +9,7 @@ from fractions import Fraction
 from attrs import define, evolve, field
 
 from covenant_rules.files.reports.scoring_columns import Scorer
-from covenant_rules.files.reports.scoring_rows import Matching, Node, nodes_of
+from covenant_rules.files.reports.scoring_rows import Matching, Node, nodes_of, title_key
 from covenant_rules.files.tabular.cells import NOT_APPLICABLE, STATED, Cell, Origin
 from covenant_rules.files.tabular.scoring_tables.printed import match_points, parse_figure
 from covenant_rules.files.tabular.scoring_tables.rows import PrintedRow
@@ -26,6 +26,7 @@ UNKNOWN_ROW = "E955"
 ROWS_CONTRADICT = "E956"
 SEVERAL_LEVELS = "E957"
 OUT_OF_RANGE = "E960"
+UNCLEAR_SIGN = "E961"
 ADDED_WRONGLY = "W955"
 ROWS_LEFT_EMPTY = "W956"
 
@@ -193,15 +194,19 @@ class ColumnReader:
             scores = {row: -abs(score) for row, score in scores.items()}
         head = rows[0]
         own = scores.pop(head, None)
-        if not any(scores.values()):
-            is_kept = own is None and all(_sign(row) for row in scores)
-            return criterion.points if is_kept else own or Fraction()
-        levels = [score for row, score in scores.items() if not _sign(row) and score >= 0]
-        changes = [
-            abs(score) * (_sign(row) or -1)
+        signs = {
+            row: -1 if score < 0 else _sign(row) or self._sign_of_line(row, criterion)
             for row, score in scores.items()
-            if _sign(row) or score < 0
-        ]
+        }
+        if not any(scores.values()):
+            is_kept = own is None and all(signs.values())
+            return criterion.points if is_kept else own or Fraction()
+        levels = [score for row, score in scores.items() if not signs[row]]
+        changes = [abs(score) * signs[row] for row, score in scores.items() if signs[row]]
+        unclear = [row for row in scores if not signs[row] and row.points is None]
+        if unclear and any(line.effect is Effect.PENALTY for line in criterion.lines):
+            self._report(UNCLEAR_SIGN, unclear[0], node=criterion.id)
+            return None
         awards = [line for line in criterion.lines if line.effect is Effect.AWARD]
         is_choice = bool(awards) and all(
             line.rule.id in ("core.levels", "core.banded") for line in awards
@@ -216,6 +221,19 @@ class ColumnReader:
             return derived
         self._report(ROWS_CONTRADICT, head, node=criterion.id, value=own or Fraction(), sum=derived)
         return None
+
+    def _sign_of_line(self, row: PrintedRow, criterion: Criterion) -> int:
+        """Return -1 or 1 where a penalty or bonus of the covenant has the title of *row*, else 0."""
+        signs = {Effect.PENALTY: -1, Effect.BONUS: 1}
+        if row.points == criterion.points:  # the best level may name what is taken from it
+            return 0
+        for line in criterion.lines:
+            measures = filter(None, map(self.covenant.measures.get, line.measures))
+            if row.title and any(
+                title_key(measure.title.vi).endswith(title_key(row.title)) for measure in measures
+            ):
+                return signs.get(line.effect, 0)
+        return 0
 
     def _report_missing(self, nodes: Sequence[Node]) -> None:
         rows = self.matching.rows

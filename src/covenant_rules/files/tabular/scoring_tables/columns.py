@@ -107,7 +107,9 @@ def choose_columns(
     ]
     text = choice.text or _text_column(body, before_points, points, hints) or first_text
     groups = tuple(column for column in before_points if column < text and not choice.text)
-    numbers = tuple(column for column in sorted(filled) if column < text and column not in wordy)
+    numbers = tuple(
+        column for column in sorted(filled) if column < text and column not in (*wordy, points)
+    )
 
     def hinted(columns: Sequence[int], *wanted: Hint) -> int:
         free = [column for column in columns if column > text and column != points]

@@ -131,6 +131,8 @@ def _headers(grid: Grid, header: Sequence[int]) -> Headers:
     for column in range(1, grid.width + 1):
         texts = (" ".join(seen_text(grid.merged_text(row, column)[:500]).split()) for row in header)
         headers[column] = tuple(dict.fromkeys(filter(None, texts)))
+        if len(headers[column]) > 1 and headers[column][-1][0] in "([-–…":  # `(điểm)`, or a dash
+            headers[column] = headers[column][:-1]
         # CSV has no merged cells: a name above two columns stands above the first only.
         is_uncovered = headers[column] and not grid.merged_text(header[0], column)
         if is_uncovered and len(headers.get(column - 1, ())) > len(headers[column]):
