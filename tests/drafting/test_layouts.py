@@ -205,6 +205,15 @@ def test_weights_are_named_as_not_applied():
     assert [problem.code for problem in result.diagnostics] == ["W960"]
 
 
+@pytest.mark.slow
+def test_too_many_rules_are_refused_at_the_table():
+    rows = [["1", "Họp", "5", "Mỗi lần vắng trừ 1 điểm; " * 100]] * 21
+    with pytest.raises(cr.CovenantError, match="E116") as caught:
+        draft(as_csv([["TT", "Nội dung", "Điểm", "Cách chấm"], *rows]), name="a.csv")
+
+    assert caught.value.diagnostics[0].span.file == "a.csv"
+
+
 def test_a_list_of_figures_is_no_scoring_table():
     with pytest.raises(cr.CovenantError, match="E941"):
         draft(as_csv(table("TT|Thôn|Số hộ / 1|Thôn Đông|40 / 2|Thôn Tây|60" + TOTAL)))

@@ -15,6 +15,7 @@ from covenant_rules.drafting.criteria import Body, Criterion, Line
 from covenant_rules.drafting.items import Item, Question, ask
 from covenant_rules.drafting.words import number, says
 from covenant_rules.drafting.writing import Noted
+from covenant_rules.files.covenant.builder import MOST_LINES
 from covenant_rules.sheet.covenant import MAX_HEADINGS
 from covenant_rules.text.language import number_text, say
 
@@ -45,6 +46,7 @@ class DefinitionBuilder:
     measures: dict[str, Body] = field(factory=dict)
     limits: dict[str, Fraction] = field(factory=dict)
     roles: dict[str, Role] = field(factory=dict)
+    line_count: int = 0
     once: list[str] = field(factory=list)
     notes: list[str] = field(factory=list)  # they wait for the next entry to stand beside
     names: dict[Item, str] = field(factory=dict)
@@ -132,6 +134,8 @@ class DefinitionBuilder:
     def _criteria(self, items: Sequence[Item], limits: dict[str, Fraction]) -> list[Noted]:
         criteria = []
         for item in items:
+            if self.line_count > MOST_LINES:  # the table will be refused
+                break
             if is_group(item):
                 criteria += self._group(item)
                 continue
@@ -157,6 +161,7 @@ class DefinitionBuilder:
             self.notes += [
                 _quote(row) for row in item.walk() if row is not item or "\n" in row.text
             ]
+        self.line_count += sum(1 + len(line.members) for line in criterion.lines)
         awards = sum("award" in line.body for line in criterion.lines)
         return {
             "id": criterion.id,

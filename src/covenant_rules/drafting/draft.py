@@ -181,6 +181,8 @@ def _draft(candidate: Candidate, skipped: Sequence[Grid], name: str, *, rules: b
     title = PurePath(name).stem.strip() or name
     builder = DefinitionBuilder(outline.root, title, rules, [*outline.questions])
     contents = builder.contents()
+    if builder.line_count > MOST_LINES:
+        raise ReportError(diagnostic(TOO_MANY_ROWS, Span(name, 1, 1), limit=MOST_LINES))
     if not contents:
         raise ReportError(diagnostic(NO_SCORING_TABLE, Span(name, 1, 1)))
     printed = outline.total.worth if outline.total else None
