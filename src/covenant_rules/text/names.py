@@ -56,7 +56,12 @@ def name_key(name: str) -> str:
     >>> name_key("Tân Thạnh") == name_key("Tân Thành")
     False
     """
-    text = unicodedata.normalize("NFKC", clean_text(name)).casefold().translate(_LOOKALIKES).rstrip(".:")
+    text = (
+        unicodedata.normalize("NFKC", clean_text(name))
+        .casefold()
+        .translate(_LOOKALIKES)
+        .rstrip(".:")
+    )
     return " ".join(_syllable_key(token) for token in _TOKEN.findall(text))
 
 
@@ -110,7 +115,7 @@ class NameIndex:
             self._tables = self._build_tables()
         by_title, by_key, by_bare_key = self._tables
         key = name_key(name)
-        return tuple(by_title.get(name) or by_key.get(key) or by_bare_key.get(key, ()))
+        return tuple(by_title.get(name) or by_key.get(key) or by_bare_key.get(key) or {})
 
     def find(self, name: str) -> str | None:
         """Return the id that *name* means, or None unless there is exactly one."""

@@ -75,7 +75,9 @@ def _name_columns(
 ) -> dict[str, int]:
     """Return the columns of names. Content decides: `Đơn vị` also heads units of measure."""
     exact = {
-        text: column for column, text in reversed(texts.items()) if text in (UNIT, MEASURE, TASK)
+        text: column
+        for column, text in reversed(list(texts.items()))
+        if text in (UNIT, MEASURE, TASK)
     }
     roles = {
         column: column_role(text)

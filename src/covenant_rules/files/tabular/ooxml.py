@@ -9,9 +9,10 @@ from __future__ import annotations
 import posixpath
 import re
 from collections.abc import Callable, Iterator
+from functools import cache
 from io import BytesIO
-from typing import TypeVar
-from xml.etree.ElementTree import Element, iterparse
+from typing import Any, TypeVar
+from xml.etree.ElementTree import Element, XMLPullParser
 from zipfile import BadZipFile, ZipFile
 
 from attrs import define
@@ -31,6 +32,7 @@ WEIGHTS = {"row": 1, "table-row": 1, "si": 6, "body": 6}
 OTHER_WEIGHT = 30
 MAX_HELD = 700_000  # elements in memory at once
 MAX_YIELDED = 2 * MAX_ROWS
+_CHUNK = 4_096  # bytes; larger ones keep the garbage collector busy
 _OLE = b"\xd0\xcf\x11\xe0"
 # Entities may grow without end, and some versions of expat take minutes for a tag of megabytes.
 _HOSTILE = re.compile(rb"<!DOCTYPE|<[^<>]{100000}")
@@ -61,22 +63,23 @@ class Package:
         too_much = ReportError(diagnostic("E611", self.whole, part=part))
         if self.count > MAX_ELEMENTS or text.count(b"<row") > MAX_YIELDED:
             raise too_much
-        local_names: dict[str, str] = {}
+        is_wanted = cache(lambda tag: tag.rpartition("}")[2] in names)
+        parser: Any = XMLPullParser()
         held = 0
         yielded = 0
-        for event, element in iterparse(BytesIO(data), ("start", "end")):  # noqa: S314  (see `_HOSTILE`)
-            if event == "start":
-                held += 1
-                if held > MAX_HELD or yielded > MAX_YIELDED:
-                    raise too_much
-                continue
-            name = local_names.get(element.tag) or local_names.setdefault(
-                element.tag, name_of(element)
-            )
-            if name in names:
-                held = max(0, held - len(list(element.iter())))
+        for start in range(0, len(data) + _CHUNK, _CHUNK):
+            chunk = data[start : start + _CHUNK]
+            held += chunk.count(b"<") - chunk.count(b"</")
+            if held > MAX_HELD or yielded > MAX_YIELDED:
+                raise too_much
+            if chunk:
+                parser.feed(chunk)
+            else:
+                parser.close()
+            for element in [ended for _, ended in parser.read_events() if is_wanted(ended.tag)]:
+                held -= len(list(element.iter()))
                 yielded += 1
-                yield name, element
+                yield name_of(element), element
                 element.clear()
 
     def linked(self, part: str, kind: str) -> dict[str, tuple[str, str]]:

@@ -189,7 +189,10 @@ class _RowSorter:
         """Say whether a row with an unknown name is a report: of a new unit, or a mistake to name."""
         name = self.grid.merged_text(row, self.column)
         first = next(filter(None, map(cell_text, self.grid.values[row])), "")
-        if not first or is_total(name or first) or self._numbers_columns(row):
+        is_rule = not name and not any(
+            cell_text(value).strip("-–—") for value in self.grid.values[row]
+        )
+        if is_rule or is_total(name or first) or self._numbers_columns(row):
             return False
         values = [
             text for column in self.table.value_columns if (text := self.grid.text(row, column))

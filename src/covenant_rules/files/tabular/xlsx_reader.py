@@ -87,7 +87,7 @@ class _Workbook:
 
     def _grid(self, part: str, sheet: Sheet, *, hidden: bool) -> Grid:
         file = self.package.whole.file
-        rows: dict[int, list[object]] = {}
+        rows: dict[int, tuple[object, ...]] = {}
         merged: list[Area] = []
         hidden_rows = []
         hidden_columns: list[int] = []
@@ -96,7 +96,7 @@ class _Workbook:
             is_hidden = element.get("hidden") in _TRUE
             if name == "row":
                 row = int(element.get("r", row + 1))
-                values = self._row(element, row)
+                values = tuple(self._row(element, row))
                 self.cell_count += len(values)
                 if not values:
                     continue
@@ -137,7 +137,11 @@ class _Workbook:
             letters = reference and reference.removesuffix(digits)
             column = column_index_from_string(letters) if letters else column + 1
             value = self._value(cell, namespace) if len(cell) else None
-            if value is not None:
+            if value is None:
+                continue
+            if column == len(values) + 1:
+                values.append(value)
+            else:
                 values += [None] * (column - len(values))
                 values[column - 1] = value
         return values
@@ -145,6 +149,8 @@ class _Workbook:
     def _value(self, cell: Element, namespace: str) -> object:
         kind = cell.get("t", "n")
         text = cell.findtext(namespace + "v")
+        if kind == "s" and text:
+            return self.strings[int(text)] or None
         formula = cell.findtext(namespace + "f")
         if kind == "inlineStr":
             return "".join(map(_rich_text, cell.findall(namespace + "is"))) or None
@@ -163,8 +169,6 @@ class _Workbook:
                     value = number_format.read(float(text), since_1904=self.since_1904)
                     self.numbers[text, style] = value
                 return self.numbers[text, style]
-            case "s":
-                return self.strings[int(text)] or None
             case "b":
                 return text in _TRUE
             case "e":
