@@ -11,6 +11,7 @@ MONEY = {"title": "Thu", "unit": "money", "low": 0, "high": 9000, "decimals": 3}
 SETTLED = {"done": {**COUNT, "merge": "sum"}, "received": {**COUNT, "merge": "sum"}}
 RATIO = covenant(criterion(source=share("done", "received")), measures=SETTLED)
 COMPUTED = covenant(measures={"rate": PERCENT, **SETTLED, "part": {"title": "Phần", "from": share("done", "received")}})
+NESTED = covenant(criterion(source={"least": ["rate", share("done", "received")]}), measures={"rate": PERCENT, **SETTLED})
 CAPPED = criterion(rule="core.proportional", **{"with": {"target": 80, "exceed": "stop"}, "from": {"actual": "rate"}})
 BOUNDED = covenant(criterion(registered={"unfilled": "pending", "bounded": True}))
 PER_CASE = {"with": {"each": 5}, "from": {"count": "cases"}}
@@ -67,6 +68,7 @@ CASES = [
     ("W649", lambda node: (with_posts(), {"a": {f"agreed:{node}": 90}}, {"a": {"post": "clerk"}}), "1.2", "1.1"),
     ("W650", lambda done: (COMPUTED, {"a": {"done": done, "received": 30}}), 40, 30),
     ("W650", lambda done: (RATIO, {unit: {"done": done, "received": 30} for unit in "xy"}, MERGED), 40, 30),
+    ("W650", lambda done: (NESTED, {"a": {"done": done, "received": 30, "rate": 50}}), 40, 30),
     ("W651", lambda done: (RATIO, {"a": {"done": done, "received": 0}}), 5, 0),
     ("W652", lambda rate: (merging("sum", CAPPED), rates(x=90, y=rate), MERGED), 11, 10),
     ("W653", lambda rate: (banded({"0": 100, "1": 50, "otherwise": 0}), rates(x=0, y=rate), MERGED), 1, 2),

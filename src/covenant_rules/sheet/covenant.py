@@ -162,14 +162,16 @@ class Ranking:
 
 
 @frozen
-class Source:
+class Source(AddedFields):
     """Where a line takes one piece of evidence from: a node over measures, and its allowed values.
 
-    A computed source, such as a ratio, is checked against *quantity* when a report is read.
+    A computed source, such as a ratio, is checked against *quantity* when a report is read, and so are the
+    *ratios* that are written inside it.
     """
 
     node: Node
     quantity: Quantity
+    ratios: tuple[Source, ...] = field(default=(), eq=False, repr=False)
 
     @property
     def clamped(self) -> Node:

@@ -67,6 +67,7 @@ class LineScope:
     Attributes:
         measures: declared measures by id.
         computed: those that the sheet computes from them.
+        ratios: the ratios read so far.
         jurors: those that are marks of jurors, with the unit that gives each.
         criteria: the criteria read so far, as they are written.
         used: the ids of the measures that some line takes evidence from.
@@ -77,6 +78,7 @@ class LineScope:
     problems: Problems
     measures: dict[str, Measure] = field(factory=dict)
     computed: dict[str, Computed] = field(factory=dict)
+    ratios: list[Source] = field(factory=list)
     jurors: dict[str, str] = field(factory=dict)
     criteria: dict[str, CriterionShape] = field(factory=dict)
     used: set[str] = field(factory=set)

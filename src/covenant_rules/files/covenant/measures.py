@@ -126,11 +126,14 @@ def _quantity(shape: MeasureShape, unit: Unit, path: PathKey, problems: Problems
 
 def source(value: Plain, path: PathKey, scope: LineScope) -> Source | None:
     """Return the source that *value* writes, or None with the problems added."""
+    before = len(scope.ratios)
     verdict = _verdict_of_jury(value, scope)
     found = _source(value, path, scope) if verdict is None else _jury(*verdict, path, scope)
     if found is not None and _depth(found.node) > DEEPEST:
         scope.problems.add("E259", path)
         return None
+    if found is not None and scope.ratios[before:]:
+        return evolve(found, ratios=tuple(scope.ratios[before:]))
     return found
 
 
@@ -340,7 +343,8 @@ def _ratio(value: Any, path: PathKey, scope: LineScope) -> Source | None:
     if not _alike([part, whole], inner, scope):
         return None
     quantity = Quantity(Unit.PERCENT, low=low, high=high, decimals=None)
-    return Source(_share(part.node, whole.node, if_zero), quantity)
+    scope.ratios.append(Source(_share(part.node, whole.node, if_zero), quantity))
+    return scope.ratios[-1]
 
 
 def _bloc(aggregate: str, name: str, path: PathKey, scope: LineScope) -> Source | None:

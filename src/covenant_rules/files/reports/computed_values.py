@@ -104,6 +104,9 @@ def checks_of(covenant: Covenant) -> tuple[Sequence[_Check], Formulas]:
             sources.setdefault(source, (LINE_OUT_OF_RANGE, line.id))
     for name, computed in covenant.computed.items():
         sources.setdefault(computed.source, (OUT_OF_RANGE, name))
+    for source, (_, name) in list(sources.items()):
+        for ratio in source.ratios:
+            sources.setdefault(ratio, (OUT_OF_RANGE, name))
     checks = []
     for source, (range_code, name) in sources.items():
         for code, node, quantity in _conditions(source, range_code):
