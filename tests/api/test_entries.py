@@ -58,3 +58,11 @@ def test_definition_and_entries_give_the_same_results(name):
     parts = cr.definition(bloc)
     again = cr.load(parts.pop("covenant"), **parts, reports=cr.read_entries(bloc, folder).figures)
     assert cr.score(again).to_dict()["units"] == cr.score(bloc).to_dict()["units"]
+
+
+def test_complete_questions_have_leave_and_agreed_points():
+    bloc = cr.load(SPECS / "nghi-dinh-335/2026/cong-chuc", reports=[])
+    rows = {row.key: row for row in cr.questions(bloc, "ba-mai", complete=True)[-1].rows if row.extra}
+    assert rows["not_applicable:@t5"].title == "Tháng 5"
+    assert {"agreed:1.1", "agreed:1.1@t5", "not_applicable:2.1@t5"} <= rows.keys()
+    assert not any(row.extra for row in cr.questions(bloc, "ba-mai")[-1].rows)

@@ -128,7 +128,9 @@ class Page:
     rows: tuple[Row, ...]
 
 
-def questions(bloc: Bloc, unit: str, *, language: Language = "vi") -> tuple[Page, ...]:
+def questions(
+    bloc: Bloc, unit: str, *, language: Language = "vi", complete: bool = False
+) -> tuple[Page, ...]:
     """Return what the sheet asks of a unit, for a form of your own: a page for each content, and one for seldom cases.
 
     What is filled in beside the `key` of a row is the `value` of a report whose `measure` is that key.
@@ -137,6 +139,8 @@ def questions(bloc: Bloc, unit: str, *, language: Language = "vi") -> tuple[Page
         bloc: the sheet with its registrations.
         unit: a registered unit, or one that was merged into it.
         language: in which the rows speak.
+        complete: whether the last page has an `extra` row for all else that a report can say: a period away, an
+            absent juror, marks for one period, agreed points, and measures that nothing asks this unit for.
 
     Raises:
         ReportError: no such unit is registered.
@@ -148,7 +152,16 @@ def questions(bloc: Bloc, unit: str, *, language: Language = "vi") -> tuple[Page
     ('police.solved_cases', 'Offences cleared up (cases)')
     """
     expect(bloc, Bloc, "bloc")
-    return pages(bloc, (known_reporter(bloc, unit),), language, {})
+    more = {unit: tuple(_further_keys(bloc.covenant))} if complete else {}
+    return pages(bloc, (known_reporter(bloc, unit),), language, more)
+
+
+def _further_keys(covenant: Covenant) -> Iterator[str]:
+    yield from period_marks(covenant)
+    for period in dict.fromkeys((None, *covenant.period_ids)):
+        yield from (f"{AGREED}:{at_period(node, period)}" for node in covenant.nodes)
+    for period in covenant.period_ids:
+        yield from (at_period(measure, period) for measure in covenant.measures)
 
 
 def pages(
