@@ -23,7 +23,7 @@ from . import person
 
 SOME = settings(max_examples=30, deadline=None)
 # What the values say of each other is judged after reading, and by the same code as for CSV.
-JUDGED = {"E521", "E522", "W503", "W504"}
+JUDGED = {"E521", "E522", "W503", "W504", *(f"W{number}" for number in range(640, 670))}
 
 words = st.text(st.sampled_from("abc ĐđẫờÊ=+-@'\"<&>;,|{}\n_x0041#!0123"), max_size=30).map(
     lambda text: normalise(text.strip())
@@ -79,6 +79,7 @@ def test_what_a_person_fills_in_comes_back(data, bloc, language):
         values={k: v for k, v in report.values.items() if k in asked},
         invalid={k: v for k, v in report.invalid.items() if f"invalid:{k}" in asked},
         notes={},
+        agreed={},
     )
     chosen = {"vi": ("không áp dụng", "bác bỏ"), "en": ("not applicable", "rejected")}[language]
     cells = {k: person.typed(v, quantity(bloc, k), language) for k, v in report.values.items()}
