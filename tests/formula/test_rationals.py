@@ -9,6 +9,8 @@ import pytest
 
 from covenant_rules.formula import rationals
 from covenant_rules.formula.rounding import RoundingMode
+from covenant_rules.formula.table import Band, Row, Table
+from covenant_rules.formula.tree import Op, compute
 
 NUMBERS = [Fraction(text) for text in ("-7/3", "-1", "-1/2", "0", "1/6", "1/2", "5/6", "4", "1e30")]
 
@@ -37,3 +39,11 @@ def test_rounding_equals_that_of_decimals(mode):
         number = decimal.Decimal(hundredths) / 100
         expected = number.quantize(decimal.Decimal("0.1"), f"ROUND_{mode.name}")
         assert rationals.rounded([number.as_integer_ratio()], (1, mode)) == expected.as_integer_ratio()
+
+
+def test_bands_are_found_on_and_beside_their_limits():
+    bands = [Band.parse(text, Fraction) for text in ("< -1/2", "-1/2", "0 <..< 1/3", "1/3 .. 1", "> 3/2")]
+    table = Table(("value",), tuple(Row((band,), Fraction(n)) for n, band in enumerate(bands)), Fraction(9))
+    for value in (Fraction(n, 24) for n in range(-30, 48)):
+        expected = next((n for n, band in enumerate(bands) if band.holds(value)), 9)
+        assert compute(Op.TABLE, [value], table) == expected

@@ -64,7 +64,7 @@ def divide(pairs: Sequence[Pair], _: object = None) -> Pair:
 def minimum(pairs: Sequence[Pair], _: object = None) -> Pair:
     """Return the least number."""
     least = pairs[0]
-    for pair in pairs[1:]:
+    for pair in pairs:
         if pair[0] * least[1] < least[0] * pair[1]:
             least = pair
     return least
@@ -73,7 +73,7 @@ def minimum(pairs: Sequence[Pair], _: object = None) -> Pair:
 def maximum(pairs: Sequence[Pair], _: object = None) -> Pair:
     """Return the greatest number."""
     greatest = pairs[0]
-    for pair in pairs[1:]:
+    for pair in pairs:
         if pair[0] * greatest[1] > greatest[0] * pair[1]:
             greatest = pair
     return greatest
@@ -103,6 +103,8 @@ def rounded(pairs: Sequence[Pair], rounding: tuple[int, RoundingMode]) -> Pair:
     numerator, denominator = pairs[0]
     decimals, mode = rounding
     scale = 10**decimals
+    if not scale % denominator:
+        return pairs[0]
     top = round_quotient(numerator * scale, denominator, mode)
     common = gcd(top, scale)
     return top // common, scale // common

@@ -8,14 +8,14 @@ falls through is named.
 from __future__ import annotations
 
 import re
-from bisect import bisect_left
+from bisect import bisect_left, bisect_right
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import cached_property, reduce
 from heapq import heappop, heappush
 from itertools import product
-from math import prod
+from math import lcm, prod
 from operator import and_
 from typing import TYPE_CHECKING
 
@@ -285,6 +285,29 @@ class Table:
         if self.otherwise is None:
             raise SpecError(diagnostic("E330", value=", ".join(map(str, values))))
         return self.otherwise
+
+    def _points_of_pairs(self, values: Sequence[tuple[int, int]]) -> tuple[int, int]:
+        """Return `points` for numerators and denominators; one column is looked up in whole numbers."""
+        if self._bands_in_integers is not None:
+            scale, limits, points = self._bands_in_integers
+            whole, rest = divmod(values[0][0] * scale, values[0][1])
+            place = bisect_right(limits, whole)
+            on_limit = not rest and place > 0 and limits[place - 1] == whole
+            if pair := points[2 * place - on_limit]:
+                return pair
+        return self.points([Fraction(*pair) for pair in values]).as_integer_ratio()
+
+    @cached_property
+    def _bands_in_integers(self) -> tuple[int, list[int], list[tuple[int, int] | None]] | None:
+        """A common denominator of the limits, their numerators, and the points at each place of the axis."""
+        if self._axis is None:
+            return None
+        scale = lcm(*(limit.denominator for limit in self._axis.limits))
+        points = [
+            self.otherwise if row is None else self.rows[row].points for row in self._axis.first
+        ]
+        pairs = [None if value is None else value.as_integer_ratio() for value in points]
+        return scale, [int(limit * scale) for limit in self._axis.limits], pairs
 
     def reach(self, values: Sequence[Interval]) -> tuple[Fraction, ...]:
         """Return the points that some numbers of *values* may give."""

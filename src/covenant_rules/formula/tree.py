@@ -178,7 +178,7 @@ _EXACT: Mapping[Op, Operator] = FrozenDict(
         Op.ROUND: rationals.rounded,
         Op.ROOT: lambda v, data: root(Fraction(*v[0]), *data).as_integer_ratio(),
         Op.LOGARITHM: lambda v, data: logarithm(Fraction(*v[0]), data).as_integer_ratio(),
-        Op.TABLE: lambda v, table: table.points([Fraction(*x) for x in v]).as_integer_ratio(),
+        Op.TABLE: lambda v, table: table._points_of_pairs(v),  # noqa: SLF001  (Table is public, this is not)
         Op.LABEL: lambda v, _: v[0],
     }
 )

@@ -15,7 +15,7 @@ from attrs import evolve, field, frozen
 from covenant_rules.formula.direction import tight_range
 from covenant_rules.formula.interval import End, Interval, maximum, minimum
 from covenant_rules.formula.tree import Calculation, Node, Symbol, symbols
-from covenant_rules.scoring.participation import Participation, is_marked, participation_of
+from covenant_rules.scoring.participation import is_marked, participation_of
 from covenant_rules.sheet.bloc import (
     BELOW_FLOOR,
     FACT_LIMITS,
@@ -124,6 +124,7 @@ class UnitEvidence:
 
     Attributes:
         covenant: the covenant as the unit signed it.
+        participation: the periods and criteria that count for it.
         figures: its values by measure: what it reported and nobody rejected, or else what its predecessors did.
     """
 
@@ -133,14 +134,10 @@ class UnitEvidence:
         self.registration = registration
         self.report = report
         self.covenant = fill(every.bloc.covenant, registration)
+        self.participation = participation_of(self.covenant, registration, report)
         self.figures = _accepted(report)
         if registration.merged_from:
             self.figures = {**self.merged_figures, **self.figures}
-
-    @cached_property
-    def participation(self) -> Participation:
-        """The periods and criteria that count for the unit."""
-        return participation_of(self.covenant, self.registration, self.report)
 
     @cached_property
     def facts(self) -> Mapping[str, Interval]:
