@@ -83,6 +83,13 @@ def test_a_condition_about_the_wrong_subject_is_named(when, warnings, winners):
     assert given(concluded(UNITS, policy), "flag") == list(winners)
 
 
+@pytest.mark.parametrize(("when", "warnings"), [("award: head", ["W672"]), ("passed: vote", ["W672"]), ("registered: head", [])])
+def test_the_office_and_ballot_of_units_are_not_asked_of_a_person_in_silence(when, warnings):
+    policy = election("votes: {a: 6}").replace("facts: {", f"facts: {{{PEOPLE}, registered: {{}}, ")
+    policy += f"awards: [{{id: flag, title: F, to: people, when: [{{{when}}}], quota: {{at_most: none}}}}]"
+    assert codes(bloc(UNITS), policy) == warnings
+
+
 def test_what_a_veto_says_about_units_strikes_no_person():
     policy = flag(to="people", facts=f"{PEOPLE}, violations: [{{unit: p, kind: fraud}}]")
     policy += 'conditions: [{id: enough, title: E, when: [{points: ">= 50"}]}]\n'
@@ -201,7 +208,7 @@ def test_floors_pass_over_the_criteria_of_an_exempt_content():
 
 def test_who_is_not_rated_gets_no_class_even_by_a_veto():
     policy = CLASSES + 'vetoes: [{id: all, title: A, when: []}]\nunclassified: [{id: new, title: N, when: [{months: "0 <..< 6"}]}]'
-    assert over_two_halves(policy).classes == {"a": "weak", "b": None, "c": None}
+    assert states(over_two_halves(policy), "weak") == {"a": "given", "b": "refused", "c": "refused"}
 
 
 def test_a_unit_with_nothing_to_assess_is_in_no_base():

@@ -249,6 +249,16 @@ def by_folder(run, folder):
     assert_same(run.outcome, Run(run.year, bloc).outcome, "folder differs")
     if "bloc" in run.units[0]:
         by_bloc_column(run)
+    if "corrects" in run.year.covenant:
+        by_corrections(run)
+
+
+def by_corrections(run):
+    """Half of the rows stand in an earlier stage, which the final one completes."""
+    figures = [row for row in run.year.reports if ":" not in row["measure"]]
+    earlier = figures[1::2]
+    rows = [row | {"stage": "self" if row in earlier else "final"} for row in run.year.reports]
+    assert_same(run.outcome, Run(evolve(run.year, rows=rows, tasks=[])).outcome, "corrected stage differs")
 
 
 def by_bloc_column(run):
