@@ -132,6 +132,7 @@ def test_the_other_figures_decide_what_a_dot_is(rate, total, warnings):
     ("units", "frame", "code"),
     [
         (UNITS, {"unit": ["a"], "rate": [90]}, "W770"),
+        (None, {"unit": [], "rate": []}, "W615"),
         (None, {"unit": ["Xã A", "xã a"], "rate": [90, 80]}, "W771"),
         (None, {"unit": list("abc"), "rate": [90, 95, 1]}, "W655"),
         (None, {"unit": list("abc"), "budget": [1900, 1800, 2.5]}, "W655"),

@@ -8,7 +8,7 @@ import pytest
 from fuzz.blocs import put_bloc
 
 from covenant_rules.cli import run
-from covenant_rules.columns.scorer import Scorer
+from covenant_rules.columns.outcome import Outcome
 
 pytestmark = pytest.mark.slow
 
@@ -130,8 +130,8 @@ def test_a_batch_of_evidence_that_changed_has_no_scores(bloc, monkeypatch, capsy
         evidence.write_text("unit,n\ndon-vi-1,2\n", encoding="utf-8")
         return rank(*arguments)
 
-    rank = Scorer.ranked
-    monkeypatch.setattr(Scorer, "ranked", changed)
+    rank = Outcome.ranked
+    monkeypatch.setattr(Outcome, "ranked", changed)
     assert run(["batch", str(bloc), "--in", str(evidence), "--out", str(out), "--lang", "en"]) == 1
     assert f"error[E709]: file `{evidence}` changed" in capsys.readouterr().err
     assert (out.read_text(), sorted(p.name for p in bloc.parent.iterdir())) == ("old", ["bloc", "evidence.csv", "scores.csv"])

@@ -25,6 +25,7 @@ from covenant_rules.files.tabular.cells import (
 )
 from covenant_rules.files.tabular.labels import is_signature, is_total
 from covenant_rules.files.tabular.plausibility import written_alike
+from covenant_rules.files.tabular.rows import NO_ROWS
 from covenant_rules.files.tabular.values import shown_decimal_mark
 from covenant_rules.sheet.roster import roster_of
 from covenant_rules.text.diagnostics import Diagnostic, ReportError, Span, diagnostic
@@ -125,6 +126,8 @@ def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
         wide = rows.collect()
     if not roll.bloc.registrations and isinstance(wide, pl.DataFrame) and len(wide) <= MAX_NAMES:
         findings += _check_names(wide, is_long=MEASURE in heads)
+    if not source.count:
+        findings.append((0, UNIT, diagnostic(NO_ROWS)))
     has_blocs = BLOC in heads or bool(roster_of(roll.bloc).bloc_names)
     table = Table(source, wide, words, heads, bad, has_blocs)
     located = (evolve(why, span=table.place(row + 1, column)) for row, column, why in findings)
