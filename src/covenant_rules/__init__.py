@@ -52,6 +52,7 @@ __all__ = [
     "conclude",
     "definition",
     "load",
+    "papers",
     "questions",
     "rank",
     "read_entries",
@@ -101,6 +102,7 @@ _HOMES = {
     "conclude": "awards.conclude",
     "definition": "files.definition",
     "load": "files.loader",
+    "papers": "output.papers",
     "questions": "files.reports.form_layout",
     "rank": "scoring.standing",
     "read_entries": "files.reports.entries",
@@ -132,6 +134,7 @@ if TYPE_CHECKING:
     from covenant_rules.formula.interval import Interval
     from covenant_rules.formula.quantity import Quantity
     from covenant_rules.output.formats import Format, render
+    from covenant_rules.output.papers import papers
     from covenant_rules.output.xlsx.form import write_form
     from covenant_rules.records.replay import Verification, record, verify
     from covenant_rules.rules.registry import Registry

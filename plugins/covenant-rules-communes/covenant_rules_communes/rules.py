@@ -14,6 +14,10 @@ from covenant_rules_communes.sector import communes
     vi="Hoàn thành mọi nhiệm vụ, số chậm tiến độ trong giới hạn",
     en="All tasks done, few enough of them late",
     better="higher",
+    wording={
+        "vi": "hoàn thành {done}/{assigned} nhiệm vụ, {late} nhiệm vụ trễ hạn (được trễ tối đa {late_at_most})",
+        "en": "{done} of {assigned} tasks done, {late} of them late (at most {late_at_most} may be)",
+    },
 )
 def tasks(
     done: Count, late: Count, assigned: Count, /, *, late_at_most: Rate, points: Points

@@ -20,9 +20,7 @@ from covenant_rules_police.base import (
 )
 
 
-@police.rule(
-    vi="Tỷ lệ điều tra, khám phá án", en="Share of offences cleared up", better="higher"
-)
+@police.rule(vi="Tỷ lệ điều tra, khám phá án", en="Share of offences cleared up", better="higher")
 def clearance(
     solved: Count, received: Count, /, *, target: ShareTarget, below: Below, points: Points
 ) -> Points:
@@ -40,13 +38,7 @@ def clearance(
     better="higher",
 )
 def clearance_excess(
-    solved: Count,
-    received: Count,
-    /,
-    *,
-    target: ShareTarget,
-    per: PercentagePoints,
-    each: Value,
+    solved: Count, received: Count, /, *, target: ShareTarget, per: PercentagePoints, each: Value
 ) -> Amount:
     """Give *each* for every *per* percentage points above the target, parts of a step too.
 
@@ -57,9 +49,7 @@ def clearance_excess(
     return each * passed(share(solved, received, if_none=0), target) / per
 
 
-@police.rule(
-    vi="Số đối tượng phạm tội bị bắt", en="Suspects arrested", better="higher"
-)
+@police.rule(vi="Số đối tượng phạm tội bị bắt", en="Suspects arrested", better="higher")
 def arrests(arrested: Count, /, *, target: CountTarget, below: Below, points: Points) -> Points:
     """Give the standard where as many suspects were arrested as registered; counts of persons.
 
@@ -91,13 +81,7 @@ def wanted(
     better="higher",
 )
 def wanted_excess(
-    caught: Count,
-    listed: Count,
-    /,
-    *,
-    target: ShareTarget,
-    per: PercentagePoints,
-    each: Value,
+    caught: Count, listed: Count, /, *, target: ShareTarget, per: PercentagePoints, each: Value
 ) -> Amount:
     """Give *each* for every *per* percentage points above the target, parts of a step too.
 
@@ -111,6 +95,10 @@ def wanted_excess(
     vi="Kéo giảm tội phạm so với năm trước",
     en="Offences brought down against the year before",
     better="lower",
+    wording={
+        "vi": "chỉ tiêu giảm từ {drop} trở lên; xảy ra {now} vụ",
+        "en": "the target is a fall of at least {drop}; {now} offences",
+    },
 )
 def crime(now: Count, before: Count, /, *, drop: Share, points: Points) -> Points:
     """Give the standard where offences fell by at least *drop* per cent of the year before, else nothing.

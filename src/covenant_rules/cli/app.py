@@ -35,6 +35,7 @@ COMMANDS: Mapping[str, str] = FrozenDict(
         "golden": "golden:golden_command",
         "import": "draft:import_command",
         "keygen": "record:keygen_command",
+        "papers": "papers:papers_command",
         "plugins": "plugins:plugins",
         "record": "record:record_command",
         "review": "compare:review_command",
@@ -42,6 +43,7 @@ COMMANDS: Mapping[str, str] = FrozenDict(
         "schema": "completion:schema_command",
         "score": "score:score_command",
         "sheet": "sheet:sheet_command",
+        "templates": "papers:templates_command",
         "verify": "record:verify_command",
         "what-if": "compare:what_if_command",
     }

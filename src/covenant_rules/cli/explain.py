@@ -23,6 +23,7 @@ from covenant_rules.cli.screen import (
     write,
 )
 from covenant_rules.files.loader import Files
+from covenant_rules.files.office import office_beside, read_office
 from covenant_rules.formula.quantity import number_from_text
 from covenant_rules.output.atomic_write import check_place, write_whole
 from covenant_rules.output.data.analysis import gains_data, goal_data, reasons_data
@@ -33,12 +34,14 @@ from covenant_rules.output.wording.advice import (
     reasons_sections,
     render,
 )
+from covenant_rules.scoring.gaps import awaited
 from covenant_rules.scoring.standing import Standings, score
 from covenant_rules.sheet.bloc import Bloc, called, unknown_unit
 from covenant_rules.text.diagnostics import ReportError, diagnostic, did_you_mean
 from covenant_rules.text.language import Language, word
 
-SLIP = ".docx"
+WORD = ".docx"
+PAGE = ".html"
 
 
 def explain_command(  # noqa: PLR0913  (one argument is one option of the command line)
@@ -48,12 +51,14 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
     criterion: str | None = None,
     stage: Stage = None,
     reports: Reports = None,
+    arithmetic: bool = False,
     gains: bool = False,
     goal_rank: Annotated[int | None, Parameter(validator=validators.Number(gte=1))] = None,
     goal_total: str | None = None,
     goal_class: str | None = None,
     reasons: bool = False,
     out: Path | None = None,
+    templates: Path | None = None,
     format: Literal["text", "markdown", "json", "html"] = "text",  # noqa: A002
     lang: Lang = None,
 ) -> int:
@@ -67,6 +72,8 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
         The unit, by its id or its name.
     criterion
         Only this content or criterion.
+    arithmetic
+        Every step of the arithmetic, with file and line of each figure, instead of sentences.
     gains
         Also what would gain a point, and the next rank.
     goal_rank
@@ -78,7 +85,9 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
     reasons
         Also where points were lost, against the standard and against the best of the bloc.
     out
-        A Word document (.docx) to be signed: the points of each period, and the class.
+        A Word document (.docx) to be signed, or a page (.html).
+    templates
+        A folder of the office's own Word templates.
     format
         text or markdown for people, json for programs; html is a page of its own, with all advice.
     """
@@ -91,7 +100,7 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
         raise ReportError(unknown_unit(unit, units))
     _check_node(bloc, criterion)
     if out is not None:
-        _write_slip(out, standings, unit, document_language(lang))
+        _write_file(out, standings, unit, document_language(lang), path, templates)
         return CLEAN
     result, goals = standings[unit], list[Goal]()
     place = result.position.rank
@@ -128,7 +137,9 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
         write(json_document(data))
     else:
         account = ledger.text if format == "text" else ledger.markdown
-        told = account(language, criterion) + render(sections, format, language)
+        told = account(language, criterion, arithmetic=arithmetic)
+        told += "".join(f"{note.in_(language)}\n" for note in awaited(bloc, [result.card]))
+        told += render(sections, format, language)
         write(fitted(told) if format == "text" else told)
     return CLEAN
 
@@ -141,13 +152,29 @@ def _check_node(bloc: Bloc, name: str | None) -> None:
         raise ReportError(diagnostic("E515", node=name, nodes=", ".join(nodes), suggestion=near))
 
 
-def _write_slip(out: Path, standings: Standings, unit: str, language: Language) -> None:
-    if out.suffix.lower() != SLIP:
-        raise ReportError(diagnostic("E561", file=out, kinds=SLIP, suggestion=SLIP))
+def _write_file(
+    out: Path,
+    standings: Standings,
+    unit: str,
+    language: Language,
+    folder: Path,
+    templates: Path | None,
+) -> None:
+    if out.suffix.lower() not in (WORD, PAGE):
+        raise ReportError(diagnostic("E561", file=out, kinds=f"{WORD}, {PAGE}", suggestion=WORD))
     check_place(out)
-    from covenant_rules.output.docx.slip import slip  # noqa: PLC0415  (needs an extra)
+    if out.suffix.lower() == PAGE:
+        from covenant_rules.output.html.page import Scope, page  # noqa: PLC0415
 
-    write_whole(out, slip(standings, unit, language))
+        data = page(standings, language, Scope(unit))
+    else:
+        from covenant_rules.output.docx.year import Year  # noqa: PLC0415
+        from covenant_rules.output.papers import read_templates, unit_paper  # noqa: PLC0415
+
+        office = read_office(office_beside(folder), standings.bloc)
+        own_templates = {} if templates is None else read_templates(templates)
+        data = unit_paper(Year(standings, language, office, own_templates), unit)
+    write_whole(out, data)
     write(f"{out}\n")
 
 

@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-import re
-from collections import Counter
-from collections.abc import Collection
 from pathlib import Path
 
 from covenant_rules.cli.blocs import installed_rules, ready
@@ -13,9 +10,9 @@ from covenant_rules.files.loader import Files, inspect
 from covenant_rules.files.reports.form_layout import reporters
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
 from covenant_rules.output.atomic_write import make_folder
+from covenant_rules.output.file_names import file_stems
 from covenant_rules.sheet.bloc import unknown_unit
 from covenant_rules.text.diagnostics import ReportError, diagnostic
-from covenant_rules.text.names import checksum
 
 KIND = ".xlsx"
 
@@ -60,7 +57,7 @@ def form_command(
         if unit is not None and unit not in known:
             raise ReportError(unknown_unit(unit, {one: known[one].title for one in known}))
         make_folder(out)
-        stems = _file_stems(known)
+        stems = file_stems(known)
         wanted = {out / f"{stems[one]}{KIND}": one for one in known if unit in (None, one)}
     from covenant_rules.output.xlsx.form import write_form  # noqa: PLC0415  (needs an extra)
 
@@ -69,14 +66,3 @@ def form_command(
         write_form(bloc, file, unit=one, stage=stage, language=language, prefill=prefill)
         write(f"{file}\n")
     return CLEAN
-
-
-def _file_stems(units: Collection[str]) -> dict[str, str]:
-    """Return a file name for each unit that Windows allows and tells from the others."""
-    stems = {unit: re.sub(r'[\\/:*?"<>|]|^[.~]', "-", unit)[:64] for unit in units}
-    uses = Counter(stem.casefold() for stem in stems.values())
-    for unit, stem in stems.items():
-        is_device = re.fullmatch(r"(con|prn|aux|nul|com\d|lpt\d)(\..*)?", stem, re.IGNORECASE)
-        if is_device or uses[stem.casefold()] > 1:
-            stems[unit] = f"{stem.replace('.', '-')}-{checksum(unit)}"
-    return stems

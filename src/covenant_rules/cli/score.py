@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import sys
+from codecs import BOM_UTF8
 from collections.abc import Callable
 from pathlib import Path
-from typing import Annotated, Literal
+from typing import Annotated, Literal, cast
 
 from attrs import evolve
 from cyclopts import Parameter
@@ -18,6 +19,8 @@ from covenant_rules.output.atomic_write import check_place, write_whole
 from covenant_rules.output.formats import filed, format_names, format_of
 from covenant_rules.scoring.standing import Standings, score
 from covenant_rules.text.language import environment_language, say
+
+SIGNED = ("docx", "xlsx")  # their writers take the office too
 
 
 def _known_format(_: object, name: str) -> None:
@@ -59,7 +62,7 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
     """
     language, shown = screen.language_of(lang), format_of(format)
     assert shown is not None
-    write = None if out is None else _writing(out, lang)
+    write = None if out is None else _writing(out, path, lang)
     files = Files.of(path, registrations=registrations, reports=reports)
     seen = Seen.of(files)
     concludes = shown.concludes or out is not None
@@ -82,7 +85,9 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
     return screen.CLEAN
 
 
-def _writing(path: Path, asked: Literal["vi", "en"] | None) -> Callable[[Standings], None]:
+def _writing(
+    path: Path, folder: Path, asked: Literal["vi", "en"] | None
+) -> Callable[[Standings], None]:
     """Return what writes standings to *path*, whole or not at all, and says so on stderr.
 
     That it can be written is looked at here, so that nobody waits for a result that has no place to go.
@@ -99,7 +104,15 @@ def _writing(path: Path, asked: Literal["vi", "en"] | None) -> Callable[[Standin
     language = screen.document_language(asked) if found.official else screen.language_of(asked)
 
     def write(standings: Standings) -> None:
-        write_whole(path, found.file(standings, language))
+        if kind in SIGNED:
+            from covenant_rules.files.office import office_beside, read_office  # noqa: PLC0415
+
+            office = read_office(office_beside(folder), standings.bloc)
+            data = cast("Callable[..., bytes]", found.writer())(standings, language, office)
+        else:
+            data = found.file(standings, language)
+        # Without the mark Excel reads a CSV in the code page of Windows.
+        write_whole(path, BOM_UTF8 + data if kind == "csv" else data)
         sys.stderr.write(say("commands.written_2", screen.language_of(asked), path) + "\n")
 
     return write

@@ -91,7 +91,14 @@ def reduction(actual: Whatever, /, *, target: PositiveLikeActual, points: Points
     return points * clamp((2 * target - actual) / target, 0, 1)
 
 
-@core.rule(vi="Thang điểm từ thấp nhất đến tốt nhất", en="Scaled from worst to best")
+@core.rule(
+    vi="Thang điểm từ thấp nhất đến tốt nhất",
+    en="Scaled from worst to best",
+    wording={
+        "vi": "kết quả: {actual}, trên thang từ {worst} đến {best}",
+        "en": "result: {actual}, on a scale from {worst} to {best}",
+    },
+)
 def scaled(actual: Whatever, /, *, worst: LikeActual, best: LikeActual, points: Points) -> Points:
     """Give nothing at *worst*, the standard at *best*, in proportion between; either may be the higher."""
     return points * clamp(ratio(actual - worst, best - worst, if_zero=0), 0, 1)

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import inspect
+import re
 from collections.abc import Callable, Mapping
 from enum import StrEnum
 from fractions import Fraction
 from functools import cached_property
 from itertools import repeat
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Exact, Quantity, Unit, exact
@@ -18,10 +19,12 @@ from covenant_rules.formula.reading import EVERY, Parameter, ParameterKind, Read
 from covenant_rules.formula.table import Table, coverage
 from covenant_rules.formula.tree import Apply, Node, Op, Symbol, amount, arrange, evaluate, rewrite
 from covenant_rules.formula.words import canonical, fingerprint
+from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import RuleError, diagnostic
 from covenant_rules.text.language import Text
 
 POINTS_SETTING = "points"
+UNKNOWN_GAP = "E562"
 
 
 class Better(StrEnum):
@@ -40,7 +43,7 @@ class Origin:
 
 
 @frozen
-class Rule:
+class Rule(AddedFields):
     """A typed function from evidence to points, whose limits are proved.
 
     Attributes:
@@ -48,6 +51,7 @@ class Rule:
         edition: rises whenever the meaning of the rule changes.
         formerly: ids under which older sheets know the rule.
         function: what its author wrote, for the kit alone: scoring never calls it.
+        wording: how accounts say its figures, with the names of its numbers in braces.
     """
 
     id: str
@@ -59,6 +63,7 @@ class Rule:
     edition: int = 1
     formerly: tuple[str, ...] = ()
     function: Callable[..., object] | None = field(default=None, eq=False, repr=False)
+    wording: Text | None = field(default=None, eq=False, repr=False, kw_only=True)
 
     @cached_property
     def fingerprint(self) -> str:
@@ -175,7 +180,7 @@ def bind(
     return rewrite(formula, change)
 
 
-def build(
+def build(  # noqa: PLR0913  (all that an author declares)
     rule_id: str,
     function: Callable[..., object],
     *,
@@ -184,6 +189,7 @@ def build(
     better: Better | None = None,
     edition: int = 1,
     formerly: tuple[str, ...] = (),
+    wording: Mapping[str, str] | None = None,
 ) -> Rule:
     """Read *function*, prove its limits, and return the rule.
 
@@ -196,7 +202,20 @@ def build(
     rule = Rule(rule_id, title, reading, origin, doc, better, edition, formerly, function)
     for formula in reading.formulas.values():
         _prove(rule, formula)
-    return rule
+    return rule if wording is None else evolve(rule, wording=_checked_wording(rule, wording))
+
+
+def _checked_wording(rule: Rule, wording: Mapping[str, str]) -> Text:
+    """Return the wording of a rule, whose braces may hold only the names of its numbers."""
+    no_number = (ParameterKind.EVERY_EVIDENCE, ParameterKind.CHOICE, ParameterKind.TABLE)
+    gaps = [f"{{{p.name}}}" for p in (*rule.evidence, *rule.settings) if p.kind not in no_number]
+    if isinstance(wording, Mapping) and set(wording) == {"vi", "en"}:
+        text = Text(vi=str(wording["vi"]), en=str(wording["en"]))
+        if set(re.findall(r"{\w+}|[{}]", f"{text.vi} {text.en}")) <= set(gaps):
+            return text
+    raise RuleError(
+        diagnostic(UNKNOWN_GAP, rule.reading.place, rule=rule.id, gaps=", ".join(gaps) or "—")
+    )
 
 
 # The standard points of a line are known only later; each line is proved again with its own.

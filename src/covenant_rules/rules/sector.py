@@ -113,11 +113,13 @@ class Sector:
         better: str | None = None,
         edition: int = 1,
         formerly: Sequence[str] = (),
+        wording: Mapping[str, str] | None = None,
     ) -> Callable[[Callable[P, R]], Callable[P, R]]:
         """Declare a rule; the function itself stays an ordinary function on exact numbers.
 
         A rule may be declared once for each edition: older ones stay for the sheets and the decision
-        records that name them.
+        records that name them. *wording* says its figures in accounts and papers, such as
+        `{"vi": "khám phá {solved}/{received} vụ", "en": "{solved} of {received} cases solved"}`.
 
         Raises:
             RuleError: the sector belongs to another package.
@@ -132,6 +134,7 @@ class Sector:
                 better=None if better is None else Better(better),
                 edition=edition,
                 formerly=tuple(formerly),
+                wording=wording,
             )
             self.drafts.append(RuleDraft(function.__name__.rstrip("_"), edition, read))
             return function

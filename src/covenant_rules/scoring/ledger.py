@@ -8,7 +8,7 @@ from fractions import Fraction
 from functools import lru_cache
 from itertools import pairwise
 
-from attrs import frozen
+from attrs import field, frozen
 
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import BARE
@@ -24,6 +24,7 @@ from covenant_rules.sheet.bloc import FACTS, Bloc
 from covenant_rules.sheet.caps import CAPS
 from covenant_rules.sheet.covenant import Content, Covenant, Criterion, Effect, Line
 from covenant_rules.sheet.switches import Role, at_period, role_of
+from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.language import Language, Text, environment_language, word
 from covenant_rules.text.memo import once_per_value
 
@@ -93,13 +94,14 @@ NO_TEXT = Text.same("")
 
 
 @frozen
-class Ledger:
+class Ledger(AddedFields):
     """The account of one unit; its entries sum to the exact total, rounding included."""
 
     card: Scorecard
     title: Text
     nodes: tuple[Account, ...]
     entries: tuple[Entry, ...]
+    bloc: Bloc | None = field(default=None, eq=False, kw_only=True)
 
     def __repr__(self) -> str:
         """Return whose account it is, and its total."""
@@ -187,7 +189,9 @@ class Accounts:
         steps = _steps(card.filled, evidence.participation.stated, _silent_lines(evidence))
         account = _Writer(steps, evidence)
         title = self.bloc.covenant.title
-        return Ledger(card, title, tuple(account.nodes(card)), tuple(account.entries()))
+        return Ledger(
+            card, title, tuple(account.nodes(card)), tuple(account.entries()), bloc=self.bloc
+        )
 
 
 @once_per_value

@@ -74,7 +74,31 @@ def _row(row: AccountRow) -> str:
     return f"<tr><{cell}{scope}{pad}>{first}</{cell}>{rest}</tr>"
 
 
-def _rows(ledger: Ledger, language: Language, named: str | None) -> Iterator[AccountRow]:
+def _rows(
+    ledger: Ledger, language: Language, named: str | None, *, arithmetic: bool
+) -> Iterator[AccountRow]:
+    """Yield a sentence for each criterion, or else the arithmetic of every line."""
+    from covenant_rules.scoring.statement.rows import RowKind, statement  # noqa: PLC0415  (ranks need no words)
+
+    if arithmetic:
+        yield AccountRow((say("sentences.arithmetic", language), ""))
+        yield from _arithmetic_rows(ledger, language, named)
+        return
+    for row in statement(ledger, language, named):
+        amount = row.amount(language)
+        if row.standard is not None and row.points is not None:
+            amount = say("ledger.of", language, amount, points_number(row.standard, language))
+        title = f"{row.id} {row.title}".lstrip()
+        yield AccountRow(
+            (f"{title}: {amount}", ""), row.depth, heading=row.kind is not RowKind.STEP
+        )
+        for sentence in row.sentences:
+            yield AccountRow((sentence, ""), row.depth + 1)
+        if row.source is not None:
+            yield AccountRow((say("ledger.rests_on", language, row.source), ""), row.depth + 1)
+
+
+def _arithmetic_rows(ledger: Ledger, language: Language, named: str | None) -> Iterator[AccountRow]:
     """Yield the rows: each content, its criteria with their entries, then what the content changes."""
     for content in ledger.chapters(named):
         yield from _heading(content.account, language)
@@ -121,11 +145,19 @@ def _fact(fact: Figure, language: Language) -> str:
 WIDTH = 80
 
 
-def text(ledger: Ledger, language: Language, criterion: str | None = None) -> str:
-    """Return the account as plain text, amounts at the right edge of 80 columns."""
+def text(
+    ledger: Ledger, language: Language, criterion: str | None = None, *, arithmetic: bool = False
+) -> str:
+    """Return the account as plain text: a sentence for each criterion, or with *arithmetic* every step.
+
+    >>> import covenant_rules as cr
+    >>> ledger = cr.score(cr.load("specs/kien-giang/khoi-1/2017"))["cong-an-tinh"].ledger
+    >>> "796/867, or 91.81%" in ledger.text("en", "1.1")
+    True
+    """
     card = ledger.card
     lines = [ledger.title.in_(language), card.title.in_(language), ""]
-    for row in _rows(ledger, language, criterion):
+    for row in _rows(ledger, language, criterion, arithmetic=arithmetic):
         if row.heading and row.depth == 0 and lines[-1]:
             lines.append("")
         said, amount = row.cells
@@ -135,10 +167,12 @@ def text(ledger: Ledger, language: Language, criterion: str | None = None) -> st
     return "\n".join(lines) + "\n"
 
 
-def markdown(ledger: Ledger, language: Language, criterion: str | None = None) -> str:
+def markdown(
+    ledger: Ledger, language: Language, criterion: str | None = None, *, arithmetic: bool = False
+) -> str:
     """Return the account as Markdown: nested lists, amounts in bold."""
     lines = [f"# {ledger.card.title.in_(language)}", "", ledger.title.in_(language), ""]
-    for row in _rows(ledger, language, criterion):
+    for row in _rows(ledger, language, criterion, arithmetic=arithmetic):
         said, amount = map(_plain, row.cells)
         shown = f"**{said}**" if row.heading else said
         lines.append(f"{'  ' * row.depth}- {shown}" + (f" **{amount}**" if amount else ""))
@@ -150,10 +184,14 @@ def _plain(words: str) -> str:
     return "".join(f"\\{c}" if c in "\\`*_{}[]<>#|" else c for c in words)
 
 
-def html(ledger: Ledger, language: Language, criterion: str | None = None) -> str:
+def html(
+    ledger: Ledger, language: Language, criterion: str | None = None, *, arithmetic: bool = False
+) -> str:
     """Return the account as an HTML fragment: one table, headings in it."""
     caption = f"{ledger.card.title.in_(language)} · {ledger.title.in_(language)}"
-    return table("ledger", caption, _rows(ledger, language, criterion), language)
+    return table(
+        "ledger", caption, _rows(ledger, language, criterion, arithmetic=arithmetic), language
+    )
 
 
 def data(ledger: Ledger) -> dict[str, Any]:

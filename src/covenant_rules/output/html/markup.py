@@ -24,6 +24,7 @@ from covenant_rules.text.diagnostics import from_extra
 from covenant_rules.text.language import Text, word
 
 if TYPE_CHECKING:
+    from covenant_rules.output.wording.tables import PointsTable, Series
     from covenant_rules.scoring.scorecard import Scorecard
     from covenant_rules.scoring.standing import Standings
 
@@ -72,6 +73,8 @@ def environment(standings: Standings) -> Environment:
         "say": kept(say),
         "word": lambda key, *values: both(word(key).filled(*values)),
         "each": Text.each,
+        "pair": _pair,
+        "columns_of": _columns,
         "stage": stage_name(standings.stage),
         "place": lambda span: f"{PurePath(span.file).name}:{span.line}",  # no folder is told
         "palette": PALETTE,
@@ -84,7 +87,6 @@ def environment(standings: Standings) -> Environment:
         "coded": coded,
         "shown": kept(shown),
         "total": total,
-        "points": kept(lambda points: both(Text.each(lambda at: points_text(points, at)))),
         "number": kept(lambda value: Text.each(lambda at: points_number(value, at))),
         "added": lambda entry: added(entry.points, line=entry.kind in EFFECTS),
     }
@@ -102,6 +104,19 @@ def both(text: Text) -> Markup:
         return vi
     en = escape(text.en)
     return Markup(f'<span lang="vi">{vi}</span><span lang="en">{en}</span>')  # noqa: S704  (escaped)
+
+
+def _pair(vi: str, en: str) -> Markup:
+    return both(Text(vi=vi, en=en))
+
+
+def _columns(table: PointsTable) -> list[tuple[Series, list[Markup]]]:
+    """Return the series with their cells; the total stands first, where a telephone shows it."""
+    ordered = sorted(table.series, key=lambda series: series.kind != "total")
+    return [
+        (series, [*map(_pair, table.texts(series, "vi"), table.texts(series, "en"))])
+        for series in ordered
+    ]
 
 
 def coded(text: Markup) -> Markup:
@@ -143,6 +158,8 @@ def _at(
 
 def _stack(card: Scorecard) -> list[Fraction]:
     """Return what every content has for certain, and last how much more the total may still become."""
+    if not card.is_classified:
+        return []
     parts = [score.points.low or Fraction(0) for score in card.contents.values()]
     high = card.total.high
     more = Fraction(0) if high is None or card.total.exact is not None else high - sum(parts)

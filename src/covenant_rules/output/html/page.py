@@ -30,10 +30,13 @@ from covenant_rules.output.wording.advice import (
     reasons_sections,
 )
 from covenant_rules.output.wording.review import Speaker
-from covenant_rules.output.wording.standings import node_names, notes
+from covenant_rules.output.wording.standings import line_titles, node_names, notes
+from covenant_rules.output.wording.tables import MAX_ACCOUNTS, by_bloc, ranking_table
 from covenant_rules.scoring.evidence import measures_of
 from covenant_rules.scoring.ledger import Accounts
 from covenant_rules.scoring.scorecard import Scorecard, Status
+from covenant_rules.scoring.statement.numbers import printed_points
+from covenant_rules.scoring.statement.rows import statement
 from covenant_rules.sheet.bloc import FACTS, Report
 from covenant_rules.sheet.switches import Role, role_of
 from covenant_rules.text.language import Language, Text, word
@@ -67,12 +70,13 @@ WHOLE = Scope()
 def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> bytes:
     """Return the results as an HTML page; *language* is shown first, the other is one choice away.
 
-    Units are told one by one, so that only the page itself grows with them.
+    A large bloc has its standings here, and the account of each unit on a page of its own.
     """
     bloc, policy = standings.bloc, standings.bloc.awards
     found = None if policy is None or not policy.decisions else conclude(standings)
     speaker = Speaker(review(bloc)) if len(bloc.stages) > 1 else None
-    changes = {one.unit: list(speaker.notes(one)) for one in speaker.found.units} if speaker else {}
+    with_accounts = scope.unit is not None or len(standings) <= MAX_ACCOUNTS
+    reviews = {review.unit: review for review in speaker.found.units} if speaker else {}
     decided = defaultdict[str, list[Verdict]](list)
     for one in sorted(found.verdicts if found else (), key=lambda one: ORDER.index(one.state)):
         decided[one.who].append(one)
@@ -91,20 +95,38 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
             "missing": list(missing(card, reports)),
             "advice": [*told, *map(goal_section, scope.sought)],
             "no_gains": no_gains,
-            "changes": changes.get(card.unit, ()),
+            "changes": list(speaker.notes(reviews[card.unit]))
+            if speaker and card.unit in reviews
+            else (),
             "decided": decided[card.unit],
-            "chapters": list(ledger.chapters(scope.node)),
-            "rest": ledger.rest if scope.node is None else (),
+            "rows": list(
+                zip(
+                    statement(ledger, "vi", scope.node),
+                    statement(ledger, "en", scope.node),
+                    strict=True,
+                )
+            ),
         }
 
+    blocs = {} if scope.unit else by_bloc(standings)
+    tables = [(name, part, ranking_table(part)) for name, part in blocs.items()]
+    legend = dict.fromkeys(note for _, _, table in tables for note in table.legend())
     template = environment(standings).get_template("page.html.jinja")
     parts = template.generate(
         standings=standings,
         covenant=standings.covenant,
         language=language,
         alone=None if scope.unit is None else standings[scope.unit].card,
-        units=(unit(one) for one in standings if scope.unit in (None, one.card.unit)),
-        notes=[note for note in notes(standings) if note != word("standings.illustrative")],
+        units=(
+            unit(one) for one in standings if with_accounts and scope.unit in (None, one.card.unit)
+        ),
+        accounts_apart=None
+        if with_accounts
+        else word("standings.accounts_apart").filled(MAX_ACCOUNTS),
+        tables=tables,
+        notes=[
+            note for note in (*legend, *notes(standings)) if note != word("standings.illustrative")
+        ],
         spread=spread(standings),
         stages=speaker,
         lines=lines(speaker.found) if speaker else {},
@@ -144,7 +166,10 @@ def spread(standings: Standings) -> Spread | None:
     rows, skipped, shares = [], [], [Fraction(100)]
     for content in standings.covenant.contents:
         scores = [card.contents[content.id] for card in cards]
-        points = tuple(s.points.exact for s in scores if s.applies and s.points.exact is not None)
+        printed = (
+            printed_points(s.points, standings.covenant.rounding).exact for s in scores if s.applies
+        )
+        points = tuple(value for value in printed if value is not None)
         if len(points) < len(cards):
             skipped.append(content.id)
             continue
@@ -208,7 +233,7 @@ def remarks(card: Scorecard, covenant: Covenant) -> Iterator[Text]:
         yield card.because
     for key, vetoes in (("vetoes", card.vetoes), ("open_vetoes", card.open_vetoes)):
         if vetoes:
-            yield word(f"page.{key}").filled(", ".join(vetoes))
+            yield word(f"page.{key}").filled(line_titles(card.filled, vetoes))
     if card.stated:
         yield word("page.stated").filled(node_names(covenant, card.stated))
 
@@ -230,7 +255,10 @@ def missing(card: Scorecard, reports: Mapping[str, Report]) -> Iterator[Missing]
         role, key = role_of(name)
         if role is Role.TARGET:
             where = [c.id for c in sheet.criteria if key[0] in {line.id for line in c.lines}]
-            title, why = word("page.target_of").filled(key[0]), word("page.no_target")
+            title, why = (
+                word("page.target_of").filled(line_titles(sheet, key[:1])),
+                word("page.no_target"),
+            )
         elif role is Role.SLOT:
             title, why, where = word("page.slot").filled(key[0]), word("page.no_slot"), [key[0]]
         elif role is Role.BLOC:
@@ -257,4 +285,5 @@ def _measure(sheet: Covenant, name: str) -> Text:
     base, _, period = name.partition("@")
     declared = sheet.measures.get(base) or FACTS.get(base)
     title = Text.same(base) if declared is None else declared.title
-    return Text.same("{} ({})").filled(title, period) if period else title
+    periods = {str(known.id): known.title for known in sheet.periods}
+    return Text.same("{} ({})").filled(title, periods.get(period, period)) if period else title

@@ -4,28 +4,28 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from functools import cached_property
-from itertools import groupby
 from textwrap import fill
 from typing import TYPE_CHECKING
 
-from attrs import evolve, frozen
+from attrs import frozen
 from rich.box import SIMPLE_HEAD
 from rich.cells import cell_len
 from rich.console import Console, ConsoleOptions, RenderResult
-from rich.markup import escape
 from rich.segment import Segment
 from rich.table import Table
 from rich.text import Text as Line
 
 from covenant_rules.output.terminal.printing import BROKEN
-from covenant_rules.output.wording.standings import amounts, interval_text, notes, stage_name
+from covenant_rules.output.wording.standings import interval_text, notes, stage_name
+from covenant_rules.output.wording.tables import PointsTable, Series, by_bloc, ranking_table
 from covenant_rules.scoring.periods import terms_of
-from covenant_rules.text.language import Language, number_text, say
+from covenant_rules.scoring.statement.rows import RowKind
+from covenant_rules.text.language import Language, Text, number_text, say
 
 if TYPE_CHECKING:
     from covenant_rules.scoring.standing import Standings
-    from covenant_rules.sheet.covenant import Content
 
+PARTS = (RowKind.CONTENT, RowKind.STEP)
 LEAST_NAME = 14  # columns for the name of a unit
 BETWEEN = 3  # columns between two cells
 MAX_LAID_OUT = 60  # units; rich measures and wraps every cell, which costs more than scoring it
@@ -64,35 +64,33 @@ class StandingsTable:
         covenant, language = self.standings.covenant, self.language
         stage = say("standings.stage", language, stage_name(self.standings.stage))
         yield Line(f"{covenant.title.in_(language)} · {stage}", style="italic")
-        blocs = [tuple(results) for _, results in groupby(self.standings, lambda r: r.card.bloc)]
         is_large = len(self.standings) > MAX_LAID_OUT
-        for results in blocs or [()]:
-            if len(blocs) > 1:
-                yield Line(self._head("bloc", results[0].card.bloc), style="bold")
-            part = StandingsTable(evolve(self.standings, results=results), language)
-            yield from part.tables(options.max_width, plain=is_large)
-        for content in covenant.contents:
-            points = number_text(content.points, language)
-            yield Line(
-                f"{self._head('content', content.id)}: {content.title.in_(language)} ({points})"
+        legend: list[Text] = []
+        for name, standings in by_bloc(self.standings).items():
+            if name:
+                yield Line(self._head("bloc", name), style="bold")
+            points = ranking_table(standings)
+            legend += points.legend()
+            yield from StandingsTable(standings, language).tables(
+                points, options.max_width, plain=is_large
             )
-        for note in notes(self.standings):
+        for content in covenant.contents:
+            standard = number_text(content.points, language)
+            yield Line(
+                f"{self._head('content', content.id)}: {content.title.in_(language)} ({standard})"
+            )
+        for note in (*dict.fromkeys(legend), *notes(self.standings)):
             line = Line(note.in_(language))
             yield Segment(fill(line.plain, options.max_width) + "\n") if is_large else line
 
-    def tables(self, width: int, *, plain: bool) -> Iterator[Table | Segment]:
+    def tables(self, points: PointsTable, width: int, *, plain: bool) -> Iterator[Table | Segment]:
         """Yield the tables of one bloc, each at most *width* wide: totals, contents, and periods."""
-        covenant = self.standings.covenant
         places = Column(self._head("rank"), tuple(r.position.shown for r in self.standings))
         contents = [
-            Column(
-                self._head("content", one.id).replace(" ", "\N{NO-BREAK SPACE}"), self._amounts(one)
-            )
-            for one in covenant.contents
+            self._column(points, series) for series in points.series if series.kind in PARTS
         ]
         totals = [
-            Column(self._head(key), self._amounts(key), style)
-            for key, style in (("bonus", ""), ("penalty", ""), ("total", "bold"))
+            self._column(points, series) for series in points.series if series.kind not in PARTS
         ]
         periods = self._periods()
         if plain:
@@ -148,17 +146,18 @@ class StandingsTable:
         table.add_column(places.head, justify="right", min_width=places.width)
         table.add_column(self._head("unit"), overflow="fold")
         for one in columns:
-            table.add_column(
-                escape(one.head), justify="right", min_width=one.width, style=one.style
-            )
-        names = (escape(result.card.title.in_(self.language)) for result in self.standings)
+            table.add_column(Line(one.head), justify="right", min_width=one.width, style=one.style)
+        names = (Line(result.card.title.in_(self.language)) for result in self.standings)
         for row in zip(places.cells, names, *(one.cells for one in columns), strict=True):
             table.add_row(*row)
         return table
 
-    def _amounts(self, what: Content | str) -> tuple[str, ...]:
-        shown = amounts(self.standings, what, self.language)
-        return tuple(one.replace("–", BROKEN) for one in shown)
+    def _column(self, points: PointsTable, series: Series) -> Column:
+        head = series.head.in_(self.language)
+        if series.kind == RowKind.CONTENT:
+            head = self._head("content", series.id).replace(" ", "\N{NO-BREAK SPACE}")
+        cells = tuple(text.replace("–", BROKEN) for text in points.texts(series, self.language))
+        return Column(head, cells, "bold" if series.kind == RowKind.TOTAL else "")
 
 
 def _aligned(column: Column) -> list[str]:

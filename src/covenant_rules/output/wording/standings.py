@@ -7,17 +7,19 @@ from fractions import Fraction
 from typing import TYPE_CHECKING
 
 from covenant_rules.formula.rounding import round_exact
+from covenant_rules.scoring.gaps import awaited
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.standing import LISTED, Standings
+from covenant_rules.scoring.statement.numbers import format_points, printed_points
 from covenant_rules.sheet.bloc import every_measure
 from covenant_rules.sheet.caps import OF_MEASURES
 from covenant_rules.text.language import Language, Text, decimal_places, number_text, word, words
 
 if TYPE_CHECKING:
     from covenant_rules.formula.interval import Interval
-    from covenant_rules.sheet.covenant import Content, Covenant, Rounding
+    from covenant_rules.sheet.covenant import Covenant, Rounding
 
-STATED = "*"  # marks points that a report stated
+MAX_NOTED = 60  # units that each get a note of the same kind
 
 
 def stage_name(stage: str) -> Text:
@@ -60,30 +62,11 @@ def interval_text(interval: Interval, rounding: Rounding, language: Language) ->
     return "–".join("…" if end is None else number(end, rounding, language) for end in ends)
 
 
-def amounts(standings: Standings, what: Content | str, language: Language) -> list[str]:
-    """Return the points of all units in a content, or their `bonus`, `penalty` or `total`.
-
-    Stated points are marked before the number, so that digits stand under one another.
-    """
-    rounding, cards = standings.covenant.rounding, [result.card for result in standings]
-    if what == "total":
-        return [total_text(card, rounding, language) for card in cards]
-    if isinstance(what, str):
-        return [interval_text(getattr(card, what), rounding, language) for card in cards]
-    scores = (card.contents[what.id] for card in cards)
-    return [
-        (STATED if score.stated else "") + interval_text(score.points, rounding, language)
-        for score in scores
-    ]
-
-
 def total_text(card: Scorecard, rounding: Rounding, language: Language) -> str:
     """Return the total of a unit with all decimals of the sheet, as results are printed."""
     if card.status is Status.NOT_CLASSIFIED:
         return "—"
-    if card.total.exact is not None:
-        return number_text(card.total.exact, language, rounding.decimals)
-    return interval_text(card.total, rounding, language)
+    return format_points(printed_points(card.total, rounding), language, rounding.decimals)
 
 
 def notes(standings: Standings) -> Iterator[Text]:
@@ -91,20 +74,26 @@ def notes(standings: Standings) -> Iterator[Text]:
     stated = dict.fromkeys(node for result in standings for node in result.card.stated)
     if stated:
         yield word("standings.stated").filled(node_names(standings.covenant, stated))
-    titles, told = {r.card.unit: r.card.title for r in standings}, set[int]()
+    is_large = len(standings) > MAX_NOTED
+    ties = {(r.card.bloc, r.rank): r.position.tied for r in standings if r.position.tied}
+    if is_large and ties:
+        yield word("standings.many_tied")
+    elif ties:
+        for (_, rank), units in ties.items():
+            names = Text.joined(", ", (standings[unit].title for unit in units))
+            yield word("standings.tied").filled(rank, len(units), names)
+    pending = sum(result.status is Status.PENDING for result in standings)
+    if pending > MAX_NOTED:
+        yield word("standings.many_pending").filled(pending)
     for result in standings:
-        position = result.position
-        if position.rank is not None and position.tied and position.rank not in told:
-            told.add(position.rank)
-            units = [titles[unit] for unit in position.tied]
-            names = Text.joined(", ", units)
-            yield word("standings.tied").filled(position.rank, len(units), names)
-    for result in standings:
+        if result.status is Status.PENDING and pending <= MAX_NOTED:
+            yield word("standings.pending").filled(result.title, len(result.card.missing))
         yield from _note(result.card)
         by = result.position.broken_by
         if by is not None:
             shown = word("standings.listed") if by == LISTED else _breaker(by, standings.covenant)
             yield word("standings.broken").filled(result.card.title, shown)
+    yield from awaited(standings.bloc, (result.card for result in standings))
     if standings.bloc.illustrative:
         yield word("standings.illustrative")
 
@@ -120,9 +109,15 @@ def _breaker(name: str, covenant: Covenant) -> Text:
 
 
 def _note(card: Scorecard) -> Iterator[Text]:
-    if card.status is Status.PENDING:
-        yield word("standings.pending").filled(card.title, len(card.missing))
-    elif card.because is not None:
+    if card.because is not None:
         yield word(f"standings.{card.status}").filled(card.title, card.because)
     if card.vetoes:
-        yield word("standings.veto").filled(card.title, ", ".join(card.vetoes))
+        yield word("standings.veto").filled(card.title, line_titles(card.filled, card.vetoes))
+
+
+def line_titles(covenant: Covenant, ids: Iterable[str]) -> Text:
+    """Return the titles of lines, or of the slots that stand for them."""
+    titles = {criterion.id: criterion.title for criterion in covenant.criteria}
+    titles |= {line.id: line.title for line in covenant.lines}
+    quoted = (Text.same("“{}”").filled(titles.get(name, name)) for name in ids)
+    return Text.joined(", ", dict.fromkeys(quoted))

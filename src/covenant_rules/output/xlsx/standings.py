@@ -2,45 +2,71 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Mapping, Sequence
+from fractions import Fraction
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from attrs import frozen
 
-from covenant_rules.analysis.review import LINE, TOTAL, review
+from covenant_rules.analysis.review import CONTENT, LINE, NodeReview, difference, review
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.awards.evaluate import State
+from covenant_rules.files.office import BLANK_OFFICE, Office
 from covenant_rules.formula.interval import Interval
 from covenant_rules.output.wording.awards import SIGNS, names_of
+from covenant_rules.output.wording.letterhead import body_of, letterhead
 from covenant_rules.output.wording.review import Speaker
-from covenant_rules.output.wording.standings import STATED, notes, stage_name
-from covenant_rules.output.xlsx.writer import Book, Table
-from covenant_rules.scoring.ledger import Accounts
-from covenant_rules.scoring.scorecard import Status
-from covenant_rules.scoring.subtotals import subtotals
-from covenant_rules.text.language import Language, number_text, say
+from covenant_rules.output.wording.standings import node_names, notes, stage_name
+from covenant_rules.output.wording.tables import (
+    MAX_ACCOUNTS,
+    Cell,
+    PointsTable,
+    Series,
+    by_bloc,
+    content_table,
+    ranking_table,
+)
+from covenant_rules.output.xlsx.table import Table, Value
+from covenant_rules.output.xlsx.writer import Book
+from covenant_rules.scoring.periods import terms_of
+from covenant_rules.scoring.statement.numbers import format_points, printed_points
+from covenant_rules.scoring.statement.phrases import upper_first
+from covenant_rules.scoring.statement.rows import RowKind, statement
+from covenant_rules.text.language import Language, Text, say, word
 
 if TYPE_CHECKING:
-    from covenant_rules.scoring.ledger import Account, Entry, Ledger
+    from covenant_rules.scoring.ledger import Ledger
     from covenant_rules.scoring.standing import Standings
     from covenant_rules.sheet.covenant import Content
 
 
-def workbook(standings: Standings, language: Language) -> bytes:
+MAX_UNIT_COLUMNS = 12  # more units stand under one another
+STYLES: Mapping[str, str] = {
+    RowKind.CONTENT: "band",
+    RowKind.TOTAL: "band",
+    RowKind.SUBTOTAL: "strong",
+}
+
+
+def workbook(standings: Standings, language: Language, office: Office = BLANK_OFFICE) -> bytes:
     """Return the results as an xlsx workbook: numbers as numbers, text never as a formula."""
     book = Book(standings.covenant.title.in_(language))
     writer = _Writer(standings, language, book)
-    writer.standings_sheet()
+    for name, part in by_bloc(standings).items():
+        heading = letterhead(office, body_of(office, standings.covenant, name), language, name)
+        writer.standings_sheet(name, part, heading)
     for content in standings.covenant.contents:
         writer.content_sheet(content)
+    if len(terms_of(standings.covenant)) > 1:
+        writer.periods_sheet()
     if len(standings.bloc.stages) > 1:
         writer.stages_sheet()
     if standings.bloc.awards is not None:
         writer.awards_sheet()
-    accounts = Accounts(standings.bloc, standings.stage)
-    for result in standings:
-        writer.account_sheet(accounts.of(result.card))
+    if not writer.is_large:
+        for result in standings:
+            writer.account_sheet(result.ledger)
     writer.receipt_sheet()
     return book.data()
 
@@ -51,6 +77,11 @@ class _Writer:
     language: Language
     book: Book
 
+    @property
+    def is_large(self) -> bool:
+        """Whether the details of each unit are left to its own account."""
+        return len(self.standings) > MAX_ACCOUNTS
+
     def __call__(self, key: str, *values: object) -> str:
         return say(f"papers.{key}", self.language, *values)
 
@@ -59,79 +90,111 @@ class _Writer:
         return f"{self.standings.covenant.title.in_(self.language)}, {stage}"
 
     def _table(
-        self, name: str, titles: tuple[str, str], *heads: tuple[str, int], exact: bool = True
+        self,
+        name: str,
+        titles: tuple[str, str],
+        *heads: tuple[str, int],
+        heading: Mapping[str, str] | None = None,
     ) -> Table:
-        rounding = self.standings.covenant.rounding
-        return Table(self.book, name, titles, heads, rounding, self.language, exact=exact)
+        decimals = self.standings.covenant.rounding.decimals
+        return Table(self.book, name, titles, heads, decimals, self.language, heading)
+
+    def _printed(self, points: Interval | None) -> Interval | None:
+        return None if points is None else printed_points(points, self.standings.covenant.rounding)
 
     def _finish(self, table: Table) -> None:
         table.finish(f"{self._title()} · {self.standings.receipt.reports[7:19]}")
 
-    def standings_sheet(self) -> None:
-        """Write the standings, content by content, with what has to be said about them."""
-        contents, language = self.standings.covenant.contents, self.language
-        table = self._table(
-            self("standings"), (self("heading"), self._title()),
-            (say("standings.rank", language), 8), (say("standings.unit", language), 34),
-            *((self("content", content.id), 12) for content in contents),
-            *((say(f"standings.{key}", language), 12) for key in ("bonus", "penalty", "total")),
-            (self("status"), 18),
-        )  # fmt: skip
-        styles = ["center", "text", *["number"] * (2 + len(contents)), "strong_number", "center"]
-        for result in self.standings:
-            card = result.card
-            scores = [card.contents[content.id] for content in contents]
-            stated = [self("content", c.id) for c in contents if card.contents[c.id].stated]
-            table.put(
-                [
-                    result.position.shown,
-                    card.title.in_(language),
-                    *(score.points for score in scores),
-                    card.bonus,
-                    card.penalty,
-                    None if card.status is Status.NOT_CLASSIFIED else card.total,
-                    say(f"standings.status_{card.status}", language),
-                ],
-                styles,
-                self("stated", ", ".join(stated)) if stated else "",
-            )
-        for content in contents:
-            points = number_text(content.points, language)
-            table.note(f"{self('content', content.id)}: {content.title.in_(language)} ({points})")
-        self._notes(table)
+    def standings_sheet(self, bloc: str, standings: Standings, heading: Mapping[str, str]) -> None:
+        """Write the ranking of one bloc, ready to sign."""
+        points = ranking_table(standings)
+        name = f"{self('standings')} {bloc}".strip()
+        table = self._unit_rows(name, (self("heading"), self._title()), standings, points, heading)
+        for note in (*points.legend(), *notes(standings)):
+            table.note(note.in_(self.language))
         self._finish(table)
 
-    def _notes(self, table: Table) -> None:
-        """Write what has to be said under a table; stated points are named there, not marked."""
-        for said in notes(self.standings):
-            words = said.in_(self.language).removeprefix(f"{STATED} ")
-            table.note(words[:1].upper() + words[1:])
+    def _unit_rows(
+        self,
+        name: str,
+        titles: tuple[str, str],
+        standings: Standings,
+        points: PointsTable,
+        heading: Mapping[str, str] | None = None,
+    ) -> Table:
+        language = self.language
+        heads = [(say("standings.rank", language), 8), (say("standings.unit", language), 46)]
+        width = max(14, 60 // len(points.series))  # the name of the state stands above them
+        heads += [(series.head.in_(language), width) for series in points.series]
+        table = self._table(name, titles, *heads, heading=heading)
+        styles = [
+            "strong" if series.kind in (RowKind.SUBTOTAL, RowKind.TOTAL) else "number"
+            for series in points.series
+        ]
+        for result, *cells in zip(
+            standings, *(series.cells for series in points.series), strict=True
+        ):
+            table.put(
+                [result.position.shown, result.title.in_(language), *cells],
+                ["center", "text", *styles],
+            )
+        for series in points.series:
+            if series.standard is not None and series.kind != RowKind.TOTAL:
+                standard = format_points(series.standard, language)
+                table.note(
+                    f"{series.head.in_(language)}: {series.title.in_(language)} ({standard})"
+                )
+        return table
 
     def content_sheet(self, content: Content) -> None:
-        """Write the criteria of one content, a column for each unit."""
-        cards = [result.card for result in self.standings]
-        title = f"{content.title.in_(self.language)}. {self._title()}"
-        table = self._table(
-            self("content", content.id), (self("points_of", content.id), title),
-            (self("item"), 8), (self("criterion"), 44), (self("standard"), 11),
-            *((card.title.in_(self.language), 15) for card in cards),
-        )  # fmt: skip
-        unit_sums = [subtotals(card) for card in cards]
-        for headings, criterion in content.outline():
-            for heading in headings:
-                label = (heading.id, heading.title.in_(self.language))
-                earned = [by_heading.get(heading.id, "—") for by_heading in unit_sums]
-                table.put([*label, Interval.point(heading.points), *earned], ["strong"])
-            scores = [  # nothing stands where those of the content were stated as a whole
-                "—" if card.contents[content.id].stated else card.criteria[criterion.id].points
-                for card in cards
-            ]
-            named, standard = criterion.title.in_(self.language), Interval.point(criterion.points)
-            table.put([criterion.id, named, standard, *scores], ["center", "text", "number"])
-        sums = [card.contents[content.id].points for card in cards]
-        table.put([content.id, self("sum"), Interval.point(content.points), *sums], ["band"])
-        self._notes(table)
+        """Write the criteria of one content for all units."""
+        language = self.language
+        points = content_table(self.standings, content)
+        name = self("content", content.id)
+        titles = (self("points_of", content.id), f"{content.title.in_(language)}. {self._title()}")
+        if len(self.standings) > MAX_UNIT_COLUMNS:
+            table = self._unit_rows(name, titles, self.standings, points)
+        else:
+            units = [(result.title.in_(language), 15) for result in self.standings]
+            table = self._table(
+                name,
+                titles,
+                (self("item"), 8),
+                (self("criterion"), 44),
+                (self("standard"), 11),
+                *units,
+            )
+            for series in points.series:
+                standard = None if series.standard is None else Interval.point(series.standard)
+                styles = (
+                    [STYLES[series.kind]] if series.kind in STYLES else ["center", "text", "number"]
+                )
+                table.put([series.id, series.title.in_(language), standard, *series.cells], styles)
+        standards = sum((criterion.points for criterion in content.criteria), Fraction(0))
+        if standards != content.points:
+            table.note(upper_first(self("standards_sum", format_points(standards, language))))
+        stated = [
+            series.id for series in points.series if any(cell.stated for cell in series.cells)
+        ]
+        if stated:
+            table.note(
+                say("standings.stated", language, node_names(self.standings.covenant, stated))
+            )
+        for note in points.legend():
+            table.note(note.in_(language))
         self._finish(table)
+
+    def periods_sheet(self) -> None:
+        """Write the total of each period, quarter and half-year."""
+        series = []
+        for name, term in terms_of(self.standings.covenant).items():
+            cells = tuple(
+                Cell(self._printed(result.card.periods.get(name))) for result in self.standings
+            )
+            series.append(Series("period", name, term.title, term.title, cells))
+        points = PointsTable(tuple(series), self.standings.covenant.rounding.decimals)
+        titles = (self("periods").upper(), self._title())
+        self._finish(self._unit_rows(self("periods"), titles, self.standings, points))
 
     def stages_sheet(self) -> None:
         """Write every unit's points at every stage, and what changed."""
@@ -145,16 +208,50 @@ class _Writer:
             (self("item"), 9), (self("title"), 50), *((name, 14) for name in (*names, *deltas)),
         )  # fmt: skip
         for unit in found.units:
-            for row in unit.rows:
-                if row.kind == LINE:
-                    continue
-                total = row.kind == TOTAL
-                named = (unit.title if total else row.title).in_(self.language)
-                styles = ["band"] if total else ["text", "text", "number"]
-                table.put([row.node, named, *row.points, *row.deltas], styles)
+            total, *rows = unit.rows
+            self._stage_row(table, "", unit.title, total.points, "band")
+            if self.is_large:
+                continue
+            nodes = {row.node: row for row in rows if row.kind != LINE}
+            for content in self.standings.covenant.contents:
+                self._stage_row(
+                    table, content.id, content.title, nodes[content.id].points, "strong"
+                )
+                criteria = [nodes[criterion.id] for criterion in content.criteria]
+                for row in criteria:
+                    self._stage_row(table, row.node, row.title, row.points)
+                self._stage_steps(table, nodes[content.id], criteria)
+            self._stage_steps(table, total, [row for row in rows if row.kind == CONTENT], "strong")
             for said in speaker.notes(unit):
                 table.note(f"- {said.in_(self.language)}")
         self._finish(table)
+
+    def _stage_row(
+        self,
+        table: Table,
+        node: str,
+        title: Text,
+        points: Sequence[Interval | None],
+        style: str = "",
+    ) -> None:
+        printed = [self._printed(value) for value in points]
+        changes = [difference(after, before) for before, after in pairwise(printed)]
+        table.put(
+            [node, title.in_(self.language), *printed, *changes],
+            [style] if style else ["text", "text", "number"],
+        )
+
+    def _stage_steps(
+        self, table: Table, whole: NodeReview, parts: Sequence[NodeReview], style: str = ""
+    ) -> None:
+        """Write what stands between the printed *parts* and their *whole* at each stage, if anything does."""
+        steps: list[Interval | None] = []
+        for points in zip(whole.points, *(part.points for part in parts), strict=True):
+            total, *summands = (self._printed(value) or Interval(None, None) for value in points)
+            step = total - sum(summands, Interval.of(0, 0))
+            steps.append(None if step.exact is None else step)
+        if any(step and step.exact for step in steps):
+            self._stage_row(table, "", word("papers.adjusted"), steps, style)
 
     def awards_sheet(self) -> None:
         """Write every decision about classes and awards, with its reasons."""
@@ -164,14 +261,16 @@ class _Writer:
         table = self._table(
             self("awards"), (self("awards_heading"), title),
             (self("award"), 40), (self("who"), 42), (self("state"), 18), (self("why"), 66),
-            exact=False,
         )  # fmt: skip
         for one in found.verdicts:
+            if self.is_large and one.state is State.REFUSED:
+                continue
             given, kind = one.state is State.GIVEN, one.sort
             if kind == "award" and one.name in elected:
                 kind = "election"
             state = self(f"given_{kind}") if given else say(f"awards.{one.state}", self.language)
-            why = "\n".join(f"{SIGNS[r.state]} {r.says.in_(self.language)}" for r in one.reasons)
+            reasons = () if self.is_large else one.reasons
+            why = "\n".join(f"{SIGNS[r.state]} {r.says.in_(self.language)}" for r in reasons)
             style = "strong" if given else "text"
             award, who = found.policy.title(one.name), names[one.who]
             cells = [award.in_(self.language), who.in_(self.language), state, why]
@@ -179,40 +278,25 @@ class _Writer:
         self._finish(table)
 
     def account_sheet(self, ledger: Ledger) -> None:
-        """Write the account of one unit: every entry that its points consist of."""
+        """Write the account of one unit: a sentence for each criterion."""
         name = ledger.card.title.in_(self.language)
         table = self._table(
             name, (self("account"), f"{name}. {self._title()}"),
-            (self("item"), 9), (self("text"), 48), (self("standard"), 11), (self("points"), 12),
-            (self("facts"), 44), (self("steps"), 36),
+            (self("item"), 9), (self("criterion"), 44), (self("standard"), 11), (self("points"), 14),
+            (self("sentence"), 84),
         )  # fmt: skip
-        for content in ledger.chapters():
-            self._node(table, content.account, "band")
-            for part in content.parts:
-                for account in (*part.headings, part.account):
-                    self._node(table, account, "strong")
-                self._entries(table, part.entries)
-            self._entries(table, content.entries)
-        self._entries(table, ledger.rest, f"{self('whole')}: ")
-        table.put(["", self("total"), None, ledger.card.total, "", ""], ["band"])
+        for row in statement(ledger, self.language):
+            standard = None if row.standard is None else Interval.point(row.standard)
+            style = "band" if row.depth == 0 else STYLES.get(row.kind)
+            cells: list[Value] = [
+                row.id,
+                row.title,
+                standard,
+                Cell(row.points),
+                "\n".join(row.sentences),
+            ]
+            table.put(cells, [style] if style else ["text", "text", "number", "number", "text"])
         self._finish(table)
-
-    def _node(self, table: Table, node: Account, style: str) -> None:
-        standard, title = Interval.point(node.standard), node.title.in_(self.language)
-        table.put([node.id, title, standard, node.points, "", ""], [style])
-
-    def _entries(self, table: Table, entries: Sequence[Entry], before: str = "") -> None:
-        for entry in entries:
-            facts = "\n".join(self._facts(entry))
-            steps = "\n".join(step.in_(self.language) for step in entry.steps)
-            words = f"{before}{entry.text.in_(self.language)}"
-            styles = ["center", "aside", "number", "number", "aside"]
-            table.put(["", words, None, entry.points, facts, steps], styles)
-
-    def _facts(self, entry: Entry) -> Iterator[str]:
-        for fact in entry.facts:
-            place = f" ({fact.place})" if fact.place else ""
-            yield f"{fact.title.in_(self.language)}: {fact.value.in_(self.language)}{place}"
 
     def receipt_sheet(self) -> None:
         """Write what the result was computed from."""
@@ -222,4 +306,6 @@ class _Writer:
         rows = {key: getattr(receipt, key) for key in ("engine", "covenant", "reports")}
         for name, digest in ({self(k): v for k, v in rows.items()} | dict(receipt.rules)).items():
             table.put([name, digest], ["text"])
+        if self.is_large:
+            table.note(say("standings.accounts_apart", self.language, MAX_ACCOUNTS))
         self._finish(table)

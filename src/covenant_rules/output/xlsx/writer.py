@@ -1,4 +1,4 @@
-"""Workbooks that are written: formats, A4 pages, tables of text and points; text always stays text."""
+"""Workbooks that are written: formats and A4 pages; text always stays text."""
 
 from __future__ import annotations
 
@@ -10,14 +10,12 @@ from textwrap import wrap
 from typing import TYPE_CHECKING, Any
 from zlib import compress, decompress
 
-from covenant_rules.formula.interval import Interval
 from covenant_rules.output.atomic_write import DAY_ZERO
-from covenant_rules.scoring.text import points_text
 from covenant_rules.text.diagnostics import from_extra
-from covenant_rules.text.language import Language, decimal_places, exact_text, normalise, say
+from covenant_rules.text.language import decimal_places, normalise
 
 if TYPE_CHECKING:
-    from covenant_rules.sheet.covenant import Rounding
+    pass
 
 with from_extra("report"):
     from xlsxwriter import Workbook
@@ -31,7 +29,8 @@ LONGEST_TEXT = 32_000  # Excel holds 32 767 characters in a cell
 DIGITS = 15
 LINE_HEIGHT = 16  # points, for a line of the font
 MARGINS = (15, 10, 15, 18)  # left, right, top, bottom, in millimetres
-TITLES = 2  # rows above the head of a table
+MAX_HEIGHT = 409  # points, the most that Excel allows a row
+MAX_FOOTER = 220
 _FORBIDDEN = re.compile(r"[\[\]:*?/\\\x00-\x1f]")
 
 _CELL = {"border": 1, "border_color": "#808080", "valign": "top", "text_wrap": True}
@@ -59,6 +58,7 @@ FORMATS: Mapping[str, Mapping[str, Any]] = {
     "fill_text": {**_FILL, "num_format": "@"},
     "note": {"valign": "top", "text_wrap": True},
     "sign": {"bold": True, "align": "center", "valign": "top", "text_wrap": True},
+    "date": {**_ABOVE, "italic": True, "align": "center"},
     "plain": {},
 }
 
@@ -115,8 +115,8 @@ class Book:
 
     def sheet(self, name: str) -> _Sheet:
         """Return a new sheet under *name*, made short, allowed and unique as Excel asks."""
-        allowed = _FORBIDDEN.sub(" ", normalise(name)).strip().strip("'") or "-"
-        shown, number = allowed[:LONGEST_NAME].strip(), 1
+        allowed = _FORBIDDEN.sub(" ", normalise(name)).strip().strip("' ") or "-"
+        shown, number = allowed[:LONGEST_NAME].rstrip("' "), 1
         while shown.casefold() in self.names:
             number += 1
             end = f" ({number})"
@@ -170,7 +170,10 @@ def page(sheet: Worksheet, *, footer: str, head_row: int) -> None:
     sheet.fit_to_pages(1, 0)
     sheet.repeat_rows(head_row)
     sheet.freeze_panes(head_row + 1, 0)
-    sheet.set_footer(f"&L&8{footer.replace('&', '&&')[:200]}&R&8&P/&N")
+    # Digits right after `&8` would be read as the font size. Excel holds 255 characters, and the digest stands last.
+    if len(footer) + footer.count("&") > MAX_FOOTER:
+        footer = f"{footer[:80]}…{footer[-20:]}"
+    sheet.set_footer(f"&L&8 {footer.replace('&', '&&')}&R&8&P/&N")
     sheet.hide_gridlines(2)
 
 
@@ -181,97 +184,10 @@ def fit(sheet: Worksheet, row: int, texts: Iterable[str], widths: Iterable[int])
     """
     lines = max((_lines(t, w) for t, w in zip(texts, widths, strict=False)), default=1)
     if lines > 1:
-        sheet.set_row(row, LINE_HEIGHT * lines + 2)
+        sheet.set_row(row, min(LINE_HEIGHT * lines + 2, MAX_HEIGHT))
 
 
 def _lines(words: str, width: int) -> int:
     """Return how many lines *words* take: letters are a little narrower than a column counts them."""
     room = width * 21 // 20
     return sum(1 if len(line) <= room else len(wrap(line, room)) or 1 for line in words.split("\n"))
-
-
-class Table:
-    """A table on a sheet of its own; points are numbers, and what no number holds is told beside.
-
-    Args:
-        book: the workbook.
-        name: of the sheet.
-        titles: two lines above the table.
-        heads: the words above each column, and its width.
-        rounding: how many decimals points are shown with.
-        language: in which it speaks.
-        exact: whether a last column is kept for the exact values of its row, and for remarks.
-    """
-
-    def __init__(
-        self,
-        book: Book,
-        name: str,
-        titles: tuple[str, str],
-        heads: Sequence[tuple[str, int]],
-        rounding: Rounding,
-        language: Language,
-        *,
-        exact: bool = True,
-    ) -> None:
-        columns = [*heads, *([(say("papers.exact", language), 28)] if exact else [])]
-        self.heads, self.widths = zip(*columns, strict=True)
-        self.book, self.sheet = book, book.sheet(name)
-        self.decimals, self.language = rounding.decimals, language
-        self.row, self.told, self.exact, self.beside = TITLES, list[str](), False, False
-        for column, width in enumerate(self.widths):
-            self.sheet.set_column(column, column, width)
-        for row, (words, style) in enumerate(zip(titles, ("title", "subtitle"), strict=True)):
-            if words:
-                book.merged(self.sheet, row, self.widths, words, style)
-        self.put(self.heads, ["head"])
-        self.exact = exact
-
-    def put(
-        self, cells: Sequence[str | Interval | None], styles: Sequence[str], remark: str = ""
-    ) -> None:
-        """Write one row, the last of *styles* for all further cells; *remark* stands in the last column."""
-        shown: list[str] = []
-        more = [styles[-1]] * (len(cells) - len(styles))
-        for column, (value, style) in enumerate(zip(cells, [*styles, *more], strict=True)):
-            if isinstance(value, Interval):
-                shown.append(self._points(column, value, style))
-            else:
-                shown.append(text(value or ""))
-                self.sheet.write_string(self.row, column, shown[-1], self.book.style(style))
-        if self.exact:
-            shown.append("\n".join([*self.told, *([remark] if remark else [])]))
-            last = len(self.widths) - 1
-            self.sheet.write_string(self.row, last, shown[-1], self.book.style("aside"))
-            self.beside = self.beside or bool(shown[-1])
-        self.told = []
-        fit(self.sheet, self.row, shown, self.widths)
-        self.row += 1
-
-    def _points(self, column: int, points: Interval, style: str) -> str:
-        """Write points: a number where they are known, else the two ends as text."""
-        style, value = style if style.endswith("number") else f"{style}_number", points.exact
-        if value is None:
-            words = points_text(points, self.language)
-            self.sheet.write_string(self.row, column, words, self.book.style(style))
-            return words
-        if as_number(value) is None:
-            self.told.append(f"{self.heads[column]} = {exact_text(value)}")
-        number = "#,##0" + (f".{'0' * self.decimals}" if self.decimals else "")
-        self.sheet.write_number(self.row, column, float(value), self.book.style(style, number))
-        return ""
-
-    def note(self, words: str) -> None:
-        """Write a line under the table."""
-        self.book.merged(self.sheet, self.row, self.widths, words, "note")
-        self.row += 1
-
-    def finish(self, footer: str) -> None:
-        """Set the sheet up for printing; a last column in which nothing stands is hidden."""
-        last = len(self.widths) - 1
-        if self.exact and not self.beside:
-            self.sheet.set_column(last, last, self.widths[last], None, {"hidden": True})
-        page(self.sheet, footer=footer, head_row=TITLES)
-        self.sheet.freeze_panes(TITLES + 1, 2)
-        self.sheet.print_area(0, 0, max(self.row, TITLES + 1), last)
-        self.sheet.complete()

@@ -1,0 +1,120 @@
+"""`covenant-rules papers` and `templates`: the papers of a year, and the Word files that they come from."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from covenant_rules.cli.blocs import installed_rules, ready, show_unread
+from covenant_rules.cli.screen import (
+    CLEAN,
+    Folder,
+    Lang,
+    Reports,
+    Stage,
+    document_language,
+    language_of,
+    write,
+)
+from covenant_rules.files.loader import Files, Seen, inspect
+from covenant_rules.files.office import office_beside
+from covenant_rules.output.atomic_write import make_folder, write_whole
+from covenant_rules.scoring.standing import Standings, score
+from covenant_rules.text.diagnostics import ReportError, diagnostic, unknown
+
+UNKNOWN_PAPER = "E566"
+WOULD_REPLACE = "E567"
+
+
+def papers_command(  # noqa: PLR0913  (each is an option of the command)
+    path: Folder,
+    /,
+    *others: Path,
+    out: Path,
+    only: str = "",
+    stage: Stage = None,
+    period: str | None = None,
+    reports: Reports = None,
+    previous: Path | None = None,
+    office: Path | None = None,
+    templates: Path | None = None,
+    replace: bool = False,
+    lang: Lang = None,
+) -> int:
+    """Write the papers of a year as Word files: covenant, reports, minutes, proposal, forms.
+
+    Example: covenant-rules papers specs/kien-giang/khoi-1/2017-illustration --out van-ban
+
+    Parameters
+    ----------
+    others
+        The folders of further blocs; then the province's summary is written.
+    out
+        The folder to write into.
+    only
+        Only the papers whose names begin like this, such as bien-ban or mau-02.
+    period
+        A part of the year to score alone: a period, q1 to q4, h1, h2, or FIRST..LAST.
+    previous
+        The folder of the year before, which the report compares with.
+    office
+        A file with the heading and the signers, instead of the folder's office.yaml.
+    templates
+        A folder of the office's own Word templates.
+    replace
+        Replace files that are already there, with whatever was typed into them.
+    """
+    from covenant_rules.output.papers import papers  # noqa: PLC0415  (help does not wait for Word)
+
+    def scored(files: Files, at: str | None) -> Standings:
+        snapshot = Seen.of(files)
+        loaded = inspect(files, installed_rules(), doubts=False)
+        standings = score(ready(loaded), stage=at, period=period)
+        show_unread(loaded, language_of(lang))
+        snapshot.check()
+        return standings
+
+    first = scored(Files.of(path, reports=reports), stage)
+    files = papers(
+        [first, *(scored(Files.of(folder), stage) for folder in others)] if others else first,
+        office=office if office or others else office_beside(path),
+        previous=None if previous is None else scored(Files.of(previous), first.stage),
+        templates=templates,
+        language=document_language(lang),
+    )
+    names = [name for name in files if name.startswith(only)]
+    if not names:
+        raise ReportError(unknown(UNKNOWN_PAPER, None, name=only, names=files))
+    make_folder(out)
+    # A refusal comes before the first new file.
+    for name in sorted(names, key=lambda name: not (out / name).exists()):
+        _write(out / name, files[name], replace=replace)
+    return CLEAN
+
+
+def templates_command(*, out: Path, replace: bool = False, lang: Lang = None) -> int:
+    """Write the Word templates of the papers, for an office to edit.
+
+    Example: covenant-rules templates --out mau-van-ban
+
+    Parameters
+    ----------
+    out
+        The folder to write into.
+    replace
+        Replace files that are already there, with whatever was typed into them.
+    """
+    from covenant_rules.output.docx import template_builder  # noqa: PLC0415
+
+    make_folder(out)
+    for name in template_builder.TEMPLATES:
+        template = template_builder.default_template(name, document_language(lang))
+        _write(out / f"{name}.docx", template, replace=replace)
+    return CLEAN
+
+
+def _write(path: Path, data: bytes, *, replace: bool) -> None:
+    """Write a file, unless that would lose what somebody typed into its blanks."""
+    if not replace and path.is_file() and path.read_bytes() != data:
+        raise ReportError(diagnostic(WOULD_REPLACE, file=path))
+    write_whole(path, data)
+    write(f"{path}\n")

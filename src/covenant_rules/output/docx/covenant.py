@@ -1,0 +1,183 @@
+"""The covenant to sign: its scoring table, and the targets of each unit."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from fractions import Fraction
+
+from covenant_rules.output.docx.tables import Row, table
+from covenant_rules.output.docx.year import Year
+from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
+from covenant_rules.scoring.statement.indicators import Basis
+from covenant_rules.scoring.statement.numbers import format_figure, format_points
+from covenant_rules.scoring.statement.outcomes import outcomes_of
+from covenant_rules.scoring.statement.phrases import upper_first
+from covenant_rules.sheet.bloc import Registration
+from covenant_rules.sheet.covenant import Combine, Content, Covenant, Criterion
+from covenant_rules.sheet.switches import Role
+from covenant_rules.sheet.worth import line_text
+from covenant_rules.text.language import Text, say
+
+
+def write_covenant(year: Year) -> bytes:
+    """Return the covenant; it holds no reported figure."""
+    covenant = year.standings.covenant
+    language = year.language
+    number, title, points, target, how = (
+        say(f"papers.head_{key}", language)
+        for key in ("number", "criteria", "points", "target", "how")
+    )
+    contents = [
+        Row(
+            [
+                content.id,
+                content.title.in_(language),
+                format_points(content.points, language),
+                _terms(year, content),
+            ]
+        )
+        for content in covenant.contents
+    ]
+    standard = format_points(
+        sum((content.points for content in covenant.contents), Fraction(0)), language
+    )
+    contents.append(Row(["", year.say("sum"), standard, _terms(year, covenant)], bold=True))
+    evidence = evidence_of(year.standings.bloc, year.standings.stage)
+    targets = []
+    for registration in year.registrations:
+        rows = list(_target_rows(year, evidence.of(registration.unit)))
+        if rows:
+            own = table([number, title, target, how], rows, [13, 48, 24, 0], "clcl", together=False)
+            targets.append({"name": year.names[registration.unit], "table": own})
+    return year.write(
+        "giao-uoc",
+        members="; ".join(year.names[registration.unit] for registration in year.registrations),
+        contents=table(
+            [number, title, points, year.say("note")], contents, [13, 0, 18, 50], "clrl"
+        ),
+        criteria=table(
+            [number, title, points, how],
+            list(_criterion_rows(year)),
+            [13, 58, 16, 0],
+            "clrl",
+            together=False,
+        ),
+        periods="; ".join(
+            f"{period.title.in_(language)} ({format_points(period.weight, language)})"
+            for period in covenant.periods
+        ),
+        rounding=year.say(
+            "rounding",
+            say(f"ledger.{covenant.rounding.mode}", language),
+            covenant.rounding.decimals,
+            year.say(f"at_{covenant.rounding.at}"),
+        ),
+        registered=list(_registered_awards(year)),
+        targets=targets,
+        signatures=year.signatures(),
+        receipt=year.say("covenant_digest", covenant.edition, covenant.digest[7:19]),
+    )
+
+
+def _terms(year: Year, node: Covenant | Content | Criterion) -> str:
+    """Return the caps of a node, and why its standard points are not the sum of its parts."""
+    language = year.language
+    terms = [
+        f"{say(f'caps.{name}', language)}: {format_points(cap, language)}"
+        for name, cap in node.limits
+    ]
+    if not isinstance(node, Criterion):
+        parts = node.contents if isinstance(node, Covenant) else node.criteria
+        standard = sum((part.points for part in parts), Fraction(0))
+        if node.combine is not Combine.SUM:
+            terms.append(say(f"sentences.step_{node.combine}", language))
+        elif isinstance(node, Content) and standard != node.points:
+            terms.append(say("papers.standards_sum", language, format_points(standard, language)))
+    if not isinstance(node, Covenant):
+        if node.weight != 1:
+            terms.append(year.say("weight", format_points(node.weight, language)))
+        if node.not_applicable is not None:
+            terms.append(year.say(f"exempt_{node.not_applicable}"))
+    return upper_first("; ".join(terms))
+
+
+def _method(year: Year, criterion: Criterion, registration: Registration) -> str:
+    measures = year.standings.covenant.measures
+    lines = (
+        line_text(line, criterion, registration, measures, year.language)
+        for line in criterion.lines
+    )
+    return "\n".join(map(upper_first, lines))
+
+
+def _is_registered(criterion: Criterion) -> bool:
+    return criterion.slot is not None or any(
+        role is Role.TARGET for line in criterion.lines for role, _ in line.roles
+    )
+
+
+def _criterion_rows(year: Year) -> Iterator[Row]:
+    language = year.language
+    anybody = Registration("", Text.same(""))
+    for content in year.standings.covenant.contents:
+        yield Row(
+            [
+                content.id,
+                content.title.in_(language),
+                format_points(content.points, language),
+                _terms(year, content),
+            ],
+            heading=True,
+        )
+        for headings, criterion in content.outline():
+            for heading in headings:
+                yield Row(
+                    [
+                        heading.id,
+                        heading.title.in_(language),
+                        format_points(heading.points, language),
+                        "",
+                    ],
+                    heading=True,
+                )
+            method = (
+                year.say("as_registered")
+                if _is_registered(criterion)
+                else _method(year, criterion, anybody)
+            )
+            how = f"{method}\n{_terms(year, criterion)}".strip()
+            yield Row(
+                [
+                    criterion.id,
+                    criterion.title.in_(language),
+                    format_points(criterion.points, language),
+                    how,
+                ]
+            )
+
+
+def _target_rows(year: Year, evidence: UnitEvidence) -> Iterator[Row]:
+    for criterion in filter(_is_registered, evidence.covenant.criteria):
+        targets = [
+            "………"
+            if outcome.reference is None
+            else format_figure(outcome.reference, outcome.indicator.quantity, year.language)
+            for outcome in outcomes_of(criterion, evidence, evidence.covenant.period_ids[0])
+            if outcome.indicator.basis in (Basis.TARGET, Basis.THRESHOLD)
+        ]
+        method = _method(year, criterion, evidence.registration) or say(
+            "papers.unfilled", year.language
+        )
+        yield Row(
+            [criterion.id, criterion.title.in_(year.language), "; ".join(targets) or "—", method]
+        )
+
+
+def _registered_awards(year: Year) -> Iterator[str]:
+    policy = year.standings.bloc.awards
+    if policy is None:
+        return
+    for award, units in (policy.year.registered or {}).items():
+        names = [year.names[who] for who in units if who in year.names]
+        if names:
+            yield f"{policy.title(award).in_(year.language)}: {'; '.join(names)}"

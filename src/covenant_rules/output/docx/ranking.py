@@ -1,0 +1,80 @@
+"""The ranking on paper: tables that fit the page, their notes, and a chart."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from markupsafe import Markup
+
+from covenant_rules.files.office import Body
+from covenant_rules.output.docx.tables import TEXT_WIDTH, Row, bar_chart, table
+from covenant_rules.output.docx.year import Year
+from covenant_rules.output.wording.standings import notes, total_text
+from covenant_rules.output.wording.tables import by_bloc, ranking_table
+from covenant_rules.scoring.standing import Standings
+from covenant_rules.scoring.statement.numbers import format_points
+from covenant_rules.text.language import say
+
+RANK_WIDTH = 13
+MIN_NAME_WIDTH = 38
+MAX_BARS = 20
+
+
+def ranking_values(year: Year) -> dict[str, object]:
+    """Return `rankings`, each a caption and a table, and the `notes` under them."""
+    language = year.language
+    rankings = []
+    remarks = [
+        f"{say('papers.content', language, content.id)}: {content.title.in_(language)}"
+        for content in year.standings.covenant.contents
+    ]
+    for name, standings in by_bloc(year.standings).items():
+        for number, part in enumerate(_tables(year, standings)):
+            rankings.append({"caption": year.say("continued") if number else name, "table": part})
+    legend = ranking_table(year.standings).legend()
+    remarks += [note.in_(language) for note in (*legend, *notes(year.standings))]
+    return {"rankings": rankings, "notes": remarks}
+
+
+def chart(year: Year) -> Markup:
+    """Return the totals of the first units as bars; nothing while ranks are open."""
+    rounding = year.standings.covenant.rounding
+    bars = [
+        (year.names[result.unit], result.total, total_text(result.card, rounding, year.language))
+        for result in year.standings
+        if result.rank is not None and result.total is not None
+    ]
+    return bar_chart(bars[:MAX_BARS]) if bars else Markup()
+
+
+def _tables(year: Year, standings: Standings) -> Iterator[Markup]:
+    """Yield the ranking; columns that do not fit go on in another table."""
+    language = year.language
+    points = ranking_table(standings)
+    groups: list[list[tuple[int, str, list[str]]]] = [[]]
+    for series in points.series:
+        cells = [text.replace("–", "–\n") for text in points.texts(series, language)]
+        head = series.head.in_(language)
+        if series.standard is not None:
+            head += f" ({format_points(series.standard, language)})"
+        longest = max(len(piece) for text in (head, *cells) for piece in text.split())
+        width = min(max(16, 2 * longest + 4), 60)
+        if (
+            sum(column[0] for column in groups[-1]) + width
+            > TEXT_WIDTH - RANK_WIDTH - MIN_NAME_WIDTH
+        ):
+            groups.append([])
+        groups[-1].append((width, head, cells))
+    who = year.say("staff_name" if year.body is Body.STAFF else "unit")
+    for group in groups:
+        widths, heads, columns = zip(*group, strict=True)
+        rows = [
+            Row([result.position.shown, year.names[result.unit], *cells])
+            for result, *cells in zip(standings, *columns, strict=True)
+        ]
+        yield table(
+            [say("standings.rank", language), who, *heads],
+            rows,
+            [RANK_WIDTH, 0, *widths],
+            "cl" + "r" * len(group),
+        )

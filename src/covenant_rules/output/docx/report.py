@@ -1,0 +1,85 @@
+"""The mid-year and the year-end report of a bloc."""
+
+from __future__ import annotations
+
+from markupsafe import Markup
+
+from covenant_rules.output.docx.ranking import chart, ranking_values
+from covenant_rules.output.docx.tables import Row, table
+from covenant_rules.output.docx.year import Year
+from covenant_rules.output.wording.overview import Overview
+from covenant_rules.output.wording.standings import total_text
+from covenant_rules.scoring.standing import Standings
+from covenant_rules.scoring.statement.numbers import format_points, printed_points
+from covenant_rules.sheet.covenant import Content
+
+
+def write_report(year: Year) -> bytes:
+    """Return the report; judgements, lessons and next tasks are blanks."""
+    overview = Overview(year.standings, year.language, year.previous)
+    covenant = year.standings.covenant
+    kinds = () if year.is_interim else ("class", "award", "election")
+    return year.write(
+        "bao-cao",
+        members="; ".join(year.names[registration.unit] for registration in year.registrations),
+        scale="" if covenant.scale is None else format_points(covenant.scale, year.language),
+        contents=[_content(year, overview, content) for content in covenant.contents],
+        chart=chart(year),
+        comparison="" if year.previous is None else _comparison(year, year.previous),
+        decisions=[line for kind in kinds for line in year.decisions(kind)],
+        **ranking_values(year),
+    )
+
+
+def _content(year: Year, overview: Overview, content: Content) -> dict[str, object]:
+    language = year.language
+    criteria = []
+    for headings, criterion in content.outline():
+        summary, results = overview.of_criterion(content, criterion)
+        criteria.append(
+            {
+                "headings": [
+                    f"{heading.id}. {heading.title.in_(language)}" for heading in headings
+                ],
+                "id": criterion.id,
+                "title": criterion.title.in_(language).rstrip(".:"),
+                "summary": summary,
+                "results": results,
+            }
+        )
+    bonus = content.limits.bonus
+    return {
+        "id": content.id,
+        "title": content.title.in_(language),
+        "points": format_points(content.points, language),
+        "bonus": format_points(bonus, language) if bonus else "",
+        "summary": overview.of_content(content),
+        "criteria": criteria,
+    }
+
+
+def _comparison(year: Year, previous: Standings) -> Markup:
+    """Return ranks and totals of both years; totals on different scales are not subtracted."""
+    language = year.language
+    covenant = year.standings.covenant
+    scales = {
+        sheet.scale or sum(content.points for content in sheet.contents)
+        for sheet in (covenant, previous.covenant)
+    }
+    rows = []
+    for result in year.standings:
+        now = [result.position.shown, total_text(result.card, covenant.rounding, language)]
+        before = ["—", "—"]
+        change = "—"
+        earlier = previous.get(result.unit)
+        if earlier is not None:
+            rounding = previous.covenant.rounding
+            before = [earlier.position.shown, total_text(earlier.card, rounding, language)]
+            if len(scales) == 1 and None not in (result.total, earlier.total):
+                gain = printed_points(result.card.total, covenant.rounding) - printed_points(
+                    earlier.card.total, rounding
+                )
+                change = format_points(gain, language, covenant.rounding.decimals, signed=True)
+        rows.append(Row([year.names[result.unit], *before, *now, change]))
+    heads = ("unit", "rank_before", "total_before", "rank_now", "total_now", "change")
+    return table([year.say(key) for key in heads], rows, [0, 18, 22, 18, 22, 22], "lcrcrr")

@@ -1,0 +1,142 @@
+"""Tables and the bar chart as Word XML; their looks come from the styles of the template."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from fractions import Fraction
+from html import escape
+
+from attrs import frozen
+from markupsafe import Markup
+
+TEXT_WIDTH = 165  # millimetres between the margins
+MAX_KEPT_TOGETHER = 12  # rows of a table that is not broken across pages
+MAX_UNBROKEN = 1200  # characters of a row that surely fits a page; Word cuts off one that does not
+_ALIGNMENTS = {"l": "left", "c": "center", "r": "right"}
+_NOT_IN_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
+_SIDES = ("top", "left", "bottom", "right", "insideH", "insideV")
+_BORDERS = "".join(f'<w:{side} w:val="single" w:sz="4" w:color="000000"/>' for side in _SIDES)
+
+
+@frozen
+class Row:
+    """A row of text; a *heading* is bold and stays with the next row."""
+
+    cells: Sequence[str]
+    bold: bool = False
+    heading: bool = False
+    centred: bool = False
+
+
+def xml_text(text: str) -> Markup:
+    """Return *text* as character data; docxtpl would turn `{_{` into `{{`, so underscores are escaped too."""
+    return Markup(escape(_NOT_IN_XML.sub("\ufffd", text)).replace("_", "&#95;"))  # noqa: S704
+
+
+def table(
+    heads: Sequence[str],
+    rows: Sequence[Row],
+    widths: Sequence[int],
+    alignments: str,
+    *,
+    together: bool = True,
+) -> Markup:
+    """Return a ruled table whose head is repeated on each page; the width 0 takes what is left.
+
+    A short table stays *together*, and a long one never leaves its last row alone.
+    """
+    widths = [width or TEXT_WIDTH - sum(widths) for width in widths]
+    head = [_paragraph(text, "c", bold=True, keep=True) for text in heads]
+    parts = [_row(head, widths, "<w:cantSplit/><w:tblHeader/>")]
+    is_short = together and len(rows) <= MAX_KEPT_TOGETHER
+    for number, row in enumerate(rows, 1):
+        keep = number < len(rows) and (is_short or row.heading or number == len(rows) - 1)
+        cells = [
+            _paragraph(text, "c" if row.centred else side, bold=row.bold or row.heading, keep=keep)
+            for text, side in zip(row.cells, alignments, strict=True)
+        ]
+        fits_page = max(map(len, row.cells)) <= MAX_UNBROKEN
+        parts.append(_row(cells, widths, "<w:cantSplit/>" if fits_page else ""))
+    return _table(parts, widths, f"<w:tblBorders>{_BORDERS}</w:tblBorders>")
+
+
+def bar_chart(bars: Sequence[tuple[str, Fraction, str]]) -> Markup:
+    """Return a name, a bar from zero and a label for each value; bars are shaded paragraphs, so all stays editable."""
+    widths = (65, 80, 20)
+    room = _twips(widths[1] - 5)
+    low = min(Fraction(0), *(value for _, value, _ in bars))
+    high = max(Fraction(0), *(value for _, value, _ in bars))
+    rows = []
+    for number, (name, value, label) in enumerate(bars, 1):
+        keep = number < len(bars)
+        bar = ""
+        if value:
+            left = round(room * (min(value, 0) - low) / (high - low))
+            right = round(room * (high - max(value, 0)) / (high - low))
+            bar = f'<w:shd w:val="clear" w:color="auto" w:fill="1F5F8B"/><w:ind w:left="{left}" w:right="{right}"/>'
+        cells = [
+            _paragraph(name, "l", keep=keep),
+            _paragraph("", "l", keep=keep, more=bar),
+            _paragraph(label, "r", keep=keep),
+        ]
+        rows.append(_row(cells, widths, "<w:cantSplit/>"))
+    return _table(rows, widths)
+
+
+def signature_grid(signers: Sequence[tuple[str, str]]) -> Markup:
+    """Return room to sign for each title and name, three abreast; a few stay with the text around them."""
+    widths = (55, 55, 55)
+    keep = len(signers) <= MAX_KEPT_TOGETHER
+    room = '<w:spacing w:before="900" w:after="160"/>'
+    cells = [
+        _paragraph(title.upper(), "c", bold=True, keep=keep)
+        + _paragraph(name, "c", bold=True, keep=keep, more=room)
+        for title, name in signers
+    ]
+    cells += [_paragraph("", "c", keep=keep)] * (-len(cells) % len(widths))
+    starts = range(0, len(cells), len(widths))
+    return _table(
+        [
+            _row(cells[start : start + len(widths)], widths, "<w:cantSplit/>", "top")
+            for start in starts
+        ],
+        widths,
+    )
+
+
+def _twips(millimetres: int) -> int:
+    return millimetres * 14400 // 254
+
+
+def _paragraph(
+    text: str, side: str, *, bold: bool = False, keep: bool = False, more: str = ""
+) -> str:
+    keep_next = "<w:keepNext/>" if keep else ""
+    properties = (
+        f'<w:pStyle w:val="TableText"/>{keep_next}{more}<w:jc w:val="{_ALIGNMENTS[side]}"/>'
+    )
+    run = (
+        f'{"<w:rPr><w:b/></w:rPr>" if bold else ""}<w:t xml:space="preserve">{xml_text(text)}</w:t>'
+    )
+    return f"<w:p><w:pPr>{properties}</w:pPr><w:r>{run}</w:r></w:p>"
+
+
+def _row(
+    cells: Sequence[str], widths: Sequence[int], properties: str, vertical: str = "center"
+) -> str:
+    parts = (
+        f'<w:tc><w:tcPr><w:tcW w:w="{_twips(width)}" w:type="dxa"/><w:vAlign w:val="{vertical}"/></w:tcPr>{cell}</w:tc>'
+        for cell, width in zip(cells, widths, strict=True)
+    )
+    return f"<w:tr><w:trPr>{properties}</w:trPr>{''.join(parts)}</w:tr>"
+
+
+def _table(rows: Sequence[str], widths: Sequence[int], borders: str = "") -> Markup:
+    if not rows:
+        return Markup()
+    margins = '<w:tblCellMar><w:left w:w="60" w:type="dxa"/><w:right w:w="60" w:type="dxa"/></w:tblCellMar>'
+    properties = f'<w:tblW w:w="{_twips(sum(widths))}" w:type="dxa"/>{borders}<w:tblLayout w:type="fixed"/>{margins}'
+    grid = "".join(f'<w:gridCol w:w="{_twips(width)}"/>' for width in widths)
+    xml = f"<w:tbl><w:tblPr>{properties}</w:tblPr><w:tblGrid>{grid}</w:tblGrid>{''.join(rows)}</w:tbl>"
+    return Markup(xml)  # noqa: S704  (all text went through `xml_text`)

@@ -1,0 +1,183 @@
+"""One bloc's year as its papers see it, and the values that all templates share."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from functools import cached_property
+
+from attrs import field, frozen
+from markupsafe import Markup
+
+from covenant_rules.awards.conclude import Conclusions, conclude
+from covenant_rules.files.office import BLANK_OFFICE, Body, Member, Office
+from covenant_rules.output.docx.tables import signature_grid
+from covenant_rules.output.docx.template_builder import default_template
+from covenant_rules.output.docx.template_renderer import fill_template
+from covenant_rules.output.wording.awards import receivers
+from covenant_rules.output.wording.letterhead import body_of, letterhead, text_or
+from covenant_rules.output.wording.standings import stage_name, total_text
+from covenant_rules.scoring.standing import Standings
+from covenant_rules.sheet.bloc import Registration
+from covenant_rules.sheet.policy import AwardRule, ClassRule
+from covenant_rules.text.language import Language, say
+
+HALF_YEAR = ("half_year", "half-year")
+
+
+@frozen(eq=False)
+class Year:
+    """The standings that papers are about, and how they are to be written.
+
+    Attributes:
+        templates: the office's own, each with the name of its file.
+        bloc: the name of this bloc, where it is one of several that *whole* holds.
+    """
+
+    standings: Standings
+    language: Language
+    office: Office = BLANK_OFFICE
+    templates: Mapping[str, tuple[bytes, str]] = field(factory=dict)
+    previous: Standings | None = None
+    bloc: str = ""
+    whole: Year | None = None
+
+    @property
+    def body(self) -> Body:
+        """Who meets."""
+        return body_of(self.office, self.standings.covenant, self.bloc)
+
+    @property
+    def is_partial(self) -> bool:
+        """Whether only some periods are scored."""
+        return any(not period.weight for period in self.standings.covenant.periods)
+
+    @property
+    def is_interim(self) -> bool:
+        """Whether the year is not over."""
+        return self.is_partial or self.standings.stage in HALF_YEAR
+
+    @cached_property
+    def conclusions(self) -> Conclusions | None:
+        """Classes and awards; quotas may span blocs, so they are concluded for all together."""
+        if self.whole is not None:
+            return self.whole.conclusions
+        return None if self.standings.bloc.awards is None else conclude(self.standings)
+
+    @cached_property
+    def classes(self) -> Mapping[str, str | None]:
+        """The class of each unit."""
+        return {} if self.conclusions is None else self.conclusions.classes
+
+    @cached_property
+    def registrations(self) -> Sequence[Registration]:
+        """The units of this bloc, in the order in which they registered."""
+        return [unit for unit in self.standings.bloc.registrations if unit.unit in self.standings]
+
+    @cached_property
+    def names(self) -> Mapping[str, str]:
+        """The names of this bloc's units and of their people."""
+        names = {result.unit: result.title for result in self.standings}
+        policy = self.standings.bloc.awards
+        for person in policy.year.people if policy else ():
+            if person.unit in self.standings:
+                names[person.person] = person.title
+        return {who: title.in_(self.language) for who, title in names.items()}
+
+    def say(self, key: str, *values: object) -> str:
+        """Return a word of the papers."""
+        return say(f"minutes.{key}", self.language, *values)
+
+    def receivers(self, rule: ClassRule | AwardRule) -> tuple[list[str], list[str]]:
+        """Return who of this bloc gets a class or an award, and of whom it is not decided."""
+        assert self.conclusions is not None
+        given, undecided = receivers(self.conclusions, rule)
+        return [who for who in given if who in self.names], [
+            who for who in undecided if who in self.names
+        ]
+
+    def decisions(self, kind: str) -> list[str]:
+        """Return a line for each `class`, `award` or `election`."""
+        lines = []
+        for rule in self.conclusions.policy.decisions if self.conclusions else ():
+            is_election = isinstance(rule, AwardRule) and rule.elected
+            if kind != ("election" if is_election else rule.sort):
+                continue
+            given, undecided = (
+                [self.names[who] for who in units] for units in self.receivers(rule)
+            )
+            if undecided:
+                given.append(self.say("open", "; ".join(undecided)))
+            if given or kind != "class":
+                lines.append(
+                    f"{rule.title.in_(self.language)}: {'; '.join(given) or self.say('nobody')}"
+                )
+        return lines
+
+    def class_reasons(self, unit: str) -> list[str]:
+        """Return why a unit has no class, or not the one that its points reach."""
+        if self.conclusions is None:
+            return []
+        policy = self.conclusions.policy
+        card = self.standings[unit].card
+        if not card.is_classified and card.because is not None:
+            return [card.because.in_(self.language)]
+        total = (card.total if policy.rounded else card.unrounded).exact
+        reasons = []
+        for rule in policy.classes:
+            if total is not None and rule.points.holds(total) and rule.id != self.classes[unit]:
+                verdict = self.conclusions.verdict(rule.id, unit)
+                unmet = verdict.blockers or [
+                    reason for reason in verdict.reasons if reason.state != "given"
+                ]
+                text = "; ".join(reason.says.in_(self.language) for reason in unmet)
+                reasons.append(self.say(f"class_{verdict.state}", rule.title, text))
+        return reasons
+
+    def member(self, unit: str) -> Member:
+        """Return what the office says of a unit."""
+        return self.office.members.get(unit, Member())
+
+    def signatures(self) -> Markup:
+        """Return room for every unit to sign."""
+        units = [registration.unit for registration in self.registrations]
+        return signature_grid(
+            [
+                (self.names[unit], text_or(self.member(unit).name, "", self.language))
+                for unit in units
+            ]
+        )
+
+    def write(self, template: str, **values: object) -> bytes:
+        """Return a paper: its template filled with *values* and those that all papers have."""
+        data, name = self.templates.get(template) or (
+            default_template(template, self.language),
+            template,
+        )
+        return fill_template(data, name, self._common_values | values)
+
+    @cached_property
+    def _common_values(self) -> dict[str, object]:
+        standings = self.standings
+        covenant = standings.covenant
+        days = (covenant.year.first, covenant.year.last)
+        units = [
+            {
+                "name": self.names[result.unit],
+                "rank": result.position.shown,
+                "total": total_text(result.card, covenant.rounding, self.language),
+            }
+            for result in standings
+        ]
+        return {
+            "office": letterhead(self.office, self.body, self.language, self.bloc),
+            "title": covenant.title.in_(self.language),
+            "year": "–".join(dict.fromkeys(str(day.year) for day in days if day)) or "………",
+            "stage": stage_name(standings.stage).in_(self.language),
+            "interim": self.is_interim,
+            "staff": self.body is Body.STAFF,
+            "illustrative": self.say("made_up") if standings.bloc.illustrative else "",
+            "receipt": self.say(
+                "computed", standings.receipt.engine, standings.receipt.reports[7:19]
+            ),
+            "units": units,
+        }

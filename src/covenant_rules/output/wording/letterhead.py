@@ -1,0 +1,53 @@
+"""The heading and the signers of a paper, with blanks for what the office does not say."""
+
+from __future__ import annotations
+
+import re
+
+from covenant_rules.files.office import Body, Office
+from covenant_rules.scoring.statement.phrases import upper_first
+from covenant_rules.sheet.covenant import Covenant
+from covenant_rules.text.language import Language, Text, say
+
+BLANK = "……………………"
+_BODIES = {"khối": Body.BLOC, "bloc": Body.BLOC, "cụm": Body.CLUSTER, "cluster": Body.CLUSTER}
+_BODY = re.compile(r"\b(khối(?! lượng)|cụm(?! công nghiệp)|bloc|cluster)\b", re.IGNORECASE)
+
+
+def body_of(office: Office, covenant: Covenant, bloc: str = "") -> Body:
+    """Return who meets: as the office says, or else as its name or the title of the covenant does."""
+    if office.kind is not None:
+        return office.kind
+    if covenant.periods and "335/2025" in f"{covenant.source} {covenant.title.vi}":
+        return Body.STAFF
+    named = _BODY.search(f"{bloc}, {text_or(office.name, '', 'vi')}, {covenant.title.vi}")
+    if named:
+        return _BODIES[named[0].lower()]
+    return Body.BLOC if "giao ước" in covenant.title.vi.lower() else Body.COUNCIL
+
+
+def text_or(text: Text | None, blank: str, language: Language) -> str:
+    """Return *text*, or *blank* where there is none."""
+    return blank if text is None else text.in_(language)
+
+
+def letterhead(office: Office, body: Body, language: Language, bloc: str = "") -> dict[str, str]:
+    """Return the words of heading and signatures; one of several blocs issues its papers under the office."""
+    body_name = say(f"minutes.body_{body}", language)
+    name = text_or(office.name, f"{upper_first(body_name)} ………", language)
+    parent = office.name if bloc else office.parent
+    signers = Office() if bloc else office
+    return {
+        "body": body_name,
+        "parent": text_or(parent, BLANK, language),
+        "name": bloc or name,
+        "code": text_or(signers.code, "………", language),
+        "dateline": say("minutes.dateline", language, text_or(office.place, "…………", language)),
+        "recipient": text_or(office.recipient, BLANK * 2, language),
+        "signer_title": text_or(
+            signers.signer.title, say(f"minutes.head_{body}", language), language
+        ),
+        "signer_name": text_or(signers.signer.name, BLANK, language),
+        "secretary_title": text_or(signers.secretary.title, BLANK, language),
+        "secretary_name": text_or(signers.secretary.name, BLANK, language),
+    }

@@ -1,0 +1,235 @@
+"""Tables of points that add up as printed; terminal, page, workbook and Word draw the same ones."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from fractions import Fraction
+from functools import cached_property
+from itertools import groupby
+
+from attrs import evolve, frozen
+
+from covenant_rules.formula.interval import Interval
+from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.scorecard import Scorecard
+from covenant_rules.scoring.standing import Standings
+from covenant_rules.scoring.statement.numbers import format_points, printed_points
+from covenant_rules.scoring.statement.phrases import upper_first
+from covenant_rules.scoring.statement.rows import RowKind, applies, printed_subtotal
+from covenant_rules.scoring.statement.sums import (
+    ROUNDING,
+    STEP_ORDER,
+    balance,
+    exact_sum,
+    step_title,
+    steps_of,
+)
+from covenant_rules.sheet.caps import CAPS
+from covenant_rules.sheet.covenant import Content, Covenant, Criterion
+from covenant_rules.text.language import Language, Text, decimal_places, say, word
+
+MAX_ACCOUNTS = 60  # units whose accounts stand in one page or workbook
+STATED = "*"
+GRANTED = "†"
+INCLUDED = "included"  # the kind of a series that is already inside the total
+
+
+@frozen
+class Cell:
+    """Printed points, or None where there are none."""
+
+    points: Interval | None = None
+    stated: bool = False
+    applies: bool = True
+
+    @property
+    def mark(self) -> str:
+        """The sign that a note under the table explains."""
+        if self.points is not None and not self.applies:
+            return GRANTED
+        return STATED if self.stated else ""
+
+
+@frozen
+class Series:
+    """One cell for each unit: a part, a step, the sum, or what the sum includes.
+
+    *head* is short enough for a column, and *title* says it in full.
+    """
+
+    kind: str
+    id: str
+    head: Text
+    title: Text
+    cells: tuple[Cell, ...]
+    standard: Fraction | None = None
+
+
+@frozen
+class PointsTable:
+    """The points of all units, in the order of the standings."""
+
+    series: tuple[Series, ...]
+    least_decimals: int
+
+    @cached_property
+    def decimals(self) -> int:
+        """The decimals that all numbers are padded to."""
+        values = (
+            cell.points.exact for series in self.series for cell in series.cells if cell.points
+        )
+        denominators = {value.denominator for value in values if value}
+        needed = (decimal_places(Fraction(1, denominator)) or 0 for denominator in denominators)
+        return max([self.least_decimals, *needed])
+
+    def texts(self, series: Series, language: Language) -> list[str]:
+        """Return the cells of *series*; marks stand first, so that digits stay under one another."""
+        texts = []
+        for cell in series.cells:
+            if cell.points is None:
+                texts.append("—" if cell.applies else say("standings.exempt", language))
+            else:
+                signed = series.kind == RowKind.STEP
+                texts.append(
+                    cell.mark + format_points(cell.points, language, self.decimals, signed=signed)
+                )
+        return texts
+
+    def legend(self) -> Iterator[Text]:
+        """Yield what a reader with a calculator has to know."""
+        for series in self.series:
+            if series.kind == RowKind.STEP and series.head != series.title:
+                yield Text.joined(": ", [series.head, series.title])
+        cells = [cell for series in self.series for cell in series.cells]
+        if any(cell.points is None and not cell.applies for cell in cells):
+            yield word("standings.exempt_means")
+        if any(cell.mark == GRANTED for cell in cells):
+            yield word("standings.granted_means")
+        if any(cell.points and cell.points.exact is None for cell in cells):
+            yield word("sentences.ranges")
+
+
+def by_bloc(standings: Standings) -> dict[str, Standings]:
+    """Return the standings of each bloc by its name; one bloc alone needs none."""
+    blocs = {
+        name or "": evolve(standings, results=tuple(results))
+        for name, results in groupby(standings, lambda result: result.card.bloc)
+    }
+    return blocs if len(blocs) > 1 else {"": standings}
+
+
+def ranking_table(standings: Standings) -> PointsTable:
+    """Return the contents, the steps to the total, the total, and the bonus and penalty in it."""
+    covenant = standings.covenant
+    cards = [result.card for result in standings]
+    series = [
+        _node_series(RowKind.CONTENT, content, [_cell(card, content.id) for card in cards])
+        for content in covenant.contents
+    ]
+    series += _step_series(covenant, [_changes(standings, card, None) for card in cards])
+    sums = {
+        "total": [card.total for card in cards],
+        "with_bonus": [card.bonus for card in cards],
+        "with_penalty": [card.penalty for card in cards],
+    }
+    for key, values in sums.items():
+        cells = tuple(
+            Cell(printed_points(points, covenant.rounding) if card.is_classified else None)
+            for card, points in zip(cards, values, strict=True)
+        )
+        head = word(f"standings.{key}")
+        if key == "total":
+            series.append(Series(RowKind.TOTAL, "", head, head, cells))
+        elif any(cell.points and cell.points.exact != 0 for cell in cells):
+            series.append(Series(INCLUDED, "", head, head, cells))
+    return PointsTable(tuple(series), covenant.rounding.decimals)
+
+
+def content_table(standings: Standings, content: Content) -> PointsTable:
+    """Return the criteria of *content* with their subtotals, the steps to its points, and these."""
+    cards = [result.card for result in standings]
+    derived = [card if _is_derived(standings, card, content) else None for card in cards]
+    series = []
+    for headings, criterion in content.outline():
+        for heading in headings:
+            sums = tuple(
+                Cell(printed_subtotal(card, content, heading) if card else None) for card in derived
+            )
+            series.append(
+                Series(
+                    RowKind.SUBTOTAL,
+                    heading.id,
+                    word("standings.subtotal").filled(heading.id),
+                    heading.title,
+                    sums,
+                    heading.points,
+                )
+            )
+        cells = [_cell(card, criterion.id) if card else Cell() for card in derived]
+        series.append(_node_series(RowKind.CRITERION, criterion, cells))
+    series += _step_series(
+        content, [_changes(standings, card, content) if card else {} for card in derived]
+    )
+    totals = tuple(_cell(card, content.id) for card in cards)
+    title = word("papers.sum")
+    series.append(Series(RowKind.TOTAL, content.id, title, title, totals, content.points))
+    return PointsTable(tuple(series), standings.covenant.rounding.decimals)
+
+
+def _is_derived(standings: Standings, card: Scorecard, content: Content) -> bool:
+    report = evidence_of(standings.bloc, standings.stage).of(card.unit).report
+    return (
+        card.is_classified and card.contents[content.id].applies and content.id not in report.stated
+    )
+
+
+def _node_series(kind: RowKind, node: Content | Criterion, cells: Sequence[Cell]) -> Series:
+    head = word("papers.content").filled(node.id) if kind is RowKind.CONTENT else Text.same(node.id)
+    return Series(kind, node.id, head, node.title, tuple(cells), node.points)
+
+
+def _cell(card: Scorecard, node: str) -> Cell:
+    if not card.is_classified:
+        return Cell()
+    earned = card.score(node)
+    is_applying = applies(card, node)
+    if not is_applying and earned.points.exact == 0:
+        return Cell(applies=False)
+    return Cell(printed_points(earned.points, card.filled.rounding), earned.stated, is_applying)
+
+
+def _changes(standings: Standings, card: Scorecard, content: Content | None) -> dict[str, Fraction]:
+    if content is None:
+        parts = [earned.points for earned in card.contents.values()]
+        total = card.total
+        unrounded = card.unrounded
+    else:
+        parts = [card.criteria[criterion.id].points for criterion in content.criteria]
+        total = card.contents[content.id].points
+        unrounded = total
+    subtotal = exact_sum(parts)
+    if subtotal is None or not card.is_classified:
+        return {}
+    steps = {}
+    if subtotal != unrounded.exact:
+        steps = steps_of(evidence_of(standings.bloc, standings.stage).of(card.unit), content)
+    return balance(parts, steps, total, card.filled.rounding)
+
+
+def _step_series(
+    node: Covenant | Content, changes: Sequence[Mapping[str, Fraction]]
+) -> Iterator[Series]:
+    kinds = {kind for unit in changes for kind in unit}
+    for kind in sorted(kinds, key=STEP_ORDER.index):
+        title = Text(
+            vi=upper_first(step_title(kind, node, "vi")),
+            en=upper_first(step_title(kind, node, "en")),
+        )
+        head = title
+        if isinstance(node, Covenant) and kind != ROUNDING:
+            name = word(f"caps.{kind}" if kind in CAPS else f"standings.head_{kind}")
+            head = Text(vi=upper_first(name.vi), en=upper_first(name.en))
+        cells = tuple(
+            Cell(Interval.point(unit[kind]) if kind in unit else None) for unit in changes
+        )
+        yield Series(RowKind.STEP, "", head, title, cells)

@@ -1,0 +1,218 @@
+"""What a line measures and what it is held against, read from the formula of its rule.
+
+A setting is a target only where the formula compares evidence with it, so a plugin needs no wording of its own.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from enum import StrEnum
+from fractions import Fraction
+
+from attrs import frozen
+
+from covenant_rules.formula import tree
+from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.formula.tree import ZERO, Apply, Constant, Node, Op, Symbol, arrange, symbols
+from covenant_rules.sheet.covenant import Effect, Line
+
+TARGET_NAMES = ("target", "goal", "plan", "ceiling")
+PLAN_NAMES = ("plan", "planned")
+BEFORE = "before"
+PERCENT = Quantity(Unit.PERCENT, decimals=None)
+HUNDRED = tree.constant(100)
+_COMPARISONS = (Op.AT_LEAST, Op.MORE)
+_QUOTIENTS = (Op.DIVIDE, Op.RATIO)
+_OPPOSING = (*_COMPARISONS, *_QUOTIENTS, Op.SUBTRACT, Op.STEPS)
+
+
+class Basis(StrEnum):
+    """What a result is held against."""
+
+    TARGET = "target"
+    THRESHOLD = "threshold"
+    PLAN = "plan"
+    BEFORE = "before"
+
+
+@frozen
+class Indicator:
+    """A result over measures, perhaps with the *reference* that it is held against.
+
+    Attributes:
+        direction: 1 where more is better, -1 where less is, 0 where the formula does not show it.
+        strict: whether a result equal to the reference misses it.
+        relative: whether the rule counts an excess in per cent of the reference.
+    """
+
+    result: Node
+    quantity: Quantity
+    basis: Basis | None = None
+    reference: Node | None = None
+    direction: int = 0
+    strict: bool = False
+    relative: bool = False
+
+    @property
+    def share(self) -> tuple[Symbol, Symbol] | None:
+        """The part and the whole, where the result is one figure in per cent of another."""
+        match self.result:
+            case Apply(Op.MULTIPLY, (factor, Apply(op, (Symbol() as part, Symbol() as whole, *_)))):
+                if factor == HUNDRED and op in _QUOTIENTS:
+                    return part, whole
+        return None
+
+
+def indicators_of(line: Line) -> tuple[Indicator, ...]:
+    """Return the indicators of *line*; each piece of its evidence is in at least one."""
+    reader = _Reader(line)
+    indicators = [*reader.pairs(), *reader.targets()]
+    indicators += reader.shares()
+    for name, source in line.sources.items():
+        if name not in reader.covered:
+            indicators.append(Indicator(source.node, source.quantity))
+    return tuple(dict.fromkeys(indicators))
+
+
+def band_limits(line: Line) -> tuple[Fraction, ...]:
+    """Return the ends of the bands of *line*, which a rounded result must not seem to cross."""
+    tables = [node.data for node in arrange([line.formula]) if isinstance(node, Apply)]
+    rows = [row for table in tables for row in getattr(table, "rows", ())]
+    return tuple({limit for row in rows for band in row.bands for limit in band.limits})
+
+
+class _Reader:
+    """Reads the formula of a rule, whose symbols are its parameters."""
+
+    def __init__(self, line: Line) -> None:
+        choices = {name: value for name, value in line.bound.items() if isinstance(value, str)}
+        formula = line.rule.reading.formula(choices)
+        self.line = line
+        self.evidence = {name: source.node for name, source in line.sources.items()}
+        self.operations = [node for node in arrange([formula]) if isinstance(node, Apply)]
+        gains = line.effect in (Effect.AWARD, Effect.BONUS)
+        self.directions = _directions(formula, 1 if gains else -1)
+        self.symbols = {symbol.name: symbol for symbol in symbols(formula)}
+        self.covered: set[str] = set()
+
+    def pairs(self) -> Iterator[Indicator]:
+        """Yield figures that stand beside their plan, or beside the same figure of the period before."""
+        sources = self.line.sources
+        for name, reference in sources.items():
+            others = [other for other in sources if other != name]
+            if name.endswith(f"_{BEFORE}"):
+                others = [other for other in others if name == f"{other}_{BEFORE}"]
+            elif name not in (BEFORE, *PLAN_NAMES):
+                continue
+            if len(others) != 1 or others[0] not in self.symbols:
+                continue
+            result = sources[others[0]]
+            if result.quantity.unit is reference.quantity.unit:
+                self.covered |= {name, others[0]}
+                basis = Basis.PLAN if name in PLAN_NAMES else Basis.BEFORE
+                direction = self.directions[self.symbols[others[0]]]
+                yield Indicator(result.node, result.quantity, basis, reference.node, direction)
+
+    def targets(self) -> Iterator[Indicator]:
+        """Yield results that the formula holds against a setting."""
+        for parameter in self.line.rule.settings:
+            reference = self.line.bound.get(parameter.name)
+            setting = self.symbols.get(parameter.name)
+            if setting is None or not isinstance(reference, Node):
+                continue
+            is_target = parameter.name in TARGET_NAMES
+            for result, operation in self._held_against(setting, is_target=is_target).items():
+                direction = self.directions[result]
+                plain = _unclamped(result)
+                quantity = parameter.quantity
+                if isinstance(plain, Symbol):
+                    quantity = self.line.sources[plain.name].quantity
+                # `result > limit` is missed at the limit if more is better, and kept there if less is.
+                is_wanted = (operation.args[0] == result) == (direction > 0)
+                divides = any(n.op in _QUOTIENTS and n.args[1] == setting for n in self.operations)
+                yield Indicator(
+                    self._over_measures(plain),
+                    quantity,
+                    Basis.TARGET if is_target else Basis.THRESHOLD,
+                    reference,
+                    direction,
+                    strict=operation.op is (Op.MORE if is_wanted else Op.AT_LEAST),
+                    relative=divides and self.line.effect is Effect.BONUS,
+                )
+
+    def _held_against(self, setting: Symbol, *, is_target: bool) -> dict[Node, Apply]:
+        references: list[Node] = [setting]
+        if (
+            is_target
+        ):  # `(2 * target - actual) / target` is the usual form of "the lower the better"
+            references.append(Apply(Op.MULTIPLY, (tree.constant(2), setting)))
+        results: dict[Node, Apply] = {}
+        for operation in self.operations:
+            if operation.op not in (_OPPOSING if is_target else _COMPARISONS):
+                continue
+            for result, other in (operation.args[:2], operation.args[1::-1]):
+                if other in references and self._is_evidence(result):
+                    results.setdefault(result, operation)
+        # In `points * actual / target` the evidence stands in a product.
+        for operation in self.operations if is_target and not results else ():
+            match operation:
+                case Apply(Op.DIVIDE, (Apply(Op.MULTIPLY, (Symbol("points"), result)), divisor)):
+                    if divisor == setting and self._is_evidence(result):
+                        results[result] = operation
+        return results
+
+    def shares(self) -> Iterator[Indicator]:
+        """Yield the shares of one figure in another that no target covers."""
+        for operation in self.operations:
+            if operation.op not in _QUOTIENTS or not self._is_evidence(operation):
+                continue
+            names = {symbol.name for symbol in symbols(operation)}
+            units = {self.line.sources[name].quantity.unit for name in names}
+            is_share = len(units) == 1 and all(map(self._is_evidence, operation.args[:2]))
+            if is_share and not names <= self.covered:
+                share = tree.multiply(HUNDRED, self._over_measures(operation))
+                yield Indicator(share, PERCENT, direction=self.directions[operation])
+
+    def _is_evidence(self, node: Node) -> bool:
+        names = {symbol.name for symbol in symbols(node)}
+        return bool(names) and names <= self.evidence.keys()
+
+    def _over_measures(self, node: Node) -> Node:
+        self.covered |= {symbol.name for symbol in symbols(node)}
+        return tree.substitute(node, self.evidence)
+
+
+def _unclamped(node: Node) -> Node:
+    match node:
+        case Apply(Op.MINIMUM | Op.MAXIMUM, (inner, Constant())) | Apply(Op.LABEL, (inner,)):
+            return _unclamped(inner)
+    return node
+
+
+def _directions(formula: Node, direction: int) -> Mapping[Node, int]:
+    """Return for each node whether more of it is better (1), worse (-1), or may be either (0)."""
+    directions = {formula: direction}
+    for node in reversed(arrange([formula])):
+        if not isinstance(node, Apply):
+            continue
+        for position, argument in enumerate(node.args):
+            inherited = directions[node] * _direction_in(node, position)
+            if directions.setdefault(argument, inherited) != inherited:
+                directions[argument] = 0
+    return directions
+
+
+def _direction_in(node: Apply, position: int) -> int:
+    if node.op in (Op.EQUAL, Op.TABLE):
+        return 0
+    if node.op in (Op.MULTIPLY, Op.WHEN, *_QUOTIENTS) and any(map(_is_negative, node.args)):
+        return 0
+    if node.op is Op.WHEN and position == 0:
+        return (node.args[2] == ZERO) - (node.args[1] == ZERO)
+    return -1 if node.op is Op.NOT or (node.op in _OPPOSING and position == 1) else 1
+
+
+def _is_negative(node: Node) -> bool:
+    if isinstance(node, Apply):
+        return node.op is Op.SUBTRACT and node.args[0] == ZERO
+    return isinstance(node, Constant) and node.value < 0

@@ -1,0 +1,88 @@
+"""Numbers as they are printed: decimals, never fractions."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+
+from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.quantity import BARE, IN_WORDS, Quantity, Unit
+from covenant_rules.formula.rounding import RoundingMode, round_exact
+from covenant_rules.sheet.covenant import Rounding
+from covenant_rules.text.language import Language, decimal_places, number_text
+
+MIN_DECIMALS = 2
+MAX_DECIMALS = 15
+MINUS = "\N{MINUS SIGN}"
+
+
+def printed_points(points: Interval, rounding: Rounding) -> Interval:
+    """Return points at the decimals of the covenant, two at least; a range only ever widens."""
+    decimals = max(rounding.decimals, MIN_DECIMALS)
+    value = points.exact
+    if value is not None:
+        if 10**decimals % value.denominator == 0:
+            return points
+        return Interval.point(round_exact(value, decimals, rounding.mode))
+    low = None if points.low is None else round_exact(points.low, decimals, RoundingMode.FLOOR)
+    high = None if points.high is None else round_exact(points.high, decimals, RoundingMode.CEILING)
+    return Interval(low, high)
+
+
+def format_points(
+    points: Interval | Fraction, language: Language, decimals: int = 0, *, signed: bool = False
+) -> str:
+    """Return printed points padded to *decimals*, or the two ends of their range."""
+    if isinstance(points, Fraction):
+        sign = MINUS if points < 0 else "+" if signed and points else ""
+        return sign + number_text(as_decimal(abs(points)), language, decimals)
+    if points.exact is not None:
+        return format_points(points.exact, language, decimals, signed=signed)
+    ends = (points.low, points.high)
+    return "–".join("…" if end is None else format_points(end, language) for end in ends)
+
+
+def as_decimal(value: Fraction) -> Fraction:
+    """Return *value* itself where a decimal writes it, else rounded."""
+    return value if decimal_places(value) is not None else rounded_beside(value, Fraction(0))
+
+
+def rounded_beside(value: Fraction, *limits: Fraction) -> Fraction:
+    """Round to two decimals, or to as many as it takes to stay on the same side of each limit.
+
+    >>> float(rounded_beside(Fraction(299_999, 3000), Fraction(100)))
+    99.9997
+    """
+    for decimals in range(MIN_DECIMALS, MAX_DECIMALS + 1):
+        rounded = round_exact(value, decimals, RoundingMode.HALF_UP)
+        if rounded == value or all((rounded - limit) * (value - limit) > 0 for limit in limits):
+            break
+    return rounded
+
+
+def format_number(value: Fraction, language: Language) -> str:
+    """Return a figure with its thousands grouped.
+
+    >>> format_number(Fraction("20802.5"), "vi")
+    '20.802,5'
+    """
+    whole, point, decimals = number_text(as_decimal(abs(value)), "en").partition(".")
+    text = f"{MINUS if value < 0 else ''}{int(whole):,}{point}{decimals}"
+    return text.translate(str.maketrans(",.", ".,")) if language == "vi" else text
+
+
+def format_figure(value: Fraction, quantity: Quantity, language: Language) -> str:
+    """Return a figure with its unit; what a count counts is left to its title."""
+    if quantity.unit in IN_WORDS and value.denominator == 1:
+        return quantity.format(value, language)
+    number = format_number(value, language)
+    if quantity.unit is Unit.PERCENT:
+        return f"{number}%"
+    if quantity.unit in (*BARE, Unit.COUNT):
+        return number
+    return f"{number} {quantity.name.in_(language)}"
+
+
+def format_share(part: Fraction, whole: Fraction, language: Language) -> str:
+    """Return *part* in per cent of *whole*; only all is 100%, and only nothing 0%."""
+    share = rounded_beside(100 * part / whole, Fraction(0), Fraction(100))
+    return f"{format_number(share, language)}%"

@@ -1,0 +1,114 @@
+"""The indicators of a criterion with the values that one unit has."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from fractions import Fraction
+
+from attrs import evolve, frozen
+
+from covenant_rules.formula.tree import Calculation, Constant, Node, Symbol, symbols
+from covenant_rules.scoring.evidence import UnitEvidence
+from covenant_rules.scoring.statement.indicators import Basis, Indicator, band_limits, indicators_of
+from covenant_rules.sheet.covenant import Covenant, Criterion, Line
+from covenant_rules.sheet.switches import Role, in_period, role_of
+from covenant_rules.text.memo import once_per_value
+
+
+@frozen
+class Outcome:
+    """An indicator of *line* for one unit; a value is None while it is not known.
+
+    *figures* are what the result is made of, and *limits* the ends of the bands of its line.
+    """
+
+    line: Line
+    indicator: Indicator
+    result: Fraction | None
+    reference: Fraction | None
+    figures: Mapping[Symbol, Fraction | None]
+    limits: tuple[Fraction, ...]
+
+    @property
+    def has_goal(self) -> bool:
+        """Whether there is something to meet."""
+        return self.indicator.basis not in (None, Basis.BEFORE) and self.indicator.direction != 0
+
+    @property
+    def verdict(self) -> int | None:
+        """1 where the goal is exceeded, 0 where it is just met, -1 where it is missed, else None."""
+        if not self.has_goal or self.result is None or self.reference is None:
+            return None
+        margin = (self.result - self.reference) * self.indicator.direction
+        if margin == 0:
+            return -1 if self.indicator.strict else 0
+        return 1 if margin > 0 else -1
+
+
+def outcomes_of(criterion: Criterion, evidence: UnitEvidence, period: str | None) -> list[Outcome]:
+    """Return the outcomes of the lines in force, each once: an award and its bonus mostly share one."""
+    outcomes: dict[object, Outcome] = {}
+    for line in criterion.lines:
+        if not evidence.participation.in_force(line.valid):
+            continue
+        indicators, limits = _read_lines(evidence.covenant)[line.id]
+        for indicator in indicators:
+            reference = value_at(indicator.reference, evidence, period)
+            key = (indicator.share or indicator.result, indicator.basis, reference)
+            earlier = outcomes.get(key)
+            if earlier is not None:
+                relative = earlier.indicator.relative or indicator.relative
+                merged = evolve(earlier.indicator, relative=relative)
+                outcomes[key] = evolve(earlier, indicator=merged, limits=earlier.limits + limits)
+                continue
+            figures = {
+                symbol: value_at(symbol, evidence, period)
+                for symbol in symbols(indicator.result)
+                if role_of(symbol.name)[0] in (None, Role.BLOC)
+                and not evidence.is_excused(symbol.name, period)
+            }
+            result = value_at(indicator.result, evidence, period)
+            outcomes[key] = Outcome(line, indicator, result, reference, figures, limits)
+    compared = {
+        outcome.indicator.result for outcome in outcomes.values() if outcome.indicator.basis
+    }
+    return [
+        outcome
+        for outcome in outcomes.values()
+        if outcome.indicator.basis or outcome.limits or outcome.indicator.result not in compared
+    ]
+
+
+def value_at(node: Node | None, evidence: UnitEvidence, period: str | None) -> Fraction | None:
+    """Return the value of a formula over measures in *period*, or None while a figure is missing."""
+    if node is None:
+        return None
+    if isinstance(node, Constant):
+        return node.value
+    calculation = _calculation(evidence.covenant, node, period)
+    numbers = list(calculation.start)
+    for place, name in calculation.symbols:
+        symbol = calculation.nodes[place]
+        assert isinstance(symbol, Symbol)
+        value = (evidence.of_symbol(*role_of(name)) or symbol.quantity.range).exact
+        numbers[place] = None if value is None else value.as_integer_ratio()
+    try:
+        calculation.run(numbers, has_gaps=True)
+    except (
+        ZeroDivisionError
+    ):  # a merged figure may lie outside the range that the rule was proved for
+        return None
+    result = numbers[calculation.results[0]]
+    return None if result is None else Fraction(*result)
+
+
+@once_per_value
+def _calculation(_covenant: Covenant, node: Node, period: str | None) -> Calculation:
+    return Calculation.of([in_period(node, period)])
+
+
+@once_per_value
+def _read_lines(
+    covenant: Covenant,
+) -> dict[str, tuple[tuple[Indicator, ...], tuple[Fraction, ...]]]:
+    return {line.id: (indicators_of(line), band_limits(line)) for line in covenant.lines}

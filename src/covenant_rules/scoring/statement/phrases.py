@@ -1,0 +1,237 @@
+"""Outcomes in words: so many of so many, this per cent, so much above the target."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+
+from attrs import frozen
+
+from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit
+from covenant_rules.formula.tree import Node, Symbol
+from covenant_rules.scoring.evidence import UnitEvidence
+from covenant_rules.scoring.statement.indicators import HUNDRED, Basis
+from covenant_rules.scoring.statement.numbers import (
+    as_decimal,
+    format_figure,
+    format_number,
+    format_share,
+    rounded_beside,
+)
+from covenant_rules.scoring.statement.outcomes import Outcome, outcomes_of, value_at
+from covenant_rules.sheet.bloc import FACTS
+from covenant_rules.sheet.covenant import Covenant, Criterion, Line, Source
+from covenant_rules.sheet.switches import Role, at_period, role_of
+from covenant_rules.text.language import Language, say
+
+
+def lower_first(title: str) -> str:
+    """Return a title as it stands inside a sentence; abbreviations and proper names keep their capitals."""
+    first, _, rest = title.partition(" ")
+    is_name = rest.partition(" ")[0].istitle() and first not in ("Số", "Điểm")
+    return title[0].lower() + title[1:] if first[1:].islower() and not is_name else title
+
+
+def upper_first(text: str) -> str:
+    """Return *text* as the beginning of a sentence."""
+    return text[:1].upper() + text[1:]
+
+
+def figure_title(covenant: Covenant, name: str, language: Language) -> str:
+    """Return the title of a measure, or of an aggregate of the bloc, inside a sentence."""
+    role, key = role_of(name)
+    measure = covenant.measures.get(key[-1]) or covenant.computed.get(key[-1]) or FACTS[key[-1]]
+    title = lower_first(measure.title.in_(language))
+    if role is Role.BLOC:
+        return say("ledger.of_bloc", language, say(f"ledger.{key[0]}", language), title)
+    return title
+
+
+def format_gap(
+    result: Fraction,
+    reference: Fraction,
+    quantity: Quantity,
+    language: Language,
+    *,
+    relative: bool = False,
+) -> str:
+    """Return how far two printed figures lie apart; rates differ by percentage points."""
+    gap = abs(result - reference)
+    if quantity.unit is Unit.DATE:
+        return format_figure(gap, Quantity(Unit.DAY), language)
+    if quantity.unit in IN_WORDS:
+        return say("sentences.levels", language, format_number(gap, language))
+    text = format_figure(gap, quantity, language)
+    if quantity.unit is Unit.PERCENT:
+        if reference == HUNDRED.value:  # both readings are the same
+            return text
+        text = say("sentences.percentage_points", language, format_number(gap, language))
+        if not relative:
+            return text
+    return f"{text} ({format_share(gap, reference, language)})" if reference > 0 else text
+
+
+def format_change(now: Fraction, before: Fraction, quantity: Quantity, language: Language) -> str:
+    """Return how a figure changed from the period before."""
+    if now == before:
+        return say("sentences.unchanged", language)
+    gap = format_gap(now, before, quantity, language)
+    key = "sentences.rose" if now > before else "sentences.fell"
+    return say(key, language, gap, format_figure(before, quantity, language))
+
+
+def format_plan(result: Fraction, plan: Fraction, language: Language) -> str:
+    """Return how much of a plan above zero is done."""
+    done = rounded_beside(100 * result / plan, HUNDRED.value)
+    text = say(
+        "sentences.of_plan", language, format_number(done, language), format_number(plan, language)
+    )
+    if result == plan:
+        return text
+    key = "sentences.over_plan" if result > plan else "sentences.under_plan"
+    return say(key, language, text, format_number(abs(done - 100), language))
+
+
+@frozen
+class Phrases:
+    """Words the outcomes of one unit in one period."""
+
+    evidence: UnitEvidence
+    period: str | None
+    language: Language
+
+    def of(self, criterion: Criterion, *, brief: bool = False) -> str:
+        """Return all results of *criterion*; *brief* leaves out the title of a result that stands alone."""
+        outcomes = outcomes_of(criterion, self.evidence, self.period)
+        titled = not brief or len({outcome.indicator.result for outcome in outcomes}) > 1
+        clauses: dict[str, list[str]] = {}
+        shown: set[Node | None] = set()
+        for outcome in outcomes:
+            if outcome.result is None:
+                clauses.setdefault(self._missing(outcome), [])
+                continue
+            result = as_decimal(outcome.result)
+            if not isinstance(outcome.indicator.result, Symbol):
+                references = [] if outcome.reference is None else [outcome.reference]
+                limits = (Fraction(0), HUNDRED.value, *outcome.limits, *references)
+                result = rounded_beside(outcome.result, *limits)
+            lead = self._lead(outcome, result, criterion, shown, titled=titled)
+            shown |= {outcome.indicator.result, outcome.indicator.reference}
+            clauses.setdefault(lead, []).append(self._comparison(outcome, result))
+        return "; ".join(", ".join(filter(None, [lead, *rest])) for lead, rest in clauses.items())
+
+    def _say(self, key: str, *values: object) -> str:
+        return say(f"sentences.{key}", self.language, *values)
+
+    def _title(self, symbol: Symbol) -> str:
+        return figure_title(self.evidence.covenant, symbol.name, self.language)
+
+    def _figure(self, symbol: Symbol, value: Fraction | None) -> str:
+        if value is not None:
+            return f"{self._title(symbol)}: {format_figure(value, symbol.quantity, self.language)}"
+        reason = self.evidence.report.invalid.get(at_period(symbol.name, self.period))
+        if reason is None:
+            return self._say("missing", self._title(symbol))
+        return self._say("rejected", self._title(symbol), reason)
+
+    def _figures(self, outcome: Outcome) -> str:
+        return ", ".join(self._figure(symbol, value) for symbol, value in outcome.figures.items())
+
+    def _missing(self, outcome: Outcome) -> str:
+        if outcome.reference is None or not outcome.has_goal:
+            return self._figures(outcome)
+        return f"{self._figures(outcome)} ({self._goal(outcome, outcome.reference)})"
+
+    def _goal(self, outcome: Outcome, reference: Fraction) -> str:
+        figure = format_figure(reference, outcome.indicator.quantity, self.language)
+        return f"{self._say(str(outcome.indicator.basis))} {figure}"
+
+    def _lead(
+        self,
+        outcome: Outcome,
+        result: Fraction,
+        criterion: Criterion,
+        shown: set[Node | None],
+        *,
+        titled: bool,
+    ) -> str:
+        """Return the result with the figures that it is made of, unless they were *shown* already."""
+        indicator = outcome.indicator
+        figure = format_figure(result, indicator.quantity, self.language)
+        own_wording = self._own_wording(outcome.line)
+        if isinstance(indicator.result, Symbol):
+            title = self._title(indicator.result)
+            if titled and title == lower_first(criterion.title.in_(self.language)):
+                title = self._say("result")
+            return own_wording or (f"{title}: {figure}" if titled else figure)
+        computed = self._computed_title(indicator.result)
+        if indicator.share is not None:
+            part, whole = (outcome.figures.get(symbol) for symbol in indicator.share)
+            if part is not None and whole is not None:
+                counts = (
+                    f"{format_number(part, self.language)}/{format_number(whole, self.language)}"
+                )
+                if titled:
+                    title = computed or self._say("part_of", *map(self._title, indicator.share))
+                    counts = f"{title}: {counts}"
+                key = "reaches" if indicator.direction > 0 else "equals"
+                return self._say(key if whole else "counts_as", own_wording or counts, figure)
+        text = f"{computed or self._say('result')}: {figure}"
+        if shown.issuperset(outcome.figures):
+            return text
+        return f"{text} ({own_wording or self._figures(outcome)})"
+
+    def _computed_title(self, node: Node) -> str:
+        for computed in self.evidence.covenant.computed.values():
+            if computed.source.node == node:
+                title, _, aspect = lower_first(computed.title.in_(self.language)).partition(": ")
+                return f"{title} ({aspect})" if aspect else title
+        return ""
+
+    def _own_wording(self, line: Line) -> str:
+        """Return the figures in the words of the rule's author, if it has some and all are known."""
+        if line.rule.wording is None:
+            return ""
+        sources = dict(line.sources)
+        for setting in line.rule.settings:
+            node = line.bound.get(setting.name)
+            if isinstance(node, Node):
+                like = line.sources.get(setting.like or "", setting)
+                sources[setting.name] = Source(node, like.quantity)
+        figures = {}
+        for name, source in sources.items():
+            value = value_at(source.node, self.evidence, self.period)
+            if value is None:
+                return ""
+            figures[name] = format_figure(value, source.quantity, self.language)
+        return line.rule.wording.in_(self.language).format_map(figures)
+
+    def _comparison(self, outcome: Outcome, result: Fraction) -> str:
+        indicator = outcome.indicator
+        if indicator.basis is None:
+            return ""
+        if outcome.reference is None:
+            return self._say("no_reference", self._say(indicator.basis))
+        reference = as_decimal(outcome.reference)
+        if indicator.basis is Basis.BEFORE:
+            return format_change(result, reference, indicator.quantity, self.language)
+        is_amount = indicator.quantity.unit not in IN_WORDS
+        if (
+            indicator.basis is Basis.PLAN
+            and is_amount
+            and reference > 0
+            and indicator.direction > 0
+        ):
+            return format_plan(result, reference, self.language)
+        goal = self._goal(outcome, reference)
+        if outcome.result == outcome.reference:
+            return self._say({0: "met", -1: "not_passed", None: "level"}[outcome.verdict], goal)
+        gap = format_gap(
+            result, reference, indicator.quantity, self.language, relative=indicator.relative
+        )
+        if indicator.direction > 0 and is_amount:
+            return self._say("exceeded" if outcome.verdict == 1 else "short", gap, goal)
+        sides = ("earlier", "later") if indicator.quantity.unit is Unit.DATE else ("below", "above")
+        text = self._say(sides[result > reference], gap, goal)
+        if outcome.verdict is None:
+            return text
+        return self._say("so_met" if outcome.verdict == 1 else "so_missed", text)

@@ -1,0 +1,175 @@
+"""The sentence of a criterion: its results, then its points with every cap that applied."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from functools import reduce
+from itertools import groupby
+from operator import add
+from typing import TYPE_CHECKING
+
+from attrs import frozen
+
+from covenant_rules.formula.interval import Interval
+from covenant_rules.scoring.evidence import UnitEvidence
+from covenant_rules.scoring.statement.numbers import format_points, printed_points
+from covenant_rules.scoring.statement.phrases import Phrases, upper_first
+from covenant_rules.scoring.statement.sums import ROUNDING, balance, step_title
+from covenant_rules.sheet.caps import CAPS
+from covenant_rules.sheet.covenant import Combine, Content, Covenant, Criterion, Effect, Group
+from covenant_rules.text.language import Language, say
+
+if TYPE_CHECKING:
+    from covenant_rules.scoring.ledger import Entry
+    from covenant_rules.scoring.scorecard import Scorecard
+
+MAX_RUN_ON = 40  # characters of a period's results that need no line of their own
+LINE_DEPTH = 3  # content, criterion, line
+
+
+@frozen
+class Sentences:
+    """Words the criteria of one unit; *evidence* is None for a ledger that an earlier release pickled."""
+
+    card: Scorecard
+    evidence: UnitEvidence | None
+    language: Language
+
+    def of(self, criterion: Criterion, entries: Sequence[Entry]) -> str:
+        """Return the sentence of *criterion*, whose ledger has *entries*."""
+        clauses = [self._results(criterion, entries), *self._points(criterion, entries)]
+        if any(line.id in self.card.vetoes for line in criterion.lines):
+            clauses.append(self._say("veto"))
+        return upper_first("; ".join(filter(None, clauses))) + "."
+
+    def by_period(self, criterion: Criterion) -> Iterator[str]:
+        """Yield the results of each period that counts; neighbours with the same results share a line."""
+        evidence = self.evidence
+        if evidence is None:
+            return
+        participation = evidence.participation
+        if not any(criterion in criteria for criteria in participation.derived.values()):
+            return
+
+        def results(period: str) -> str:
+            if period not in participation.counting:
+                return ""
+            if criterion not in participation.applying[period]:
+                return say("ledger.step_not_applicable", self.language)
+            if criterion not in participation.derived[period]:
+                return say("ledger.step_stated", self.language)
+            return Phrases(evidence, period, self.language).of(criterion, brief=True)
+
+        lines = []
+        for text, periods in groupby(self.card.filled.periods, lambda period: results(period.id)):
+            first, *others = (period.title.in_(self.language) for period in periods)
+            if text:
+                lines.append(f"{' – '.join([first, *others[-1:]])}: {text}")
+        if lines and max(map(len, lines)) <= MAX_RUN_ON:
+            lines = ["; ".join(lines)]
+        yield from (f"{line}." for line in lines)
+
+    def step(
+        self, kind: str, node: Covenant | Content | Criterion, entries: Sequence[Entry]
+    ) -> str:
+        """Return what a step did, with the reason where somebody gave one."""
+        if kind in (*CAPS, "combine", ROUNDING):
+            return step_title(kind, node, self.language)
+        text = next(entry.text for entry in entries if entry.kind == kind).in_(self.language)
+        # A ledger puts the id of its period before each reason.
+        titles = {
+            str(period.id): period.title.in_(self.language) for period in self.card.filled.periods
+        }
+        return re.sub(
+            r"(\(|; )([\w.-]+)(?=[:;)])", lambda at: at[1] + titles.get(at[2], at[2]), text
+        )
+
+    def _say(self, key: str, *values: object) -> str:
+        return say(f"sentences.{key}", self.language, *values)
+
+    def _format(self, points: Interval) -> str:
+        return format_points(printed_points(points, self.card.filled.rounding), self.language)
+
+    def _results(self, criterion: Criterion, entries: Sequence[Entry]) -> str:
+        if self.evidence is None:
+            facts = dict.fromkeys(fact for entry in entries for fact in entry.facts)
+            return "; ".join(
+                f"{fact.title.in_(self.language)}: {fact.value.in_(self.language)}"
+                for fact in facts
+            )
+        derived = self.evidence.participation.derived
+        if not any(criterion in criteria for criteria in derived.values()):
+            return ""
+        if self.card.filled.periods:
+            return self._say("mean_of_periods", len(derived)) if len(derived) > 1 else ""
+        return Phrases(self.evidence, None, self.language).of(criterion)
+
+    def _points(self, criterion: Criterion, entries: Sequence[Entry]) -> Iterator[str]:
+        total = self.card.criteria[criterion.id].points
+        own = [entry for entry in entries if len(entry.of) < LINE_DEPTH]
+        if len(own) == len(entries):
+            yield from (self.step(entry.kind, criterion, own) for entry in own)
+        if total.exact is None:
+            yield self._say("open")
+            return
+        if len(own) == len(entries):
+            if total.exact or self.card.criteria[criterion.id].applies:
+                yield self._say("award", self._format(total))
+            return
+        steps = {entry.kind: entry.points for entry in own}
+        terms = list(self._terms(criterion, entries, steps))
+        changes = balance((points for points, _ in terms), steps, total, self.card.filled.rounding)
+        clauses = [text for _, text in terms]
+        for kind, change in changes.items():
+            amount = format_points(abs(change), self.language)
+            reason = self.step(kind, criterion, own)
+            clauses.append(self._say("more" if change > 0 else "less", amount, reason))
+        yield ", ".join(clauses)
+        for kind in ("not_applicable", "stated_in_period"):
+            if kind in steps and kind not in changes:
+                yield self.step(kind, criterion, own)
+        if len(clauses) > 1:
+            yield self._say("in_all", self._format(total))
+
+    def _terms(
+        self, criterion: Criterion, entries: Sequence[Entry], steps: dict[str, Interval]
+    ) -> Iterator[tuple[Interval, str]]:
+        """Yield award, bonus and penalty; a mean or a choice of lines moves from *steps* into its term."""
+        combining = {item.effect for item in criterion.items if isinstance(item, Group)}
+        if criterion.combine is not Combine.SUM:
+            combining.add(Effect.AWARD)
+        is_first = True
+        for effect in (Effect.AWARD, Effect.BONUS, Effect.PENALTY):
+            lines = {line.id for line in criterion.lines if line.effect is effect}
+            parts = [
+                entry for entry in entries if len(entry.of) == LINE_DEPTH and entry.of[-1] in lines
+            ]
+            if not parts:
+                continue
+            points = reduce(add, (entry.points for entry in parts))
+            remarks = [self._remark(entry, criterion) for entry in parts if entry.kind != effect]
+            if combining == {effect} and "combine" in steps:
+                points += steps.pop("combine")
+                remarks += self._combination(criterion, effect)
+            if not (points.exact or remarks or is_first):
+                continue
+            is_first = False
+            points = printed_points(points, self.card.filled.rounding)
+            text = self._say(effect, self._format(-points if effect is Effect.PENALTY else points))
+            yield points, f"{text} ({'; '.join(dict.fromkeys(remarks))})" if remarks else text
+
+    def _remark(self, entry: Entry, criterion: Criterion) -> str:
+        line = next(line for line in criterion.lines if line.id == entry.of[-1])
+        if entry.kind == "cap" and line.at_most is not None:
+            return self._say("at_most", format_points(line.at_most, self.language))
+        return self.step(entry.kind, criterion, [entry])
+
+    def _combination(self, criterion: Criterion, effect: Effect) -> Iterator[str]:
+        if effect is Effect.AWARD and criterion.combine is not Combine.SUM:
+            yield self._say(criterion.combine)
+        for item in criterion.items:
+            if isinstance(item, Group) and item.combine is not Combine.SUM:
+                yield self._say(item.combine)
+            if isinstance(item, Group) and item.at_most is not None:
+                yield self._say("at_most", format_points(item.at_most, self.language))
