@@ -64,7 +64,7 @@ def test_every_edge_of_a_band_has_a_case_on_both_sides(small):
 def test_the_bloc_of_2017_has_every_band_and_both_sides_of_a_cap(golden):
     """Its table has a band for each of four levels; of 100 over a target of 70, at most 15 points are a bonus."""
     found = golden("specs/kien-giang/khoi-1/2017")
-    assert figures(found, "party_class") == {"yeu-kem", "hoan-thanh", "hoan-thanh-tot", "trong-sach-vung-manh"}
+    assert figures(found, "party_class") == {"yếu kém", "hoàn thành", "hoàn thành tốt", "trong sạch vững mạnh"}
     units = [unit for case in found["cases"] for unit in case["units"] if unit["unit"] == "bo-chi-huy-quan-su"]
     bonus = {unit["criteria"]["1.1"]["bonus"] for unit in units}
     assert {"0", "0.01", "14.99", "15"} == bonus

@@ -26,7 +26,7 @@ def edited(tmp_path):
     folder = tmp_path / "new"
     shutil.copytree(DEMO, folder)
     replaced(folder / "covenant.yaml", "    limits: {bonus: 40}\n", "    limits: {bonus: 30}\n")
-    replaced(folder / "covenant.yaml", "trong-sach-vung-manh: 50, ", "trong-sach-vung-manh: 48, ")
+    replaced(folder / "covenant.yaml", "trong sạch vững mạnh: 50, ", "trong sạch vững mạnh: 48, ")
     target = "- award: military.volunteers\n            with: {target: 70,"
     replaced(folder / "registrations.yaml", target, target.replace("70", "80"))
     return folder
@@ -49,7 +49,7 @@ def test_three_differences_of_the_demo_are_named_and_carry_every_moved_point(edi
         ("2.4", "band", "50", "48"),
         ("bo-chi-huy-quan-su:1.1/2", "target", "70", "80"),
     ]
-    assert details[1]["name"]["vi"] == "trong-sach-vung-manh"
+    assert details[1]["name"]["vi"] == "trong sạch vững mạnh"
     for unit, end in found["units"].items():
         parts = [F(c["moves"][unit]["points"]) for c in found["changes"] if unit in c["moves"]]
         assert sum(parts) == F(end["new"]["total"]) - F(end["old"]["total"]) == F(end["change"]["points"])
@@ -67,7 +67,7 @@ def test_the_table_names_the_changes_within_80_columns(edited, capsys, language)
     code, out = diff(capsys, DEMO, edited, "--lang", language)
     cap, order = {"vi": ("điểm thưởng: 40 → 30", "theo thứ tự"), "en": ("bonus cap: 40 → 30", "in the order")}[language]
     assert code == 0
-    assert cap in out and "trong-sach-vung-manh: 50 → 48" in out and "target: 70 → 80" in out and order in out
+    assert cap in out and "trong sạch vững mạnh: 50 → 48" in out and "target: 70 → 80" in out and order in out
     assert max(map(len, out.splitlines())) <= 80
 
 

@@ -16,7 +16,7 @@ from covenant_rules.scoring.statement.numbers import format_points
 from covenant_rules.text.language import say
 
 RANK_WIDTH = 13
-MIN_NAME_WIDTH = 38
+MIN_NAME_WIDTH = 34
 MAX_BARS = 20
 
 
@@ -58,7 +58,7 @@ def _tables(year: Year, standings: Standings) -> Iterator[Markup]:
         if series.standard is not None:
             head += f" ({format_points(series.standard, language)})"
         longest = max(len(piece) for text in (head, *cells) for piece in text.split())
-        width = min(max(16, 2 * longest + 4), 60)
+        width = min(max(14, 2 * longest + 3), 60)
         if (
             sum(column[0] for column in groups[-1]) + width
             > TEXT_WIDTH - RANK_WIDTH - MIN_NAME_WIDTH

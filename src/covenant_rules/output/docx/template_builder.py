@@ -52,6 +52,7 @@ STYLES = {
     "Text": _Style(align="JUSTIFY", before=6, indent=True),
     "Kept": _Style(align="JUSTIFY", before=6, after=4, indent=True, keep=True),
     "Item": _Style(align="JUSTIFY", before=2, indent=True),
+    "Last": _Style(align="JUSTIFY", before=2, indent=True, keep=True),
     "Blank": _Style(before=5, keep=True),
     "Field": _Style(before=5),
     "Kind": _Style(14, "CENTER", bold=True, before=14, keep=True),

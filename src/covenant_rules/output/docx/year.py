@@ -153,7 +153,10 @@ class Year:
             default_template(template, self.language),
             template,
         )
-        return fill_template(data, name, self._common_values | values)
+        values = self._common_values | values
+        if "name" in values:  # the page that is signed says whose it is
+            values["receipt"] = f"{values['name']}. {values['receipt']}"
+        return fill_template(data, name, values)
 
     @cached_property
     def _common_values(self) -> dict[str, object]:

@@ -96,7 +96,9 @@ class Overview:
     def achievements(self, card: Scorecard) -> Iterator[str]:
         """Yield the criteria in which a unit met all its targets."""
         for criterion in card.filled.criteria:
-            if _verdict(self._outcomes(card, criterion)) in (0, 1):
+            outcomes = self._outcomes(card, criterion)
+            is_own = criterion.slot is not None and bool(outcomes) and not _goals(outcomes)
+            if _verdict(outcomes) in (0, 1) or (is_own and _reaches(card, criterion)):
                 yield f"{criterion.title.in_(self.language)}: {self._result(card, criterion)}."
 
     def _say(self, key: str, *values: object) -> str:
