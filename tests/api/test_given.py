@@ -97,6 +97,7 @@ def test_real_sheets_as_values():
     """What YAML gives to a program, read without types, is the same sheet again."""
     read = {path.stem: yaml.load(path.read_bytes(), yaml.BaseLoader) for path in FOLDER.glob("*.yaml")}
     read.pop("cases", None)
+    del read["office"]
     bloc = cr.load(read.pop("covenant"), reports=FOLDER / "reports.csv", **read)
     assert totals(bloc) == totals(cr.load(FOLDER))
 

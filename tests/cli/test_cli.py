@@ -294,7 +294,7 @@ def test_csv_never_holds_a_formula(folder, capsys):
                 "Bản thử nghiệm · đợt tổng kết",
                 "19,50",
                 "đơn vị đặc thù",
-                "vi phạm điều kiện loại trừ 1.1/3",
+                "vi phạm điều kiện loại trừ “",
                 "minh họa",
                 "theo điểm của “",
                 "*10",
@@ -307,7 +307,7 @@ def test_csv_never_holds_a_formula(folder, capsys):
                 "Trial covenant · stage final",
                 "19.50",
                 "scored but not ranked",
-                "vetoed by 1.1/3",
+                "vetoed by “",
                 "illustrative",
                 "by the points of “",
             ],
@@ -473,7 +473,7 @@ def test_out(kind, folder, capsys):
     assert run(["score", str(folder), "--out", str(out)]) == 0
     assert "Hạng" in capsys.readouterr().out
     run(["score", str(folder), "--format", kind.lower()])
-    assert out.read_text(encoding="utf-8") == capsys.readouterr().out
+    assert out.read_text(encoding="utf-8-sig" if kind == "csv" else "utf-8") == capsys.readouterr().out
     assert [p.name for p in folder.parent.iterdir() if p.name.startswith(".")] == []
 
 
@@ -513,7 +513,7 @@ def test_what_was_written_is_said(folder, capsys):
     assert run(["score", str(folder), "--out", str(out), "--format", "csv", "--lang", "vi"]) == 0
     said = capsys.readouterr()
     assert f"Đã ghi `{out}`." in said.err
-    assert said.out == out.read_text(encoding="utf-8")
+    assert said.out == out.read_text(encoding="utf-8-sig")
 
 
 @pytest.mark.parametrize("step", ["fsync", "replace"])

@@ -26,7 +26,7 @@ def test_no_number_is_cut_in_80_columns(capsys):
     out = capsys.readouterr().out
     assert max(map(len, out.splitlines())) <= 80
     assert "…" not in out
-    assert {"118,40", "35,2", "26,5", "46,45"} <= set(out.split())
+    assert {"118,40", "35,20", "26,50", "46,45"} <= set(out.split())
 
 
 def test_long_lines_go_on_below_themselves():

@@ -135,7 +135,7 @@ def test_the_slip_of_the_year_is_ready_to_sign(tmp_path: Path) -> None:
     months = {row.cells[0].text: [cell.text for cell in row.cells[1:]] for row in document.tables[1].rows[1:]}
     assert len(months) == 13
     assert months["Tháng 5"] == ["—", "nghỉ ốm cả tháng 5 (Điều 11.2)"]
-    assert months["Tháng 1"][0] == f"{float(round(month_of('ong-hung', 1), 2)):g}".replace(".", ",")
+    assert months["Tháng 1"][0] == f"{float(round(month_of('ong-hung', 1), 2)):.2f}".replace(".", ",")
     ticked = [one.text for one in document.paragraphs if one.text.startswith("☒")]
     assert ticked == ["☒ Hoàn thành tốt nhiệm vụ"]
     assert run(["explain", str(YEAR / "cong-chuc"), "ong-hung", "--out", str(tmp_path / "phieu.pdf")]) == 1

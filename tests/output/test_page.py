@@ -162,7 +162,7 @@ def test_print_is_a_document(visit):
     begins = [[t for t in titles if f"{t}hạng" in text] for text in texts]
     assert [one for one in begins if one] == [[title] for title in titles]
     whole = "".join(texts)
-    assert solid("796 / 867 ≈ 0,9181") in whole  # inside a fold that was closed on the screen
+    assert solid("796/867, đạt 91,81%") in whole  # inside a fold that was closed on the screen
     assert solid("Căn cứ tính") in texts[-1]
     assert "English" not in whole
     assert solid("Đến nội dung chính") not in whole

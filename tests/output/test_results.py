@@ -36,48 +36,34 @@ def printed():
 
 def table(data: bytes, name: str) -> list[list]:
     """Return the rows of a sheet from its head on, read by another library than the one that wrote it."""
-    return [list(row) for row in openpyxl.load_workbook(BytesIO(data))[name].values][2:]
+    return [list(row) for row in openpyxl.load_workbook(BytesIO(data))[name].values][5 if name in ("Xếp hạng", "Standings") else 2 :]
 
 
 def test_the_workbook_is_the_standings(completed):
     """Ranks, contents, bonuses, penalties and totals read back are those of the standings, as numbers."""
     head, *rows = table(workbook(completed, "vi"), "Xếp hạng")
-    assert head == [
-        "Hạng", "Đơn vị", "Nội dung 1", "Nội dung 2", "Nội dung 3", "Thưởng", "Trừ", "Tổng điểm",
-        "Tình trạng", "Giá trị chính xác, ghi chú",
-    ]  # fmt: skip
-    for row, result in zip(rows, completed, strict=False):
-        card = result.card
-        points = [
-            *(score.points for score in card.contents.values()),
-            card.bonus,
-            card.penalty,
-            card.total,
-        ]
-        assert row[:2] == [str(result.position.rank), card.title.vi]
-        assert row[2:8] == [float(one.exact) for one in points]
-        assert row[8] == "đủ số liệu"
-    # the published totals of the bloc that the evidence reaches, and one that no decimal holds
-    assert [rows[0][7], rows[1][7]] == [981.25, 978.85]
-    # the court settled 887 of 997 cases, which no decimal writes: the exact value stands beside
-    assert rows[5][9] == "Nội dung 1 = 66473669/99700\nThưởng = 1668669/99700"
-    assert rows[0][9] == "Nội dung 3: điểm ghi sẵn, không tính từ số liệu"
+    assert head == ["Hạng", "Đơn vị", "Nội dung 1", "Nội dung 2", "Nội dung 3", "Tổng điểm", "Đã gồm thưởng"]
+    assert [row[:2] for row in rows[:6]] == [[str(result.rank), result.title.vi] for result in completed]
+    assert rows[0][2:] == [690, 200, 91.25, 981.25, 40]
+    assert rows[1][5] == 978.85  # as published
+    # The court settled 887 of 997 cases, which no decimal writes: a cell holds what it shows.
+    assert [rows[5][2], rows[5][6]] == [666.74, 16.74]
 
 
 @pytest.mark.slow
-def test_a_content_has_a_column_for_every_unit(tmp_path):
+def test_a_content_has_a_row_for_every_unit_of_a_large_bloc(tmp_path):
     """Also the hundredth and last unit of a large bloc has its points beside each criterion."""
     units = "".join(f"  - {{unit: u{n}, title: {{vi: Đơn vị {n}, en: Unit {n}}}}}\n" for n in range(101))
     folder = sheet.write(tmp_path / "bloc", registrations=f"covenant: vi-du\nunits:\n{units}")
     head, *rows = table(workbook(score(load(folder)), "vi"), "Nội dung 2")
-    assert head[3:104] == [f"Đơn vị {n}" for n in range(101)]
-    assert {row[103] for row in rows[:3]} == {"0–6", "0–4", "0–10"}
+    assert [row[1] for row in rows[:101]] == [f"Đơn vị {n}" for n in range(101)]
+    assert dict(zip(head[2:], rows[100][2:], strict=True)) == {"2.1": "0–6", "2.2": "0–4", "Cộng nội dung": "0–10"}
 
 
 def test_open_totals_are_text_and_no_number(printed):
     """Of a unit whose evidence is missing the workbook gives both ends, never one number."""
     _, *rows = table(workbook(printed, "en"), "Standings")
-    totals = {row[1]: row[7] for row in rows[:6]}
+    totals = {row[1]: row[5] for row in rows[:6]}
     assert all(isinstance(total, str) and "–" in total for total in totals.values())
     low, high = printed["cong-an-tinh"].card.total.low, printed["cong-an-tinh"].card.total.high
     assert totals["Provincial police"] == f"{float(low):g}–{float(high):g}"
@@ -98,8 +84,8 @@ def test_a_sheet_for_each_content_has_every_criterion(completed):
 def test_an_account_for_each_unit_adds_up(completed):
     """The steps in the account of a unit sum to its total, to the cent."""
     rows = table(workbook(completed, "vi"), "Bộ Chỉ huy Quân sự tỉnh Kiên Gi")[1:]
-    steps = [row[3] for row in rows if row[0] == "" and row[1] != "TỔNG ĐIỂM"]
-    (total,) = [row[3] for row in rows if row[1] == "TỔNG ĐIỂM"]
+    steps = [row[3] for row in rows[:-1] if row[0] not in ("1", "2", "3")]
+    (total,) = [row[3] for row in rows if row[1] == "Tổng điểm"]
     assert round(sum(steps), 6) == total == 978.85
 
 
@@ -171,9 +157,10 @@ def test_every_sheet_prints_on_a4(completed, language):
         assert page.page_setup.paperSize == 9
         assert page.sheet_properties.pageSetUpPr.fitToPage
         assert page.page_setup.fitToWidth in (None, 1)  # one is what is not written
-        assert page.page_setup.fitToHeight == 0
-        assert page.print_title_rows == "$3:$3"
-        assert page.freeze_panes == "C4"
+        is_signed = page is book.worksheets[0]  # it has a letterhead, and stays on one page
+        assert page.page_setup.fitToHeight == (None if is_signed else 0)
+        assert page.print_title_rows == ("$6:$6" if is_signed else "$3:$3")
+        assert page.freeze_panes == ("C7" if is_signed else "C4")
         assert "!$A$1:" in page.print_area
 
 
@@ -202,12 +189,12 @@ def test_the_minutes_have_the_standings_as_a_table(completed):
     _, tables = texts(minutes(completed, "vi"))
     head, *rows = tables[2]
     assert head == [
-        "Hạng", "Đơn vị", "Nội dung 1 (650)", "Nội dung 2 (200)", "Nội dung 3 (100)", "Thưởng", "Trừ", "Tổng điểm",
+        "Hạng", "Đơn vị", "Nội dung 1 (650)", "Nội dung 2 (200)", "Nội dung 3 (100)", "Tổng điểm", "Đã gồm thưởng",
     ]  # fmt: skip
-    assert rows[0] == ["1", "Công an tỉnh Kiên Giang", "690", "200", "*91,25", "40", "0", "981,25"]
+    assert rows[0] == ["1", "Công an tỉnh Kiên Giang", "690,00", "200,00", "*91,25", "981,25", "40,00"]
     assert [row[1] for row in rows] == [result.card.title.vi for result in completed]
     assert [row[0] for row in rows] == ["1", "2", "3", "4", "5", "6"]
-    assert [row[7] for row in rows][1:] == ["978,85", "970,75", "960,00", "955,00", "929,24"]
+    assert [row[5] for row in rows][1:] == ["978,85", "970,75", "960,00", "955,00", "929,24"]
 
 
 def test_the_minutes_follow_the_form_of_a_vietnamese_document(completed):
@@ -219,14 +206,14 @@ def test_the_minutes_follow_the_form_of_a_vietnamese_document(completed):
         "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM",
         "Độc lập - Tự do - Hạnh phúc",
     ]
-    assert right.endswith("……………, ngày …… tháng …… năm ………")
+    assert right.endswith("…………, ngày …… tháng …… năm ……")
     assert "Số: ……/BB-………" in left
     title = paragraphs.index("BIÊN BẢN")
-    assert paragraphs[title + 1] == "Họp khối chấm điểm thi đua"
+    assert paragraphs[title + 1] == "Họp khối thi đua chấm điểm, đợt tổng kết"
     assert [row[1] for row in tables[1][1:]] == [r.title.vi for r in completed.bloc.registrations]
-    assert "- Cờ thi đua của UBND tỉnh: Công an tỉnh Kiên Giang" in paragraphs
-    assert "- Khối trưởng năm 2018: Bộ Chỉ huy Bộ đội Biên phòng tỉnh Kiên Giang" in paragraphs
-    assert [cell.split("\n")[0] for cell in tables[3][0]] == ["THƯ KÝ", "CHỦ TỌA"]
+    assert "- Cờ thi đua của UBND tỉnh: Công an tỉnh Kiên Giang." in paragraphs
+    assert "- Khối trưởng năm 2018: Bộ Chỉ huy Bộ đội Biên phòng tỉnh Kiên Giang." in paragraphs
+    assert [cell.split("\n")[0] for cell in tables[-1][0]] == ["THƯ KÝ", "CHỦ TỌA"]
     section = docx.Document(BytesIO(data)).sections[0]
     assert (round(section.page_width.mm), round(section.page_height.mm)) == (210, 297)
     assert (round(section.left_margin.mm), round(section.right_margin.mm)) == (30, 15)
@@ -234,13 +221,12 @@ def test_the_minutes_follow_the_form_of_a_vietnamese_document(completed):
 
 @pytest.mark.slow
 def test_many_contents_stand_in_tables_of_their_own():
-    """A sheet of eight contents has its totals first, then the points of each, six to a table."""
+    """A sheet of eight contents goes on in a second table."""
     standings = score(load(SPECS / "tien-giang" / "moi-truong" / "mau"))
     _, tables = texts(minutes(standings, "vi"))
-    heads = [table[0] for table in tables[2:5]]
-    assert [len(head) for head in heads] == [5, 8, 4]
-    assert heads[0][2:] == ["Thưởng", "Trừ", "Tổng điểm"]
-    named = [head for table in heads[1:] for head in table[2:]]
+    heads = [head for table in tables[2:4] for head in table[0][2:]]
+    assert heads[8:] == ["Tổng điểm", "Đã gồm thưởng", "Đã trừ"]
+    named = heads[:8]
     assert named == [f"Nội dung {c.id} ({c.points})" for c in standings.covenant.contents]
 
 
@@ -251,7 +237,7 @@ def test_what_is_not_decided_stays_blank(printed):
         "- Tặng Cờ thi đua: …"[:20],
         "- Tặng Bằng khen: ……"[:20],
     ]
-    assert all("–" in row[7] for row in tables[2][1:])
+    assert all("–" in row[5] for row in tables[2][1:])
 
 
 def test_the_minutes_speak_english_too(completed):

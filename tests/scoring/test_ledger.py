@@ -265,8 +265,8 @@ def test_a_year_of_periods_is_entered_once(halves):
 def test_the_account_reads_from_top_to_bottom(rich):
     """Plain text: the sheet and the unit, each content and criterion with its points of its standard, each
     line with the evidence and its place, the arithmetic, and the amount at column 80; then the total."""
-    assert rich.text("en") == RICH_TEXT
-    assert {len(line) for line in rich.text("vi").splitlines() if "  + " in line or "  − " in line} == {80}
+    assert rich.text("en", arithmetic=True) == RICH_TEXT
+    assert {len(line) for line in rich.text("vi", arithmetic=True).splitlines() if "  + " in line or "  − " in line} == {80}
 
 
 RICH_TEXT = """\
@@ -319,7 +319,7 @@ Total: 36
 
 def test_what_is_open_reads_as_a_span(waiting):
     """Amounts that are open are spans; what was stated says so, with the note beside it."""
-    assert waiting.text("vi") == WAITING_TEXT
+    assert waiting.text("vi", arithmetic=True) == WAITING_TEXT
 
 
 WAITING_TEXT = """\
@@ -353,7 +353,7 @@ Tổng điểm: 29,5–42,5
 def test_periods_read_one_after_another(halves):
     """Evidence stands once for every period, a target once; what the bloc did is told for each period too;
     a number that has no short decimal is a fraction, or marked as about."""
-    assert halves.text("en") == HALVES_TEXT
+    assert halves.text("en", arithmetic=True) == HALVES_TEXT
 
 
 HALVES_TEXT = """\
@@ -397,9 +397,9 @@ Total: 12.1
 def test_one_criterion_or_content_alone(rich):
     """Asked for a criterion, the account tells it inside its content; asked for a content, all in it, with
     what the content itself changes; no total stands below. What the sheet does not have is empty."""
-    assert rich.text("vi", "1.1") == ONE_CRITERION
-    assert rich.text("en", "2") == ONE_CONTENT
-    assert rich.text("en", "9") == "Trial\nUnit A\n\n"
+    assert rich.text("vi", "1.1", arithmetic=True) == ONE_CRITERION
+    assert rich.text("en", "2", arithmetic=True) == ONE_CONTENT
+    assert rich.text("en", "9", arithmetic=True) == "Trial\nUnit A\n\n"
 
 
 ONE_CRITERION = """\
@@ -439,9 +439,9 @@ Unit A
 
 def test_the_account_in_markdown(rich, waiting):
     """Markdown: the unit as heading, nested lists, headings and amounts in bold."""
-    assert rich.markdown("vi", "2") == MARKDOWN
-    assert waiting.markdown("en", "1.2").splitlines()[-1] == "    - settled whatever the missing evidence **+ 8**"
-    assert len(rich.markdown("en").splitlines()) == len(rich.text("en").splitlines()) + 1 - 2  # no empty lines between
+    assert rich.markdown("vi", "2", arithmetic=True) == MARKDOWN
+    assert waiting.markdown("en", "1.2", arithmetic=True).splitlines()[-1] == "    - settled whatever the missing evidence **+ 8**"
+    assert len(rich.markdown("en", arithmetic=True).splitlines()) == len(rich.text("en", arithmetic=True).splitlines()) + 1 - 2  # no empty lines between
 
 
 MARKDOWN = """\
@@ -463,10 +463,10 @@ Bản thử
 
 def test_the_account_in_html(rich, monkeypatch):
     """HTML: one table, depth as indentation; a notebook shows the whole in the language of the environment."""
-    assert rich.html("en", "2") == HTML
+    assert rich.html("en", "2", arithmetic=True) == HTML
     monkeypatch.setenv("LC_ALL", "en_GB.UTF-8")
     assert rich._repr_html_() == rich.html("en") != rich.html("vi")
-    assert rich.html("en").count("<tr>") == len([line for line in RICH_TEXT.splitlines()[2:] if line])
+    assert rich.html("en", arithmetic=True).count("<tr>") == len([line for line in RICH_TEXT.splitlines()[2:] if line])
 
 
 HTML = """\
@@ -586,7 +586,7 @@ def test_a_unit_without_a_report_still_sees_the_bloc(tmp_path):
 
 def test_the_whole_sheet_in_vietnamese(halves):
     """What the sheet itself changes, and points of a standard, read in the language and its decimals."""
-    lines = halves.text("vi").splitlines()
+    lines = halves.text("vi", arithmetic=True).splitlines()
     assert lines[-3] == "Cả bản giao ước: làm tròn" + " " * 45 + "≈ − 0,0481"
     assert lines[-1] == "Tổng điểm: 12,1"
     assert lines[3] == "1 Một: ≈ 12,1481 trên 20 điểm"
@@ -644,9 +644,9 @@ def unknown(tmp_path_factory):
 def test_spans_and_standards_have_the_decimals_of_the_language(unknown):
     """A number that is not whole reads with the decimal mark of the language, wherever it stands; what a
     registration says of itself has its title; a long line leaves two spaces before its amount."""
-    assert unknown.text("vi").splitlines()[4:15] == UNKNOWN_TEXT.splitlines()
-    assert "    1.1 Cases: −51.421875–11 of 12.5 points" in unknown.text("en").splitlines()
-    assert "            Days by which registration was late: 3 days" in unknown.text("en").splitlines()
+    assert unknown.text("vi", arithmetic=True).splitlines()[4:15] == UNKNOWN_TEXT.splitlines()
+    assert "    1.1 Cases: −51.421875–11 of 12.5 points" in unknown.text("en", arithmetic=True).splitlines()
+    assert "            Days by which registration was late: 3 days" in unknown.text("en", arithmetic=True).splitlines()
 
 
 UNKNOWN_TEXT = """\
@@ -666,14 +666,14 @@ Cả bản giao ước: làm tròn                                       −62,4
 
 def test_markdown_takes_texts_as_they_are(unknown):
     """What means something to Markdown stands behind a backslash, what means nothing stands alone."""
-    lines = unknown.markdown("vi").splitlines()
+    lines = unknown.markdown("vi", arithmetic=True).splitlines()
     assert "      - Vụ \\*nổi cộm\\* \\[X\\]: 0–100 trường hợp" in lines
     assert "    - Điểm trừ: Trễ **− 1,5**" in lines
 
 
 def test_html_speaks_one_language(unknown):
     """Title, names, words and numbers are all in the language that was asked for."""
-    lines = unknown.html("vi").splitlines()
+    lines = unknown.html("vi", arithmetic=True).splitlines()
     assert lines[0] == '<table class="ledger" lang="vi">'
     assert lines[1] == "<caption>Đơn vị *A* · Bản thử</caption>"
     assert lines[3] == '<tr><th scope="row">1 Một: −51,421875–11 trên 12,5 điểm</th><td class="amount"></td></tr>'

@@ -101,7 +101,7 @@ def test_marks_for_one_period():
     for result in standings:
         assert result.card.missing == ()
         assert sum(entry.points.exact for entry in result.ledger.entries) == result.total
-        assert "(t2: " in result.ledger.text("en")
+        assert "(t2: " in result.ledger.text("en", arithmetic=True)
     assert evidence_of(standings.bloc, "final").of("exempt").participation.share("1.2") == Fraction(1, 2)
 
 

@@ -138,7 +138,9 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
     else:
         account = ledger.text if format == "text" else ledger.markdown
         told = account(language, criterion, arithmetic=arithmetic)
-        told += "".join(f"{note.in_(language)}\n" for note in awaited(bloc, [result.card]))
+        notes = [word("sentences.arithmetic")] if arithmetic else []
+        notes += awaited(bloc, [result.card])
+        told += "".join(f"{note.in_(language)}\n" for note in notes)
         told += render(sections, format, language)
         write(fitted(told) if format == "text" else told)
     return CLEAN

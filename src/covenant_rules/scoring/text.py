@@ -81,7 +81,6 @@ def _rows(
     from covenant_rules.scoring.statement.rows import RowKind, statement  # noqa: PLC0415  (ranks need no words)
 
     if arithmetic:
-        yield AccountRow((say("sentences.arithmetic", language), ""))
         yield from _arithmetic_rows(ledger, language, named)
         return
     for row in statement(ledger, language, named):

@@ -9,17 +9,19 @@ from attrs import field, frozen
 from markupsafe import Markup
 
 from covenant_rules.awards.conclude import Conclusions, conclude
+from covenant_rules.awards.words import condition_text
 from covenant_rules.files.office import BLANK_OFFICE, Body, Member, Office
 from covenant_rules.output.docx.tables import signature_grid
 from covenant_rules.output.docx.template_builder import default_template
 from covenant_rules.output.docx.template_renderer import fill_template
-from covenant_rules.output.wording.awards import receivers
+from covenant_rules.output.wording.awards import names_of, receivers, with_names
 from covenant_rules.output.wording.letterhead import body_of, letterhead, text_or
 from covenant_rules.output.wording.standings import stage_name, total_text
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.sheet.bloc import Registration
+from covenant_rules.sheet.conditions import Measured
 from covenant_rules.sheet.policy import AwardRule, ClassRule
-from covenant_rules.text.language import Language, say
+from covenant_rules.text.language import Language, Text, say
 
 HALF_YEAR = ("half_year", "half-year")
 
@@ -83,6 +85,10 @@ class Year:
                 names[person.person] = person.title
         return {who: title.in_(self.language) for who, title in names.items()}
 
+    @cached_property
+    def _titles(self) -> Mapping[str, Text]:
+        return {} if self.conclusions is None else names_of(self.conclusions)
+
     def say(self, key: str, *values: object) -> str:
         """Return a word of the papers."""
         return say(f"minutes.{key}", self.language, *values)
@@ -126,11 +132,22 @@ class Year:
         for rule in policy.classes:
             if total is not None and rule.points.holds(total) and rule.id != self.classes[unit]:
                 verdict = self.conclusions.verdict(rule.id, unit)
-                unmet = verdict.blockers or [
-                    reason for reason in verdict.reasons if reason.state != "given"
+                unmet = [reason for reason in verdict.reasons if reason.state is verdict.state]
+                bars = {bar.title for bar in policy.unclassified}
+                barring = [
+                    reason.says.in_(self.language) for reason in unmet if reason.says in bars
                 ]
-                text = "; ".join(reason.says.in_(self.language) for reason in unmet)
-                reasons.append(self.say(f"class_{verdict.state}", rule.title, text))
+                if barring:
+                    return [self.say(f"unrated_{verdict.state}", "; ".join(barring))]
+                # Its points are in the band, whatever else keeps it from being considered.
+                band = condition_text(policy, Measured("points", rule.points))
+                causes = [
+                    with_names(reason, self._titles) for reason in unmet if reason.says != band
+                ]
+                if causes:
+                    reasons.append(
+                        self.say(f"class_{verdict.state}", rule.title, Text.joined("; ", causes))
+                    )
         return reasons
 
     def member(self, unit: str) -> Member:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING
 
@@ -29,6 +30,24 @@ def receivers(found: Conclusions, rule: ClassRule | AwardRule) -> tuple[list[str
     mine = [one for one in found.verdicts if (one.sort, one.name) == (rule.sort, rule.id)]
     given = [one.who for one in mine if one.state is State.GIVEN]
     return given, [one.who for one in mine if one.state is State.OPEN]
+
+
+def with_names(reason: Reason, names: Mapping[str, Text]) -> Text:
+    """Return a reason of a quota with the names of the rivals; records keep their ids."""
+
+    def named(language: Language) -> str:
+        text = reason.says.in_(language)
+        for key in ("full", "equal_all", "equal_none", "equal_undecided"):
+            parts = word(f"awards.{key}").in_(language).split("{}")
+            match = re.fullmatch("(.+?)".join(map(re.escape, parts)), text)
+            if match:
+                *rivals, last = match[2].split(", ")
+                last, space, others = (last, "", "") if last in names else last.partition(" ")
+                titles = (names.get(who, Text.same(who)).in_(language) for who in (*rivals, last))
+                return say(f"awards.{key}", language, match[1], "; ".join(titles) + space + others)
+        return text
+
+    return Text.each(named)
 
 
 def facts_of(reason: Reason) -> Text | None:

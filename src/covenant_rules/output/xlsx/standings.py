@@ -14,7 +14,7 @@ from covenant_rules.awards.conclude import conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.files.office import BLANK_OFFICE, Office
 from covenant_rules.formula.interval import Interval
-from covenant_rules.output.wording.awards import SIGNS, names_of
+from covenant_rules.output.wording.awards import SIGNS, names_of, with_names
 from covenant_rules.output.wording.letterhead import body_of, letterhead
 from covenant_rules.output.wording.review import Speaker
 from covenant_rules.output.wording.standings import node_names, notes, stage_name
@@ -270,7 +270,9 @@ class _Writer:
                 kind = "election"
             state = self(f"given_{kind}") if given else say(f"awards.{one.state}", self.language)
             reasons = () if self.is_large else one.reasons
-            why = "\n".join(f"{SIGNS[r.state]} {r.says.in_(self.language)}" for r in reasons)
+            why = "\n".join(
+                f"{SIGNS[r.state]} {with_names(r, names).in_(self.language)}" for r in reasons
+            )
             style = "strong" if given else "text"
             award, who = found.policy.title(one.name), names[one.who]
             cells = [award.in_(self.language), who.in_(self.language), state, why]

@@ -1,0 +1,255 @@
+"""The papers of a year: their figures, their heading, their templates, and the command."""
+
+import re
+from functools import cache
+from io import BytesIO
+from pathlib import Path
+
+import docx
+import openpyxl
+import pytest
+from attrs import evolve
+from tests.output.reading import word_tables, word_text, worksheets
+
+import covenant_rules as cr
+from covenant_rules.cli import run
+
+pytestmark = pytest.mark.slow
+SPECS = Path(__file__).parents[2] / "specs"
+BLOC = "kien-giang/khoi-1/2017-illustration"
+CLUSTER = "kien-giang/cum-1/2017-illustration"
+STAFF = "nghi-dinh-335/2026/cong-chuc"
+REPORT = "bao-cao-tong-ket.docx"
+
+
+@cache
+def scored(folder):
+    return cr.score(cr.load(SPECS / folder))
+
+
+@cache
+def paper(folder, name):
+    return word_text(cr.papers(scored(folder))[name])
+
+
+def revenue(figures, title="Giao ước", criterion="Thu", blocs=None):
+    """Return the standings of units that have a revenue and its plan."""
+    money = {"unit": "money", "low": 0, "high": 10**6}
+    line = {"rule": "districts.budget_revenue", "from": {"collected": "thu", "plan": "giao"}}
+    covenant = {
+        "covenant": "k", "edition": "1", "title": title, "when_missing": "pending",
+        "measures": {"thu": {"title": "Số thu", **money}, "giao": {"title": "Dự toán", **money}},
+        "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
+        "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
+        "contents": [{"id": "1", "title": "Kinh tế", "points": 100, "criteria": [{"id": "1.1", "title": criterion, "points": 100, **line}]}],
+    }  # fmt: skip
+    units = [{"unit": f"u{n}", "title": name, **({"bloc": blocs[n]} if blocs else {})} for n, name in enumerate(figures)]
+    rows = [{"unit": f"u{n}", "thu": done, "giao": plan} for n, (done, plan) in enumerate(figures.values())]
+    return cr.score(cr.load(covenant, registrations={"covenant": "k", "units": units}, reports=rows))
+
+
+# The articles print some of these with one decimal: 91,8 and 16,8; 89; 14.
+@pytest.mark.parametrize(
+    "figure",
+    [
+        "có 6 đơn vị", "3 nội dung, thang điểm 1000", "6 tiêu chí, điểm chuẩn 650, điểm thưởng tối đa 40",
+        "6/6 đơn vị đạt điểm chuẩn ở cả 6 tiêu chí", "nhập ngũ: 100%", "75,1%, vượt 5,1 ", "80%, vượt 5 ", "77,4%, vượt 2,4 ",
+        "100, vượt 20 ", "500.000", "giảm 117 ", "796/867, đạt 91,81%, vượt 16,81 ", "125/289, đạt 43,25%, vượt 13,25 ",
+        "giảm 54 ", "97,55%, vượt 2,55 ", "đúng hạn: 100%, vượt 5 ", "đúng tội: 100%, vượt 5 ", "887/997, đạt 88,97%",
+        "tăng 67 ", "tăng 109 (14,01%)", "0,39%, thấp hơn 0,77 ", ": 681", ": 768", "4.036/4.036, đạt 100%, vượt 20 ",
+        "70/70, đạt 100%, vượt 5 ", "4 tiêu chí, điểm chuẩn 200. Có 5/6 đơn vị", "7 tiêu chí, điểm chuẩn 100",
+        "Công an tỉnh Kiên Giang 91,25; Thanh tra tỉnh 90,75", "978,85", "Cờ thi đua của UBND tỉnh: Công an",
+        "UBND tỉnh: Bộ Chỉ huy Quân sự", "Khối trưởng năm 2018: Bộ Chỉ huy Bộ đội Biên phòng", "Khối phó năm 2018: Viện Kiểm sát",
+    ],
+)  # fmt: skip
+def test_the_report_of_the_bloc_has_the_figures_of_its_article(figure):
+    assert figure in paper(BLOC, REPORT)
+
+
+@pytest.mark.parametrize(
+    ("criterion", "figures"),
+    [
+        ("1.1", ["5/5 đơn vị vượt", "Gò Quao.*vượt 50,8%", "Vĩnh Thuận.*vượt 44%", "U Minh Thượng.*vượt 39,74%"]),
+        ("1.2", ["4/5 đơn vị đạt", "chỉ tiêu 80%"]),
+        ("1.3", ["5/5 đơn vị đạt"]),
+        ("1.5", ["4/5 đơn vị vượt"]),
+        ("1.6", ["5/5 đơn vị vượt", "Vĩnh Thuận.*vượt 107,4%", "U Minh Thượng.*vượt 98,9%", "An Minh.*vượt 88,2%"]),
+        ("1.7", ["4/5 đơn vị đạt", "U Minh Thượng.*vượt 23,4%", "An Minh.*vượt 7,69%"]),
+        ("1.8", ["3/5 đơn vị đạt", "An Minh: 121,39%", "An Biên: 110,45%", "U Minh Thượng: 100,7%"]),
+        ("1.9", ["2/5 đơn vị đạt", "An Biên, Huyện Gò Quao: "]),
+        ("2.3", ["2/5 đơn vị đạt", "An Minh, Huyện Vĩnh Thuận: 7"]),
+        ("3.7", ["892,50", "884,80", "Cụm trưởng năm 2018: Huyện An Biên", "Cụm phó năm 2018: Huyện Vĩnh Thuận"]),
+    ],
+)
+def test_the_report_of_the_cluster_has_the_figures_of_its_article(criterion, figures):
+    _, *parts = re.split(r"^(\d\.\d+)\. ", paper(CLUSTER, REPORT), flags=re.MULTILINE)
+    section = parts[parts.index(criterion) + 1]
+    assert [figure for figure in figures if not re.search(figure, section)] == []
+
+
+def test_indices_on_a_fixed_base_are_not_added():
+    """The cluster's revenue is known only in per cent of each plan."""
+    assert "Cộng 5 đơn vị, thu ngân sách" not in paper(CLUSTER, REPORT)
+
+
+def test_sums_against_plan_and_last_year():
+    now = revenue({"A": (1500, 1000), "B": (900, 1000), "C": (500, 500), "D": (None, 700)})
+    data = cr.papers(now, previous=revenue({"A": (1200, 1000), "B": (800, 1000)}))[REPORT]
+    text = word_text(data)
+    assert "Có 2/4 đơn vị đạt chỉ tiêu, 1/4 đơn vị vượt. Có 1/4 đơn vị chưa đủ số liệu" in text
+    assert "Cộng 3 đơn vị, số thu: 2.900, đạt 116% kế hoạch (2.500), vượt 16%." in text
+    assert "2 đơn vị có số liệu cả hai năm: 2.400, tăng 400 (20%)" in text
+    (row,) = [row for table in word_tables(data) for row in table if row[0] == "B"]
+    assert [row[2], row[4], row[5]] == ["80,00", "90,00", "+10,00"]
+
+
+def test_bac_giang_has_its_mid_year_report():
+    text = paper("bac-giang/noi-chinh/2019", "bao-cao-so-ket.docx")
+    assert "Sơ kết" in text
+    assert text.count("Có 7/7 đơn vị đạt") == 3  # a plan, a theme, a registration
+    assert "Cờ thi đua của" not in text
+
+
+@pytest.mark.parametrize("name", ["giao-uoc.docx", REPORT, "bien-ban.docx", "to-trinh.docx"])
+def test_a_cluster_is_called_one(name):
+    text = paper(CLUSTER, name).lower()
+    assert "cụm trưởng" in text
+    assert not re.search("khối (thi đua|trưởng)", text)
+
+
+def test_the_covenant_has_targets_and_no_results():
+    data = cr.papers(scored(BLOC))["giao-uoc.docx"]
+    assert ["1.1", "Tỷ lệ điều tra, khám phá án", "75%"] in [row[:3] for row in word_tables(data)[-1]]
+    assert data == cr.papers(cr.score(evolve(scored(BLOC).bloc, reports=())))["giao-uoc.docx"]
+
+
+def test_the_proposal_names_only_what_is_decided():
+    assert "Công an tỉnh Kiên Giang: đạt 981,25 điểm, xếp thứ 1 trong 6" in paper(BLOC, "to-trinh.docx")
+    assert "796/867" in paper(BLOC, "to-trinh.docx")
+    assert "Công an" not in paper("kien-giang/khoi-1/2017", "to-trinh.docx")
+
+
+def test_the_summary_counts_over_blocs():
+    tables = word_tables(cr.papers([scored(BLOC), scored(CLUSTER)])["tong-hop.docx"])
+    assert [row[2:] for row in tables[1][1:]] == [["6", "Công an tỉnh Kiên Giang", "981,25"], ["5", "Huyện An Biên", "892,50"], ["11", "", ""]]
+    assert [row[1] for row in tables[2][1:]] == ["2", "2", "4"]
+
+
+def test_each_bloc_of_one_covenant_has_its_own_papers():
+    files = cr.papers(revenue({"Xã A": (9, 10), "Xã B": (8, 10)}, blocs=["Cụm 1", "Khối 2/3"]))
+    text = word_text(files["bien-ban-Cụm 1.docx"])
+    assert "Họp cụm thi đua" in text
+    assert "Xã B" not in text
+    assert {"tong-hop.docx", "bien-ban-Khối 2-3.docx"} <= set(files)
+
+
+def test_form_01_has_the_rows_of_the_decree_for_each_month_worked():
+    data = cr.papers(scored(STAFF))["mau-01-a5.docx"]
+    assert re.findall(r"đánh giá: (Tháng \d+) năm 2026", word_text(data)) == ["Tháng 11", "Tháng 12"]
+    rows = word_tables(data)[1][2:]
+    assert " ".join(row[0] for row in rows) == "I 1 2 II 1 2 3 4 III 1 2 3 4 "
+    assert " ".join(row[2] for row in rows) == "10 5 5 10 2,5 2,5 2,5 2,5 10 2,5 2,5 2,5 2,5 30"
+    quarter = cr.papers(cr.score(scored(STAFF).bloc, period="q1"))
+    assert "Tháng 1 – Tháng 3" in word_text(quarter["mau-01-a1.docx"])
+    assert "mau-02-a1.docx" not in quarter
+
+
+def test_form_02_says_why_the_points_do_not_give_their_class():
+    office = {"members": {"ong-hung": {"title": "Chuyên viên", "workplace": "Văn phòng"}}}
+    text = word_text(cr.papers(scored(STAFF), office=office)["mau-02-ong-hung.docx"])
+    for part in ("Năm 2026", "chức danh: Chuyên viên", "công tác: Văn phòng", "96,66", "☒ Hoàn thành tốt", "hạn mức", "PHƯƠNG ÁN XỬ LÝ"):
+        assert part in text
+    assert not re.search(r"\ba1\b", text)
+    newcomer = paper(STAFF, "mau-02-a5.docx")
+    assert "chưa đủ 06 tháng" in newcomer
+    assert not re.search("☒|≥ 90", newcomer)
+
+
+def test_users_text_stays_text():
+    name = "<w:p> & {{ 7*7 }} {%p if %} {_{ _x_"
+    files = cr.papers(revenue({name: (1, 1)}, title=name), office={"signer": {"name": name}})
+    assert word_text(files["bien-ban.docx"]).splitlines().count(name) == 4  # title, attendance, ranking, signer
+
+
+@pytest.mark.parametrize(("office", "code"), [({"plase": "Huế"}, "E203"), ({"members": {"toa": {}}}, "E550"), ("nowhere.yaml", "E101")])
+def test_a_wrong_office_is_refused(office, code):
+    with pytest.raises(cr.SpecError, match=code):
+        cr.papers(scored(BLOC), office=office)
+
+
+def with_template(folder, *runs):
+    document = docx.Document()
+    paragraph = document.add_paragraph()
+    for text in runs:
+        paragraph.add_run(text)
+    document.save(folder / "bien-ban.docx")
+    return cr.papers(scored(BLOC), templates=folder)["bien-ban.docx"]
+
+
+def test_a_field_may_be_split_and_quoted_as_word_does(tmp_path):
+    assert word_text(with_template(tmp_path, "{", "{ uni", "ts[0][“total”] }", "}")) == "981,25"
+
+
+@pytest.mark.parametrize(
+    "field",
+    ["{{ titel }}", "{{ title.__class__ }}", "{{ title.center(9) }}", "{{ title * 9 }}", "{% include 'a' %}", "{% if title %}",
+     "{{ attendance }}", "{{ title | safe }}", "{% for a in title %}" * 4 + "{% endfor %}" * 4],
+)  # fmt: skip
+def test_a_template_can_only_show_loop_and_choose(tmp_path, field):
+    with pytest.raises(cr.ReportError, match="E563"):
+        with_template(tmp_path, field)
+
+
+@pytest.mark.parametrize(("name", "code"), [("bienban.docx", "E564"), ("~$en-ban.docx", "E565"), ("bien-ban.docx", "E901")])
+def test_no_template_is_passed_over(tmp_path, name, code):
+    (tmp_path / name).write_text("no Word file")
+    with pytest.raises(cr.ReportError, match=code):
+        cr.papers(scored(BLOC), templates=tmp_path)["bien-ban.docx"]
+
+
+def test_the_command_keeps_what_somebody_typed(tmp_path, capsys):
+    out = tmp_path / "Van ban 15.12"
+    command = ["papers", str(SPECS / CLUSTER), "--out", str(out), "--templates", str(tmp_path), "--only"]
+    assert run(["templates", "--out", str(tmp_path)]) == 0
+    assert run([*command, "bien-ban"]) == 0
+    minutes = out / "bien-ban.docx"
+    assert minutes.read_bytes() == cr.papers(scored(CLUSTER), office=SPECS / CLUSTER)["bien-ban.docx"]
+    minutes.write_text("typed")
+    assert run([*command, "b"]) == 1
+    assert [file.read_text() for file in out.iterdir()] == ["typed"]
+    assert run([*command, "bien-ban", "--replace"]) == 0
+    assert run([*command, "quyet-dinh"]) == 1
+    assert re.findall(r"E56\d", capsys.readouterr().err) == ["E567", "E566"]
+
+
+def test_other_commands_use_the_office_and_excel_gets_its_mark(tmp_path):
+    folder = str(SPECS / CLUSTER)
+    for name in ("a.xlsx", "a.csv"):
+        assert run(["score", folder, "--out", str(tmp_path / name)]) == 0
+    for name in ("a.docx", "a.html"):
+        assert run(["explain", folder, "an-minh", "--out", str(tmp_path / name)]) == 0
+    cells = {cell for row in openpyxl.load_workbook(tmp_path / "a.xlsx").active.values for cell in row}
+    assert {"CỤM THI ĐUA SỐ 1", "CỤM TRƯỞNG", "NGƯỜI LẬP BIỂU"} <= cells
+    assert (tmp_path / "a.csv").read_bytes().startswith(b"\xef\xbb\xbfunit,")
+    assert "CỤM THI ĐUA SỐ 1" in word_text((tmp_path / "a.docx").read_bytes())
+    assert "vượt 88,2%" in (tmp_path / "a.html").read_text(encoding="utf-8")
+
+
+def test_the_workbook_keeps_to_the_rules_of_excel():
+    title = " ".join(f"từ{n}" for n in range(400))
+    data = cr.render(revenue({"Trung tâm Y tế khu vực xã Ea H'leo": (1, 1)}, "80 ngày thi đua", title), "xlsx")
+    for sheet in openpyxl.load_workbook(BytesIO(data)):
+        assert sheet.oddFooter.left.size == 8
+        assert all(row.height < 409 for row in sheet.row_dimensions.values())
+    assert " ".join(row[1] for row in worksheets(data)["Nội dung 1"][1:-1]).split() == title.split()
+
+
+def test_a_large_bloc_has_standings_and_no_accounts():
+    standings = revenue({f"Xã {n}": (n, 100) for n in range(200)})
+    page = cr.render(standings, "html")
+    assert len(page) < 200_000
+    assert b"covenant-rules explain" in page
+    sheets = worksheets(cr.render(standings, "xlsx"))
+    assert list(sheets) == ["Xếp hạng", "Nội dung 1", "Nguồn tính"]
+    assert sheets["Nội dung 1"][-2] == ["199", "Xã 1", "1.00", "1.00"]
+    assert word_text(cr.papers(standings)[REPORT]).count("kế hoạch (100)") == 5

@@ -1,0 +1,118 @@
+"""Whatever a year holds, a reader with a calculator gets every printed sum, in every format."""
+
+import os
+import re
+from fractions import Fraction
+from io import BytesIO
+
+import openpyxl
+import pytest
+from hypothesis import HealthCheck, Phase, given, seed, settings
+from tests.output import reading
+from tests.output.reading import number
+
+import covenant_rules as cr
+from covenant_rules.testing import bloc_years
+
+EXAMPLES = 500 if os.environ.get("COVENANT_RULES_THOROUGH") else 8
+CENT = Fraction(1, 100)
+
+
+def assert_sum(parts, total, rounding):
+    """Check titled parts against their total; "Rounding" must not hide another step."""
+    values = [number(text) for _, text in parts]
+    if not values or None in values or number(total) is None:
+        return
+    assert sum(values) == number(total), (parts, total)
+    for title, text in parts:
+        if title == "Rounding":
+            assert abs(number(text)) < Fraction(1, 10**rounding.decimals) + len(parts) * CENT
+
+
+def assert_total(text, result):
+    if not result.card.is_classified:
+        assert text == "—"
+    elif result.total is not None:
+        assert abs(number(text) - result.total) < CENT
+
+
+def assert_account(rows, result):
+    covenant = result.card.filled
+    under = {}
+    for criterion in covenant.criteria:
+        for heading in criterion.headings:
+            under.setdefault(heading.id, []).append(criterion.id)
+    *rows, (_, _, total) = rows
+    assert_total(total, result)
+    outer = []
+    for is_outer, name, points in rows:
+        if name in under:
+            assert_sum([row[1:] for row in rows if row[1] in under[name]], points, covenant.rounding)
+        elif is_outer:
+            outer.append((name, points, []))
+        else:
+            outer[-1][2].append((name, points))
+    for _, points, inner in outer:
+        assert_sum(inner, points, covenant.rounding)
+    if result.card.is_classified:
+        assert len(outer) >= len(covenant.contents)
+        assert_sum([row[:2] for row in outer], total, covenant.rounding)
+
+
+def assert_sentences(text):
+    for terms, total in re.findall(r"^(.*); in all (\S*\d)", text, re.MULTILINE):
+        amounts = re.findall(r"(?i)(?:^ *|[;,] )(points earned|bonus|penalty|plus|less) (−?[\d.]+)", terms)
+        signed = [-number(value) if kind.lower() in ("penalty", "less") else number(value) for kind, value in amounts]
+        assert sum(signed) == number(total), terms
+
+
+def assert_everything_adds_up(standings):
+    covenant = standings.covenant
+    files = dict(cr.papers(standings, language="en"))
+    page = reading.english_page(standings)
+    sheets = reading.worksheets(files["xep-hang.xlsx"])
+    book = openpyxl.load_workbook(BytesIO(files["xep-hang.xlsx"]))
+    formats = [
+        reading.terminal_tables(standings),
+        reading.page_tables(page),
+        [rows for name, rows in sheets.items() if name.startswith("Standings")],
+        [table for name in files if name.startswith("bien-ban") for table in reading.word_tables(files[name])],
+    ]
+    for units in map(reading.ranking, formats):
+        for result in standings:
+            cells = units[result.title.en]
+            total = cells.pop("Total")
+            parts = [cell for cell in cells.items() if not cell[0].startswith("Incl.")]
+            assert len(parts) >= len(covenant.contents)
+            assert_total(total, result)
+            assert_sum(parts, total, covenant.rounding)
+    for content in covenant.contents:
+        headings = {heading.id for criterion in content.criteria for heading in criterion.headings}
+        heads, *rows, totals = sheets[f"Content {content.id}"]
+        for column in range(3, len(heads)):
+            parts = [(row[1], row[column]) for row in rows if row[0] not in headings and row[column] != "—"]
+            assert_sum(parts, totals[column], covenant.rounding)
+    for result, sheet in zip(standings, book.worksheets[-1 - len(standings) : -1], strict=True):
+        assert_account(reading.text_account(result), result)
+        assert_account(reading.page_account(page, result.unit), result)
+        assert_account(reading.word_account(standings, result.unit), result)
+        assert_account(reading.worksheet_account(sheet), result)
+        assert_sentences(result.ledger.text("en"))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("complete", [True, False])
+def test_printed_numbers_add_up(complete):
+    @seed(31)
+    @settings(max_examples=EXAMPLES, deadline=None, database=None, phases=[Phase.generate], suppress_health_check=list(HealthCheck))
+    @given(bloc_years(complete=complete))
+    def check(year):
+        assert_everything_adds_up(cr.score(year.load()))
+
+    check()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("folder", ["khoi-1/2017-illustration", "tinh/2018-illustration"])
+def test_caps_and_scaling_of_the_demos_add_up(folder, pytestconfig):
+    assert_everything_adds_up(cr.score(cr.load(pytestconfig.rootpath / "specs/kien-giang" / folder)))

@@ -1,0 +1,130 @@
+"""One sentence for each criterion. Expected figures are model-calculated, independently of the engine."""
+
+import pickle
+import re
+from typing import Annotated
+
+import pytest
+from attrs import evolve
+
+import covenant_rules as cr
+from covenant_rules.plugin import Amount, Number, Points, Quantity, Sector, minimum, when
+
+Count = Annotated[Number, Quantity("count", low=0, high=1_000_000)]
+Goal = Annotated[Number, Quantity("count", low=1, high=1_000_000)]
+SHARE = {"ratio": {"of": "done", "to": "due", "if_zero": 100}, "low": 0, "high": 100}
+MEASURES = {
+    "done": {"title": "Done", "unit": "count", "low": 0, "high": 1_000_000},
+    "due": {"title": "Due", "unit": "count", "low": 0, "high": 1_000_000},
+    "wait": {"title": "Wait", "unit": "min", "low": 0, "high": 100},
+    "sent": {"title": "Sent", "unit": "date", "low": "2026-01-01", "high": "2026-12-31"},
+}
+
+
+def ledger(line, figures, registry=None):
+    criterion = {"id": "1.1", "title": "Work", "points": 10, "lines": [line]}
+    covenant = {
+        "covenant": "k", "edition": "1", "title": "K", "when_missing": "pending", "measures": MEASURES,
+        "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
+        "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
+        "contents": [{"id": "1", "title": "All", "points": 10, "criteria": [criterion]}],
+    }  # fmt: skip
+    units = {"covenant": "k", "units": [{"unit": "a", "title": "A"}]}
+    bloc = cr.load(covenant, registrations=units, reports=[{"unit": "a", **figures}], registry=registry)
+    return cr.score(bloc)["a"].ledger
+
+
+def sentence(account, language="en"):
+    return account.text(language, "1.1").splitlines()[-1].strip()
+
+
+def target(actual, value, better="higher"):
+    return {"award": "core.target_met", "with": {"target": value, "better": better}, "from": {"actual": actual}}
+
+
+@pytest.mark.parametrize(
+    ("line", "figures", "expected"),
+    [
+        (target(SHARE, 75), {"done": 796, "due": 867},
+         "Done out of due: 796/867, or 91.81%, 16.81 percentage points above the target 75%; points earned 10."),
+        (target(SHARE, 100), {"done": 99_999, "due": 100_000},
+         "Done out of due: 99,999/100,000, or 99.999%, 0.001% short of the target 100%; points earned 0."),
+        (target(SHARE, 100), {"done": 0, "due": 0},
+         "Done out of due: 0/0, counted as 100%, meeting the target 100%; points earned 10."),
+        (target(SHARE, 75), {"done": 5},
+         "Done: 5, due: not reported (the target 75%); the points are still open."),
+        (target("done", 8, "lower"), {"done": 6},
+         "Done: 6, 2 (25%) below the target 8, so met; points earned 10."),
+        (target("sent", "2026-11-15", "lower"), {"sent": "2026-11-18"},
+         "Sent: 2026-11-18, 3 days after the target 2026-11-15, so not met; points earned 0."),
+        ({"award": "core.reduction", "with": {"target": 15}, "from": {"actual": "wait"}}, {"wait": 20},
+         "Wait: 20 minutes, 5 minutes (33.33%) above the target 15 minutes, so not met; points earned 6.67."),
+        ({"award": "core.banded", "with": {"table": {">= 90": 10, "< 90": 4}}, "from": {"value": SHARE}}, {"done": 89_999, "due": 100_000},
+         "Done out of due: 89,999/100,000, or 89.999%; points earned 4."),
+        ({"award": "core.stepped", "with": {"over": 5, "first": 1, "step": 1, "each": 1}, "at_most": 10, "from": {"value": "done"}}, {"done": 5},
+         "Done: 5, only equal to the threshold 5, so not met; points earned 0."),
+        ({"award": "core.per_case", "with": {"each": 3}, "at_most": 10, "from": {"count": "done"}}, {"done": 4},
+         "Done: 4; points earned 10 (at most 10)."),
+        ({"award": "core.scaled", "with": {"worst": 20, "best": 60}, "from": {"actual": "done"}}, {"done": 30},
+         "Result: 30, on a scale from 20 to 60; points earned 2.5."),
+    ],
+)  # fmt: skip
+def test_result_target_difference_and_points(line, figures, expected):
+    assert sentence(ledger(line, figures)) == expected
+
+
+def tourism(wording=None):
+    sector = Sector("tourism", vi="Du lịch", en="Tourism", api=1)
+
+    @sector.rule(vi="Khách", en="Visitors", wording=wording)
+    def visitors(guests: Count, /, *, goal: Goal, points: Points) -> Points:
+        return points * minimum(guests / goal, 1)
+
+    @sector.rule(vi="Khiếu nại", en="Complaints")
+    def complaints(guests: Count, /, *, limit: Goal, points: Points) -> Points:
+        return when(guests >= limit, 0, points)
+
+    @sector.rule(vi="Đoàn", en="Groups")
+    def groups(guests: Count, /, *, size: Goal) -> Amount:
+        return minimum(guests / size, 10)
+
+    return cr.Registry.of(sector)
+
+
+@pytest.mark.parametrize(
+    ("rule", "settings", "wording", "expected"),
+    [
+        ("visitors", {"goal": 1000}, None, "Done: 1.200, vượt 200 (20%) so với chỉ tiêu 1.000; được 10 điểm."),
+        ("visitors", {"goal": 1000}, {"vi": "đón {guests} khách", "en": "{guests} guests"},
+         "Đón 1.200 khách, vượt 200 (20%) so với chỉ tiêu 1.000; được 10 điểm."),
+        ("complaints", {"limit": 1200}, None, "Done: 1.200, mới bằng mức quy định 1.200, chưa đạt; được 0 điểm."),
+        ("groups", {"size": 400}, None, "Done: 1.200; được 3 điểm."),
+    ],
+)  # fmt: skip
+def test_a_plugin_gets_a_sentence_and_no_target_is_guessed(rule, settings, wording, expected):
+    line = {"award": f"tourism.{rule}", "with": settings, "from": {"guests": "done"}}
+    assert sentence(ledger(line, {"done": 1200}, tourism(wording)), "vi") == expected
+
+
+@pytest.mark.parametrize("wording", [{"vi": "{guest}", "en": ""}, {"vi": "{guests.real}", "en": ""}, {"vi": "khách"}, "khách"])
+def test_a_wrong_wording_is_refused_when_the_rule_is_read(wording):
+    line = {"award": "tourism.visitors", "with": {"goal": 1}, "from": {"guests": "done"}}
+    with pytest.raises(cr.CovenantError) as refused:
+        ledger(line, {"done": 1}, tourism(wording))
+    assert "`wording`" in refused.value.text("en")
+
+
+def test_a_stored_ledger_still_speaks():
+    """One of an earlier release has no bloc, and falls back on its facts."""
+    account = ledger(target("wait", 15, "lower"), {"wait": 12})
+    assert sentence(pickle.loads(pickle.dumps(account))) == sentence(account)
+    assert sentence(evolve(account, bloc=None)) == "Wait: 12 minutes; points earned 10."
+
+
+@pytest.mark.slow
+def test_no_rule_form_shows_a_trace_or_a_fraction(pytestconfig):
+    folders = sorted((pytestconfig.rootpath / "specs/rule-forms").glob("*/covenant.yaml"))
+    assert len(folders) > 30
+    for bloc in map(cr.load, folders):
+        for result in cr.score(bloc, stage=bloc.stages[-1]):
+            assert not re.search(r"\d \d+/\d|≈|điều kiện sai|: sai|@|None", result.ledger.text("vi"))
