@@ -88,13 +88,17 @@ class Evaluation:
         self._results = [numbers[place] for place in formulas.calculation.results]
         self._computed: tuple[list[Pair | None], dict[str, Interval]] | None = (numbers, narrowed)
 
+    def numbers(self, roots: slice) -> list[Pair | None]:
+        """Return the numbers of some of the formulas, None where one is open."""
+        return self._results[roots]
+
     def values(self, roots: slice = slice(None)) -> list[Interval]:
         """Return the value, or the range, of some of the formulas."""
         # The numbers of all inner nodes are too many to keep for every unit of a large bloc.
         computed = self._computed
         self._computed = None
         results = self._results[roots]
-        if None not in results:
+        if all(results):
             return list(map(point, results))
         numbers, narrowed = computed or self.formulas.compute(self.evidence)
         calculation = self.formulas.calculation

@@ -4,11 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from enum import StrEnum
+from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from attrs import evolve, field, frozen
 
 from covenant_rules.formula.interval import Interval, hull
+from covenant_rules.formula.open_ranges import MAX_SHARED_POINTS, point
+from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Calculation, Node
 from covenant_rules.scoring.compiled import Compiled, compile_covenant
 from covenant_rules.scoring.evaluation import Evaluation, Formulas, values_of
@@ -249,6 +252,12 @@ def _derived_points(covenant: Covenant, mark: str) -> Formulas:
     return Formulas([nodes[node].points])
 
 
+@lru_cache(MAX_SHARED_POINTS)
+def _plainly_earned(points: Pair, bonus: Pair, penalty: Pair) -> Earned:
+    """Return known points of a node without any mark; cards share them."""
+    return Earned(point(points), point(bonus), point(penalty))
+
+
 class _Details:
     """Works out the parts of one unit's card."""
 
@@ -266,6 +275,10 @@ class _Details:
     def earned(self, section: str) -> Mapping[str, Earned]:
         stated = self.evidence.participation.stated_nodes
         exempt = self.evidence.participation.exempt_throughout
+        numbers = self.evaluation.numbers(self.sections[section])
+        if all(numbers) and not stated and not exempt:
+            earned = map(_plainly_earned, numbers[::3], numbers[1::3], numbers[2::3])
+            return FrozenDict(zip(self.compiled.node_ids[section], earned, strict=True))
         values = self.values(section)
         rows = zip(
             self.compiled.node_ids[section], values[::3], values[1::3], values[2::3], strict=True

@@ -32,6 +32,10 @@ MAX_UNITS_NAMED = 10
 
 def check_reports(bloc: Bloc, locate: Locate, problems: list[Diagnostic]) -> None:
     """Add to *problems* what is impossible, unlikely or without effect in the reports of *bloc*."""
+    problems.extend(_findings(bloc, locate))
+
+
+def _findings(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
     roster = roster_of(bloc)
     reporting = {
         (unit, report.stage): None
@@ -41,17 +45,16 @@ def check_reports(bloc: Bloc, locate: Locate, problems: list[Diagnostic]) -> Non
     }
     units = [evidence_of(bloc, stage).of(unit) for unit, stage in reporting]
     merged = [problem for unit in units for problem in check_merged_values(unit, locate)]
-    problems.extend(merged)
+    yield from merged
     if any(problem.severity is Severity.ERROR for problem in merged):
         return  # formulas have no value there
     for evidence in units:
-        problems.extend(check_computed_values(evidence, locate))
-        problems.extend(_check_participation(evidence, locate))
-        if evidence.report.stated:
-            problems.extend(_check_stated(evidence, locate))
-    problems.extend(_check_blocs(bloc, locate))
-    problems.extend(check_predecessors(bloc, locate))
-    problems.extend(find_outliers(bloc, locate))
+        yield from check_computed_values(evidence, locate)
+        yield from _check_participation(evidence, locate)
+        yield from _check_stated(evidence, locate)
+    yield from _check_blocs(bloc, locate)
+    yield from check_predecessors(bloc, locate)
+    yield from find_outliers(bloc, locate)
 
 
 def _first_cell(report: Report, locate: Locate) -> Span | None:
