@@ -74,3 +74,9 @@ def test_automatic_numbers_are_counted():
 def test_a_cell_wider_than_word_allows_is_damage():
     with pytest.raises(ReportError, match="E901"):
         read_document(document(table(cell("a", '<gridSpan val="999999999999"/>'))), "a.docx")
+
+
+@pytest.mark.slow
+def test_endless_markup_is_refused_before_it_is_unpacked():
+    with pytest.raises(ReportError, match="E903"):
+        read_document(document(" " * 60_000_000), "a.docx")

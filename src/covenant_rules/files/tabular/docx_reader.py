@@ -13,10 +13,13 @@ from attrs import define, field
 
 from covenant_rules.files.tabular.docx_styles import Styles, attribute, is_on, properties
 from covenant_rules.files.tabular.grid import Area, Grid
+from covenant_rules.files.tabular.limits import MEGABYTE
 from covenant_rules.files.tabular.ooxml import Package, name_of, read_package
-from covenant_rules.text.diagnostics import Sheet
+from covenant_rules.text.diagnostics import ReportError, Sheet, diagnostic
 from covenant_rules.text.names import clean_text
 
+TOO_LARGE = "E903"
+MAX_MARKUP = 50  # megabytes; the limit of workbooks is far above what a document needs
 MAX_COLUMNS = 1_000  # Word allows 63 cells in a row; uneven rows make the grid finer
 CAPTION_PARAGRAPHS = 30
 _UNSEEN = frozenset({"del", "moveFrom", "Fallback", "instrText", "rt"})
@@ -37,6 +40,11 @@ def read_document(data: bytes, shown: str) -> tuple[Grid, ...]:
 
 
 def _read_tables(package: Package, shown: str) -> tuple[Grid, ...]:
+    markup = (
+        part for part in package.archive.infolist() if part.filename.endswith((".xml", ".rels"))
+    )
+    if sum(part.file_size for part in markup) > MAX_MARKUP * MEGABYTE:
+        raise ReportError(diagnostic(TOO_LARGE, package.whole, limit=MAX_MARKUP))
     ((_, document),) = package.linked("", "officeDocument").values()
     reader = _Reader(shown, Styles.read(package, document))
     for _, body in package.elements(document, "body"):
