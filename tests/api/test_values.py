@@ -23,7 +23,7 @@ def values():
         cr.conclude(standings), cr.Registry.discover(), cr.Quantity("percent", low=0, high=100),
         bloc.covenant.title, wrong.diagnostics[0], wrong, cr.verify(cr.record(bloc)),
         cr.Assumption("weight", "1", cr.steps(1, 2)), cr.Draws(10, seed=1), cr.Format("module:function"),
-        first.card.total, first.status, cr.Severity.ERROR, cr.Registration("a", cr.Text.same("A")),
+        cr.Entries(()), first.card.total, first.status, cr.Severity.ERROR, cr.Registration("a", cr.Text.same("A")),
         *(kind(wrong.diagnostics) for kind in (cr.SpecError, cr.ReportError, cr.UnknownUnitError)),
     ]  # fmt: skip
 

@@ -184,12 +184,12 @@ def test_nothing_is_recorded_of_files_with_errors(folder):
     assert (found.code, found.span.file) == ("E510", str(folder / "reports.csv"))
 
 
-def test_a_report_that_is_no_utf8_is_refused(folder):
-    """What cannot be embedded as text is told as `check` tells it."""
-    (folder / "reports.csv").write_bytes(b"unit,measure,value\na,n,\xff\n")
-    with pytest.raises(SpecError) as caught:
-        make(load(folder, registry=CORE), CORE)
-    assert [found.code for found in caught.value.diagnostics] == ["E104"]
+def test_a_report_in_another_encoding_is_embedded_as_text(folder):
+    """Windows-1258 writes â as the byte E2."""
+    (folder / "reports.csv").write_bytes(b"unit,measure,value,note\na,n,1,d\xe2n\n")
+    record = make(load(folder, registry=CORE), CORE)
+    assert "a,final,n,1,dân" in record.parts["reports.csv"]
+    assert problems(record, CORE) == ()
 
 
 # A forger who makes every hash anew is found by recomputing.

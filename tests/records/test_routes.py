@@ -58,3 +58,17 @@ def test_any_year_is_recorded_whole(year):
     verification = cr.verify(cr.record(bloc), registry=cr.Registry(()))
 
     assert verification.standings.to_dict()["units"] == cr.score(bloc).to_dict()["units"]
+
+
+def test_a_stage_that_takes_back_a_rejection_is_recorded(tmp_path):
+    """The final stage holds only corrections; with the rejection taken back, a has 10 - 1 x 0.5."""
+    sheet = SHEET.replace("    measures:", "    corrects: {final: self}\n    measures:")
+    sheet = sheet.replace("from: {count: n}", "from: {count: n}\n            when_invalid: zero")
+    rows = [
+        {"unit": "a", "stage": "self", "measure": "n", "value": "1", "note": ""},
+        {"unit": "a", "stage": "self", "measure": "invalid:n", "value": "có", "note": "thiếu minh chứng"},
+        {"unit": "a", "stage": "final", "measure": "invalid:n", "value": "không", "note": ""},
+    ]
+    bloc = cr.load(write_bloc(tmp_path, sheet, UNITS, ""), reports=rows)
+
+    assert cr.verify(cr.record(bloc)).standings["a"].total == 9.5
