@@ -19,6 +19,7 @@ from covenant_rules.files.tabular.labels import (
 )
 from covenant_rules.files.tabular.units_of_measure import is_unit_of_measure
 from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import clean_name
 from covenant_rules.text.stages import usual_stage
 
@@ -127,9 +128,15 @@ def _name_columns(
 def _lists_names(grid: Grid, row: int, vocabulary: Vocabulary) -> bool:
     """Say whether a row names several units or several measures, as only a header does."""
     values = grid.values[row][: 2 * _FIRST_COLUMNS]
-    texts = [
-        cell_text(value) for value in values if isinstance(value, str) and not is_figure(value)
-    ]
+    return _has_several_names(
+        vocabulary, tuple(value for value in values if isinstance(value, str))
+    )
+
+
+@once_per_value
+def _has_several_names(vocabulary: Vocabulary, values: tuple[str, ...]) -> bool:
+    """Judge each row once: it lies under every candidate for a header above it."""
+    texts = [cell_text(value) for value in values if value and not is_figure(value)]
     return any(
         len(set(filter(None, map(find, texts)))) > 1
         for find in (vocabulary.unit, vocabulary.measure)

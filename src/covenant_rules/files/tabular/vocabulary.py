@@ -138,6 +138,7 @@ class Vocabulary:
         brackets = re.findall(r"[(\[][^()\[\]]*[)\]]", name[:MAX_NAME_LENGTH])
         return next(filter(None, (split_unit(text)[1] for text in reversed(brackets))), "")
 
+    @once_per_value
     def _measures_titled(self, name: str) -> tuple[str, ...]:
         if measures := self._measure_index.matches(name):
             return measures
