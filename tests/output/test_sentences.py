@@ -58,7 +58,7 @@ def target(actual, value, better="higher"):
         (target("sent", "2026-11-15", "lower"), {"sent": "2026-11-18"},
          "Sent: 2026-11-18, 3 days after the target 2026-11-15, so not met; points earned 0."),
         ({"award": "core.reduction", "with": {"target": 15}, "from": {"actual": "wait"}}, {"wait": 20},
-         "Wait: 20 minutes, 5 minutes (33.33%) above the target 15 minutes, so not met; points earned 6.67."),
+         "Wait: 20 min, 5 min (33.33%) above the target 15 min, so not met; points earned 6.67."),
         ({"award": "core.banded", "with": {"table": {">= 90": 10, "< 90": 4}}, "from": {"value": SHARE}}, {"done": 89_999, "due": 100_000},
          "Done out of due: 89,999/100,000, or 89.999%; points earned 4."),
         ({"award": "core.stepped", "with": {"over": 5, "first": 1, "step": 1, "each": 1}, "at_most": 10, "from": {"value": "done"}}, {"done": 5},
@@ -118,7 +118,7 @@ def test_a_stored_ledger_still_speaks():
     """One of an earlier release has no bloc, and falls back on its facts."""
     account = ledger(target("wait", 15, "lower"), {"wait": 12})
     assert sentence(pickle.loads(pickle.dumps(account))) == sentence(account)
-    assert sentence(evolve(account, bloc=None)) == "Wait: 12 minutes; points earned 10."
+    assert sentence(evolve(account, bloc=None)) == "Wait: 12 min; points earned 10."
 
 
 @pytest.mark.slow

@@ -88,6 +88,10 @@ def _rows(
         if row.standard is not None and row.points is not None:
             amount = say("ledger.of", language, amount, points_number(row.standard, language))
         title = f"{row.id} {row.title}".lstrip()
+        if row.kind is RowKind.TOTAL:  # it is always the last line
+            yield from (AccountRow((sentence, "")) for sentence in row.sentences)
+            yield AccountRow((f"{title}: {amount}", ""), heading=True)
+            return
         yield AccountRow(
             (f"{title}: {amount}", ""), row.depth, heading=row.kind is not RowKind.STEP
         )
