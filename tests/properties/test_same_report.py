@@ -183,7 +183,8 @@ def files(folder, bloc, units):
 def doubts(found):
     """Return the codes of warnings, each of which is said in every door; errors are none."""
     assert not [one for one in found if one.code.startswith("E")]
-    return sorted(one.code for one in found)
+    # W164 is about the spelling of text, which typed cells lack; W770 is said by `batch` alone.
+    return sorted(one.code for one in found if one.code not in ("W164", "W770"))
 
 
 @settings(max_examples=examples(150) // 4, deadline=None)
