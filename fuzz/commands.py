@@ -64,7 +64,7 @@ def faults(year: Year, folder: Path, ends: Counter[str]) -> Iterator[str]:
         (folder / name).write_text(text, encoding="utf-8")
     once = cache(lambda files: inspect(files, Registry.discover()))  # all commands read the same files alike
     with ExitStack() as patches:
-        for module in (files.folder, cli.blocs, cli.score):
+        for module in (files.loader, cli.blocs, cli.score):
             patches.enter_context(patch.object(module, "inspect", lambda read, *_, **__: once(read)))
         wrong, _, said = run(check_command, folder)
         ends.update(set(re.findall(r"error\[(\w+)\]", said)) or ["scored"])
