@@ -6,6 +6,7 @@ from hypothesis import strategies as st
 from tests.properties import campaign, invariants
 from tests.properties.effort import examples
 from tests.properties.invariants import Run
+from tests.support.years import year_of
 
 from covenant_rules.testing import bloc_years
 from covenant_rules.testing.years.strategy import seeded_tape
@@ -57,6 +58,12 @@ def test_routes_agree(route, year, tape):
 @given(bloc_years(), TAPES)
 def test_input_is_never_ignored(year, tape):
     invariants.input_is_never_ignored(Run(year), tape)
+
+
+@pytest.mark.parametrize(("key", "route"), [("juror", "form"), ("posts", "workbook")])
+def test_rare_features_go_by_their_hardest_route(key, route, tmp_path):
+    year = next(year for year in map(year_of, range(1000)) if repr(key) in str(year.covenant))
+    invariants.ROUTES[route](Run(year), tmp_path)
 
 
 def test_the_campaign_names_and_keeps_a_failing_year(monkeypatch, capsys, tmp_path):

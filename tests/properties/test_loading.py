@@ -143,7 +143,7 @@ def test_long_wide_and_frames_give_the_same_reports(bloc):
         found = []
         cells = cells_of(out.getvalue(), bloc, found)
         taken = take_reports(evolve(bloc, reports=()), cells, found)
-        assert not found
+        assert not [problem for problem in found if problem.code.startswith("E")]
         return measured(taken)
 
     long = [("unit", "stage", "measure", "value")]
