@@ -230,11 +230,11 @@ def gaps(_: Path, scale: float) -> Iterator[Comparison]:
 def commands(folder: Path, scale: float) -> Iterator[Comparison]:
     """Whole commands beside an earlier release, on that release's folders."""
     archive = folder / "release.zip"
-    git = ["git", "archive", "-o", archive, RELEASE, "src", "specs"]
+    git = ["git", "archive", "-o", archive, RELEASE, "src", "plugins", "specs"]
     subprocess.run(git, cwd=workloads.ROOT, check=True)  # noqa: S603
     unpack_archive(archive, folder)
-    ours = workloads.ROOT / "src"
-    theirs = folder / "src"
+    ours = workloads.ROOT
+    theirs = folder
     for command in ("score", "check"):
         words = [command, folder / "specs/kien-giang/khoi-1/2017"]
         seconds, _ = time_command(words, ours)

@@ -54,9 +54,10 @@ def time_call(call: Callable[..., Result], *arguments: object) -> tuple[float, R
     return median(rounds), result
 
 
-def time_command(words: Sequence[object], source: Path) -> tuple[float, float]:
-    """Return the median seconds and the megabytes of `covenant-rules`, run from the code in *source*."""
-    environment = {**os.environ, "PYTHONPATH": str(source), "PYTHONDONTWRITEBYTECODE": ""}
+def time_command(words: Sequence[object], checkout: Path) -> tuple[float, float]:
+    """Return the median seconds and the megabytes of `covenant-rules`, run from the code in *checkout*."""
+    sources = os.pathsep.join(map(str, [checkout / "src", *checkout.glob("plugins/*/src")]))
+    environment = {**os.environ, "PYTHONPATH": sources, "PYTHONDONTWRITEBYTECODE": ""}
     command = [
         sys.executable,
         "-c",
