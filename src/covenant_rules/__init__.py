@@ -25,9 +25,11 @@ __all__ = [
     "Covenant",
     "CovenantError",
     "Diagnostic",
+    "Draft",
     "Draws",
     "Entries",
     "Format",
+    "Impact",
     "Interval",
     "Ledger",
     "Position",
@@ -49,8 +51,10 @@ __all__ = [
     "Watch",
     "batch",
     "check",
+    "compare_editions",
     "conclude",
     "definition",
+    "import_table",
     "load",
     "papers",
     "questions",
@@ -75,9 +79,11 @@ _HOMES = {
     "Covenant": "sheet.covenant",
     "CovenantError": "text.diagnostics",
     "Diagnostic": "text.diagnostics",
+    "Draft": "drafting.draft",
     "Draws": "analysis.assumptions",
     "Entries": "files.reports.entries",
     "Format": "output.formats",
+    "Impact": "analysis.impact",
     "Interval": "formula.interval",
     "Ledger": "scoring.ledger",
     "Position": "scoring.standing",
@@ -99,8 +105,10 @@ _HOMES = {
     "Watch": "compat.watch",
     "batch": "columns.scoring",
     "check": "files.loader",
+    "compare_editions": "analysis.impact:impact",
     "conclude": "awards.conclude",
     "definition": "files.definition",
+    "import_table": "drafting.draft:draft",
     "load": "files.loader",
     "papers": "output.papers",
     "questions": "files.reports.form_layout",
@@ -122,11 +130,15 @@ if TYPE_CHECKING:
     from importlib.machinery import ModuleSpec
 
     from covenant_rules.analysis.assumptions import Assumption, Draws, steps
+    from covenant_rules.analysis.impact import Impact
+    from covenant_rules.analysis.impact import impact as compare_editions
     from covenant_rules.analysis.whatif import what_if
     from covenant_rules.awards.conclude import Conclusions, conclude
     from covenant_rules.columns.batch import ScoredFrame
     from covenant_rules.columns.scoring import batch, score
     from covenant_rules.compat.watch import Watch
+    from covenant_rules.drafting.draft import Draft
+    from covenant_rules.drafting.draft import draft as import_table
     from covenant_rules.files.definition import definition
     from covenant_rules.files.loader import check, load, with_frame
     from covenant_rules.files.reports.entries import Entries, read_entries, read_value
@@ -162,7 +174,8 @@ def __getattr__(name: str) -> Any:
         was_called(name, name := "Position")
     if name not in _HOMES:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    return getattr(import_module(f"{__name__}.{_HOMES[name]}"), name)
+    module, _, inner_name = _HOMES[name].partition(":")
+    return getattr(import_module(f"{__name__}.{module}"), inner_name or name)
 
 
 def __dir__() -> list[str]:

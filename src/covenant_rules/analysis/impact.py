@@ -125,6 +125,15 @@ def impact(old: Bloc, new: Bloc, *, stage: str | None = None) -> Impact:
 
     Raises:
         ReportError: the stage has no reports in one of them, or is not clear.
+
+    >>> import covenant_rules as cr
+    >>> folder = "specs/kien-giang/cum-1/2017-illustration"
+    >>> old = cr.load(folder)
+    >>> parts = cr.definition(old)
+    >>> parts["covenant"]["rounding"]["decimals"] = 0
+    >>> new = cr.load(parts.pop("covenant"), **parts, reports=f"{folder}/reports.csv")
+    >>> len(cr.compare_editions(old, new).steps)
+    1
     """
     chosen = choose_stage(new, stage)
     first = score(old, stage=choose_stage(old, chosen))
