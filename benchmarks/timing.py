@@ -56,7 +56,7 @@ def time_call(call: Callable[..., Result], *arguments: object) -> tuple[float, R
 
 def time_command(words: Sequence[object], checkout: Path) -> tuple[float, float]:
     """Return the median seconds and the megabytes of `covenant-rules`, run from the code in *checkout*."""
-    sources = os.pathsep.join(map(str, [checkout / "src", *checkout.glob("plugins/*/src")]))
+    sources = os.pathsep.join(map(str, [checkout / "src", *checkout.glob("plugins/*")]))
     environment = {**os.environ, "PYTHONPATH": sources, "PYTHONDONTWRITEBYTECODE": ""}
     command = [
         sys.executable,
