@@ -69,7 +69,7 @@ def aggregates(
 
 def with_own_figures(part: Evidence, wanted: Sequence[Symbol]) -> Evidence:
     """Return *part* with each unit's own figure as the aggregate of a bloc in which nobody takes part."""
-    columns = {}
+    columns: dict[str, pl.Expr] = {}
     for symbol in wanted:
         name = symbol.name
         if name in part.scales and part.table[name + NOBODY].any():

@@ -13,6 +13,7 @@ from covenant_rules.columns.names import MARKS, Kind, NotPlainError, Vocabulary,
 from covenant_rules.columns.ranking import BlocNumbers
 from covenant_rules.columns.roll import Roll
 from covenant_rules.columns.sources import ROW, Bad, Source
+from covenant_rules.files.reports.corrected_stages import NOTHING_TO_CORRECT
 from covenant_rules.files.tabular.cells import (
     BLOC,
     DEFAULT_STAGE,
@@ -31,7 +32,7 @@ from covenant_rules.sheet.roster import roster_of
 from covenant_rules.text.diagnostics import Diagnostic, ReportError, Span, diagnostic
 from covenant_rules.text.language import normalise
 from covenant_rules.text.names import name_key
-from covenant_rules.text.stages import stage_key
+from covenant_rules.text.stages import corrected_stages, stage_key
 
 STAGE_UNCLEAR = "E540"
 NO_SUCH_STAGE = "E541"
@@ -128,6 +129,11 @@ def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
         findings += _check_names(wide, is_long=MEASURE in heads)
     if not source.count:
         findings.append((0, UNIT, diagnostic(NO_ROWS)))
+    elif STAGE not in heads:
+        stage = stage or DEFAULT_STAGE
+        if earlier := corrected_stages(stage, roll.bloc.covenant.corrects):
+            warning = diagnostic(NOTHING_TO_CORRECT, stage=stage, earlier=earlier[0])
+            findings.append((0, UNIT, warning))
     has_blocs = BLOC in heads or bool(roster_of(roll.bloc).bloc_names)
     table = Table(source, wide, words, heads, bad, has_blocs)
     located = (evolve(why, span=table.place(row + 1, column)) for row, column, why in findings)
