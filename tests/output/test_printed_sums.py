@@ -116,3 +116,21 @@ def test_printed_numbers_add_up(complete):
 @pytest.mark.parametrize("folder", ["khoi-1/2017-illustration", "tinh/2018-illustration"])
 def test_caps_and_scaling_of_the_demos_add_up(folder, pytestconfig):
     assert_everything_adds_up(cr.score(cr.load(pytestconfig.rootpath / "specs/kien-giang" / folder)))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("figure", [8, None])
+def test_a_period_in_which_the_content_is_stated_does_not_count_for_its_criteria(figure):
+    criterion = {"id": "1.1", "title": "Work", "points": 10, "graded": 1}
+    covenant = {
+        "covenant": "k", "edition": "1", "title": "K", "when_missing": "pending",
+        "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
+        "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
+        "periods": [{"id": name, "title": name.upper(), "weight": 1} for name in ("h1", "h2")],
+        "contents": [{"id": "1", "title": "All", "points": 10, "criteria": [criterion]}],
+    }  # fmt: skip
+    row = {"unit": "a", "1.1@h1": figure, "points:1@h1": 8, "1.1@h2": 6}
+    standings = cr.score(cr.load(covenant, reports=[row]))
+    assert_everything_adds_up(standings)
+    rows = reading.worksheets(cr.render(standings, "xlsx", language="en"))["Content 1"]
+    assert [row[3] for row in rows[1:]] == ["3.00", "4.00", "7.00"]  # 6 / 2 and 8 / 2

@@ -60,7 +60,7 @@ def target(actual, value, better="higher"):
         ({"award": "core.reduction", "with": {"target": 15}, "from": {"actual": "wait"}}, {"wait": 20},
          "Wait: 20 min, 5 min (33.33%) above the target 15 min, so not met; points earned 6.67."),
         ({"award": "core.banded", "with": {"table": {">= 90": 10, "< 90": 4}}, "from": {"value": SHARE}}, {"done": 89_999, "due": 100_000},
-         "Done out of due: 89,999/100,000, or 89.999%; points earned 4."),
+         "Done out of due: 89,999/100,000, or 89.999%, in the band under 90%; points earned 4."),
         ({"award": "core.stepped", "with": {"over": 5, "first": 1, "step": 1, "each": 1}, "at_most": 10, "from": {"value": "done"}}, {"done": 5},
          "Done: 5, only equal to the threshold 5, so not met; points earned 0."),
         ({"award": "core.per_case", "with": {"each": 3}, "at_most": 10, "from": {"count": "done"}}, {"done": 4},

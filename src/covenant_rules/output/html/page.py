@@ -125,7 +125,9 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
         else word("standings.accounts_apart").filled(MAX_ACCOUNTS),
         tables=tables,
         notes=[
-            note for note in (*legend, *notes(standings)) if note != word("standings.illustrative")
+            note
+            for note in (*legend, *notes(standings, with_advice=True))
+            if note != word("standings.illustrative")
         ],
         spread=spread(standings),
         stages=speaker,

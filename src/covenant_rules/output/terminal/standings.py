@@ -79,7 +79,7 @@ class StandingsTable:
             yield Line(
                 f"{self._head('content', content.id)}: {content.title.in_(language)} ({standard})"
             )
-        for note in (*dict.fromkeys(legend), *notes(self.standings)):
+        for note in (*dict.fromkeys(legend), *notes(self.standings, with_advice=True)):
             line = Line(note.in_(language))
             yield Segment(fill(line.plain, options.max_width) + "\n") if is_large else line
 

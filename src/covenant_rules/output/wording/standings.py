@@ -69,8 +69,11 @@ def total_text(card: Scorecard, rounding: Rounding, language: Language) -> str:
     return format_points(printed_points(card.total, rounding), language, rounding.decimals)
 
 
-def notes(standings: Standings) -> Iterator[Text]:
-    """Yield what has to be said under the standings: stated points, shared ranks, what is missing."""
+def notes(standings: Standings, *, with_advice: bool = False) -> Iterator[Text]:
+    """Yield what has to be said under the standings: stated points, shared ranks, what is missing.
+
+    Advice on the files belongs on a screen, not on a paper that is signed.
+    """
     stated = dict.fromkeys(node for result in standings for node in result.card.stated)
     if stated:
         yield word("standings.stated").filled(node_names(standings.covenant, stated))
@@ -93,7 +96,8 @@ def notes(standings: Standings) -> Iterator[Text]:
         if by is not None:
             shown = word("standings.listed") if by == LISTED else _breaker(by, standings.covenant)
             yield word("standings.broken").filled(result.card.title, shown)
-    yield from awaited(standings.bloc, (result.card for result in standings))
+    if with_advice:
+        yield from awaited(standings.bloc, (result.card for result in standings))
     if standings.bloc.illustrative:
         yield word("standings.illustrative")
 

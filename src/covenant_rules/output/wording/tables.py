@@ -15,7 +15,7 @@ from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.scoring.statement.numbers import format_points, printed_points
 from covenant_rules.scoring.statement.phrases import upper_first
-from covenant_rules.scoring.statement.rows import RowKind, applies, printed_subtotal
+from covenant_rules.scoring.statement.rows import RowKind, applies, as_counted, printed_subtotal
 from covenant_rules.scoring.statement.sums import (
     ROUNDING,
     STEP_ORDER,
@@ -148,7 +148,8 @@ def ranking_table(standings: Standings) -> PointsTable:
 def content_table(standings: Standings, content: Content) -> PointsTable:
     """Return the criteria of *content* with their subtotals, the steps to its points, and these."""
     cards = [result.card for result in standings]
-    derived = [card if _is_derived(standings, card, content) else None for card in cards]
+    details = [_details(standings, card, content) for card in cards]
+    derived = [card for card, _ in details]
     series = []
     for headings, criterion in content.outline():
         for heading in headings:
@@ -167,20 +168,33 @@ def content_table(standings: Standings, content: Content) -> PointsTable:
             )
         cells = [_cell(card, criterion.id) if card else Cell() for card in derived]
         series.append(_node_series(RowKind.CRITERION, criterion, cells))
-    series += _step_series(
-        content, [_changes(standings, card, content) if card else {} for card in derived]
-    )
+    series += _step_series(content, [changes for _, changes in details])
     totals = tuple(_cell(card, content.id) for card in cards)
     title = word("papers.sum")
     series.append(Series(RowKind.TOTAL, content.id, title, title, totals, content.points))
     return PointsTable(tuple(series), standings.covenant.rounding.decimals)
 
 
-def _is_derived(standings: Standings, card: Scorecard, content: Content) -> bool:
-    report = evidence_of(standings.bloc, standings.stage).of(card.unit).report
-    return (
-        card.is_classified and card.contents[content.id].applies and content.id not in report.stated
-    )
+def _details(
+    standings: Standings, card: Scorecard, content: Content
+) -> tuple[Scorecard | None, dict[str, Fraction]]:
+    """Return the card whose criteria make up a content, if they do, and the steps from them to it."""
+    participation = evidence_of(standings.bloc, standings.stage).of(card.unit).participation
+    earned = card.contents[content.id]
+    if not card.is_classified or not earned.applies or content.id in participation.stated:
+        return None, {}
+    if not any(
+        mark.startswith(f"{content.id}@") for mark in participation.exempt | participation.stated
+    ):
+        return card, _changes(standings, card, content)
+    ledger = standings[card.unit].ledger
+    (chapter,) = ledger.chapters(content.id)
+    if not chapter.parts:
+        return None, {}
+    card = as_counted(ledger)
+    parts = [card.criteria[criterion.id].points for criterion in content.criteria]
+    steps = {entry.kind: entry.points for entry in chapter.entries}
+    return card, balance(parts, steps, earned.points, card.filled.rounding)
 
 
 def _node_series(kind: RowKind, node: Content | Criterion, cells: Sequence[Cell]) -> Series:

@@ -10,7 +10,7 @@ from attrs import evolve, frozen
 from covenant_rules.formula.tree import Calculation, Constant, Node, Symbol, symbols
 from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.scoring.statement.indicators import Basis, Indicator, band_limits, indicators_of
-from covenant_rules.sheet.covenant import Covenant, Criterion, Line
+from covenant_rules.sheet.covenant import Covenant, Criterion, Effect, Line
 from covenant_rules.sheet.switches import Role, in_period, role_of
 from covenant_rules.text.memo import once_per_value
 
@@ -48,13 +48,15 @@ class Outcome:
 def outcomes_of(criterion: Criterion, evidence: UnitEvidence, period: str | None) -> list[Outcome]:
     """Return the outcomes of the lines in force, each once: an award and its bonus mostly share one."""
     outcomes: dict[object, Outcome] = {}
-    for line in criterion.lines:
+    # Awards come first, since theirs is the target that a shared outcome keeps.
+    for line in sorted(criterion.lines, key=lambda line: line.effect is not Effect.AWARD):
         if not evidence.participation.in_force(line.valid):
             continue
         indicators, limits = _read_lines(evidence.covenant)[line.id]
         for indicator in indicators:
             reference = value_at(indicator.reference, evidence, period)
-            key = (indicator.share or indicator.result, indicator.basis, reference)
+            basis = Basis.TARGET if indicator.basis is Basis.THRESHOLD else indicator.basis
+            key = (indicator.share or indicator.result, basis, reference)
             earlier = outcomes.get(key)
             if earlier is not None:
                 relative = earlier.indicator.relative or indicator.relative

@@ -7,7 +7,8 @@ from fractions import Fraction
 from attrs import frozen
 
 from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit
-from covenant_rules.formula.tree import Node, Symbol
+from covenant_rules.formula.table import Table
+from covenant_rules.formula.tree import Apply, Node, Symbol
 from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.scoring.statement.indicators import HUNDRED, Basis
 from covenant_rules.scoring.statement.numbers import (
@@ -205,10 +206,36 @@ class Phrases:
             figures[name] = format_figure(value, source.quantity, self.language)
         return line.rule.wording.in_(self.language).format_map(figures)
 
+    def _band(self, outcome: Outcome) -> str:
+        """Return the band that holds the result, where the line is a table of bands."""
+        formula = outcome.line.formula
+        quantity = outcome.indicator.quantity
+        if not isinstance(formula, Apply) or not isinstance(formula.data, Table):
+            return ""
+        looked_up = [value_at(column, self.evidence, self.period) for column in formula.args]
+        if outcome.result is None or looked_up != [outcome.result] or quantity.unit in IN_WORDS:
+            return ""
+        row = formula.data.find([outcome.result])
+        if row is None or row.bands[0].low == row.bands[0].high:
+            return ""
+        band = row.bands[0]
+        ends = {
+            "from" if band.with_low else "over": band.low,
+            "up_to" if band.with_high else "under": band.high,
+        }
+        limits = [
+            self._say(f"band_{key}", format_figure(end, quantity, self.language))
+            for key, end in ends.items()
+            if end is not None
+        ]
+        return self._say(
+            "in_band", self._say("band_between", *limits) if len(limits) > 1 else limits[0]
+        )
+
     def _comparison(self, outcome: Outcome, result: Fraction) -> str:
         indicator = outcome.indicator
         if indicator.basis is None:
-            return ""
+            return self._band(outcome)
         if outcome.reference is None:
             return self._say("no_reference", self._say(indicator.basis))
         reference = as_decimal(outcome.reference)
