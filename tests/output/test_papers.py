@@ -77,7 +77,7 @@ def test_the_report_of_the_bloc_has_the_figures_of_its_article(figure):
         ("1.7", ["4/5 đơn vị đạt", "U Minh Thượng.*vượt 23,4%", "An Minh.*vượt 7,69%"]),
         ("1.8", ["3/5 đơn vị đạt", "An Minh: 121,39%", "An Biên: 110,45%", "U Minh Thượng: 100,7%"]),
         ("1.9", ["2/5 đơn vị đạt", "An Biên, Huyện Gò Quao: "]),
-        ("2.3", ["2/5 đơn vị đạt", "An Minh, Huyện Vĩnh Thuận: 7"]),
+        ("2.3", ["2/5 đơn vị đạt", "An Minh, Huyện Vĩnh Thuận: .*: 7"]),
         ("3.7", ["892,50", "884,80", "Cụm trưởng năm 2018: Huyện An Biên", "Cụm phó năm 2018: Huyện Vĩnh Thuận"]),
     ],
 )
@@ -133,6 +133,11 @@ def test_the_summary_counts_over_blocs():
     tables = word_tables(cr.papers([scored(BLOC), scored(CLUSTER)])["tong-hop.docx"])
     assert [row[2:] for row in tables[1][1:]] == [["6", "Công an tỉnh Kiên Giang", "981,25"], ["5", "Huyện An Biên", "892,50"], ["11", "", ""]]
     assert [row[1] for row in tables[2][1:]] == ["2", "2", "4"]
+
+
+def test_a_summary_takes_no_single_year_before():
+    with pytest.raises(cr.ReportError, match="E568"):
+        cr.papers([scored(BLOC), scored(CLUSTER)], previous=scored(BLOC))
 
 
 def test_each_bloc_of_one_covenant_has_its_own_papers():

@@ -30,6 +30,7 @@ from covenant_rules.text.language import Language
 
 UNKNOWN_TEMPLATE = "E564"
 NO_TEMPLATES = "E565"
+PREVIOUS_OF_SEVERAL = "E568"
 Writers = dict[str, Callable[[], bytes]]
 
 
@@ -71,6 +72,8 @@ def papers(
         expect(scored, Standings, "standings")
     if previous is not None:
         expect(previous, Standings, "previous")
+        if not isinstance(standings, Standings):
+            raise ReportError(diagnostic(PREVIOUS_OF_SEVERAL))
     issuer = read_office(office, *(scored.bloc for scored in several))
     own_templates = {} if templates is None else read_templates(Path(templates))
     years = [Year(scored, language, issuer, own_templates, previous) for scored in several]

@@ -103,11 +103,16 @@ def _terms(year: Year, node: Covenant | Content | Criterion) -> str:
 
 def _method(year: Year, criterion: Criterion, registration: Registration) -> str:
     measures = year.standings.covenant.measures
-    lines = (
-        line_text(line, criterion, registration, measures, year.language)
-        for line in criterion.lines
-    )
-    return "\n".join(map(upper_first, lines))
+    lines = []
+    for line in criterion.lines:
+        text = line_text(line, criterion, registration, measures, year.language)
+        # The words of a line over one figure do not name it: on a form they stand beside it.
+        measure = measures.get(line.measures[0]) if len(line.measures) == 1 else None
+        if measure is not None and measure.title != criterion.title:
+            title = measure.title.in_(year.language)
+            text = text if title in text else f"{title}: {text}"
+        lines.append(upper_first(text))
+    return "\n".join(lines)
 
 
 def _is_registered(criterion: Criterion) -> bool:

@@ -17,6 +17,7 @@ from covenant_rules.text.language import say
 
 RANK_WIDTH = 13
 MIN_NAME_WIDTH = 34
+NAME_WIDTH = 62
 MAX_BARS = 20
 
 
@@ -57,8 +58,9 @@ def _tables(year: Year, standings: Standings) -> Iterator[Markup]:
         head = series.head.in_(language)
         if series.standard is not None:
             head += f" ({format_points(series.standard, language)})"
-        longest = max(len(piece) for text in (head, *cells) for piece in text.split())
-        width = min(max(14, 2 * longest + 3), 60)
+        digits = max((len(piece) for text in cells for piece in text.split()), default=0)
+        letters = max(map(len, head.split()))  # bold, so wider
+        width = min(max(2 * digits, 7 * letters // 3) + 3, 60)
         if (
             sum(column[0] for column in groups[-1]) + width
             > TEXT_WIDTH - RANK_WIDTH - MIN_NAME_WIDTH
@@ -68,6 +70,8 @@ def _tables(year: Year, standings: Standings) -> Iterator[Markup]:
     who = year.say("staff_name" if year.body is Body.STAFF else "unit")
     for group in groups:
         widths, heads, columns = zip(*group, strict=True)
+        spare = max(0, TEXT_WIDTH - RANK_WIDTH - NAME_WIDTH - sum(widths)) // len(widths)
+        widths = tuple(width + spare for width in widths)
         rows = [
             Row([result.position.shown, year.names[result.unit], *cells])
             for result, *cells in zip(standings, *columns, strict=True)

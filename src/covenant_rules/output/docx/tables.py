@@ -72,8 +72,8 @@ def bar_chart(bars: Sequence[tuple[str, Fraction, str]]) -> Markup:
         keep = number < len(bars)
         bar = ""
         if value:
-            left = round(room * (min(value, 0) - low) / (high - low))
-            right = round(room * (high - max(value, 0)) / (high - low))
+            left = round(room * (min(value, Fraction(0)) - low) / (high - low))
+            right = round(room * (high - max(value, Fraction(0))) / (high - low))
             bar = f'<w:shd w:val="clear" w:color="auto" w:fill="1F5F8B"/><w:ind w:left="{left}" w:right="{right}"/>'
         cells = [
             _paragraph(name, "l", keep=keep),

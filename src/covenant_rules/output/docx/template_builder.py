@@ -156,7 +156,7 @@ def _add_styles(document: Document) -> None:
         style.font.bold = looks.bold
         style.font.italic = looks.italic
         layout = style.paragraph_format
-        layout.alignment = WD_ALIGN_PARAGRAPH[looks.align]
+        layout.alignment = getattr(WD_ALIGN_PARAGRAPH, looks.align)
         layout.space_before = Pt(looks.before)
         layout.space_after = Pt(looks.after)
         layout.first_line_indent = Mm(10 if looks.indent else 0)

@@ -86,12 +86,13 @@ class Table:
             value = Cell(value)
         if isinstance(value, Cell):
             style = style if style.endswith("number") else f"{style}_number"
-            if value.points is None:
+            points = value.points
+            if points is None:
                 value = "—" if value.applies else say("standings.exempt", self.language)
-            elif value.points.exact is None:
-                value = value.mark + format_points(value.points, self.language)
+            elif points.exact is None:
+                value = value.mark + format_points(points, self.language)
             else:
-                number = as_decimal(value.points.exact)
+                number = as_decimal(points.exact)
                 decimals = max(self.decimals, decimal_places(number) or 0)
                 mark = f'"{value.mark}"' if value.mark else ""
                 number_format = f"{mark}0.{'0' * decimals}".rstrip(".")

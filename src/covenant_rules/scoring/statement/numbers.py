@@ -8,7 +8,7 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import BARE, IN_WORDS, Quantity, Unit
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.sheet.covenant import Rounding
-from covenant_rules.text.language import Language, decimal_places, number_text
+from covenant_rules.text.language import Language, decimal_places, number_text, say
 
 MIN_DECIMALS = 2
 MAX_DECIMALS = 15
@@ -77,6 +77,8 @@ def format_figure(value: Fraction, quantity: Quantity, language: Language) -> st
     number = format_number(value, language)
     if quantity.unit is Unit.PERCENT:
         return f"{number}%"
+    if quantity.unit is Unit.PERCENTAGE_POINT:
+        return say("sentences.percentage_points", language, number)
     if quantity.unit in (*BARE, Unit.COUNT):
         return number
     return f"{number} {quantity.name.in_(language)}"

@@ -20,7 +20,7 @@ from covenant_rules.scoring.statement.numbers import (
 )
 from covenant_rules.scoring.statement.outcomes import Outcome, outcomes_of, value_at
 from covenant_rules.sheet.bloc import FACTS
-from covenant_rules.sheet.covenant import Covenant, Criterion, Line, Source
+from covenant_rules.sheet.covenant import Covenant, Criterion, Effect, Line, Source
 from covenant_rules.sheet.switches import Role, at_period, role_of
 from covenant_rules.text.language import Language, say
 
@@ -92,6 +92,13 @@ def format_plan(result: Fraction, plan: Fraction, language: Language) -> str:
     return say(key, language, text, format_number(abs(done - 100), language))
 
 
+def _needs_no_title(outcome: Outcome) -> bool:
+    """Say whether the criterion's title is enough: only a figure's own says what is counted, or in which money."""
+    is_rate = outcome.indicator.quantity.unit in (Unit.PERCENT, Unit.POINTS)
+    has_money = any(symbol.quantity.unit is Unit.MONEY for symbol in outcome.figures)
+    return is_rate and not has_money and outcome.line.effect is Effect.AWARD
+
+
 @frozen
 class Phrases:
     """Words the outcomes of one unit in one period."""
@@ -101,9 +108,10 @@ class Phrases:
     language: Language
 
     def of(self, criterion: Criterion, *, brief: bool = False) -> str:
-        """Return all results of *criterion*; *brief* leaves out the title of a result that stands alone."""
+        """Return all results of *criterion*; *brief* leaves out the title of a single rate or mark."""
         outcomes = outcomes_of(criterion, self.evidence, self.period)
         titled = not brief or len({outcome.indicator.result for outcome in outcomes}) > 1
+        titled = titled or not all(map(_needs_no_title, outcomes))
         clauses: dict[str, list[str]] = {}
         shown: set[Node | None] = set()
         for outcome in outcomes:
