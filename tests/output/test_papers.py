@@ -258,3 +258,6 @@ def test_a_large_bloc_has_standings_and_no_accounts():
     assert list(sheets) == ["Xếp hạng", "Nội dung 1", "Nguồn tính"]
     assert sheets["Nội dung 1"][-2] == ["199", "Xã 1", "1.00", "1.00"]
     assert word_text(cr.papers(standings)[REPORT]).count("kế hoạch (100)") == 5
+    *_, chair, signatures = word_tables(cr.papers(standings)["bien-ban.docx"])
+    assert chair[0][1].startswith("CHỦ TỌA")
+    assert (signatures[0][-1], signatures[-1][1]) == ("Chữ ký", "Xã 199")

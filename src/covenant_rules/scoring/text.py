@@ -155,7 +155,7 @@ def text(
 
     >>> import covenant_rules as cr
     >>> ledger = cr.score(cr.load("specs/kien-giang/khoi-1/2017"))["cong-an-tinh"].ledger
-    >>> "796/867, or 91.81%" in ledger.text("en", "1.1")
+    >>> "796/867, or 91.81 %" in ledger.text("en", "1.1")
     True
     """
     card = ledger.card

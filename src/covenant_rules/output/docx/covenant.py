@@ -74,8 +74,8 @@ def write_covenant(year: Year) -> bytes:
         ),
         registered=list(_registered_awards(year)),
         targets=targets,
-        signatures=year.signatures(),
         receipt=year.say("covenant_digest", covenant.edition, covenant.digest[7:19]),
+        **year.signatures(),
     )
 
 

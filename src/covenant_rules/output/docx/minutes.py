@@ -38,7 +38,7 @@ def write_minutes(year: Year) -> bytes:
         ballots=[*_ballots(year), *year.decisions("election")],
         classes=classes,
         awards=year.decisions("award"),
-        signatures=year.signatures(),
+        **year.signatures(),
         **ranking_values(year),
     )
 

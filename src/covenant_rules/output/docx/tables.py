@@ -85,16 +85,15 @@ def bar_chart(bars: Sequence[tuple[str, Fraction, str]]) -> Markup:
 
 
 def signature_grid(signers: Sequence[tuple[str, str]]) -> Markup:
-    """Return room to sign for each title and name, three abreast; a few stay with the text around them."""
+    """Return room to sign for each title and name, three abreast, on one page with the text around it."""
     widths = (55, 55, 55)
-    keep = len(signers) <= MAX_KEPT_TOGETHER
     room = '<w:spacing w:before="900" w:after="160"/>'
     cells = [
-        _paragraph(title.upper(), "c", bold=True, keep=keep)
-        + _paragraph(name, "c", bold=True, keep=keep, more=room)
+        _paragraph(title.upper(), "c", bold=True, keep=True)
+        + _paragraph(name, "c", bold=True, keep=True, more=room)
         for title, name in signers
     ]
-    cells += [_paragraph("", "c", keep=keep)] * (-len(cells) % len(widths))
+    cells += [_paragraph("", "c", keep=True)] * (-len(cells) % len(widths))
     starts = range(0, len(cells), len(widths))
     return _table(
         [

@@ -146,6 +146,8 @@ def _blank_document(language: Language) -> bytes:
 def _add_styles(document: Document) -> None:
     normal = document.styles["Normal"]
     normal.font.name = "Times New Roman"
+    for script in ("w:eastAsia", "w:cs"):
+        normal.element.rPr.rFonts.set(qn(script), normal.font.name)
     normal.font.size = Pt(13)
     normal.paragraph_format.line_spacing = 1
     normal.paragraph_format.widow_control = True

@@ -6,12 +6,11 @@ from collections.abc import Mapping, Sequence
 from functools import cached_property
 
 from attrs import field, frozen
-from markupsafe import Markup
 
 from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.words import condition_text
 from covenant_rules.files.office import BLANK_OFFICE, Body, Member, Office
-from covenant_rules.output.docx.tables import signature_grid
+from covenant_rules.output.docx.tables import MAX_KEPT_TOGETHER, Row, signature_grid, table
 from covenant_rules.output.docx.template_builder import default_template
 from covenant_rules.output.docx.template_renderer import fill_template
 from covenant_rules.output.wording.awards import names_of, receivers, with_names
@@ -154,15 +153,17 @@ class Year:
         """Return what the office says of a unit."""
         return self.office.members.get(unit, Member())
 
-    def signatures(self) -> Markup:
-        """Return room for every unit to sign."""
+    def signatures(self) -> dict[str, str]:
+        """Return room for every unit to sign: under the text, or in a list where that would fill pages."""
         units = [registration.unit for registration in self.registrations]
-        return signature_grid(
-            [
-                (self.names[unit], text_or(self.member(unit).name, "", self.language))
-                for unit in units
-            ]
-        )
+        signers = [
+            (self.names[unit], text_or(self.member(unit).name, "", self.language)) for unit in units
+        ]
+        if len(signers) <= MAX_KEPT_TOGETHER:
+            return {"signatures": signature_grid(signers), "signature_list": ""}
+        rows = [Row([str(number), *signer, "\n\n"]) for number, signer in enumerate(signers, 1)]
+        heads = [self.say(key) for key in ("no", "unit", "person", "signature")]
+        return {"signatures": "", "signature_list": table(heads, rows, [12, 0, 50, 40], "cllc")}
 
     def write(self, template: str, **values: object) -> bytes:
         """Return a paper: its template filled with *values* and those that all papers have."""

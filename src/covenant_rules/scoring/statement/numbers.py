@@ -76,7 +76,7 @@ def format_figure(value: Fraction, quantity: Quantity, language: Language) -> st
         return quantity.format(value, language)
     number = format_number(value, language)
     if quantity.unit is Unit.PERCENT:
-        return f"{number}%"
+        return say("sentences.percent", language, number)
     if quantity.unit is Unit.PERCENTAGE_POINT:
         return say("sentences.percentage_points", language, number)
     if quantity.unit in (*BARE, Unit.COUNT):
@@ -87,4 +87,4 @@ def format_figure(value: Fraction, quantity: Quantity, language: Language) -> st
 def format_share(part: Fraction, whole: Fraction, language: Language) -> str:
     """Return *part* in per cent of *whole*; only all is 100%, and only nothing 0%."""
     share = rounded_beside(100 * part / whole, Fraction(0), Fraction(100))
-    return f"{format_number(share, language)}%"
+    return say("sentences.percent", language, format_number(share, language))
