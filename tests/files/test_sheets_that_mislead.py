@@ -112,7 +112,7 @@ PAIR = f"[{BONUS}, {BONUS}]"
 
 def codes(folder):
     """Return the errors of a sheet and what is said of lines that never count."""
-    return [found.code for found in check(folder, registry=CORE) if found.code[0] == "E" or found.code == "W317"]
+    return [found.code for found in check(folder, registry=CORE) if found.code[0] == "E" or found.code in ("W317", "W165")]
 
 
 @pytest.mark.parametrize(
@@ -157,9 +157,10 @@ def test_lines_that_count_are_not_named(tmp_path):
         "{veto: core.per_case, at_most: 3, with: {each: 1}, from: {count: n}}",
     ],
 )
-def test_a_key_that_does_nothing_in_a_line_is_refused(tmp_path, line):
+def test_a_key_that_does_nothing_in_a_line_is_named(tmp_path, line):
     """Whoever writes a key means something by it."""
-    assert "E256" in codes(write(tmp_path, SHEET.replace("LINE", line), UNITS))
+    is_harmless = line.startswith(("{points: 3", "{veto"))  # a release scored these rightly
+    assert ("W165" if is_harmless else "E256") in codes(write(tmp_path, SHEET.replace("LINE", line), UNITS))
 
 
 @pytest.mark.parametrize(
@@ -174,11 +175,12 @@ def test_a_key_that_does_nothing_in_a_line_is_refused(tmp_path, line):
     ],
     ids=["weight", "combine", "weight of a content", "from beside lines", "limits of yes and no", "names of a count"],
 )
-def test_a_key_that_does_nothing_elsewhere_is_refused(tmp_path, old, new):
+def test_a_key_that_does_nothing_elsewhere_is_named(tmp_path, old, new):
     """The same holds for criteria, contents and measures."""
     sheet = SHEET.replace("LINE", BONUS)
     assert old in sheet
-    assert "E256" in codes(write(tmp_path, sheet.replace(old, new), UNITS))
+    is_harmless = "combine" in new or "unit" in new  # a release scored these rightly
+    assert ("W165" if is_harmless else "E256") in codes(write(tmp_path, sheet.replace(old, new), UNITS))
 
 
 OPEN = """

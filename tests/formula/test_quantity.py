@@ -126,7 +126,7 @@ def test_yes_and_no(text, value):
 
 def test_neither_yes_nor_no():
     """Any other word is refused."""
-    assert refused(YES_NO.parse, "co")[0] == "E154"
+    assert refused(YES_NO.parse, "có lẽ")[0] == "E154"
 
 
 def test_levels_are_read_by_name():
@@ -146,7 +146,7 @@ def test_dates_are_read_in_both_orders_of_writing(text):
     assert day_text(DATE.parse(text)) == "2017-01-31"
 
 
-@pytest.mark.parametrize("text", ["2017-02-29", "31/02/2017", "31-01-2017", "2017-1-31", "hôm nay"])
+@pytest.mark.parametrize("text", ["2017-02-29", "31/02/2017", "31/01/17", "2017-31-1", "hôm nay"])
 def test_no_such_date(text):
     """A day that no calendar has, or another spelling, is refused."""
     assert refused(DATE.parse, text)[0] == "E159"

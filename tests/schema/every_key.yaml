@@ -22,10 +22,13 @@ classes:
       ties: none
       unused: lost
       within: group
+      except_groups: [nhan]
       at_least: 1
       exception: {percent: 25}
   - {id: giua, title: {vi: Giữa, en: Middle}, points: "10 ..< 20"}
   - {id: thap, title: {vi: Thấp, en: Low}, points: "< 10"}
+unclassified:
+  - {id: moi, title: {vi: Mới, en: New}, when: [{months: "< 6"}], pending: true}
 vetoes:
   - {id: vi-pham, title: {vi: Vi phạm, en: Violation}, when: [{violation: [nang, any]}], source: điều 2}
 conditions:
@@ -96,12 +99,12 @@ facts:
   violations: [{unit: so-noi-vu, kind: nang, note: ghi, source: văn bản}]
   earlier: [{unit: so-noi-vu, award: co, year: 2024, source: văn bản}]
   reports: {tong-ket: {so-noi-vu: 2026-12-01}}
-  groups: {nhom: [so-noi-vu, so-tai-chinh]}
+  groups: {nhom: [so-noi-vu, so-tai-chinh], nhan: [so-noi-vu]}
   staff: {so-noi-vu: 30}
   people: [{person: lan, title: {vi: Lan, en: Lan}, unit: so-noi-vu, leader: false}]
   proposed: {ca-nhan: [lan]}
   ballots:
-    suy-ton: {present: 6, votes: {so-noi-vu: 5}, source: văn bản}
+    suy-ton: {present: 6, spoilt: 1, votes: {so-noi-vu: 5}, source: văn bản}
     bau: {stated: [so-tai-chinh], illustrative: true, written: 1}
   withdrawn: [{unit: so-noi-vu, because: xin rút, from: co, source: văn bản}]
   disqualified: [{unit: so-tai-chinh, because: gian dối}]

@@ -217,8 +217,8 @@ def test_a_large_bloc_is_printed_whole():
     figures = {f"u{number}": {"rate": number} for number in range(2, 72)}
     units = {unit: {} for unit in figures} | {"u2": {"title": "Ban " * 30 + "cuối"}}
     lines = printed(score(covenant(), figures, units))
-    assert "1 Xã u71 71 0 0 71.00" in lines
-    assert "70 " + "Ban " * 30 + "cuối 2 0 0 2.00" in " ".join(lines)
+    assert "1 Xã u71 71.00 71.00" in lines
+    assert "70 " + "Ban " * 30 + "cuối 2.00 2.00" in " ".join(lines)
 
 
 def test_a_stage_of_corrections_keeps_everything_else():
