@@ -60,6 +60,13 @@ def test_nothing_to_assess_gives_no_rank(marks, registration):
     assert (standings["b"].status, standings["b"].rank, standings["b"].total) == ("not_classified", None, None)
 
 
+def test_points_of_a_unit_that_worked_no_period_are_named_and_do_not_stop_the_bloc():
+    on_leave = {"not_applicable:@t1": "có", "not_applicable:@t2": "có", "points:1.1": 50}
+    standings = score(covenant(periods=TWO_MONTHS), {"a": {"rate@t1": 80, "rate@t2": 90}, "b": on_leave})
+    assert (standings["a"].total, standings["b"].rank) == (85, None)
+    assert any("points:1.1" in warning.message("en") for warning in standings.bloc.warnings)
+
+
 def test_a_period_without_dates_in_which_nothing_applies_is_left_out():
     halves = [{"id": name, "title": name, "weight": 1} for name in ("h1", "h2")]
     sheet = covenant(criterion(not_applicable="drop"), periods=halves)

@@ -64,6 +64,8 @@ def _first_cell(report: Report, locate: Locate) -> Span | None:
 def _check_stated(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
     """Hold stated points against the evidence beside them, and agreed points against the covenant."""
     report = evidence.report
+    if evidence.idle and not evidence.participation.counting:
+        return  # no period counts, so every range is 0..0; the points are named as unused
     exempt = evidence.participation.exempt
     for mark, points in report.stated.items():
         if mark in report.agreed:
@@ -91,8 +93,11 @@ def _check_participation(evidence: UnitEvidence, locate: Locate) -> Iterator[Dia
     if idle := evidence.idle:
         unused = [key for key in keys_of(report) if key.endswith(idle)]
         unused = [key for key in unused if not key.startswith(f"{NOT_APPLICABLE}:")]
+        marks = {key[key.index("@") :] for key in unused}
+        if report.stated and not evidence.participation.counting:
+            unused += [key for key in keys_of(report) if key.partition(":")[0] in (STATED, AGREED)]
+            marks = set(idle)
         if unused:
-            marks = {key[key.index("@") :] for key in unused}
             titles = [period.title for period in covenant.periods if period.mark in marks]
             at = locate(report.unit, report.stage, unused[0])
             periods = Text.joined(", ", titles)
