@@ -361,7 +361,7 @@ def test_stages_that_are_meant_as_one(folder, stages, told):
     assert found == told
     done = cr.batch(load(folder, registry=CORE), folder / "reports.csv", folder / "out.csv", stage=stages[0])
     assert [(one.code, one.span.line) for one in done.warnings] == [*(("W502", 3) for _ in told), ("W770", 1)]
-    assert done.rows == (2 if stages[1] == "Final" else 1)
+    assert done.scored == (2 if stages[1] == "Final" else 1)
     both = [(unit, stage, "share", "90") for unit in "ab" for stage in ("đợt 1", "đợt 2")]
     assert not [code for code, _ in warned(folder, both) if code == "W502"]
 
