@@ -9,7 +9,6 @@ from .pages import DOCS, blocks
 ALONE = {  # pages of one text, and why
     "diagnostics": "written from the catalogue, both languages side by side",
     "architecture": "for those who build the library",
-    "decisions": "for those who build the library",
     "mutation": "for those who build the library",
     "vi/toc-do": "how to read the tables of benchmarks",
     "benchmarks": "tables of figures, read with vi/toc-do",
