@@ -153,6 +153,8 @@ class Problems:
 
     places: Places
     found: list[Diagnostic] = field(factory=Findings)
+    # Thousands of units register the same few targets.
+    _amounts: dict[tuple[str, Quantity], Fraction] = field(factory=dict, init=False, repr=False)
 
     def add(
         self,
@@ -227,10 +229,14 @@ class Problems:
 
         It may lie between what a report can give: a target of 90.5 is one for whole per cents too.
         """
+        decimal = self._as_decimal(text, quantity, path)
+        if (known := self._amounts.get((decimal, quantity))) is not None:
+            return known
         with self.taking(path):
-            found = quantity.read(self._as_decimal(text, quantity, path))
+            found = quantity.read(decimal)
             if not quantity.range.contains(found):
                 quantity.check(found)  # says what the limits are
+            self._amounts[decimal, quantity] = found
             return found
         return None
 
