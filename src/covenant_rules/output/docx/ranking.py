@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-
-from markupsafe import Markup
+from typing import TYPE_CHECKING
 
 from covenant_rules.files.office import Body
 from covenant_rules.output.docx.tables import TEXT_WIDTH, Row, bar_chart, table
@@ -14,6 +13,9 @@ from covenant_rules.output.wording.tables import by_bloc, ranking_table
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.scoring.statement.numbers import format_points
 from covenant_rules.text.language import say
+
+if TYPE_CHECKING:
+    from markupsafe import Markup
 
 RANK_WIDTH = 13
 MIN_NAME_WIDTH = 34
@@ -37,7 +39,7 @@ def ranking_values(year: Year) -> dict[str, object]:
     return {"rankings": rankings, "notes": remarks}
 
 
-def chart(year: Year) -> Markup:
+def chart(year: Year) -> str:
     """Return the totals of the first units as bars; nothing while ranks are open."""
     rounding = year.standings.covenant.rounding
     bars = [
@@ -45,7 +47,7 @@ def chart(year: Year) -> Markup:
         for result in year.standings
         if result.rank is not None and result.total is not None
     ]
-    return bar_chart(bars[:MAX_BARS]) if bars else Markup()
+    return bar_chart(bars[:MAX_BARS]) if bars else ""
 
 
 def _tables(year: Year, standings: Standings) -> Iterator[Markup]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from markupsafe import Markup
+from typing import TYPE_CHECKING
 
 from covenant_rules.output.docx.ranking import chart, ranking_values
 from covenant_rules.output.docx.tables import Row, table
@@ -12,6 +12,9 @@ from covenant_rules.output.wording.standings import total_text
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.scoring.statement.numbers import format_points, printed_points
 from covenant_rules.sheet.covenant import Content
+
+if TYPE_CHECKING:
+    from markupsafe import Markup
 
 
 def write_report(year: Year) -> bytes:

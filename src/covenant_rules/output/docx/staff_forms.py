@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from fractions import Fraction
+from typing import TYPE_CHECKING
 
 from attrs import evolve
-from markupsafe import Markup
 
 from covenant_rules.formula.interval import Interval
 from covenant_rules.output.docx.tables import Row, table
@@ -22,6 +22,9 @@ from covenant_rules.scoring.statement.sums import exact_sum
 from covenant_rules.sheet.bloc import Bloc
 from covenant_rules.text.language import say
 from covenant_rules.text.memo import once_per_value
+
+if TYPE_CHECKING:
+    from markupsafe import Markup
 
 SELF = "self"
 

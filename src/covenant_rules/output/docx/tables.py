@@ -8,7 +8,11 @@ from fractions import Fraction
 from html import escape
 
 from attrs import frozen
-from markupsafe import Markup
+
+from covenant_rules.text.diagnostics import from_extra
+
+with from_extra("report"):
+    from markupsafe import Markup
 
 TEXT_WIDTH = 165  # millimetres between the margins
 MAX_KEPT_TOGETHER = 12  # rows of a table that is not broken across pages
