@@ -1,0 +1,27 @@
+"""Whoever reads the name of a correction in the output of `verify` finds it under the right release."""
+
+import tomllib
+from pathlib import Path
+
+import pytest
+
+from covenant_rules.compat.corrections import all_corrections
+
+ROOT = Path(__file__).parents[2]
+RELEASE_BY_SEMANTICS = {2: "0.1.0 (dc4eef3e)", 3: "0.2.0"}
+
+
+def section(release):
+    changelog = (ROOT / "CHANGELOG.md").read_text(encoding="utf-8")
+    return changelog.partition(f"\n## {release}")[2].partition("\n## ")[0]
+
+
+@pytest.mark.parametrize("correction", all_corrections(), ids=lambda correction: correction.name)
+def test_a_correction_is_listed_under_the_release_that_made_it(correction):
+    release = RELEASE_BY_SEMANTICS[max(correction.wrong_in) + 1]
+    assert f"`{correction.name}`" in section(release)
+
+
+def test_the_current_version_has_a_section():
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
+    assert section(project["version"]).strip()
