@@ -24,6 +24,10 @@ pin *options:
         --universal --python-version 3.11 --no-annotate --no-emit-package covenant-rules \
         --custom-compile-command "just pin" -o constraints.txt {{options}}
 
+# All wheels and their dependencies, into dist.
+wheels:
+    python3 run.py wheels
+
 # Style, types, layers, dependencies.
 lint:
     .venv/bin/ruff check

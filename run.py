@@ -1,17 +1,20 @@
-"""Install this checkout into `.venv`, then run its demo or its tests. Needs only Python."""
+"""Install this checkout into `.venv`, then run its demo or its tests; or build its wheels. Needs only Python."""
 
 from __future__ import annotations
 
 import argparse
 import os
+import shutil
 import subprocess
 import sys
+import tempfile
 import venv
 from collections.abc import Sequence
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent
 ENVIRONMENT = ROOT / ".venv"
+DIST = ROOT / "dist"
 PYTHON = ENVIRONMENT / ("Scripts/python.exe" if os.name == "nt" else "bin/python")
 PIP_INSTALL = ("pip", "install", "--quiet", "--disable-pip-version-check")
 PINNED = ("--constraint", "constraints.txt")
@@ -29,11 +32,31 @@ def plugin_folders() -> list[Path]:
     return sorted(path.parent for path in ROOT.glob("plugins/*/pyproject.toml"))
 
 
+def create_environment() -> None:
+    """Create `.venv` unless it is there."""
+    if not PYTHON.exists():
+        venv.create(ENVIRONMENT, with_pip=True, symlinks=os.name != "nt")
+
+
+def build_wheels() -> None:
+    """Put all wheels and their dependencies into `dist`, with a list for an offline install."""
+    create_environment()
+    projects = (ROOT, *plugin_folders(), ROOT / "server")
+    # Built apart, so that the list names no wheel that an earlier build left in `dist`.
+    with tempfile.TemporaryDirectory() as name:
+        folder = Path(name)
+        run_module("pip", "wheel", "--quiet", "--wheel-dir", folder, *PINNED, *projects)
+        requirements = [f"./{wheel.name}\n" for wheel in sorted(folder.glob("*.whl"))]
+        (folder / "requirements.txt").write_text("".join(requirements), encoding="utf-8")
+        DIST.mkdir(exist_ok=True)
+        for file in folder.iterdir():
+            shutil.copy(file, DIST)
+
+
 def install(*, with_tools: bool) -> None:
     """Install the library, the plugins and the server, at the pinned versions of their dependencies."""
     sys.stderr.write(f"Đang cài đặt vào / installing into {ENVIRONMENT}\n")
-    if not PYTHON.exists():
-        venv.create(ENVIRONMENT, with_pip=True, symlinks=os.name != "nt")
+    create_environment()
 
     packages = [f"--editable={folder}" for folder in (ROOT, *plugin_folders())]
     if with_tools:
@@ -66,7 +89,7 @@ def run_tests(library_options: Sequence[str]) -> None:
 def main() -> int:
     """Do the task that the command line names, and return the exit code."""
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("task", choices=["demo", "test", "setup"])
+    parser.add_argument("task", choices=["demo", "test", "setup", "wheels"])
     parser.add_argument(
         "options", nargs=argparse.REMAINDER, help="for the demo, or for the library's tests"
     )
@@ -75,6 +98,9 @@ def main() -> int:
         parser.error("Python 3.11 or newer is needed")
 
     try:
+        if arguments.task == "wheels":
+            build_wheels()
+            return 0
         install(with_tools=arguments.task != "demo")
         if arguments.task == "demo":
             run_module("covenant_rules", "demo", *arguments.options, folder=Path.cwd())

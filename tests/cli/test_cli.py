@@ -580,7 +580,7 @@ def test_a_missing_extra(monkeypatch, capsys):
     monkeypatch.delitem(sys.modules, "covenant_rules.cli.app")
     monkeypatch.setitem(sys.modules, "cyclopts", None)
     assert main() == 2
-    assert "pip install 'covenant-rules[cli]'" in capsys.readouterr().err
+    assert "pip install cyclopts rich" in capsys.readouterr().err
 
 
 @pytest.mark.slow

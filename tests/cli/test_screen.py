@@ -131,12 +131,12 @@ def without_jinja(monkeypatch):
 
 
 def test_a_missing_extra_is_named(tmp_path, capsys, without_jinja):
-    """Without the packages of reports nothing is written, and the extra that brings them is named."""
+    """Without the packages of reports nothing is written, and the missing one is named."""
     file = tmp_path / "F.html"
     assert run(["score", str(DEMO), "--out", str(file), "--lang", "en"]) == 1
     err = capsys.readouterr().err
     assert "error[E928]" in err
-    assert "pip install 'covenant-rules[report]'" in err
+    assert "pip install jinja2" in err
     assert list(tmp_path.iterdir()) == []
 
 
@@ -145,7 +145,7 @@ def test_the_demo_goes_on_without_the_extra(capsys, without_jinja):
     assert run(["demo", "--lang", "en"]) == 0
     out = capsys.readouterr().out
     assert "981.25" in out
-    assert "covenant-rules[report]" in out
+    assert "pip install jinja2" in out
 
 
 @pytest.mark.slow

@@ -223,4 +223,4 @@ def test_a_missing_package_is_named_with_its_extra(
     assert run([command, str(folder), *rest]) == 1
     told = capsys.readouterr().err
     assert "E928" in told
-    assert "pip install 'covenant-rules[report]'" in told
+    assert f"pip install {'python-docx' if package == 'docx' else package}" in told

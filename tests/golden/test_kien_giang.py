@@ -189,26 +189,23 @@ def test_printed_targets_are_scored_by_the_sector_of_their_agency():
 @pytest.mark.parametrize("folder", [BLOC, CLUSTER])
 @pytest.mark.parametrize("missing", ["disabled", "not installed"])
 def test_without_its_sectors_a_folder_says_which_are_missing(folder, missing, monkeypatch):
-    """Each line of a missing sector is named with that sector, a measure of it is unknown, and nothing is scored."""
+    """A sector that is not installed is named once, a disabled one at each of its lines, and nothing is scored."""
     expected = lines_by_sector(folder)
     del expected["core"]
     # No sector has this name, so all are switched off; a registry of `core` alone stands for none installed.
     monkeypatch.setenv(ALLOWED, "khong-co")
     registry = Registry.discover() if missing == "disabled" else Registry.of()
     found = [d for d in check(SPECS / folder, registry=registry) if d.code.startswith("E")]
-    code, key = {"disabled": ("E205", "plugin"), "not installed": ("E207", "sector")}[missing]
-    named = Counter(d.values[key].vi.removeprefix("covenant-rules-") for d in found if d.code == code)
-    assert named == expected
+    sectors = sorted(d.values["sector"].vi for d in found if d.code != "E205")
+    plugins = Counter(d.values["plugin"].vi.removeprefix("covenant-rules-") for d in found if d.code == "E205")
     # Lines of `core` that take measures of a sector miss those.
-    others = {(d.code, d.values["measure"].vi) for d in found if d.code != code}
-    assert others == {
-        BLOC: set(),
-        CLUSTER: {
-            ("E208", "districts.organisations_good"),
-            ("E208", "oversight.complaints_resolved"),
-            ("E208", "oversight.complaints_received"),
-        },
-    }[folder]
+    of_measures = {BLOC: set(), CLUSTER: {"districts", "oversight"}}[folder]
+    if missing == "disabled":
+        assert plugins == expected
+        assert sectors == sorted(of_measures)
+    else:
+        assert not plugins
+        assert sectors == sorted({*expected, *of_measures})
     with pytest.raises(SpecError):
         cr.load(SPECS / folder, registry=registry)
 

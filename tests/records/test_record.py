@@ -479,7 +479,7 @@ def test_without_the_extra_it_is_named(monkeypatch, use):
         use()
     (found,) = caught.value.diagnostics
     assert found.code == "E720"
-    assert "covenant-rules[sign]" in found.help("en")
+    assert "pip install cryptography" in found.help("en")
 
 
 # Files that are no records

@@ -1,6 +1,6 @@
 """The command line: one guard around all commands, so that no input ends in a traceback.
 
-Its packages are an extra, and each command is loaded when it is called.
+Each command is loaded when it is called.
 """
 
 from __future__ import annotations
@@ -48,7 +48,7 @@ def run(arguments: Sequence[str]) -> int:
         if isinstance(error, ModuleNotFoundError) and error.name in ("cyclopts", "rich"):
             sys.stderr.write(
                 "Thiếu gói cho dòng lệnh / the command line needs more packages:\n"
-                "  pip install 'covenant-rules[cli]'\n"
+                "  pip install cyclopts rich\n"
             )
             return 2
         return _tell(error, arguments)

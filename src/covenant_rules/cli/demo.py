@@ -17,6 +17,7 @@ from covenant_rules.output.formats import FORMATS
 from covenant_rules.output.terminal.standings import StandingsTable
 from covenant_rules.output.wording.awards import engines, lines
 from covenant_rules.scoring.standing import Standings, score
+from covenant_rules.sheet.bloc import Bloc
 from covenant_rules.text.diagnostics import MissingPackageError, SpecError, diagnostic
 from covenant_rules.text.language import Language, say
 
@@ -41,6 +42,10 @@ class Example(Enum):
         return self.name.lower().replace("_", "-")
 
 
+# Needs no plugin, so it works after a plain install.
+BUILT_IN_EXAMPLE = Path("tien-giang/moi-truong/mau")
+MISSING_SECTOR = "E207"
+
 NEXT = {
     "check": "check {}",
     "explain": "explain {} {}",
@@ -63,7 +68,7 @@ def shipped(folder: Path) -> Path:
 
 
 def demo_command(
-    name: Example = Example.KHOI_1, *, out: Path | None = None, lang: Lang = None
+    name: Example | None = None, *, out: Path | None = None, lang: Lang = None
 ) -> int:
     """Score a real bloc that ships with the package, and write its report.
 
@@ -76,7 +81,45 @@ def demo_command(
     out
         Where to write the HTML report; otherwise in a temporary folder, which is told.
     """
-    language, console = language_of(lang), output()
+    language = language_of(lang)
+    example = name or Example.KHOI_1
+    try:
+        printed = load(shipped(example.printed))
+        completed = load(shipped(example.completed))
+    except SpecError as error:
+        lacks_sector = any(problem.code == MISSING_SECTOR for problem in error.diagnostics)
+        if name is not None or not lacks_sector:
+            raise
+        _show_built_in_example(language, out)
+    else:
+        _show_example(example, printed, completed, language, out)
+    return CLEAN
+
+
+def _show_built_in_example(language: Language, out: Path | None) -> None:
+    """Show the standings of the example that uses only the rules of `core`."""
+    console = output()
+    standings = score(load(shipped(BUILT_IN_EXAMPLE)))
+    winner = next(iter(standings))
+    criterion = standings.covenant.criteria[0].id
+
+    console.print("\n" + escape(say("commands.shows_built_in", language)) + "\n")
+    console.print(StandingsTable(standings, language))
+    paragraphs = (
+        folded(winner.ledger.text(language, criterion), console.width).rstrip(),
+        _page(standings, language, out),
+        "\n".join(_next(BUILT_IN_EXAMPLE, winner.unit, language)),
+        folded(say("commands.others_need_sectors", language), console.width).rstrip(),
+    )
+    for paragraph in paragraphs:
+        console.print("\n" + escape(paragraph), soft_wrap=True)
+
+
+def _show_example(
+    name: Example, bloc: Bloc, completed: Bloc, language: Language, out: Path | None
+) -> None:
+    """Show a bloc as its document prints it, and then completed with illustrative figures."""
+    console = output()
 
     def tell(text: str) -> None:
         console.print(escape(folded(text, console.width).rstrip()), soft_wrap=True)
@@ -84,14 +127,13 @@ def demo_command(
     def head(key: str) -> None:
         console.print(f"\n[bold]{escape(say(f'commands.{key}', language))}[/bold]\n")
 
-    bloc = load(shipped(name.printed))
     console.print("\n" + escape(say("commands.welcome", language, len(bloc.registrations))))
     tell(say(f"commands.shows_{name.typed}", language))
     head("printed")
     console.print(StandingsTable(score(bloc), language))
     console.print(escape(say("commands.read_printed", language)))
     head("completed")
-    standings = score(load(shipped(name.completed)))
+    standings = score(completed)
     console.print(StandingsTable(standings, language))
     head("awarded")
     tell("\n".join(lines(conclude(standings), language)))
@@ -99,22 +141,25 @@ def demo_command(
     head("explained")
     unit, criterion = name.explained
     tell(standings[unit].ledger.text(language, criterion))
-    for text in (_page(standings, language, out), "\n".join(_next(name, language))):
-        console.print("\n" + escape(text), soft_wrap=True)
-    return CLEAN
+    others = " | ".join(example.typed for example in Example if example is not name)
+    paragraphs = (
+        _page(standings, language, out),
+        "\n".join(_next(name.completed, unit, language)),
+        f"{say('commands.others', language)}\n  covenant-rules demo {others}",
+    )
+    for paragraph in paragraphs:
+        console.print("\n" + escape(paragraph), soft_wrap=True)
 
 
-def _next(example: Example, language: Language) -> Iterator[str]:
+def _next(example: Path, unit: str, language: Language) -> Iterator[str]:
     """Yield what to type next; a path in every line would make none of them fit."""
     yield say("commands.next", language)
-    yield f"  {shipped(example.completed)}"
+    yield f"  {shipped(example)}"
     folder = say("commands.folder", language)
-    typed = {key: words.format(folder, example.explained[0]) for key, words in NEXT.items()}
+    typed = {key: words.format(folder, unit) for key, words in NEXT.items()}
     width = max(map(len, typed.values()))
     for key, words in typed.items():
         yield f"  covenant-rules {words:{width}}  {say(f'commands.next_{key}', language)}"
-    others = " | ".join(one.typed for one in Example if one is not example)
-    yield f"\n{say('commands.others', language)}\n  covenant-rules demo {others}"
 
 
 def _page(standings: Standings, language: Language, out: Path | None) -> str:

@@ -292,7 +292,18 @@ def in_file_order(diagnostics: Iterable[Diagnostic]) -> tuple[Diagnostic, ...]:
         sheet = span.sheet.number if span.sheet else 0
         return span.file, sheet, span.line, span.column, span.length, found.code
 
-    return tuple(sorted(unique, key=place))
+    return tuple(_once_per_missing_sector(sorted(unique, key=place)))
+
+
+def _once_per_missing_sector(diagnostics: Iterable[Diagnostic]) -> Iterator[Diagnostic]:
+    """Keep only the first use of a sector that is not installed: one install fixes all of them."""
+    reported_sectors: set[Text] = set()
+    for problem in diagnostics:
+        if problem.code in ("E207", "E208") and "sector" in problem.values:
+            if problem.values["sector"] in reported_sectors:
+                continue
+            reported_sectors.add(problem.values["sector"])
+        yield problem
 
 
 def render(found: Diagnostic, language: Language) -> str:
@@ -453,6 +464,8 @@ class PluginError(CovenantError, ImportError):
 
 
 _PACKAGES = {"docx": "python-docx"}  # named unlike their modules
+# Advice names dependencies and not our extra: this package is on no index.
+_NEEDED_TOGETHER = {"columns": "llvmlite numpy polars pyarrow"}
 
 
 class MissingPackageError(CovenantError, ImportError):
@@ -461,7 +474,7 @@ class MissingPackageError(CovenantError, ImportError):
 
 @contextmanager
 def from_extra(extra: str) -> Iterator[None]:
-    """Import packages of *extra* inside; one that is missing is named with the extra that brings it.
+    """Import packages of *extra* inside; one that is missing is named with the command that installs it.
 
     Raises:
         MissingPackageError: a package is not installed.
@@ -471,7 +484,9 @@ def from_extra(extra: str) -> Iterator[None]:
     except ModuleNotFoundError as error:
         module = (error.name or "?").partition(".")[0]
         package = _PACKAGES.get(module, module.replace("_", "-"))
-        raise MissingPackageError(diagnostic("E928", package=package, extra=extra)) from error
+        packages = _NEEDED_TOGETHER.get(extra, package)
+        problem = diagnostic("E928", package=package, packages=packages, extra=extra)
+        raise MissingPackageError(problem) from error
 
 
 _SYSTEM = {
