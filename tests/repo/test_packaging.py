@@ -58,9 +58,10 @@ def test_the_demo_needs_no_sector(without_sectors, tmp_path, capsys):
 def test_a_named_example_says_once_how_to_install_each_sector(without_sectors, capsys):
     assert run(["demo", "khoi-1", "--lang", "en"]) == 1
 
-    folders = re.findall(r"\./plugins/[\w-]+", capsys.readouterr().err)
-    sectors = sorted(folder.rpartition("-")[2] for folder in folders)
-    assert sectors == ["courts", "military", "oversight", "police"]
+    errors = " ".join(capsys.readouterr().err.split())
+    folders = re.findall(r"\./plugins/[\w-]+", errors)
+    assert sorted(re.findall(r"sector `(\w+)`", errors)) == ["courts", "military", "oversight", "police"]
+    assert folders
     assert all((ROOT / folder / "pyproject.toml").is_file() for folder in folders)
 
 

@@ -67,9 +67,7 @@ def shipped(folder: Path) -> Path:
     raise SpecError(diagnostic("E101", file=folder))
 
 
-def demo_command(
-    name: Example | None = None, *, out: Path | None = None, lang: Lang = None
-) -> int:
+def demo_command(name: Example | None = None, *, out: Path | None = None, lang: Lang = None) -> int:
     """Score a real bloc that ships with the package, and write its report.
 
     Example: covenant-rules demo nam-dinh
