@@ -56,6 +56,7 @@ __all__ = [
     "definition",
     "import_table",
     "load",
+    "next_year",
     "papers",
     "questions",
     "rank",
@@ -110,6 +111,7 @@ _HOMES = {
     "definition": "files.definition",
     "import_table": "drafting.draft:draft",
     "load": "files.loader",
+    "next_year": "files.next_year",
     "papers": "output.papers",
     "questions": "files.reports.form_layout",
     "rank": "scoring.standing",
@@ -141,6 +143,7 @@ if TYPE_CHECKING:
     from covenant_rules.drafting.draft import draft as import_table
     from covenant_rules.files.definition import definition
     from covenant_rules.files.loader import check, load, with_frame
+    from covenant_rules.files.next_year import next_year
     from covenant_rules.files.reports.entries import Entries, read_entries, read_value
     from covenant_rules.files.reports.form_layout import questions
     from covenant_rules.formula.interval import Interval

@@ -661,7 +661,7 @@ def test_a_process_of_its_own(folder):
     [
         ((), "en", "FOLDER"),
         ((), "vi", "THƯ_MỤC"),
-        *(([one.typed], "vi", "THƯ_MỤC") for one in demo.Example if one is not demo.Example.KHOI_1),
+        *(([one.typed], "vi", "THƯ_MỤC") for one in demo.Example if one not in (demo.Example.KHOI_1, demo.Example.PROVINCE)),
     ],
 )
 def test_demo(capsys, folder, name, lang, next_):

@@ -22,6 +22,7 @@ from covenant_rules.files.loader import Files, inspect
 from covenant_rules.output.xlsx.covenant import bloc_workbook
 from covenant_rules.scoring.scorecard import reach
 from covenant_rules.testing.years.covenant import nodes_of
+from covenant_rules.testing.years.links import draw_linked_year
 from covenant_rules.testing.years.reports import existed
 from covenant_rules.testing.years.withholding import withhold
 from covenant_rules.testing.years.year import report_row, write_rows
@@ -89,7 +90,27 @@ def assessed_units(run):
 
 def ranges_hold(run, tape):
     """1. The year must be drawn without `forfeits`, by which a covenant settles what is missing."""
-    early = Run(withhold(tape, run.year))
+    withheld = withhold(tape, run.year)
+    assert_within(run, Run(withheld))
+    if tape.chance(3):
+        linked_ranges_hold(run.year, withheld, tape)
+
+
+def linked_ranges_hold(complete, withheld, tape):
+    """1 and 2 for a year that draws on another: open as far as its source is, and no longer."""
+    final = Run(draw_linked_year(tape, complete))
+    assert all(result.total is not None for result in final.standings), "linked total stays open"
+    early = Run(evolve(final.year, sources={"source": withheld}))
+    # A report that is still out may say that a unit has no such result at all.
+    if units_with_results(early) == units_with_results(final):
+        assert_within(final, early)
+
+
+def units_with_results(run):
+    return {key: set(column.values) for key, column in run.bloc.links.extracts["source"].columns.items()}
+
+
+def assert_within(run, early):
     for shown in early.standings:
         final = run.standings[shown.unit]
         if not final.card.is_classified:

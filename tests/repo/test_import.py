@@ -77,8 +77,8 @@ def test_public_names():
     """Every public name can be imported and is listed; any other is an AttributeError."""
     assert dir(covenant_rules) == sorted(covenant_rules.__all__)
     for name in covenant_rules.__all__:
-        home = importlib.import_module(getattr(covenant_rules, name).__module__)
-        assert getattr(home, name) is getattr(covenant_rules, name)
+        value = getattr(covenant_rules, name)
+        assert getattr(importlib.import_module(value.__module__), value.__name__) is value
     with pytest.raises(AttributeError, match="no attribute 'scores'"):
         covenant_rules.scores
 

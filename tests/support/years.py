@@ -38,8 +38,9 @@ def year_of(seed, **options):
 
 def load_without_lints(year):
     """Load a year without the advice on its covenant, which is slow and has tests of its own."""
-    parts = {name: getattr(year, name) for name in ("covenant", "registrations", "reports", "awards")}
-    files = Files(**{name: Given(name, part) for name, part in parts.items() if part})
+    parts = {name: getattr(year, name) for name in ("covenant", "registrations", "reports", "awards", "links")}
+    sources = {name: load_without_lints(source) for name, source in year.sources.items()}
+    files = Files(**{name: Given(name, part) for name, part in parts.items() if part}, sources=sources)
     return inspect(files, year.registry, doubts=False).sound()
 
 

@@ -171,16 +171,25 @@ def _earlier(facts: Facts, asked: Held, everybody: AbstractSet[str]) -> Truth:
     first = facts.standings.covenant.year.first
     assert first is not None  # E889
     years = set(range(first.year - asked.years, first.year))
-    needed = asked.years if asked.every else 1
+    needed = asked.years if asked.every else asked.times
     sure = set()
+    possible = set()
     grounds = {}
-    for who in facts.recorded.get("earlier", {}).keys() & everybody:
+    listed = {*facts.recorded.get("earlier", {}), *facts.recorded.get("earlier_open", {})}
+    for who in listed & everybody:
         held = tuple(fact for fact in facts.on_record(who, "earlier") if fact.name == asked.award)
         recent = tuple(fact for fact in held if fact.value.low in years)
+        undecided = tuple(
+            fact
+            for fact in facts.on_record(who, "earlier_open")
+            if fact.name == asked.award and fact.value.low in years
+        )
         if len({fact.value.low for fact in recent}) >= needed:
             sure.add(who)
-        grounds[who] = recent if who in sure else held
-    return Truth(sure, sure, lambda who: grounds.get(who, ()))
+        if len({fact.value.low for fact in recent + undecided}) >= needed:
+            possible.add(who)
+        grounds[who] = recent if who in sure else held + undecided
+    return Truth(sure, possible, lambda who: grounds.get(who, ()))
 
 
 def meaning(policy: Policy, asked: Marked, *, people: bool = False) -> Condition:

@@ -16,11 +16,13 @@ from covenant_rules.awards.numbers import Numbers
 from covenant_rules.awards.words import said
 from covenant_rules.formula.interval import Interval
 from covenant_rules.sheet.policy import ALL
+from covenant_rules.text.language import word
 
 if TYPE_CHECKING:
     from covenant_rules.scoring.scorecard import Scorecard
     from covenant_rules.scoring.standing import Result, Standings
     from covenant_rules.sheet.conditions import Measured
+    from covenant_rules.sheet.links import Links
     from covenant_rules.sheet.policy import Ballot, Due, Policy
     from covenant_rules.text.language import Text
 
@@ -86,6 +88,7 @@ class Facts:
         for result in standings:
             facts.add(_of_card(result.card))
         facts.add(_of_year(policy, list(units)))
+        facts.add(_of_links(policy, standings.bloc.links))
         return facts
 
     def under(self, policy: Policy) -> Facts:
@@ -115,7 +118,11 @@ class Facts:
         if value is None:
             return ()
         name = _name_of(asked, award)
-        return (Fact(who, asked.what, name, value, self.numbers.describe(who, asked.what, name)),)
+        says = self.numbers.describe(who, asked.what, name)
+        linked = self.standings.bloc.links.figures_of(who, self.standings.stage)
+        if asked.what == "measure" and name in linked:
+            says = word("links.taken").filled(says, linked[name].origin)
+        return (Fact(who, asked.what, name, value, says),)
 
     def subjects(self, *, people: bool) -> list[str]:
         """Return all people, or all units in the order of the standings."""
@@ -173,6 +180,22 @@ def _of_year(policy: Policy, everybody: Sequence[str]) -> Iterator[Fact]:
         yield from (_report(policy, due, who) for due in policy.due)
     for ballot in policy.ballots:
         yield from _votes(policy, ballot, everybody)
+
+
+def _of_links(policy: Policy, links: Links) -> Iterator[Fact]:
+    """Yield the groups and the earlier awards that other years give."""
+    wordings = {YES: "links.member", NO: "links.not_member"}
+    for group, members in links.groups.items():
+        for unit, member in members.items():
+            says = word(wordings.get(member.value, "links.maybe_member")).filled(member.origin)
+            yield Fact(unit, "group", group, member.value, says)
+    for held in links.earlier or ():
+        what = "earlier"
+        says = said("earlier", policy.title(held.award), held.year)
+        if held.is_open:
+            what = "earlier_open"
+            says = word("links.maybe_member").filled(says)
+        yield Fact(held.who, what, held.award, Interval.of(held.year, held.year), says, held.origin)
 
 
 def _report(policy: Policy, report: Due, who: str) -> Fact:

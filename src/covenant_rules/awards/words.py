@@ -79,6 +79,8 @@ def condition_text(policy: Policy, asked: conditions.Condition) -> Text:
             if conditions.ANY in names:
                 return said(f"any_{what}")
             return said(f"asks_{what}", _joined((_quoted(policy, name) for name in names), "or"))
+        case conditions.Held(award, years, False, times) if times > 1:
+            return said("times_within", policy.title(award), times, years)
         case conditions.Held(award, years, every):
             return said("running" if every else "within", policy.title(award), years)
         case conditions.Not(inner):

@@ -35,6 +35,7 @@ COMMANDS: Mapping[str, str] = FrozenDict(
         "golden": "golden:golden_command",
         "import": "draft:import_command",
         "keygen": "record:keygen_command",
+        "next-year": "next_year:next_year_command",
         "papers": "papers:papers_command",
         "plugins": "plugins:plugins",
         "record": "record:record_command",

@@ -63,7 +63,7 @@ def show_unread(loaded: Loaded, language: Language) -> None:
     unread = [
         found
         for found in loaded.diagnostics
-        if found.code.startswith(("W306", "W43", "W5", "W64", "W65", "W9"))
+        if found.code.startswith(("W306", "W43", "W45", "W5", "W64", "W65", "W9"))
     ]
     if unread:
         show(unread, language)

@@ -10,6 +10,7 @@ from tempfile import mkdtemp
 from rich.markup import escape
 
 from covenant_rules.awards.conclude import conclude
+from covenant_rules.cli.demo_province import show_province
 from covenant_rules.cli.screen import CLEAN, Lang, folded, language_of, output
 from covenant_rules.files.loader import load
 from covenant_rules.output.atomic_write import write_whole
@@ -30,6 +31,7 @@ class Example(Enum):
     TINH = ("kien-giang/tinh/2018", "toan-tinh", "1.2")
     BAC_GIANG = ("bac-giang/noi-chinh/2019", "cong-an-tinh", "1.4")
     NAM_DINH = ("nam-dinh/noi-chinh/2023", "toa-an", "1.3")
+    PROVINCE = ("kien-giang", "", "")  # several linked years
 
     def __init__(self, folder: str, unit: str, criterion: str) -> None:
         self.printed = Path(folder)
@@ -75,11 +77,15 @@ def demo_command(name: Example | None = None, *, out: Path | None = None, lang: 
     Parameters
     ----------
     name
-        Which of the five; the bloc of 2017 if none is named.
+        Which example; the bloc of 2017 if none is named.
     out
         Where to write the HTML report; otherwise in a temporary folder, which is told.
     """
     language = language_of(lang)
+    if name is Example.PROVINCE:
+        council = show_province(shipped(name.printed), language)
+        output().print("\n" + escape(_page(council, language, out)), soft_wrap=True)
+        return CLEAN
     example = name or Example.KHOI_1
     try:
         printed = load(shipped(example.printed))

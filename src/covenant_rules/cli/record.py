@@ -84,6 +84,7 @@ def verify_command(
     *later: Path,
     previous: Path | None = None,
     key: Path | None = None,
+    source: Annotated[tuple[str, ...], Parameter(negative="", show_default=False)] = (),
     lang: screen.Lang = None,
 ) -> int:
     """Check decision records and recompute them offline; several make a chain, the oldest first.
@@ -100,8 +101,11 @@ def verify_command(
         The record before the oldest, or a folder of them: hashes are checked, nothing is recomputed.
     key
         The public key that must have signed every record.
+    source
+        NAME=PATH: the folder or record of a year that the last record draws on, to compare with.
     """
     language = screen.language_of(lang)
+    sources = dict(map(_named_path, source))
     signer = None if key is None else signing.public_key(contents(key), str(key))
     given = () if previous is None else _records(previous)
     asked = [file for one in (path, *later) for file in _records(one)]
@@ -118,7 +122,7 @@ def verify_command(
         link = broken_link(known, number) if len(known) == len(found) else None
         one.problems += [] if link is None else [link]
         if number >= len(given):
-            one.check(one.record, registry, signer)
+            one.check(one.record, registry, signer, sources if one is found[-1] else None)
     for number, one in enumerate(found):
         before = found[number - 1].name if number else None
         if one.problems or number >= len(given):
@@ -126,6 +130,13 @@ def verify_command(
                 sys.stderr.write(problem + "\n\n")
             screen.write("".join(f"{line}\n" for line in one.lines(before, language)))
     return screen.ERRORS if any(one.problems for one in found) else screen.CLEAN
+
+
+def _named_path(text: str) -> tuple[str, Path]:
+    name, _, path = text.partition("=")
+    if not path:
+        raise RecordError(diagnostic("E471", text=text))
+    return name, Path(path)
 
 
 def _say(key: str, language: Language, *values: object) -> None:

@@ -5,12 +5,13 @@ from __future__ import annotations
 from pathlib import Path
 
 from covenant_rules.cli.blocs import installed_rules, ready
-from covenant_rules.cli.screen import CLEAN, Folder, Lang, document_language, write
+from covenant_rules.cli.screen import CLEAN, Folder, Lang, document_language, language_of, write
 from covenant_rules.files.covenant_xlsx.cell_syntax import plain
 from covenant_rules.files.documents.yaml_parser import parse_yaml
-from covenant_rules.files.loader import COVENANT, Files, inspect
+from covenant_rules.files.loader import COVENANT, LINKS, Files, inspect
 from covenant_rules.output.atomic_write import create_whole
 from covenant_rules.text.diagnostics import CovenantError, ReportError, diagnostic
+from covenant_rules.text.language import say
 
 KINDS = (".xlsx", ".yaml")
 
@@ -42,4 +43,6 @@ def sheet_command(path: Folder, *, out: Path, lang: Lang = None) -> int:
     if not create_whole(out, data):
         raise CovenantError(diagnostic("E942", file=out))
     write(f"{out}\n")
+    if LINKS in texts and out.name != LINKS:
+        write(say("links.stays_beside", language_of(lang)) + "\n")
     return CLEAN

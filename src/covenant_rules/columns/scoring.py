@@ -14,11 +14,13 @@ from covenant_rules.scoring import standing
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.sheet.bloc import Bloc, Registration
 from covenant_rules.sheet.covenant import Covenant
-from covenant_rules.text.diagnostics import from_extra
+from covenant_rules.text.diagnostics import ReportError, diagnostic, from_extra
 from covenant_rules.text.language import Language
 
 if TYPE_CHECKING:
     from covenant_rules.columns.batch import Batch, ScoredFrame
+
+LINKED_FIGURES = "E470"
 
 
 @overload
@@ -137,5 +139,7 @@ def _sheet(
     covenant: Bloc | Covenant, registrations: Sequence[Registration]
 ) -> tuple[Covenant, Sequence[Registration]]:
     if isinstance(covenant, Bloc):
+        if covenant.links.figures:
+            raise ReportError(diagnostic(LINKED_FIGURES))
         return covenant.covenant, registrations or covenant.registrations
     return covenant, registrations

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from covenant_rules.files.documents.values import Plain, Scalar
-from covenant_rules.files.documents.yaml_parser import parse_yaml
+from covenant_rules.files.documents.values import python_values
+from covenant_rules.files.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
 from covenant_rules.sheet.bloc import Bloc
 from covenant_rules.text.arguments import expect
 
@@ -15,7 +15,7 @@ PARTS = ("covenant", "registrations", "awards")
 def definition(bloc: Bloc) -> dict[str, Any]:
     """Return `covenant`, `registrations` and `awards` as new dicts that `load` takes; None for a part it lacks.
 
-    Numbers and dates are text, as they were written.
+    Numbers and dates are text, as they were written. A year that draws on others has `links` too.
 
     >>> import covenant_rules as cr
     >>> parts = cr.definition(cr.load("specs/kien-giang/khoi-1/2017"))
@@ -25,15 +25,9 @@ def definition(bloc: Bloc) -> dict[str, Any]:
     """
     expect(bloc, Bloc, "bloc")
     parts: dict[str, Any] = dict.fromkeys(PARTS)
-    for part in PARTS:
+    for part in (*PARTS, "links"):
         if text := bloc.texts.get(f"{part}.yaml"):
-            parts[part] = _values(parse_yaml(text.removeprefix("\ufeff"), part).value)
+            parts[part] = python_values(
+                parse_yaml(text.removeprefix("\ufeff"), part, limit=MAX_UNIT_VALUES).value
+            )
     return parts
-
-
-def _values(value: Plain) -> Any:
-    if isinstance(value, Scalar):
-        return None if value.is_null else value.text
-    if isinstance(value, list):
-        return [_values(member) for member in value]
-    return {key: _values(member) for key, member in value.items()}

@@ -10,7 +10,7 @@ from os import PathLike
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeAlias, TypeGuard, overload
 
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 
 from covenant_rules.files.covenant import lints
 from covenant_rules.files.covenant.builder import sheet
@@ -36,6 +36,7 @@ from covenant_rules.files.tabular.frame_reader import read_frame
 from covenant_rules.files.tabular.rows import table_cells
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.rules.registry import Registry
+from covenant_rules.scoring.standing import Standings
 from covenant_rules.sheet.bloc import Bloc, Registration
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import (
@@ -54,10 +55,12 @@ from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import word
 
 if TYPE_CHECKING:
+    from covenant_rules.files.links.sources import SourceFinder, Visited
     from covenant_rules.sheet.covenant import Covenant
 
 COVENANT, REGISTRATIONS, REPORTS = "covenant.yaml", "registrations.yaml", TABLE
 AWARDS = "awards.yaml"
+LINKS = "links.yaml"
 WORKBOOK = "covenant.xlsx"  # all three as people fill them in
 NO_UNITS = "W306"
 HEADER_ERRORS = ("E501", "E502", "E503", "E613", "E905")
@@ -68,7 +71,7 @@ class Files:
     """The files of a bloc-year; None stands for a file that is not there.
 
     *rivals* are all files of reports of a folder that has several, of which none is preferred. The units of *spare*
-    count where these files have none.
+    count where these files have none. *sources* stand in for the paths in *links*.
     """
 
     covenant: Path | Given | Document | None
@@ -77,6 +80,9 @@ class Files:
     awards: Path | Given | Document | None = None
     rivals: tuple[Path, ...] = ()
     spare: Path | Given | Document | None = None
+    links: Path | Given | None = None
+    sources: Mapping[str, object] = field(factory=FrozenDict, eq=False)
+    visited: Visited | None = field(default=None, eq=False, repr=False)
 
     @classmethod
     def of(
@@ -95,7 +101,14 @@ class Files:
         found = (reports,) if reports else report_files(folder)
         rivals = found if len(found) > 1 else ()
         policy = _present(folder / AWARDS)
-        return cls(named, signed, found[0] if len(found) == 1 else None, policy, rivals)
+        return cls(
+            named,
+            signed,
+            found[0] if len(found) == 1 else None,
+            policy,
+            rivals,
+            links=_present(folder / LINKS),
+        )
 
     @property
     def without_reports(self) -> Files:
@@ -106,7 +119,7 @@ class Files:
     def misnamed(self) -> Iterator[Diagnostic]:
         """What stands in the folder under nearly the name of a file that is missing, such as `Report.CSV`."""
         there = {REPORTS: self.reports or self.rivals, REGISTRATIONS: self.registrations}
-        there |= {AWARDS: self.awards}
+        there |= {AWARDS: self.awards, LINKS: self.links}
         folder = self.covenant.parent if isinstance(self.covenant, Path) else None
         missing = {_stem(name): name for name, found in there.items() if not found}
         for path in sorted(folder.iterdir()) if missing and folder and folder.is_dir() else ():
@@ -120,8 +133,10 @@ def sheet_in(folder: Path) -> Path:
     return _present(folder / WORKBOOK) or folder / COVENANT
 
 
-def is_workbook(part: object) -> TypeGuard[Path]:
+def is_workbook(part: object) -> TypeGuard[Path | Given]:
     """Return whether *part* is a workbook, in which all of a bloc-year may stand."""
+    if isinstance(part, Given):
+        return isinstance(part.content, bytes) and part.content.startswith(b"PK\x03\x04")
     return isinstance(part, Path) and part.suffix.lower() == ".xlsx"
 
 
@@ -174,6 +189,7 @@ class Loaded:
 
 
 Part: TypeAlias = str | PathLike[str] | Text | Values
+GivenSource: TypeAlias = Bloc | Standings | bytes | memoryview | str | PathLike[str]
 
 
 def load(
@@ -183,6 +199,8 @@ def load(
     registrations: Part | None = None,
     reports: Part | Iterable[Values] | Frame | None = None,
     awards: Part | None = None,
+    links: Part | None = None,
+    sources: Mapping[str, GivenSource] | None = None,
 ) -> Bloc:
     """Load a bloc-year from a folder, or from what a program has in hand.
 
@@ -197,11 +215,13 @@ def load(
         reports: what to read instead of the folder's own: a file (CSV, Excel, ods, Word, Parquet), a folder
             of them, a data frame, or rows that are mappings. An upload may be any of these files.
         awards: what to read instead of the folder's `awards.yaml`.
+        links: what to read instead of the folder's `links.yaml`. Unless it is a file, no path in it is opened.
+        sources: the years that *links* names: each a bloc, standings, a path, or the bytes of a record.
 
     Raises:
         SpecError: with every error of all parts.
     """
-    files = _files(path, registrations, reports, awards)
+    files = _with_links(_files(path, registrations, reports, awards), links, sources)
     return inspect(files, registry or Registry.discover()).sound()
 
 
@@ -212,6 +232,8 @@ def check(
     registrations: Part | None = None,
     reports: Part | Iterable[Values] | Frame | None = None,
     awards: Part | None = None,
+    links: Part | None = None,
+    sources: Mapping[str, GivenSource] | None = None,
 ) -> tuple[Diagnostic, ...]:
     """Return all that is wrong with a bloc-year, or worth saying; it takes what `load` takes.
 
@@ -221,7 +243,7 @@ def check(
     >>> [found.code for found in check({"covenant": "an-binh"})][:2]
     ['E201', 'E201']
     """
-    files = _files(path, registrations, reports, awards)
+    files = _with_links(_files(path, registrations, reports, awards), links, sources)
     loaded = inspect(files, registry or Registry.discover())
     if loaded.bloc is None or loaded.places is None or loaded.errors:
         return loaded.diagnostics
@@ -247,6 +269,26 @@ def _files(
     return files if awards is None else evolve(files, awards=_part("awards", awards))
 
 
+def _with_links(
+    files: Files, links: Part | None, sources: Mapping[str, GivenSource] | None
+) -> Files:
+    return evolve(files, links=_part("links", links) or files.links, sources=sources or {})
+
+
+def source_finder(files: Files, registry: Registry) -> SourceFinder:
+    """Return what opens the years that the links of *files* name."""
+    from covenant_rules.files.links.sources import SourceFinder  # noqa: PLC0415  (few years have links)
+
+    visited = {} if files.visited is None else files.visited
+
+    def load_folder(path: Path, concludes: bool) -> Bloc:  # noqa: FBT001
+        source = evolve(Files.of(path), visited=visited)
+        return inspect(source, registry, concludes=concludes, doubts=False).sound()
+
+    folder = files.links.parent if isinstance(files.links, Path) else None
+    return SourceFinder(registry, files.sources, folder, visited, load_folder)
+
+
 def inspect(
     files: Files, registry: Registry, *, concludes: bool = True, doubts: bool = True
 ) -> Loaded:
@@ -261,7 +303,7 @@ def inspect(
         return Loaded(None, error.diagnostics)
 
 
-def _inspected(
+def _inspected(  # noqa: C901  (one step for each part)
     files: Files, registry: Registry, found: list[Diagnostic], *, concludes: bool, doubts: bool
 ) -> Loaded:
     _check_file_names(files, found)
@@ -285,6 +327,17 @@ def _inspected(
     )
     lints.check_sums(covenant, problems)
     bloc = Bloc(covenant, units)
+    links = _document(LINKS, None if _errors(found) else files.links, found, texts)
+    if links is not None:
+        from covenant_rules.files.links import builder  # noqa: PLC0415
+
+        finder = source_finder(files, registry)
+        bloc = builder.apply_links(
+            bloc, links, finder, Problems(links.places, found), concludes=concludes
+        )
+        units = bloc.registrations
+        if not concludes and not _errors(found):
+            texts[LINKS] = builder.text_without_awards(links)
     if files.reports is not None and not units and not _errors(found):
         # The units come from the reports, and the awards may name them.
         bloc = take_reports(bloc, read_reports(files.reports, bloc, found, texts), found)
@@ -294,6 +347,10 @@ def _inspected(
         from covenant_rules.files.policy.builder import policy  # noqa: PLC0415  (most of what is read)
 
         bloc = evolve(bloc, awards=policy(written, bloc, Problems(written.places, found)))
+    if links is not None and not _errors(found):
+        from covenant_rules.files.links.checks import check_groups  # noqa: PLC0415
+
+        check_groups(bloc, Problems(links.places, found))
     asked = () if bloc.awards is None else bloc.awards.measures
     filled = units or all(one.slot is None for one in covenant.criteria)
     if not _errors(found) and filled and (concludes or files.awards is None):
@@ -347,11 +404,12 @@ def _twice(workbook: Path, other: str) -> Diagnostic:
     return diagnostic("E945", Span(str(workbook), 1, 1), file=workbook.name, other=other, what=what)
 
 
-def _workbook(path: Path, warnings: list[Diagnostic]) -> Mapping[str, Document]:
+def _workbook(path: Path | Given, warnings: list[Diagnostic]) -> Mapping[str, Document]:
     """Return what a workbook holds by the names of the files that would say the same."""
     from covenant_rules.files.covenant_xlsx.reader import read_bloc_workbook  # noqa: PLC0415  (needs an extra)
 
-    return read_bloc_workbook(path, str(path), warnings)
+    data = path.data if isinstance(path, Given) else read_data(path, str(path))
+    return read_bloc_workbook(data, str(path), warnings)
 
 
 def _opened(files: Files, found: list[Diagnostic]) -> Files:
@@ -364,7 +422,7 @@ def _opened(files: Files, found: list[Diagnostic]) -> Files:
             found += error.diagnostics
             return evolve(files, covenant=None)
         for name, beside in ((REGISTRATIONS, units), (AWARDS, files.awards)):
-            if name in parts and beside == path.with_name(name):
+            if name in parts and isinstance(path, Path) and beside == path.with_name(name):
                 found.append(_twice(path, name))
         units = units or parts.get(REGISTRATIONS)
         files = evolve(files, covenant=parts[COVENANT], awards=files.awards or parts.get(AWARDS))
@@ -451,7 +509,7 @@ def with_frame(bloc: Bloc, frame: Frame | Iterable[Values]) -> Bloc:
 MOST_FOLDERS = 5_000
 
 
-_BESIDE = (REGISTRATIONS, REPORTS, AWARDS)
+_BESIDE = (REGISTRATIONS, REPORTS, AWARDS, LINKS)
 
 
 def named_under(folder: Path, name: str) -> list[Path]:
@@ -508,7 +566,7 @@ class Seen:
 
 
 def _paths(files: Files) -> Iterator[Path]:
-    for path in (files.covenant, files.registrations, files.reports, files.awards):
+    for path in (files.covenant, files.registrations, files.reports, files.awards, files.links):
         if isinstance(path, Path):
             yield from sorted(path.iterdir()) if path.is_dir() else (path,)
 

@@ -82,6 +82,8 @@ def papers(
     if not writers or (len(blocs) > 1 and years[0].body is not Body.STAFF):
         council = evolve(years[0], office=evolve(issuer, kind=Body.COUNCIL))
         writers["tong-hop.docx"] = partial(write_summary, council, blocs)
+    elif members := _member_blocs(years[0]):
+        writers["tong-hop.docx"] = partial(write_summary, years[0], members)
     return _Papers(writers)
 
 
@@ -113,6 +115,17 @@ def _blocs(year: Year) -> list[Year]:
     return [
         evolve(year, standings=part, bloc=name, whole=year)
         for name, part in by_bloc(year.standings).items()
+    ]
+
+
+def _member_blocs(council: Year) -> list[Year]:
+    """Return the blocs from which a province takes its units."""
+    links = council.standings.bloc.links
+    return [
+        bloc
+        for name, standings in links.standings.items()
+        if name in links.member_blocs
+        for bloc in _blocs(evolve(council, standings=standings, previous=None))
     ]
 
 

@@ -22,7 +22,7 @@ from covenant_rules.text.language import Language, Text, normalise, say, word, w
 FORMAT = "covenant-rules-record/2"
 FORMAT_1 = "covenant-rules-record/1"
 SINCE_FORMAT_2 = ("sectors", "semantics")
-INPUTS = ("covenant.yaml", "registrations.yaml", "reports.csv", "awards.yaml")
+INPUTS = ("covenant.yaml", "registrations.yaml", "reports.csv", "awards.yaml", "links.yaml")
 REQUIRED = ("covenant.yaml", "decision", "engine", "plugins", "previous", "results", "rules")
 LONGEST_SHOWN = 80
 LARGEST = (
@@ -313,6 +313,7 @@ PARTS: Mapping[str, Callable[[Json], bool]] = {
     "decision": lambda value: _is_words(value) and set(value) in ({"stage"}, {"stage", "at"}),
     "previous": lambda value: value is None or _is_name(value),
     "results": lambda value: isinstance(value, dict),
+    "sources": lambda value: isinstance(value, dict),
     "sectors": lambda value: value is None or isinstance(value, dict),
     # Versions 1 and 2 were never written down, so a record that names one is not honest.
     "semantics": lambda value: (

@@ -9,12 +9,15 @@ from __future__ import annotations
 from collections.abc import Mapping
 from contextlib import suppress
 from datetime import date, datetime
+from pathlib import Path
 from typing import TypeAlias
 
 from attrs import evolve, frozen
 
+from covenant_rules.files.loader import GivenSource
 from covenant_rules.output.data.standings import reports_csv
 from covenant_rules.records import signing
+from covenant_rules.records.chain import read_record
 from covenant_rules.records.installed import package_of, versions_of
 from covenant_rules.records.record import (
     INPUTS,
@@ -30,6 +33,7 @@ from covenant_rules.records.record import (
 from covenant_rules.records.reproduction import load_texts, reproduce
 from covenant_rules.records.results import results_of
 from covenant_rules.records.sectors import applied_rules, needed_registry, store_sectors
+from covenant_rules.records.sources import store_extracts
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.standing import Standings, score
 from covenant_rules.sheet.bloc import Bloc
@@ -132,13 +136,15 @@ def make(
     return readable(found)
 
 
-def _faithful_texts(bloc: Bloc, registry: Registry) -> tuple[dict[str, str], Bloc]:
+def _faithful_texts(bloc: Bloc, registry: Registry) -> tuple[dict[str, Json], Bloc]:
     """Return texts that load to *bloc*, and what they load to.
 
     The file of reports is kept as it was where it says just these reports. Those of any other source, and those
     that a program put in, are written as a long CSV.
     """
-    texts = dict(bloc.texts)
+    texts: dict[str, Json] = dict(bloc.texts)
+    if bloc.links.extracts:
+        texts["sources"] = store_extracts(bloc.links.extracts)
     if INPUTS[0] not in texts:
         raise RecordError(diagnostic("E717"))
     if REPORTS in texts or not bloc.reports:
@@ -186,6 +192,7 @@ def verify(
     previous: Kept | None = None,
     key: bytes | None = None,
     registry: Registry | None = None,
+    sources: Mapping[str, GivenSource] | None = None,
 ) -> Verification:
     """Check a decision record and compute it again from what it holds.
 
@@ -195,6 +202,7 @@ def verify(
         key: the public key that must have signed it, as PEM.
         registry: the rules to compare the record's own with, or to compute with if it holds none; by default
             those of the installed sectors.
+        sources: the years that the decision drew on, as `load` takes them. Each that is left out gets a warning.
 
     Raises:
         RecordError: with everything that is not as it was.
@@ -212,7 +220,7 @@ def verify(
     forged = None if signer is None else signer.check(found.hash, found.signature, "record")
     wrong = [*filter(None, (link, forged))]
     try:
-        again = recompute(found, registry or Registry.discover(), "record")
+        again = recompute(found, registry or Registry.discover(), "record", sources)
     except RecordError as error:
         raise RecordError([*wrong, *error.diagnostics]) from None
     if wrong:
@@ -220,13 +228,21 @@ def verify(
     return again
 
 
-def recompute(record: Record, registry: Registry, shown: str) -> Verification:
+def recorded_standings(record: bytes | Path, registry: Registry, name: str) -> Standings:
+    """Return the standings of a record that is the source of another year; it must verify."""
+    decision = read_record(record) if isinstance(record, Path) else read(record, name)
+    return recompute(decision, registry, name).standings
+
+
+def recompute(
+    record: Record, registry: Registry, shown: str, sources: Mapping[str, GivenSource] | None = None
+) -> Verification:
     """Recompute *record*, and compare the rules that it holds with those of *registry*.
 
     Raises:
         RecordError: with all that is missing, or that differs; *shown* is the name of the record.
     """
-    reproduction = reproduce(record, registry, shown)
+    reproduction = reproduce(record, registry, shown, sources)
     standings = reproduction.standings
     if standings is None or reproduction.errors:
         raise RecordError(reproduction.diagnostics)

@@ -13,11 +13,12 @@ from attrs import evolve, field, frozen
 
 from covenant_rules.compat.corrections import Correction, corrections_since, decisive_corrections
 from covenant_rules.files.documents.in_memory import Given
-from covenant_rules.files.loader import Files, inspect
+from covenant_rules.files.loader import Files, GivenSource, inspect
 from covenant_rules.records.installed import compare_sectors, missing_rules, versions_of
 from covenant_rules.records.record import INPUTS, Difference, Json, Record, cut, first_difference
 from covenant_rules.records.results import comparable, results_of
 from covenant_rules.records.sectors import MALFORMED, applied_rules, edition_name, restore_sectors
+from covenant_rules.records.sources import compare_sources, restore_extracts
 from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.rule import Rule
 from covenant_rules.scoring.standing import Standings, score
@@ -91,19 +92,31 @@ class _Attempt:
         return self.standings is not None and self.difference is None
 
 
-def load_texts(texts: Mapping[str, str], registry: Registry, prefix: str = "") -> Bloc:
+def load_texts(texts: Mapping[str, Json], registry: Registry, prefix: str = "") -> Bloc:
     """Load the texts of a record by the ordinary loader; diagnostics put *prefix* before their names.
 
     Raises:
         SpecError: with every error of the texts.
     """
     parts = {name: Given(prefix + name, texts[name].encode()) for name in INPUTS if name in texts}
-    registrations, reports, awards = map(parts.get, INPUTS[1:])
-    files = Files(parts[INPUTS[0]], registrations, reports, awards)
+    registrations, reports, awards, links = map(parts.get, INPUTS[1:])
+    sources = restore_extracts(texts["sources"]) if "sources" in texts else {}
+    files = Files(parts[INPUTS[0]], registrations, reports, awards, links=links, sources=sources)
     return inspect(files, registry, doubts=False).sound()
 
 
-def reproduce(record: Record, installed: Registry, file: str) -> Reproduction:
+def reproduce(
+    record: Record, installed: Registry, file: str, sources: Mapping[str, GivenSource] | None = None
+) -> Reproduction:
+    """Recompute *record*, and hold what it took from other years against *sources*."""
+    reproduction = _reproduce_alone(record, installed, file)
+    if reproduction.standings is None:
+        return reproduction
+    differences = compare_sources(reproduction.standings.bloc, sources or {}, installed)
+    return evolve(reproduction, diagnostics=(*reproduction.diagnostics, *differences))
+
+
+def _reproduce_alone(record: Record, installed: Registry, file: str) -> Reproduction:
     """Recompute *record* with the rules that it holds, or with the *installed* ones if it holds none."""
     versions = versions_of(record, installed)
     if record.parts.get("sectors") is None:

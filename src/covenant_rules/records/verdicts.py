@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 
 from attrs import define, field
@@ -41,7 +41,13 @@ class Verdicts:
         except CovenantError as error:
             return cls(str(path), problems=[*error.diagnostics])
 
-    def check(self, record: Record, registry: Registry, signer: PublicKey | None) -> None:
+    def check(
+        self,
+        record: Record,
+        registry: Registry,
+        signer: PublicKey | None,
+        sources: Mapping[str, Path] | None = None,
+    ) -> None:
         """Check the signature and the results, each whatever comes of the other."""
         self.signer = signer
         if signer is not None:
@@ -51,7 +57,7 @@ class Verdicts:
             else:
                 self.problems.append(problem)
         self.versions = versions_of(record, registry)
-        self.reproduction = reproduce(record, registry, self.name)
+        self.reproduction = reproduce(record, registry, self.name, sources)
         self.problems += self.reproduction.errors
 
     def lines(self, previous_name: str | None, language: Language) -> Iterator[str]:

@@ -63,6 +63,12 @@ class Formulas:
             else:
                 has_gaps = True
         narrowed = {}
+        if evidence.linked and not without_figures:
+            narrowed = {
+                name: evidence.linked[name].value
+                for _, name in self.measures
+                if name in evidence.linked and name not in figures
+            }
         for place, name, role, key in self.switches:
             is_withheld = without_figures and role in (Role.ABSENT, Role.BLOC)
             value = None if is_withheld else evidence.of_symbol(role, key)

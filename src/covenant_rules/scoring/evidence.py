@@ -126,6 +126,7 @@ class UnitEvidence:
         covenant: the covenant as the unit signed it.
         participation: the periods and criteria that count for it.
         figures: its values by measure: what it reported and nobody rejected, or else what its predecessors did.
+        linked: what it takes from other years; those that are settled there are among its figures.
     """
 
     def __init__(self, every: BlocEvidence, registration: Registration, report: Report) -> None:
@@ -136,6 +137,17 @@ class UnitEvidence:
         self.covenant = fill(every.bloc.covenant, registration)
         self.participation = participation_of(self.covenant, registration, report)
         self.figures = _accepted(report)
+        self.linked = every.bloc.links.figures_of(registration.unit, every.stage)
+        if self.linked:
+            self.linked = {
+                name: figure for name, figure in self.linked.items() if name not in report.invalid
+            }
+            settled = {
+                name: figure.value.exact
+                for name, figure in self.linked.items()
+                if figure.value.exact is not None
+            }
+            self.figures = {**settled, **self.figures}
         if registration.merged_from:
             self.figures = {**self.merged_figures, **self.figures}
 
@@ -179,7 +191,7 @@ class UnitEvidence:
             measure = self.covenant.measures.get(name.partition("@")[0])
             if measure and measure.merge and all(name in part for part in parts):
                 merged[name] = merged_value(measure.merge, [part[name] for part in parts], shares)
-        return merged
+        return {name: value for name, value in merged.items() if name not in self.linked}
 
     def of_measure(self, measure: str) -> Interval | None:
         """Return the value of a measure, or None where it is missing or was rejected."""
@@ -187,6 +199,8 @@ class UnitEvidence:
         if name in FACTS and name in self.facts:
             return self.facts[name]
         value = self.figures.get(measure)
+        if value is None and measure in self.linked:
+            return self.linked[measure].value  # open at its source, which forfeits nothing
         return None if value is None else Interval.point(value)
 
     def is_excused(self, measure: str, period: str | None) -> bool:

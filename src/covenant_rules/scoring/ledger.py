@@ -369,7 +369,9 @@ class _Writer:
             if self.evidence.is_excused(symbol.name, fact.name.partition("@")[2] or None):
                 continue
             place = None
-            if role is None:
+            if fact.name in self.evidence.linked:
+                place = "links.yaml"
+            elif role is None:
                 place = self.report.places.get(fact.name)
             elif role is Role.TARGET:
                 _, (of, setting) = role_of(fact.name)

@@ -14,6 +14,7 @@ from attrs import evolve, field, frozen
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Exact, Measure, Quantity, exact
 from covenant_rules.sheet.covenant import Combine, Covenant, Criterion, Dates, Item, Line, lines_of
+from covenant_rules.sheet.links import Links
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic, did_you_mean
@@ -22,6 +23,7 @@ from covenant_rules.text.language import Text, exact_text, unmarked
 from covenant_rules.text.memo import once_per_value
 
 if TYPE_CHECKING:
+    from covenant_rules.scoring.standing import Standings
     from covenant_rules.sheet.policy import Policy
 
 
@@ -269,7 +271,7 @@ def _reports(given: Iterable[Report]) -> tuple[Report, ...]:
 
 
 @frozen
-class Bloc:
+class Bloc(AddedFields):
     """Everything that one folder holds.
 
     Attributes:
@@ -277,6 +279,7 @@ class Bloc:
         illustrative: whether the evidence is made up for a demonstration, as the folder says.
         awards: what `awards.yaml` says; None where there is none.
         texts: the text of every part that was read as text, by the name of its file, for decision records.
+        links: what `links.yaml` takes from other bloc-years.
     """
 
     covenant: Covenant
@@ -286,6 +289,7 @@ class Bloc:
     illustrative: bool = False
     awards: Policy | None = None
     texts: Mapping[str, str] = field(factory=dict, eq=False)
+    links: Links = field(factory=Links, kw_only=True)
 
     def __repr__(self) -> str:
         """Return the sheet, the number of units, and which stages have reports."""
@@ -296,6 +300,11 @@ class Bloc:
     def _memo(self) -> dict[object, object]:
         """What `once_per_value` keeps; neither a copy nor a pickle has it."""
         return {}
+
+    @property
+    def sources(self) -> Mapping[str, Standings]:
+        """The `Standings` of the years that it draws on, by name; a record does not hold them."""
+        return self.links.standings
 
     @property
     def stages(self) -> tuple[str, ...]:

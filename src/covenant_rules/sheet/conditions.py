@@ -7,6 +7,8 @@ from typing import TYPE_CHECKING
 
 from attrs import frozen
 
+from covenant_rules.text.added_fields import AddedFields
+
 if TYPE_CHECKING:
     from covenant_rules.formula.table import Band
 
@@ -43,12 +45,13 @@ class Marked:
 
 
 @frozen
-class Held:
-    """The subject had an award in *every* one of the last *years*, or in at least one of them."""
+class Held(AddedFields):
+    """The subject had an award in *every* one of the last *years*, or at least so many *times*."""
 
     award: str
     years: int
     every: bool
+    times: int = 1
 
 
 @frozen

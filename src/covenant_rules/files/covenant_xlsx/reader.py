@@ -31,7 +31,6 @@ from covenant_rules.files.covenant_xlsx.cell_syntax import (
     renamed,
 )
 from covenant_rules.files.documents.in_memory import written
-from covenant_rules.files.documents.problems import read_data
 from covenant_rules.files.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
 from covenant_rules.files.tabular.grid import Box, CellNumber, Grid
 from covenant_rules.files.tabular.labels import is_signature, is_total
@@ -141,7 +140,7 @@ def _heads(part: str) -> Mapping[str, Text]:
 
 
 def read_bloc_workbook(
-    path: Path, shown: str, warnings: list[Diagnostic]
+    data: bytes, shown: str, warnings: list[Diagnostic]
 ) -> Mapping[str, Document]:
     """Return the sheet, the units and the awards of a workbook, by the names of the files that say the same.
 
@@ -152,10 +151,10 @@ def read_bloc_workbook(
         ReportError: it is no workbook, or holds no sheet.
     """
     reader = _Reader(warnings)
-    grids = [grid for grid in read_workbook(read_data(path, shown), shown) if grid.values]
+    grids = [grid for grid in read_workbook(data, shown) if grid.values]
     known = [mark for grid in grids for mark in reader.read(grid)]
     if KIND not in known:
-        raise SpecError(diagnostic("E943", Span(shown, 1, 1), file=path.name))
+        raise SpecError(diagnostic("E943", Span(shown, 1, 1), file=Path(shown).name))
     if reader.found:
         raise SpecError(reader.found)
     return reader.documents(shown)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from attrs import frozen
 
 
@@ -19,3 +21,12 @@ class Scalar:
 
 
 Plain = Scalar | list["Plain"] | dict[str, "Plain"]
+
+
+def python_values(value: Plain) -> Any:
+    """Return *value* as dicts, lists, text and None."""
+    if isinstance(value, Scalar):
+        return None if value.is_null else value.text
+    if isinstance(value, list):
+        return [python_values(member) for member in value]
+    return {key: python_values(member) for key, member in value.items()}

@@ -92,6 +92,8 @@ def policy(document: Document, bloc: Bloc, problems: Problems) -> Policy | None:
         due=shape.reports,
         year=shape.facts,
     )
+    if bloc.links.earlier is not None and found.year.earlier is None:
+        found = evolve(found, year=evolve(found.year, earlier=()))
     asked = tuple(_asked(evolve(shape, facts=None), AwardsShape, ()))
     measures = _measures(bloc)
     named = [one.name for one in asked if one.sort == "measure"]

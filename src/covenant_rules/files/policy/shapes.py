@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 import re
-from fractions import Fraction
 from typing import TYPE_CHECKING, Any
 
 from attrs import frozen
 
 from covenant_rules.files.covenant.shapes import shape_hook, text_of
 from covenant_rules.files.documents.values import Plain, Scalar
-from covenant_rules.formula.quantity import ANSWERS, number_from_text
+from covenant_rules.formula.quantity import number_from_text
 from covenant_rules.formula.table import Band
 from covenant_rules.sheet import conditions, policy
+from covenant_rules.sheet.converters import to_band
 from covenant_rules.sheet.covenant import Id, Stated, Whole
 from covenant_rules.text.diagnostics import (
     NumberError,
@@ -95,7 +95,7 @@ NAMED = (
 KINDS = (*MEASURED, *NAMED, "earlier", "leader", "not", "any", "all", "unit")
 
 
-def _condition(value: Plain) -> conditions.Condition:  # noqa: C901  (one case for each kind)
+def _condition(value: Plain) -> conditions.Condition:  # noqa: C901, PLR0912  (one case for each kind)
     """Return the condition that *value* writes, a pair of a kind and what it asks for.
 
     ```yaml
@@ -126,6 +126,14 @@ def _condition(value: Plain) -> conditions.Condition:  # noqa: C901  (one case f
             ((way, years),) = ways.items()
             if way in ("running", "within") and re.fullmatch("[1-9]", _text(years)):
                 return conditions.Held(award, int(_text(years)), every=way == "running")
+        case "earlier", {"award": Scalar(award), "within": years, "times": times, **more}:
+            counts = (_text(times), _text(years))
+            if (
+                not more
+                and re.fullmatch("[1-9] [1-9]", " ".join(counts))
+                and counts[0] <= counts[1]
+            ):
+                return conditions.Held(award, int(counts[1]), every=False, times=int(counts[0]))
         case "rank" | "points" | "months", Scalar() as band:
             return conditions.Measured(kind, _band(band))
         case "measure", {"of": Scalar(name), "over": Scalar(way), "is": band, **more} if not more:
@@ -154,12 +162,7 @@ def _over_the_year(measure: str, way: str) -> str:
 
 
 def _band(value: Plain) -> Band:
-    return Band.parse(text_of(value), _limit)
-
-
-def _limit(text: str) -> Fraction:
-    answer = ANSWERS.get(text.strip().casefold())
-    return number_from_text(text) if answer is None else Fraction(answer)
+    return to_band(text_of(value))
 
 
 def _places(value: Plain) -> policy.Places:

@@ -86,7 +86,7 @@ def take_reports(bloc: Bloc, cells: Iterable[Cell], problems: list[Diagnostic]) 
         bloc,
         registrations=bloc.registrations or builder.drafts.new_registrations(),
         reports=taken,
-        illustrative=any(map(is_illustrative, taken)),
+        illustrative=bloc.links.illustrative or any(map(is_illustrative, taken)),
     )
 
     def locate(unit: str, stage: str, key: str) -> Span:

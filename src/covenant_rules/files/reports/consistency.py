@@ -27,6 +27,7 @@ IDLE_FIGURES = "W646"
 EXCUSED_MARK = "W647"
 NO_POST = "W648"
 POINTS_AND_EXEMPTION = "W649"
+CONTRADICTS_SOURCE = "E469"
 MAX_UNITS_NAMED = 10
 
 
@@ -52,9 +53,21 @@ def _findings(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
         yield from check_computed_values(evidence, locate)
         yield from _check_participation(evidence, locate)
         yield from _check_stated(evidence, locate)
+        yield from _check_linked(evidence, locate)
     yield from _check_blocs(bloc, locate)
     yield from check_predecessors(bloc, locate)
     yield from find_outliers(bloc, locate)
+
+
+def _check_linked(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
+    """Refuse a typed figure that another year gives otherwise, or has not settled."""
+    report = evidence.report
+    for measure, figure in evidence.linked.items():
+        if measure in report.values and report.values[measure] != figure.value.exact:
+            cell = locate(report.unit, report.stage, measure)
+            yield diagnostic(
+                CONTRADICTS_SOURCE, cell, measure=measure, unit=report.unit, origin=figure.origin
+            )
 
 
 def _first_cell(report: Report, locate: Locate) -> Span | None:

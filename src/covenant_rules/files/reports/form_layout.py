@@ -178,7 +178,13 @@ def pages(
     known, deciding = reporters(bloc), _deciding(bloc)
     forms = [
         _Unit(
-            fill(bloc.covenant, known[one]), one, known[one], language, more.get(one, ()), deciding
+            fill(bloc.covenant, known[one]),
+            one,
+            known[one],
+            language,
+            more.get(one, ()),
+            deciding,
+            _linked(bloc, one),
         )
         for one in units
     ]
@@ -283,6 +289,7 @@ class _Unit:
     language: Language
     more: Sequence[str]
     deciding: Sequence[str]
+    linked: Mapping[str, Text]
     asked: dict[str, str] = field(factory=dict)  # measure, with its period: who asks for it
 
     def content(self, place: int) -> list[Row]:
@@ -344,6 +351,9 @@ class _Unit:
 
     def _measure(self, key: str, criterion: str, target: str, how: str) -> Row:
         title, quantity = self._title(key), self.sheet.measures[key.partition("@")[0]].quantity
+        if key in self.linked:
+            said = word("links.not_asked").filled(title, self.linked[key]).in_(self.language)
+            return self._row(f"{SAYS}{criterion}:{key}", Kind.REMARK, "", said, "", "", how)
         if key in self.asked:
             said = say("papers.once", self.language, title, self.asked[key])
             return self._row(f"{SAYS}{criterion}:{key}", Kind.REMARK, "", said, "", "", how)
@@ -378,7 +388,11 @@ class _Unit:
         sections = {
             kind: [self._other(f"{kind}:{name}") for name in self._names(kind)] for kind in ASKED
         }
-        deciding = [self._other(key) for key in self.deciding if key not in self.asked]
+        deciding = [
+            self._other(key)
+            for key in self.deciding
+            if key not in self.asked and key not in self.linked
+        ]
         known = {row.key for rows in (deciding, *sections.values()) for row in rows}
         known |= self.asked.keys()
         known |= {f"{SELF_SCORE}:{criterion.id}" for criterion in self.sheet.criteria}
@@ -428,6 +442,12 @@ class _Unit:
         measure = self.sheet.measures.get(name.partition("@")[0])
         quantity = None if measure is None or kind in CHOICES else measure.quantity
         return self._row(key, kind, "", self._title(name), quantity=quantity)
+
+
+def _linked(bloc: Bloc, unit: str) -> dict[str, Text]:
+    """Return the origin of each figure that other years give a unit at every stage."""
+    figures = bloc.links.figures.get(unit, {})
+    return {key: figure.origin for key, figure in figures.items() if not figure.stages}
 
 
 def _deciding(bloc: Bloc) -> list[str]:

@@ -41,7 +41,19 @@ class Sentences:
         clauses = [self._results(criterion, entries), *self._points(criterion, entries)]
         if any(line.id in self.card.vetoes for line in criterion.lines):
             clauses.append(self._say("veto"))
+        clauses += dict.fromkeys(self._origins(criterion))
         return upper_first("; ".join(filter(None, clauses))) + "."
+
+    def _origins(self, criterion: Criterion) -> Iterator[str]:
+        """Yield where each figure of *criterion* came from that another year gives."""
+        if self.evidence is None:
+            return
+        for key, figure in self.evidence.linked.items():
+            measure = key.partition("@")[0]
+            if any(measure in line.measures for line in criterion.lines):
+                title = self.card.filled.measures[measure].title.in_(self.language)
+                wording = "links.awaited" if figure.value.exact is None else "links.taken"
+                yield say(wording, self.language, title, figure.origin.in_(self.language))
 
     def by_period(self, criterion: Criterion) -> Iterator[str]:
         """Yield the results of each period that counts; neighbours with the same results share a line."""

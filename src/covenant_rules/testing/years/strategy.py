@@ -14,6 +14,7 @@ from covenant_rules.rules.sector import Sector
 from covenant_rules.testing.samples import Tape, drawn
 from covenant_rules.testing.years.covenant import draw_covenant
 from covenant_rules.testing.years.drawing import Drawing, Feature
+from covenant_rules.testing.years.links import draw_linked_year
 from covenant_rules.testing.years.policy import draw_policy
 from covenant_rules.testing.years.registrations import draw_registrations
 from covenant_rules.testing.years.reports import draw_reports
@@ -26,6 +27,7 @@ def bloc_years(
     units: int | None = None,
     complete: bool = True,
     without: Collection[Feature] = (),
+    linked: bool = False,
 ) -> st.SearchStrategy[BlocYear]:
     """Return a Hypothesis strategy for small bloc-years in which all features of the files meet.
 
@@ -37,6 +39,7 @@ def bloc_years(
         complete: whether everything is there. Otherwise figures, targets, slots, reports and
             ballots are withheld at random.
         without: features to leave out, such as `awards` or `mergers`.
+        linked: whether to return a further year, which takes its evidence from the drawn one.
 
     Raises:
         ValueError: *without* names no feature, or *units* is below one.
@@ -56,7 +59,14 @@ def bloc_years(
         raise ValueError(f"`units` is {units}; a bloc has at least one")
     registry = Registry.of(*sectors)
     return drawn(
-        partial(draw_year, registry=registry, units=units, complete=complete, without=without)
+        partial(
+            draw_year,
+            registry=registry,
+            units=units,
+            complete=complete,
+            without=without,
+            linked=linked,
+        )
     )
 
 
@@ -68,6 +78,7 @@ def draw_year(
     complete: bool = True,
     without: Collection[Feature] = (),
     largest: int = 2,
+    linked: bool = False,
 ) -> BlocYear:
     """Draw one year of `bloc_years`, of up to *largest* contents of up to *largest* criteria."""
     drawing = Drawing(tape, registry, frozenset(without))
@@ -78,7 +89,9 @@ def draw_year(
     if drawing.uses("awards", 2):
         awards = draw_policy(drawing, covenant, registrations["units"])
     year = BlocYear(covenant, registrations, awards, rows, tasks, registry)
-    return year if complete else withhold(tape, year)
+    if not complete:
+        year = withhold(tape, year)
+    return draw_linked_year(tape, year) if linked else year
 
 
 def seeded_tape(seed: int | str) -> Tape:

@@ -34,6 +34,8 @@ class BlocYear:
         rows: the reports as a long table, without the task lists.
         tasks: the rows of the task lists.
         registry: the rules that the covenant may name.
+        links: the content of `links.yaml`, if the year has one.
+        sources: the years that it names, which `write` puts into folders of those names.
 
     >>> from hypothesis import find
     >>> from covenant_rules.testing import bloc_years
@@ -48,6 +50,8 @@ class BlocYear:
     rows: list[Row]
     tasks: list[Row]
     registry: Registry = field(repr=False, eq=False)
+    links: Document | None = field(default=None, kw_only=True)
+    sources: dict[str, BlocYear] = field(factory=dict, kw_only=True)
 
     def _repr_pretty_(self, printer: Any, _cycle: object) -> None:
         """Keep the registry out of a failure report; Hypothesis would print every rule in it."""
@@ -69,6 +73,8 @@ class BlocYear:
             registrations=self.registrations,
             reports=self.reports or None,
             awards=self.awards,
+            links=self.links,
+            sources={name: source.load() for name, source in self.sources.items()},
         )
 
     def write(self, folder: Path) -> Path:
@@ -78,7 +84,10 @@ class BlocYear:
             loader.COVENANT: self.covenant,
             loader.REGISTRATIONS: self.registrations,
             loader.AWARDS: self.awards,
+            loader.LINKS: self.links,
         }
+        for name, source in self.sources.items():
+            source.write(folder / name)
         for name, document in documents.items():
             if document is not None:
                 (folder / name).write_text(written(document), encoding="utf-8")

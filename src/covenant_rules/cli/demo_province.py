@@ -1,0 +1,46 @@
+"""`covenant-rules demo province`: two blocs, the council that draws on them, and the year after."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from rich.markup import escape
+
+from covenant_rules.awards.conclude import conclude
+from covenant_rules.cli.screen import folded, output
+from covenant_rules.files.loader import LINKS, load
+from covenant_rules.output.terminal.standings import StandingsTable
+from covenant_rules.output.wording.awards import lines
+from covenant_rules.scoring.standing import Standings, score
+from covenant_rules.text.language import Language, say
+
+COUNCIL = "hoi-dong/2017-illustration"
+SECOND_YEAR = "cum-1/2018-illustration"
+
+
+def show_province(province: Path, language: Language) -> Standings:
+    """Print the linked years in the folder *province*, and return the standings of its council."""
+    console = output()
+
+    def print_text(text: str) -> None:
+        console.print("\n" + escape(folded(text, console.width).rstrip()), soft_wrap=True)
+
+    def print_year(heading: str, standings: Standings) -> None:
+        console.print(f"\n[bold]{escape(say(heading, language))}[/bold]\n")
+        console.print(StandingsTable(standings, language))
+        print_text("\n".join(lines(conclude(standings), language)))
+
+    print_text(say("links.demo_intro", language))
+    council = score(load(province / COUNCIL))
+    for member in council.bloc.sources.values():
+        print_year("links.demo_member", member)
+    print_year("links.demo_council", council)
+    second_year = score(
+        load(province / SECOND_YEAR, sources={"last-year": council.bloc.sources["cum-1"]})
+    )
+    print_year("links.demo_next", second_year)
+    print_text(second_year["an-bien"].ledger.text(language, "1.5"))
+    print_text(say("links.demo_files", language))
+    for folder in (COUNCIL, SECOND_YEAR):
+        console.print(escape(f"  {province / folder / LINKS}"), soft_wrap=True)
+    return council

@@ -1,0 +1,1 @@
+"""`links.yaml`: the results of other bloc-years as evidence."""

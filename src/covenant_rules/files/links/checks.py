@@ -1,0 +1,79 @@
+"""What can be wrong with `links.yaml` by itself, and beside the awards of its year."""
+
+from __future__ import annotations
+
+from attrs import evolve
+
+from covenant_rules.files.documents.problems import PathKey, Problems
+from covenant_rules.files.links.extraction import DECISIONS
+from covenant_rules.files.links.shapes import Link, LinksShape, Over, Take, links_of, named_sources
+from covenant_rules.files.reports.computed_values import check_computed_values
+from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.sheet.bloc import Bloc
+from covenant_rules.text.language import word
+from covenant_rules.text.stages import FINAL
+
+UNKNOWN_SOURCE = "E450"
+MISFITTING_KEY = "E460"
+UNKNOWN_GROUP = "E467"
+GROUP_IN_QUOTA = "E468"
+UNUSED_SOURCE = "W451"
+
+
+def check_shape(shape: LinksShape, problems: Problems) -> None:
+    """Report sources that are unknown or unused, and keys of a link that do not fit together."""
+    used = set()
+    for path, name in named_sources(shape):
+        used.add(name)
+        if name not in shape.sources:
+            problems.unknown(UNKNOWN_SOURCE, path, source=name, sources=shape.sources)
+    for name in shape.sources.keys() - used:
+        problems.add(UNUSED_SOURCE, ("sources", name), key=True, source=name)
+    for path, link in links_of(shape):
+        _check_link(link, path, problems)
+
+
+def _check_link(link: Link, path: PathKey, problems: Problems) -> None:
+    is_group = path[0] == "groups"
+    is_decision = link.take in DECISIONS
+    is_yes_or_no = link.is_ is not None or (is_decision and link.among is None)
+    allowed_counts = {Take.FIGURE: (1,), Take.RANK: (0,)}.get(link.take, (0, 1))
+    fitting = {
+        "from": bool(link.from_),
+        "of": bool(link.of) if is_decision else len(link.of) in allowed_counts,
+        "among": link.among is None or link.take is Take.AWARD,
+        "is": is_yes_or_no or not (is_group or link.over is Over.PERCENT),
+        "over": not is_group or link.over in (None, Over.MINIMUM, Over.MAXIMUM),
+        "rounding": not (is_group and link.rounding),
+        "stages": not (is_group and link.stages),
+    }
+    for key, fits in fitting.items():
+        if not fits:
+            problems.add(MISFITTING_KEY, (*path, key), name=key, remedy=word(f"links.fix_{key}"))
+
+
+def check_ratios(bloc: Bloc, problems: Problems) -> None:
+    """Report what linked figures alone make impossible; their units may have no report to check."""
+    span = problems.places.of(("figures",), key=True)
+    for unit in bloc.links.figures:
+        for problem in check_computed_values(evidence_of(bloc, FINAL).of(unit), lambda *_: None):
+            problems.found.append(evolve(problem, span=span))
+
+
+def check_groups(bloc: Bloc, problems: Problems) -> None:
+    """Report linked groups that the awards do not declare, or whose members a quota must know."""
+    policy = bloc.awards
+    declared = {} if policy is None else policy.year.groups
+    for name in bloc.links.groups:
+        path = ("groups", name)
+        if policy is None or name not in declared:
+            problems.unknown(UNKNOWN_GROUP, path, key=True, group=name, groups=declared)
+            continue
+        for rule in policy.decisions:
+            quota = rule.quota
+            if quota is None:
+                continue
+            divides = quota.within == "group" and name not in quota.except_groups
+            is_base = quota.of is not None and quota.of.kind == "group" and name in quota.of.names
+            if divides or is_base:
+                problems.add(GROUP_IN_QUOTA, path, key=True, group=name, quota=rule.id)

@@ -1,0 +1,127 @@
+"""Finding the sources of a year: those that a program gives, folders, and records."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable, Mapping
+from pathlib import Path
+
+from attrs import frozen
+
+from covenant_rules.files.documents.problems import Problems
+from covenant_rules.files.links.extraction import extract_results, needs_decisions
+from covenant_rules.files.links.shapes import LinksShape, Source
+from covenant_rules.rules.registry import Registry
+from covenant_rules.scoring.standing import Standings, score
+from covenant_rules.sheet.bloc import Bloc
+from covenant_rules.sheet.links import Extract
+from covenant_rules.text.diagnostics import CovenantError, SpecError, diagnostic
+from covenant_rules.text.stages import FINAL, stage_key
+
+NOT_GIVEN = "E451"
+NOT_FOUND = "E452"
+CYCLE = "E453"
+UNUSABLE = "E454"
+OTHER_HASH = "E458"
+OTHER_STAGE = "E459"
+NOT_FINAL = "W450"
+
+MAX_DEPTH = 50  # folders that each name the next
+
+# By folder, and whether its awards are read. None stands for a year that is still being loaded.
+Visited = dict[tuple[Path, bool], Standings | Bloc | CovenantError | None]
+
+
+@frozen
+class SourceFinder:
+    """Opens the sources of one year.
+
+    Attributes:
+        given: what the caller has for some names, in place of their paths.
+        folder: where `links.yaml` stands. Without one, no path in it is ever opened.
+        visited: shared by all years of one run, so that each is loaded once.
+        load_folder: loads a folder, with or without its awards.
+    """
+
+    registry: Registry
+    given: Mapping[str, object]
+    folder: Path | None
+    visited: Visited
+    load_folder: Callable[[Path, bool], Bloc]
+
+    def extract(
+        self, shape: LinksShape, name: str, problems: Problems
+    ) -> tuple[Extract | None, Standings | None]:
+        """Return the extract of a source and the source itself, as far as they can be had."""
+        path = ("sources", name)
+        source = shape.sources[name]
+        given = self.given.get(name)
+        if isinstance(given, Extract):
+            extract = given
+            standings = None
+        else:
+            try:
+                standings = self._score(name, source, concludes=needs_decisions(shape, name))
+            except CovenantError as error:
+                if any(problem.span for problem in error.diagnostics):
+                    problems.add(UNUSABLE, path, key=True, source=name)
+                problems.take(error, path, key=True)
+                return None, None
+            extract = extract_results(standings, shape, name, problems)
+        if source.hash not in (None, extract.hash):
+            problems.add(OTHER_HASH, (*path, "hash"), source=name, hash=extract.hash)
+        if source.stage is None and stage_key(extract.stage) != FINAL:
+            problems.add(NOT_FINAL, path, key=True, source=name, stage=extract.stage)
+        elif source.stage is not None and stage_key(source.stage) != stage_key(extract.stage):
+            problems.add(OTHER_STAGE, (*path, "stage"), source=name, stage=extract.stage)
+        return extract, standings
+
+    def _score(self, name: str, source: Source, *, concludes: bool) -> Standings:
+        year = self.given.get(name)
+        if year is None:
+            if self.folder is None or source.path is None:
+                raise SpecError(diagnostic(NOT_GIVEN, source=name))
+            year = self.folder / source.path.replace("\\", "/")
+        if isinstance(year, str | os.PathLike):
+            year = self._open(Path(year), name, concludes=concludes)
+        if isinstance(year, bytes | memoryview):
+            year = self._replay(bytes(year), name)
+        if isinstance(year, Bloc):
+            year = score(year, stage=source.stage)
+        if not isinstance(year, Standings):
+            raise TypeError(
+                f"source `{name}` is of type {type(year).__name__}; "
+                "wanted is a Bloc, Standings, a path, or the bytes of a record"
+            )
+        return year
+
+    def _open(self, path: Path, name: str, *, concludes: bool) -> Bloc | Standings:
+        # Unlike those of Path, these functions do not raise for a name that is too long.
+        is_record = path.suffix.lower() == ".json" and os.path.isfile(path)  # noqa: PTH113
+        if not is_record and not os.path.isdir(path):  # noqa: PTH112
+            raise SpecError(diagnostic(NOT_FOUND, source=name, file=path))
+        path = path.resolve()
+        key = (path, concludes)
+        loading = [earlier for earlier, year in self.visited.items() if year is None]
+        if key not in self.visited and len(loading) < MAX_DEPTH:
+            self.visited[key] = None
+            try:
+                if is_record:
+                    self.visited[key] = self._replay(path, name)
+                else:
+                    self.visited[key] = self.load_folder(path, concludes)
+            except CovenantError as error:
+                self.visited[key] = error
+        year = self.visited.get(key)
+        if year is None:
+            cycle = loading[loading.index(key) :] if key in loading else loading
+            names = ("/".join(folder.parts[-2:]) for folder, _ in (*cycle, key))
+            raise SpecError(diagnostic(CYCLE, cycle=" → ".join(names), limit=MAX_DEPTH))
+        if isinstance(year, CovenantError):
+            raise year
+        return year
+
+    def _replay(self, record: bytes | Path, name: str) -> Standings:
+        from covenant_rules.records.replay import recorded_standings  # noqa: PLC0415  (it needs the loader)
+
+        return recorded_standings(record, self.registry, name)

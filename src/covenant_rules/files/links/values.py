@@ -1,0 +1,59 @@
+"""From the results of a unit's counterparts to one value that its measure can hold."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from fractions import Fraction
+
+from covenant_rules.awards.evaluate import outside
+from covenant_rules.awards.facts import MAYBE, NO, YES
+from covenant_rules.files.links.shapes import Link, Over
+from covenant_rules.formula.interval import Interval, maximum, minimum
+from covenant_rules.formula.quantity import Quantity
+from covenant_rules.formula.rounding import RoundingMode, round_exact
+from covenant_rules.formula.table import Band
+
+
+def combine_results(link: Link, results: Sequence[Interval]) -> Interval:
+    """Return *results*, each held against the band of *link*, as one value."""
+    values = [value if link.is_ is None else _is_in(link.is_, value) for value in results]
+    if link.over is Over.MINIMUM:
+        return minimum(values)
+    if link.over is Over.MAXIMUM:
+        return maximum(values)
+    total = sum(values, NO)
+    if link.over is Over.MEAN:
+        return total * Interval.point(Fraction(1, len(values)))
+    if link.over is Over.PERCENT:
+        return total * Interval.point(Fraction(100, len(values)))
+    return total
+
+
+def _is_in(band: Band, value: Interval) -> Interval:
+    if not band.meets(value):
+        return NO
+    return MAYBE if any(other.meets(value) for other in outside(band)) else YES
+
+
+def fit_to_measure(value: Interval, quantity: Quantity, mode: RoundingMode | None) -> Interval:
+    """Return *value* with the decimals of *quantity*; a range is cut to its limits.
+
+    Raises:
+        NumberError: the measure cannot hold it. Formulas are proved only for what it can.
+    """
+    low = value.low
+    high = value.high
+    if quantity.decimals is not None and (mode is not None or value.exact is None):
+        if low is not None:
+            low = round_exact(low, quantity.decimals, mode or RoundingMode.FLOOR)
+        if high is not None:
+            high = round_exact(high, quantity.decimals, mode or RoundingMode.CEILING)
+    limits = quantity.range
+    if low is not None and (low == high or (limits.high is not None and low > limits.high)):
+        quantity.check(low)
+    if high is not None and limits.low is not None and high < limits.low:
+        quantity.check(high)
+    return Interval(
+        max((end for end in (low, limits.low) if end is not None), default=None),
+        min((end for end in (high, limits.high) if end is not None), default=None),
+    )

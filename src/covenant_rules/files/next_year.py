@@ -1,0 +1,194 @@
+"""The definition of next year, started from this one."""
+
+from __future__ import annotations
+
+import re
+from calendar import monthrange
+from datetime import date
+from typing import Any
+
+from covenant_rules.files.definition import definition
+from covenant_rules.formula.quantity import parse_date
+from covenant_rules.sheet.bloc import Bloc
+from covenant_rules.sheet.switches import at_period
+from covenant_rules.text.diagnostics import NumberError, SpecError, diagnostic
+from covenant_rules.text.stages import stage_key
+
+NO_YEAR_IN_EDITION = "E476"
+
+LAST_YEAR = "last-year"
+BASELINE_SUFFIX = "_before"
+YEAR = r"(?<![\d/])(?:19|20)\d\d(?![\d/])"  # not that in the number of a decree, 335/2025
+DAY = r"\d{4}-\d\d-\d\d|\d{1,2}/\d{1,2}/\d{4}"
+# Prose, and the days from which a line is in force.
+UNDATED_KEYS = ("id", "title", "source", "because", "owner", "valid")
+UNIT_KEYS_OF_ONE_YEAR = ("signed", "targets", "merged_from", "former_names", "shares")
+LASTING_FACTS = ("groups", "staff", "people", "illustrative")
+EMPTIED_FACTS = ("registered", "violations", "earlier", "reports", "proposed")
+
+Values = dict[str, Any]
+
+
+def next_year(bloc: Bloc, edition: str | None = None) -> dict[str, Any]:
+    """Return the parts of the following year, as `definition` does.
+
+    Dates move by a year. Targets, ballots, violations and units that have ended are left behind.
+    The part `links` takes from the source `last-year` its awards, and for each measure `x_before`
+    its figure `x`. Other sources lose their paths, since those are of the old year.
+
+    Raises:
+        SpecError: no *edition* is given, and the old one names no year.
+
+    >>> import covenant_rules as cr
+    >>> old = cr.load("specs/kien-giang/cum-1/2017-illustration")
+    >>> parts = cr.next_year(old)
+    >>> new = cr.load(parts.pop("covenant"), **parts, sources={"last-year": old})
+    >>> new.covenant.edition
+    '2018'
+    """
+    parts = definition(bloc)
+    old_years = [int(year) for year in re.findall(YEAR, bloc.covenant.edition)]
+    if edition is None and not old_years:
+        raise SpecError(diagnostic(NO_YEAR_IN_EDITION, edition=bloc.covenant.edition))
+    covenant = _move_dates(parts["covenant"])
+    covenant["edition"] = edition or _move_years(bloc.covenant.edition, old_years)
+    covenant["title"] = _move_years(covenant["title"], old_years)
+    for period in covenant.get("periods", ()):
+        period["title"] = _move_years(period["title"], old_years)
+        if "valid" in period:
+            period["valid"] = _move_dates(period["valid"])
+    ended = _ended_units(bloc)
+    return {
+        "covenant": covenant,
+        "registrations": _next_registrations(parts["registrations"], bloc, ended),
+        "awards": _next_awards(parts["awards"], old_years, ended),
+        "links": _next_links(parts, bloc, ended),
+    }
+
+
+def _move_years(title: Any, years: list[int]) -> Any:
+    if isinstance(title, dict):
+        return {language: _move_years(text, years) for language, text in title.items()}
+
+    def move(match: re.Match[str]) -> str:
+        year = int(match[0])
+        return str(year + 1 if year in years else year)
+
+    return re.sub(YEAR, move, title)
+
+
+def _move_dates(value: Any) -> Any:
+    if isinstance(value, dict):
+        # A band of dates is a key.
+        return {
+            _move_dates(key): inner if key in UNDATED_KEYS else _move_dates(inner)
+            for key, inner in value.items()
+        }
+    if isinstance(value, list):
+        return [_move_dates(inner) for inner in value]
+    return value and re.sub(DAY, _a_year_later, value)
+
+
+def _a_year_later(match: re.Match[str]) -> str:
+    try:
+        day = parse_date(match[0])
+        if day.day == monthrange(day.year, day.month)[1]:  # February still ends on its last day
+            return date(day.year + 1, day.month, monthrange(day.year + 1, day.month)[1]).isoformat()
+        return day.replace(year=day.year + 1).isoformat()
+    except (NumberError, ValueError):
+        return match[0]
+
+
+def _ended_units(bloc: Bloc) -> set[str]:
+    last_day = bloc.covenant.year.last or date.min
+    return {
+        registration.unit
+        for registration in bloc.registrations
+        if (registration.active.last or date.max) <= last_day
+        and registration.unit not in bloc.covenant.jurors.values()  # the covenant still names it
+    }
+
+
+def _next_registrations(old: Values | None, bloc: Bloc, ended: set[str]) -> Values | None:
+    if old is None:
+        return None
+    posts = {registration.unit: registration.posts for registration in bloc.registrations}
+    units = []
+    for old_unit in old["units"]:
+        if old_unit["unit"] in ended:
+            continue
+        unit = {key: value for key, value in old_unit.items() if key not in UNIT_KEYS_OF_ONE_YEAR}
+        if "slots" in unit:
+            unit["slots"] = _move_dates(unit["slots"])
+        if last_post := posts[unit["unit"]].get(bloc.covenant.period_ids[-1]):
+            unit["post"] = last_post
+        units.append(unit)
+    return _move_dates({**old, "units": []}) | {"units": units}
+
+
+def _next_awards(old: Values | None, old_years: list[int], ended: set[str]) -> Values | None:
+    if old is None:
+        return None
+    awards: Values = _move_dates(old)
+    for election in awards.get("elections", ()):
+        # Heads are elected for the year after.
+        years = [*old_years, *(year + 1 for year in old_years)]
+        election["title"] = _move_years(election["title"], years)
+    old_facts = old.get("facts", {})
+    facts = {key: old_facts[key] for key in LASTING_FACTS if key in old_facts}
+    facts |= {key: type(old_facts[key])() for key in EMPTIED_FACTS if key in old_facts}
+    gone = set(ended)
+    for person in list(facts.get("people", ())):
+        if person["unit"] in ended:
+            gone.add(person["person"])
+            facts["people"].remove(person)
+    for members in facts.get("groups", {}).values():
+        members[:] = [who for who in members if who not in gone]
+    for unit in ended:
+        facts.get("staff", {}).pop(unit, None)
+    return awards | {"facts": facts}
+
+
+def _next_links(parts: Values, bloc: Bloc, ended: set[str]) -> Values | None:
+    covenant = bloc.covenant
+    links: Values = parts.get("links") or {"sources": {}}
+    if parts["registrations"] is None and "units" not in links:
+        return None  # only registered units can be linked
+    figures = links.pop("figures", {})
+    year_end = [stage for stage in bloc.stages if stage_key(stage) != "half_year"]
+    for name, baseline in covenant.measures.items():
+        figure = name.removesuffix(BASELINE_SUFFIX)
+        measure = covenant.measures.get(figure)
+        if (
+            figure == name
+            or name in figures
+            or not measure
+            or measure.quantity != baseline.quantity
+        ):
+            continue
+        for period in covenant.period_ids:
+            link: Values = {"from": LAST_YEAR, "take": "figure", "of": at_period(figure, period)}
+            if 0 < len(year_end) < len(bloc.stages):  # half a year is not held against a whole one
+                link["stages"] = list(year_end)
+            figures.setdefault(at_period(name, period), link)
+    if figures:
+        links["figures"] = figures
+    links.pop("earlier", None)  # the old year hands on what it knew
+    if bloc.awards is not None and covenant.year.first is not None:
+        links["earlier"] = LAST_YEAR
+    links["sources"] = _next_sources(links, ended)
+    return links if links["sources"] else None
+
+
+def _next_sources(links: Values, ended: set[str]) -> Values:
+    uses = [links.get("earlier", []), links.get("units", [])]
+    for section in ("figures", "groups"):
+        uses += [link["from"] for link in links.get(section, {}).values()]
+    sources: Values = {}
+    for names in uses:
+        for name in [names] if isinstance(names, str) else names:
+            old = {} if name == LAST_YEAR else links["sources"][name]
+            sources[name] = {key: old[key] for key in ("stage", "match") if key in old}
+            for unit in ended:
+                sources[name].get("match", {}).pop(unit, None)
+    return sources

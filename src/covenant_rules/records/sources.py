@@ -1,0 +1,104 @@
+"""The part `sources` of a record: the hash and the extract of each year that the decision draws on."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from fractions import Fraction
+from functools import cache
+
+from attrs import evolve
+from cattrs import Converter
+from cattrs.errors import BaseValidationError
+
+from covenant_rules.files.covenant.shapes import structure
+from covenant_rules.files.documents.problems import Problems
+from covenant_rules.files.documents.yaml_parser import parse_yaml
+from covenant_rules.files.links.checks import UNKNOWN_SOURCE
+from covenant_rules.files.links.shapes import LinksShape, links_hooks
+from covenant_rules.files.loader import LINKS, Files, GivenSource, source_finder
+from covenant_rules.records.record import Json, RecordError, cut, plain
+from covenant_rules.rules.registry import Registry
+from covenant_rules.sheet.bloc import Bloc
+from covenant_rules.sheet.links import Extract
+from covenant_rules.text.diagnostics import Diagnostic, Severity, diagnostic, unknown
+
+MALFORMED_SOURCES = "E473"
+OTHER_SOURCE = "E474"
+OTHER_RESULTS = "E475"
+NOT_COMPARED = "W453"
+
+
+def store_extracts(extracts: Mapping[str, Extract]) -> Json:
+    """Return *extracts* as a record holds them."""
+    return plain({name: _converter().unstructure(extract) for name, extract in extracts.items()})
+
+
+def restore_extracts(stored: Json) -> Mapping[str, Extract]:
+    """Return the extracts that `store_extracts` wrote.
+
+    Raises:
+        RecordError: it cannot have written this.
+    """
+    try:
+        extracts = _converter().structure(stored, dict[str, Extract])
+    except BaseValidationError:
+        raise RecordError(diagnostic(MALFORMED_SOURCES)) from None
+    is_ordered = all(
+        value.low is None or value.contains(value.low)
+        for extract in extracts.values()
+        for column in extract.columns.values()
+        for value in column.values.values()
+    )
+    if not is_ordered or store_extracts(extracts) != stored:
+        raise RecordError(diagnostic(MALFORMED_SOURCES))
+    return extracts
+
+
+def compare_sources(
+    bloc: Bloc, sources: Mapping[str, GivenSource], registry: Registry
+) -> Iterator[Diagnostic]:
+    """Hold the extracts of a recomputed year against *sources*, and name those that were not given."""
+    recorded = bloc.links.extracts
+    for name in sorted(sources.keys() - recorded.keys()):
+        yield unknown(UNKNOWN_SOURCE, None, source=name, sources=recorded)
+    if not recorded:
+        return
+    document = parse_yaml(bloc.texts[LINKS].removeprefix("\ufeff"), LINKS)
+    problems = Problems(document.places, [])
+    shape = structure(document, LinksShape, problems, links_hooks)
+    assert shape is not None  # the year was loaded from it
+    finder = source_finder(Files(None, sources=sources), registry)
+    for name, expected in recorded.items():
+        if name not in sources:
+            yield diagnostic(NOT_COMPARED, source=name, hash=cut(expected.hash))
+            continue
+        actual, _ = finder.extract(shape, name, problems)
+        if actual is None:
+            continue
+        if actual.hash != expected.hash:
+            yield diagnostic(OTHER_SOURCE, source=name, stated=cut(expected.hash), hash=actual.hash)
+        elif _results(actual) != _results(expected):
+            yield diagnostic(OTHER_RESULTS, source=name)
+    yield from (problem for problem in problems.found if problem.severity is Severity.ERROR)
+
+
+def _results(extract: Extract) -> object:
+    """Return an extract without the wording, which a later release may change."""
+    values = {key: column.values for key, column in extract.columns.items()}
+    history = {evolve(held, origin="") for held in extract.history}
+    return extract.title, extract.edition, extract.year, extract.units, values, history
+
+
+@cache
+def _converter() -> Converter:
+    converter = Converter()
+    converter.register_unstructure_hook(Fraction, str)
+    converter.register_structure_hook(Fraction, _read_fraction)
+    return converter
+
+
+def _read_fraction(text: str, _: object) -> Fraction:
+    if not re.fullmatch(r"-?[0-9]+(/[0-9]+)?", text):  # an exponent could take hours
+        raise ValueError(text)
+    return Fraction(text)

@@ -1,0 +1,71 @@
+"""Converters that let a program write `10` for points, a `str` for a title and a list for a tuple.
+
+A value of a wrong type passes unchanged, so that `load` names it with its path, as it does in a file.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from decimal import Decimal
+from fractions import Fraction
+from typing import TypeAlias, TypeVar, cast
+
+from covenant_rules.formula.quantity import ANSWERS, number_from_text
+from covenant_rules.formula.table import Band
+from covenant_rules.text.language import Text
+
+T = TypeVar("T")
+ExactNumber: TypeAlias = int | Decimal | Fraction
+
+
+def to_text(value: str | Text) -> Text:
+    """Return a title in both languages."""
+    return Text.same(value) if isinstance(value, str) else value
+
+
+def to_optional_text(value: str | Text | None) -> Text | None:
+    """Return `to_text`, or None."""
+    return None if value is None else to_text(value)
+
+
+def to_number(value: ExactNumber) -> Fraction:
+    """Return an exact number as a fraction."""
+    if type(value) is int or (isinstance(value, Decimal) and value.is_finite()):
+        return Fraction(value)
+    return cast("Fraction", value)
+
+
+def to_optional_number(value: ExactNumber | None) -> Fraction | None:
+    """Return `to_number`, or None."""
+    return None if value is None else to_number(value)
+
+
+def to_tuple(items: Iterable[T]) -> tuple[T, ...]:
+    """Return *items* as a tuple; a `str` is not split into letters."""
+    if isinstance(items, Iterable) and not isinstance(items, str | Mapping):
+        return tuple(items)
+    return cast("tuple[T, ...]", items)
+
+
+def to_optional_tuple(items: Iterable[T] | None) -> tuple[T, ...] | None:
+    """Return `to_tuple`, or None."""
+    return None if items is None else to_tuple(items)
+
+
+def to_band(value: str | int | Band) -> Band:
+    """Return the band that a text such as `>= 90` or `yes` writes.
+
+    Raises:
+        NumberError: it is no band.
+    """
+    return value if isinstance(value, Band) else Band.parse(str(value), _read_limit)
+
+
+def to_optional_band(value: str | int | Band | None) -> Band | None:
+    """Return `to_band`, or None."""
+    return None if value is None else to_band(value)
+
+
+def _read_limit(text: str) -> Fraction:
+    answer = ANSWERS.get(text.strip().casefold())
+    return number_from_text(text) if answer is None else Fraction(answer)

@@ -1,0 +1,86 @@
+"""The linked years in specs/, by the commands."""
+
+import re
+from fractions import Fraction
+from pathlib import Path
+from shutil import copytree
+
+import pytest
+
+import covenant_rules as cr
+from covenant_rules.cli import run
+
+pytestmark = pytest.mark.slow
+SPECS = Path(__file__).parents[2] / "specs"
+COUNCIL = "hoi-dong/2017-illustration"
+
+
+@pytest.fixture
+def province(tmp_path):
+    return copytree(SPECS / "kien-giang", tmp_path / "tinh")
+
+
+def edit(file, pattern, replacement):
+    text, count = re.subn(pattern, replacement, file.read_text(encoding="utf-8"))
+    assert count == 1
+    file.write_text(text, encoding="utf-8")
+
+
+def test_the_demo(tmp_path, capsys):
+    assert run(["demo", "province", "--lang", "en", "--out", str(tmp_path / "demo.html")]) == 0
+    printed = " ".join(capsys.readouterr().out.split())
+    for text in ("made up", "981.25", "892.5", "98.13", "flag of the Government", "two years running", "is taken from"):
+        assert text in printed
+
+
+def test_one_figure_reaches_the_province_and_verify_notices(province, capsys):
+    before = cr.score(cr.load(province / COUNCIL))
+    assert [award.unit for award in cr.conclude(before).awards] == ["cong-an-tinh"]
+    assert cr.papers(before)["tong-hop.docx"].startswith(b"PK")
+    record = province / "record.json"
+    record.write_bytes(cr.record(before.bloc))
+    bloc = province / "khoi-1/2017-illustration"
+    verify = ["verify", str(record), "--source", f"khoi-1={bloc}"]
+    assert run(verify) == 0
+
+    edit(bloc / "reports.csv", "final,police.solved_cases,796", "final,police.solved_cases,100")
+
+    assert cr.conclude(cr.score(cr.load(province / COUNCIL))).of("cong-an-tinh") == ()
+    assert run(verify) == 1
+    assert run([*verify[:3], "khoi-1"]) == 1
+    assert re.findall(r"\[(E\d+)\]", capsys.readouterr().err) == ["E474", "E471"]
+
+
+def test_next_year_takes_its_baseline_from_the_folder_or_its_record(province, capsys):
+    old = province / "cum-1/2017-illustration"
+    new = province / "cum-1/2018"
+    assert run(["next-year", str(old), "--out", str(new)]) == 0
+    from_folder = cr.load(new).links
+    assert from_folder.figures["an-bien"]["districts.poverty_rate_before"].value.exact == Fraction("6.95")
+    (new / "2017.json").write_bytes(cr.record(cr.load(old)))
+    edit(new / "links.yaml", "../2017-illustration", "2017.json")
+    assert cr.load(new).links == from_folder
+    assert run(["next-year", str(old), "--out", str(new)]) == 1
+    assert "E477" in capsys.readouterr().err
+
+
+def test_links_stand_beside_a_workbook(province, capsys):
+    folder = province / "cum-1/2018-illustration"
+    workbook = province / "covenant.xlsx"
+    assert run(["sheet", str(folder), "--out", str(workbook)]) == 0
+    assert "links.yaml" in capsys.readouterr().out
+    bloc = cr.load(workbook.read_bytes(), links=folder / "links.yaml", reports=folder / "reports.csv")
+    assert cr.conclude(cr.score(bloc)).of("an-bien") == ("emulation_flag", "leader_again")
+
+
+@pytest.mark.parametrize(("results", "expected"), [("65", "hoan-thanh-tot"), ("30", "hoan-thanh"), ("", None)])
+def test_a_head_follows_the_class_of_the_body(tmp_path, results, expected):
+    """Decree 335/2025, Article 20.6."""
+    decree = copytree(SPECS / "nghi-dinh-335/2026", tmp_path / "2026")
+    edit(decree / "to-chuc/reports.csv", "xa-an-binh,28,65", f"xa-an-binh,28,{results}")
+    assert cr.conclude(cr.score(cr.load(decree / "cong-chuc"))).classes["ba-mai"] == expected
+
+
+def test_next_year_never_keeps_the_path_of_an_old_source(tmp_path):
+    assert run(["next-year", str(SPECS / "nghi-dinh-335/2026/cong-chuc"), "--out", str(tmp_path)]) == 0
+    assert [problem.code for problem in cr.check(tmp_path) if problem.code.startswith("E")] == ["E451"]
