@@ -105,7 +105,7 @@ def _show_built_in_example(language: Language, out: Path | None) -> None:
     console = output()
     standings = score(load(shipped(BUILT_IN_EXAMPLE)))
     winner = next(iter(standings))
-    criterion = standings.covenant.criteria[0].id
+    criterion = next(standings.covenant.criteria).id
 
     console.print("\n" + escape(say("commands.shows_built_in", language)) + "\n")
     console.print(StandingsTable(standings, language))
