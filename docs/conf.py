@@ -16,15 +16,27 @@ project = "covenant_rules"
 author = "covenant_rules"
 html_theme = "furo"
 html_title = "covenant_rules"
-extensions = ["myst_parser"]
+extensions = ["myst_parser", "sphinx.ext.autodoc", "sphinx.ext.napoleon"]
 exclude_patterns = ["build"]
 myst_heading_anchors = 3
 myst_enable_extensions = ["deflist"]
 highlight_language = "text"
+default_role = "code"  # docstrings quote code as Markdown does
+napoleon_use_ivar = True
+# Signatures name private and third-party types, which have no page here.
+nitpick_ignore_regex = [("py:.*", ".*")]
+html_static_path = ["static"]
+html_css_files = ["tables.css"]
+
+
+def set_language(_app: Any, page: str, _template: str, context: dict[str, Any], _tree: Any) -> None:
+    if page.startswith("vi/"):
+        context["language"] = "vi"
 
 
 def setup(app: Any) -> None:
     import site_pages  # noqa: PLC0415  (needs the library, which the configuration does not)
 
     app.add_lexer("csv", TextLexer)
+    app.connect("html-page-context", set_language)
     app.connect("builder-inited", lambda _: site_pages.write(HERE / "generated"))

@@ -37,15 +37,21 @@ def write(folder: Path) -> None:
     for kind, (title, pages) in {
         "diagnostics": ("Thông báo / Diagnostics", dict(diagnostics())),
         "forms": ("Dạng quy tắc / Rule forms", dict(forms())),
-        "rules": ("Quy tắc chung / Rules of core", dict(rules())),
+        "rules": ("Quy tắc / Rules", dict(rules())),
         "commands": ("Lệnh / Commands", dict(commands())),
         "words": ("Từ của công thức / Words of formulas", dict(words())),
-        "hooks": ("Hàm nối của gói / Hooks of plugins", dict(hooks())),
+        "hooks": ("Hook của gói / Hooks of plugins", dict(hooks())),
     }.items():
         _replace(folder / kind, pages)
-        names = "\n".join(f"- [{name}]({name}.md)" for name in pages)
+        names = "\n".join(f"- [{name}]({name}.md){_summary(name)}" for name in pages)
         text = f"# {title}\n\n{names}\n"
         (folder / kind / "index.md").write_text(text, encoding="utf-8")
+
+
+def _summary(name: str) -> str:
+    """Return the message of a diagnostic for its line in the index, and nothing for other pages."""
+    entry = catalogue().get(name)
+    return "" if entry is None else f": {entry.message.vi} / {entry.message.en}"
 
 
 def _replace(folder: Path, pages: Mapping[str, str]) -> None:
@@ -105,8 +111,8 @@ def forms() -> Iterator[tuple[str, str]]:
 
 
 def rules() -> Iterator[tuple[str, str]]:
-    """Yield a page for each rule of `core`, as `covenant-rules rules` tells it, with the forms that it serves."""
-    for rule in cr.Registry.of().rules.values():
+    """Yield a page for each installed rule, as `covenant-rules rules` tells it, with the forms that it serves."""
+    for rule in cr.Registry.discover().rules.values():
         told = "\n".join(fenced("\n".join(rule_lines(rule, language))) for language in LANGUAGES)
         served = ", ".join(
             f"[{name}](../forms/{name}.md)" for name in re.findall(r"R\d+", rule.doc)
@@ -161,7 +167,7 @@ def words() -> Iterator[tuple[str, str]]:
 
 def hooks() -> Iterator[tuple[str, str]]:
     """Yield a page for the one hook that a plugin implements: its section of the reference."""
-    vi = _part(_page("vi/tra-cuu-goi.md"), 2, "Hàm nối")
+    vi = _part(_page("vi/tra-cuu-goi.md"), 2, "Hook")
     en = _part(_page("plugin-reference.md"), 2, "The hook")
     yield HOOK, f"# {HOOK}\n\n{vi}\n\n{en}\n"
 

@@ -182,7 +182,7 @@ def test_every_name_of_the_surface_is_documented():
         f"Sector.{n}" for n, f in vars(Sector).items() if inspect.isfunction(f) and n[0] != "_"
     }
     assert methods == methods_there
-    named = [n for title in ("Declarations", "Results", "Words") for n in names_in(title)]
+    named = [n for title in ("Declarations", "Results", "Functions") for n in names_in(title)]
     named += [
         n for n in names_in("Parameters") if n[0].isalpha() and n not in ("points", "*values", "/")
     ]
@@ -192,8 +192,8 @@ def test_every_name_of_the_surface_is_documented():
 
 def test_words_have_their_own_section():
     """The section of words holds the words of the algebra, each with an example."""
-    assert sorted(headings(section("Words"))) == sorted(word.__name__ for word in WORDS)
-    for part in re.split(r"^### ", section("Words"), flags=re.MULTILINE)[1:]:
+    assert sorted(headings(section("Functions"))) == sorted(word.__name__ for word in WORDS)
+    for part in re.split(r"^### ", section("Functions"), flags=re.MULTILINE)[1:]:
         assert part.count("\n>>> ") == 1, part.splitlines()[0]
 
 
@@ -235,7 +235,7 @@ def test_checks_are_documented():
 
 
 def lessons():
-    return [(CODE.search(cells[0])[1], cells[1], cells[2]) for cells in rows(section("Lessons"))]
+    return [(CODE.search(cells[0])[1], cells[1], cells[2]) for cells in rows(section("Common errors"))]
 
 
 def test_every_code_of_plugins_is_documented():
@@ -285,9 +285,9 @@ def test_each_mistake_teaches_its_lesson(tmp_path, mistake, code, says):
 
 def test_links_of_the_pages_lead_somewhere():
     """A link between pages names a file that is there."""
-    for page in [*PAGES, ROOT / "README.md", ROOT / "SECURITY.md"]:
+    for page in [*PAGES, *ROOT.glob("*.md")]:
         text = page.read_text(encoding="utf-8")
-        for target in re.findall(r"\]\((?!https?:|(?:../)?generated/)([^)#]+)", text):
+        for target in re.findall(r"\]\((?!https?:)([^)#]+)", text):
             assert (page.parent / target).exists(), f"{page.name}: {target}"
 
 

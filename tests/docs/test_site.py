@@ -34,12 +34,12 @@ def pages(site, kind):
 
 @pytest.mark.external
 def test_everything_that_has_a_name_has_its_page(site):
-    """Every diagnostic, rule of `core`, rule form, command, word of the algebra and hook has a page, and nothing else has."""
+    """Every diagnostic, installed rule, rule form, command, word of the algebra and hook has a page, and nothing else has."""
     assert pages(site, "diagnostics") == set(catalogue())
     assert pages(site, "forms") == {f"R{number}" for number in range(1, 38)}
     assert pages(site, "words") == {word.__name__ for word in WORDS}
     assert pages(site, "hooks") == {HOOK}
-    assert pages(site, "rules") == set(Registry.of().rules)
+    assert pages(site, "rules") == set(Registry.discover().rules)
     assert pages(site, "commands") >= set(COMMANDS)
 
 
@@ -62,7 +62,7 @@ VIETNAMESE = re.compile(r"[ăđơưạảấầẩẫậắằẳẵặẹẻẽ
         ("commands", "score", "Chấm điểm mọi đơn vị", "Score every unit"),
         ("words", "clamp", "không dưới low và không quá high", "but at least low and at most high"),
         ("rules", "core.stepped", "đơn vị như value", "in the unit of value"),
-        ("hooks", HOOK, "hàm nối duy nhất", "the one hook"),
+        ("hooks", HOOK, "hook duy nhất", "the one hook"),
     ],
 )
 @pytest.mark.external
@@ -92,7 +92,7 @@ def test_both_languages_begin_at_the_front(site):
     """The front page leads to the first pages of both languages."""
     text = (site / "index.html").read_text(encoding="utf-8")
     assert 'href="vi/index.html"' in text
-    assert 'href="why.html"' in text
+    assert 'href="install.html"' in text
 
 
 @pytest.mark.parametrize("name", ["first-bloc.md", "vi/muoi-lam-phut.md"])

@@ -9,12 +9,16 @@ from .pages import DOCS, blocks
 ALONE = {  # pages of one text, and why
     "diagnostics": "written from the catalogue, both languages side by side",
     "architecture": "for those who build the library",
+    "api": "a technical reference",
+    "json-output": "a technical reference",
+    "limits": "a technical reference",
+    "vi/index": "the front page of its language",
     "mutation": "for those who build the library",
     "vi/toc-do": "how to read the tables of benchmarks",
     "benchmarks": "tables of figures, read with vi/toc-do",
 }
 BUILT = "generated/"
-SHAPELESS = {"glossary", "why"}  # a list for readers of that language; a first page with ways to go on
+SHAPELESS = {"concepts"}  # each glossary is made for readers of its language
 LINK = r"^(?:.*\s)?{}: \[[^\]]+\]\(([^)]+)\.md\)"
 
 

@@ -1,0 +1,81 @@
+"""The reference pages agree with the code."""
+
+import re
+import runpy
+from pkgutil import resolve_name
+
+import pytest
+
+import covenant_rules as cr
+
+from .pages import DOCS, ROOT
+
+LIMITS = {
+    "covenant or award policy in YAML, MB": "files.documents.problems:LARGEST_FILE",
+    "registrations in YAML, MB": "files.documents.problems:LARGEST_REGISTRATIONS",
+    "nesting of YAML, levels": "files.documents.yaml_parser:DEEPEST",
+    "lines of a covenant": "files.covenant.builder:MOST_LINES",
+    "headings above a criterion": "sheet.covenant:MAX_HEADINGS",
+    "characters of an id": "files.covenant.shapes:LONGEST_ID",
+    "declared decimals": "files.covenant.shapes:MOST_DECIMALS",
+    "stages": "files.tabular.cells:MOST_STAGES",
+    "rows of a worksheet": "files.tabular.limits:MAX_ROWS",
+    "columns of a table": "files.tabular.limits:MAX_COLUMNS",
+    "cells of a report": "files.tabular.limits:MAX_CELLS",
+    "CSV report, MB": "files.tabular.limits:MAX_TEXT_BYTES",
+    "workbook, MB": "files.tabular.limits:MAX_ZIP_BYTES",
+    "workbook when unpacked, MB": "files.tabular.limits:MAX_UNPACKED_BYTES",
+    "cells of a table to import": "drafting.draft:MAX_CELLS",
+    "values of one assumption in a scenario file": "analysis.assumptions:MOST_VALUES",
+    "errors before reading stops": "text.diagnostics:MOST_PROBLEMS",
+}
+
+
+def table(page, heading):
+    """Return the rows of the table under *heading*, each as a list of cells."""
+    text = (DOCS / page).read_text(encoding="utf-8")
+    section = text.partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
+    rows = [line.strip("| ").split(" | ") for line in section.splitlines() if line.startswith("|")]
+    return rows[2:]
+
+
+def json_keys(heading):
+    return {key for row in table("json-output.md", heading) for key in re.findall(r"`(\w+)`", row[0])}
+
+
+@pytest.mark.parametrize(("name", "language"), [("keys.md", "en"), ("vi/cac-khoa.md", "vi")])
+def test_the_key_tables_are_current(name, language, update_golden):
+    expected = runpy.run_path(str(DOCS / "key_tables.py"))["page"](language)
+    if update_golden:
+        (DOCS / name).write_text(expected, encoding="utf-8")
+    assert (DOCS / name).read_text(encoding="utf-8") == expected, "run with --update-golden"
+
+
+def test_the_api_page_has_every_public_name():
+    text = (DOCS / "api.md").read_text(encoding="utf-8")
+    assert [name for name in cr.__all__ if f"`{name}`" not in text] == []
+
+
+def test_the_limits_are_those_of_the_code():
+    documented = {}
+    for label, number in table("limits.md", "Sizes"):
+        factor = 1_000_000 if label.endswith("MB") else 1
+        documented[label] = int(number.replace(",", "")) * factor
+    assert documented == {label: resolve_name(f"covenant_rules.{name}") for label, name in LIMITS.items()}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("year", ["2017", "2017-illustration"])
+def test_every_json_key_is_documented(year):
+    standings = cr.score(cr.load(ROOT / "specs/kien-giang/khoi-1" / year))
+    scores = standings.to_dict()
+    awards = cr.conclude(standings).to_dict()
+
+    assert set(scores) <= json_keys("Standings")
+    assert set(awards) == json_keys("Awards")
+    assert set(awards["decisions"][0]) == json_keys("Decision")
+    assert set(cr.check({})[0].to_dict()) <= json_keys("Diagnostic")
+    for unit in scores["units"]:
+        assert set(unit) <= json_keys("Unit")
+        for criterion in unit["criteria"].values():
+            assert set(criterion) <= json_keys("Criterion")
