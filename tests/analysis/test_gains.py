@@ -1,4 +1,4 @@
-"""What would gain a point, how a goal is reached, where points were lost: worked out by hand."""
+"""What would gain a point, how a goal is reached, where points were lost: model-calculated."""
 
 from fractions import Fraction as F
 

@@ -1,4 +1,4 @@
-"""The impact of an edition: changes are named, and what they move is worked out by hand."""
+"""The impact of an edition: changes are named, and what they move is model-calculated."""
 
 from fractions import Fraction as F
 
@@ -93,7 +93,7 @@ TARGET = ('unit: b, title: {vi: B, en: B}, targets: {"1.2": {target: 5}', 'unit:
 def test_a_cap_a_band_and_a_target_are_named_and_given_what_they_moved(edition):
     """Every moved point belongs to one of the named changes, and the parts sum to the whole.
 
-    By hand, old: a 10 - 3 + 10 = 17, b 6 + 10 = 16, c 6 - 2 + 0 = 4. The band gives b and c one
+    Model-calculated, old: a 10 - 3 + 10 = 17, b 6 + 10 = 16, c 6 - 2 + 0 = 4. The band gives b and c one
     point each: 17, 17, 5, so that b catches up with a. The cap takes one from a (5 late, 4 count):
     16, 17, 5, so a falls behind b. The target of 7 is missed by b (6): 16, 7, 5, so they change places.
     """
@@ -155,7 +155,7 @@ def test_another_method_of_ranking_moves_ranks_and_no_points(edition):
 def test_another_rounding_moves_the_total_that_is_printed(edition):
     """A half point in the old total is rounded up where the new edition has no decimals.
 
-    By hand: 0.5 for each late report is 10 - 2.5 + 10 = 17.5 for a, printed 18 without decimals.
+    Model-calculated: 0.5 for each late report is 10 - 2.5 + 10 = 17.5 for a, printed 18 without decimals.
     """
     half = ("each: 1}", "each: 0.5}")
     found = impact(edition(half), edition(half, ("decimals: 2, mode", "decimals: 0, mode")))
@@ -174,7 +174,7 @@ def test_a_standard_is_one_change_with_the_lines_that_are_bound_to_it(edition):
 def test_two_differences_of_one_formula_are_named_both_and_moved_together(edition):
     """A band and a limit of the same table cannot be told apart; both stand at one change.
 
-    By hand: 85 falls from 6 to 7 - the band is now 80 ..< 95 - and 95 still gives 10.
+    Model-calculated: 85 falls from 6 to 7 - the band is now 80 ..< 95 - and 95 still gives 10.
     """
     wider = ('">= 90": 10, "80 ..< 90": 6', '">= 95": 10, "80 ..< 95": 7')
     found = impact(edition(), edition(wider))
@@ -188,7 +188,7 @@ def test_two_differences_of_one_formula_are_named_both_and_moved_together(editio
 def test_the_order_of_the_sheet_decides_what_interacting_changes_are_given(edition):
     """Where two changes act on each other, the one that stands first is given what it alone makes.
 
-    By hand for a with 5 late: a cap of 3 alone. The cap of 4 stands before the 2 points for each:
+    Model-calculated for a with 5 late: a cap of 3 alone. The cap of 4 stands before the 2 points for each:
     the cap takes 1 (5 x 1, at most 4), then 2 for each takes nothing more. With each at 0.5 (2.5)
     the new cap of 4 moves nothing at first: 3 to 4 takes 1, then 2.5 gives 1.5 back.
     """
@@ -200,7 +200,7 @@ def test_the_order_of_the_sheet_decides_what_interacting_changes_are_given(editi
 def test_missing_evidence_is_attributed_at_both_ends_of_the_interval(edition):
     """While evidence is missing both ends of a total move, each by its own difference.
 
-    By hand: without its late reports a may lose 0 to 3, with the cap of 4 it may lose 0 to 4.
+    Model-calculated: without its late reports a may lose 0 to 3, with the cap of 4 it may lose 0 to 4.
     """
     reports = REPORTS.replace("a,final,late,5,\n", "")
     found = impact(edition(reports=reports), edition(CAP, reports=reports))

@@ -1,4 +1,4 @@
-"""Reviews by hand: a bloc of two units at three stages."""
+"""Reviews (model-calculated): a bloc of two units at three stages."""
 
 from fractions import Fraction as F
 

@@ -266,7 +266,7 @@ def test_one_stage_of_a_file_is_scored(covenant, tmp_path, long):
             cr.batch(covenant, tmp_path / "in.csv", tmp_path / "out.csv", stage=stage)
         assert [found.code for found in caught.value.diagnostics] == [code]
     cr.batch(covenant, tmp_path / "in.csv", tmp_path / "out.csv", stage="Second")
-    # By hand: 20 x 18/90 = 4, and the second content is not reported: 0 to 10, less up to 25 for cases.
+    # Model-calculated: 20 x 18/90 = 4, and the second content is not reported: 0 to 10, less up to 25 for cases.
     assert [(row["unit"], row["low"], row["high"]) for row in rows_of(tmp_path / "out.csv").values()] == [("a", -21, 14)]
 
 
@@ -278,7 +278,7 @@ def test_an_older_side_file_does_not_outlive_its_run(covenant, tmp_path):
 
 
 def test_what_a_bloc_compares_is_found_in_one_more_reading(tmp_path):
-    """A measure over the bloc is the same from a file, its rows scattered, as by hand."""
+    """A measure over the bloc is the same from a file, its rows scattered, as model-calculated."""
     from .frames import SHEET
 
     compared = sheet(tmp_path / "s", SHEET.replace("from: {actual: rate}", "from: {actual: {bloc: maximum, of: rate}}"))
@@ -288,7 +288,7 @@ def test_what_a_bloc_compares_is_found_in_one_more_reading(tmp_path):
     cr.batch(compared, write(tmp_path / "in.parquet", table), tmp_path / "out.parquet")
     best = {b: max(n % 90 for n in range(b, count, 100)) for b in range(100)}
     totals = [number(cell) for cell in read(tmp_path / "out.parquet").column("total").to_pylist()]
-    # By hand: 20 x the maximum / 90, to hundredths half up; the second content gives nothing.
+    # Model-calculated: 20 x the maximum / 90, to hundredths half up; the second content gives nothing.
     assert totals == [Fraction((best[n % 100] * 2000 * 2 // 90 + 1) // 2, 100) for n in range(count)]
 
 

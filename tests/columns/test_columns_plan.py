@@ -104,7 +104,7 @@ def test_numbers_of_any_size_are_exact(compiled, high):
 
 
 def test_products_beyond_64_bits_are_exact(compiled):
-    """(2^40 + 1)(2^41 + 3) - 2^81 = 3·2^40 + 2^41 + 3 = 5·2^40 + 3, by hand."""
+    """(2^40 + 1)(2^41 + 3) - 2^81 = 3·2^40 + 2^41 + 3 = 5·2^40 + 3, model-calculated."""
     a, b = (Symbol(name, Quantity("count", 0, 2**42)) for name in "ab")
     node = tree.subtract(tree.multiply(a, b), tree.constant(2**81))
     assert [5 * 2**40 + 3] == run(compiled, node, a=[2**40 + 1], b=[2**41 + 3])

@@ -107,7 +107,7 @@ EVIDENCE = {
     "received": [100, 100, 20],
     "late": [0, 3, 1],
 }
-# By hand: a 20 x 90/90 + 10 x 50/100 = 25; b 20 x 45/90 + 10 - 3 x 0.5 = 18.5;
+# Model-calculated: a 20 x 90/90 + 10 x 50/100 = 25; b 20 x 45/90 + 10 - 3 x 0.5 = 18.5;
 # c has no rate: from 0 to 20 for it, and 10 - 0.5.
 BY_HAND = {"a": (25, 25, 25), "b": (Fraction("18.5"),) * 3, "c": (None, Fraction("9.5"), Fraction("29.5"))}
 
@@ -150,7 +150,7 @@ def test_fractions_are_text_and_decimals_are_decimals(covenant):
     """A total rounded to hundredths is a decimal column; a content that may be 40/3 is exact text."""
     scores = cr.score(covenant, {"unit": ["a"], "rate": ["60"], "solved": [1], "received": [3], "late": [0]})
     table = pa.table(scores)
-    # By hand: 20 x 60/90 = 40/3; 10 x 1/3 = 10/3; the total 50/3 rounds to 16.67.
+    # Model-calculated: 20 x 60/90 = 40/3; 10 x 1/3 = 10/3; the total 50/3 rounds to 16.67.
     assert table.schema.field("total").type == pa.decimal128(38, 2)
     (row,) = table.to_pylist()
     assert (row["total"], row["points:2"]) == (Decimal("16.67"), "10/3")
@@ -162,7 +162,7 @@ def test_stated_points_may_be_finer_than_the_rounding(tmp_path):
     rounded = sheet(tmp_path / "s", SHEET.replace("decimals: 2, mode: half_up, at: total", "decimals: 0, mode: half_up, at: content"))
     frame = {"unit": ["a", "b"], "rate": [90, 61], "solved": [1, 1], "received": [1, 1], "late": [0, 0]}
     scores = cr.score(rounded, frame)
-    # By hand: 20 x 61/90 = 13.6, to whole points 14.
+    # Model-calculated: 20 x 61/90 = 13.6, to whole points 14.
     assert [number(row["points:1"]) for row in pa.table(scores).to_pylist()] == [20, 14]
     finer = cr.score(rounded, {"unit": ["c"], "points:1": ["2.75"], "solved": [1], "received": [1], "late": [0]})
     assert [(row["points:1"], row["total"]) for row in pa.table(finer).to_pylist()] == [("2.75", "12.75")]
@@ -265,7 +265,7 @@ def test_aggregates_are_those_of_the_own_bloc(tmp_path):
     text = SHEET.replace("from: {actual: rate}", "from: {actual: {bloc: maximum, of: rate}}")
     compared = sheet(tmp_path / "s", text)
     frame = {"unit": list("abcd"), "bloc": list("xyxy"), "rate": [9, 90, 45, 18], "solved": [0] * 4, "received": [1] * 4, "late": [0] * 4}
-    # By hand: the maxima are 45 in x and 90 in y: 20 x 45/90 = 10 and 20.
+    # Model-calculated: the maxima are 45 in x and 90 in y: 20 x 45/90 = 10 and 20.
     rows = got(cr.score(compared, frame))
     assert [row["total"] for row in rows.values()] == [10, 20, 10, 20]
     open_end = got(cr.score(compared, frame | {"rate": [9, 90, None, 18]}))

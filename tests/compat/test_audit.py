@@ -1,4 +1,4 @@
-"""The audit: each kind of figure and each verdict, by hand calculation."""
+"""The audit: each kind of figure and each verdict, model-calculated."""
 
 from datetime import date
 from fractions import Fraction as F

@@ -1,6 +1,6 @@
 """What offices type, in every door by which it comes in: never another number, never another answer.
 
-Expected points are worked out by hand: 2000 files of a target of 2000 are 100 points, 2 files 0.1.
+Expected points are model-calculated: 2000 files of a target of 2000 are 100 points, 2 files 0.1.
 """
 
 import csv
@@ -120,7 +120,7 @@ def test_thousands_are_never_read_as_decimals(folder, door, form, text):
 
 @every_door
 def test_a_measure_of_three_decimals_has_a_decimal_point(folder, door):
-    """By hand: 100 + 50 + 2.125 - 7, to two decimals half up."""
+    """Model-calculated: 100 + 50 + 2.125 - 7, to two decimals half up."""
     assert answer(folder, wide({"fine": "2.125"}), door) == 145.13
 
 
@@ -133,7 +133,7 @@ def test_a_measure_of_three_decimals_has_a_decimal_point(folder, door):
     ],
 )  # fmt: skip
 def test_stated_points_may_mean_something_else(folder, door, text, wanted):
-    """Nobody has 33,125 points, and 80/100 is 80 points of 100. By hand: 100 + 33.125 + 100 - 7."""
+    """Nobody has 33,125 points, and 80/100 is 80 points of 100. Model-calculated: 100 + 33.125 + 100 - 7."""
     assert answer(folder, wide({"share": "", "points:1.2": text, "fine": "100"}), door) == wanted
 
 
@@ -201,7 +201,7 @@ def test_a_decimal_comma_parts_no_number(folder, door, text):
 def test_a_mark_holds_where_its_cell_says_so(folder, door, form, mark, held, text):
     """Blank and no are no, in both forms; yes and a word are yes; another number is neither, nor is what no begins.
 
-    By hand: 100 + 50 + 50 - 7, and with the mark 50 more, 50 less, or 7 more.
+    Model-calculated: 100 + 50 + 50 - 7, and with the mark 50 more, 50 less, or 7 more.
     """
     wanted = {"có": held, "x": held, "không áp dụng": held, "9": ["E154"], "không chấp nhận": ["E154"]}.get(text, 193)
     if not text and form is long and not mark.startswith("waiver"):
@@ -228,7 +228,7 @@ def shown(folder, table, name):
     [(57.999999999999993, 201), (0.1 + 0.2, 143.3), ("50%", 193), ("50 %", 193), (1 / 3, ["E157"])],
 )
 def test_a_number_of_a_spreadsheet_is_what_it_shows(folder, door, cell, wanted):
-    """Excel shows 15 digits, and the next two are traces of its sums. By hand: 100 + share + 50 - 7."""
+    """Excel shows 15 digits, and the next two are traces of its sums. Model-calculated: 100 + share + 50 - 7."""
     if door in ("csv", "batch") and isinstance(cell, float):
         pytest.skip("a text is read as it stands")
     columns = wide({"share": cell})
@@ -242,7 +242,7 @@ def test_a_per_cent_is_no_count(folder, door):
 
 
 def test_single_floats_are_their_own_shortest_decimal(folder):
-    """The nearest double of the single float 95.1 is 95.0999984741211. By hand: 100 + 95.1 + 50 - 7."""
+    """The nearest double of the single float 95.1 is 95.0999984741211. Model-calculated: 100 + 95.1 + 50 - 7."""
     given = {"unit": ["a"], "files": [2000], "share": pyarrow.array([95.1], pyarrow.float32()), "fine": [50]}
     assert shown(folder, given, "f.parquet") == (238.1, 238.1)
 
@@ -260,7 +260,7 @@ def test_each_cell_of_rows_keeps_its_kind(folder):
 
 
 def test_a_column_of_pandas_may_hold_several_kinds(folder):
-    """So `read_excel` gives a table in long form. By hand: 100 + 50.5 + 50 - 7; nothing is known of the mark."""
+    """So `read_excel` gives a table in long form. Model-calculated: 100 + 50.5 + 50 - 7; nothing is known of the mark."""
     cells = {"files": 2000, "share": 50.5, "fine": "50%", "waiver:late": None, "not_applicable:1.2": "không"}
     frame = pandas.DataFrame({"unit": "a", "measure": [*cells], "value": pandas.Series([*cells.values()], dtype=object)})
     bloc = load(folder, registry=CORE)
@@ -270,7 +270,7 @@ def test_a_column_of_pandas_may_hold_several_kinds(folder):
 
 
 def test_scalars_of_numpy_are_plain_values(folder):
-    """A mean of single floats, a count: what a program takes out of an array. By hand: 100 + 95.1 + 50 - 7."""
+    """A mean of single floats, a count: what a program takes out of an array. Model-calculated: 100 + 95.1 + 50 - 7."""
     row = {"unit": "a", "files": np.int16(2000), "share": np.float32(95.1), "fine": np.float64(50)}
     (result,) = cr.score(cr.with_frame(load(folder, registry=CORE), [row]))
     assert float(result.card.total.exact) == 238.1

@@ -38,7 +38,7 @@ GRID = Table(
     Fraction(0),
 )
 
-# word applied to the numbers; the value found by hand
+# word applied to the numbers; the value found independently
 CASES = {
     "add": (lambda a, b: a + b, "7 3", 10),
     "add a number": (lambda a: 1 + a + 2, "7", 10),

@@ -122,7 +122,7 @@ FIRST = [
     ("formula", "expected"), [case[1:] for case in FIRST], ids=[c[0] for c in FIRST]
 )
 def test_direction_by_hand(formula, expected):
-    """Each formula moves with `a` as found by hand; what may turn is unknown."""
+    """Each formula moves with `a` as found independently; what may turn is unknown."""
     assert direction(formula().node, "a") is expected
 
 

@@ -78,7 +78,7 @@ def of(*ends):
     ],
 )
 def test_ranges_by_hand(formula, a, expected):
-    """Each word gives the range found by hand; where nothing is known it is open."""
+    """Each word gives the range found independently; where nothing is known it is open."""
     assert range_of(formula().node, {} if a is None else {"a": a}) == expected
 
 

@@ -2,7 +2,7 @@
 
 The sources are two articles of the province's home-affairs department: Kết quả thi đua Khối số 1 Kiên Giang
 (02/02/2018) on bloc no. 1 and Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018) on cluster no. 1. Sentences quoted
-here are theirs; every number beside them was worked out by hand from the sentence.
+here are theirs; every number beside them was model-calculated from the sentence.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Accounts as people read them: the texts are committed and reviewed as prose."""
+"""Accounts as people read them: the texts are committed, so a change shows in the diff."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The sheet of Tiền Giang for district offices, held against calculations by hand."""
+"""The sheet of Tiền Giang for district offices, held against independent calculations."""
 
 from collections.abc import Callable
 from fractions import Fraction as F
@@ -103,7 +103,7 @@ WORKED = {
 
 @pytest.mark.parametrize("criterion", WORKED)
 def test_criterion_of_the_worked_file(standings, criterion):
-    """Each criterion of office B has the points, bonus and penalty calculated by hand."""
+    """Each criterion of office B has the points, bonus and penalty model-calculated."""
     award, bonus, penalty = WORKED[criterion]
     score = standings["huyen-b"].card.criteria[criterion]
 

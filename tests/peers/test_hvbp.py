@@ -52,7 +52,7 @@ def test_the_sheet_has_the_published_threshold_and_benchmark(tmp_path: Path) -> 
         assert (line.settings["threshold"], line.settings["benchmark"]) == stated
 
 
-# Threshold 60 and benchmark 80, so a step of 1 is a twentieth of the way: 9·way + 0.5 by hand.
+# Threshold 60 and benchmark 80, so a step of 1 is a twentieth of the way: 9·way + 0.5 (model-calculated).
 @pytest.mark.parametrize(
     ("performance", "points"),
     [
@@ -75,7 +75,7 @@ def test_achievement_by_hand_in_both_directions(performance: str | int, points: 
     assert rule.points(mirrored, threshold=-60, benchmark=-80) == points
 
 
-# Threshold 60, benchmark 80, baseline 40: a step of 1 is a fortieth of the way: 10·way - 0.5 by hand.
+# Threshold 60, benchmark 80, baseline 40: a step of 1 is a fortieth of the way: 10·way - 0.5 (model-calculated).
 @pytest.mark.parametrize(
     ("performance", "baseline", "points"),
     [

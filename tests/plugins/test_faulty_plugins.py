@@ -89,7 +89,7 @@ def test_every_law_of_the_kit_is_broken_by_a_plugin():
 
 
 def test_the_neighbour_alone(undisturbed):
-    """The healthy neighbour scores what a calculation by hand gives."""
+    """The healthy neighbour scores what an independent calculation gives."""
     # a: 100 of 300 trees of 10 points, half of 10, and 10 - 3 × 0.5; b: the plan met, 5, and all of 10
     assert undisturbed["points"] == {
         "a": {"1.1": "10/3", "1.2": "5", "1.3": "17/2", "total": "1683/100"},

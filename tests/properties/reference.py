@@ -1,7 +1,7 @@
 """A second scorer, as plain as the text of the sheet: numbers only, one unit, complete evidence.
 
 It knows nothing of formulas over whole sheets. Only the points of a single line are evaluated from
-the line's own formula; sums, caps, gates, treatments and rounding are done by hand.
+the line's own formula; sums, caps, gates, treatments and rounding are done independently.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Every lint catches the defect it is for, alone, in sheets that are otherwise clean.
 
 A base sheet is drawn clean; a planter changes one thing in its plain values and names the code that
-must be found, and a word that its message must hold: what the planter put there, computed by hand.
+must be found, and a word that its message must hold: what the planter put there, model-calculated.
 """
 
 from __future__ import annotations

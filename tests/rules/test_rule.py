@@ -1,4 +1,4 @@
-"""Rules: points by hand, proofs, fingerprints, editions."""
+"""Rules: points (model-calculated), proofs, fingerprints, editions."""
 
 from fractions import Fraction
 from typing import Annotated

@@ -1,4 +1,4 @@
-"""The arithmetic of the tree on plain numbers: what becomes of award, bonus and penalty, by hand."""
+"""The arithmetic of the tree on plain numbers: what becomes of award, bonus and penalty, model-calculated."""
 
 from fractions import Fraction
 

@@ -1,4 +1,4 @@
-"""What a unit signed: slots filled, facts of a registration, by hand."""
+"""What a unit signed: slots filled, facts of a registration, model-calculated."""
 
 from datetime import date
 from fractions import Fraction

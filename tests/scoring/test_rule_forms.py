@@ -1,4 +1,4 @@
-"""Every rule form of real sheets, R1 to R37, as a worked example: evidence in, hand-computed points out."""
+"""Every rule form of real sheets, R1 to R37, as a worked example: evidence in, model-calculated points out."""
 
 import re
 from dataclasses import dataclass
@@ -27,7 +27,7 @@ AS_PRINTED = "covenant-as-printed.yaml"
 
 @dataclass(frozen=True)
 class Case:
-    """One unit of a form with the points that a hand calculation gives."""
+    """One unit of a form with the points that an independent calculation gives."""
 
     form: str
     unit: str
@@ -110,7 +110,7 @@ def test_every_unit_is_a_case(form: str) -> None:
 
 @pytest.mark.parametrize("case", CASES, ids=str)
 def test_case(case: Case) -> None:
-    """Scoring a unit gives exactly the points of the hand calculation, in total and for each criterion."""
+    """Scoring a unit gives exactly the points of the independent calculation, in total and for each criterion."""
     card = standings(case.form)[case.unit].card
     assert {k: s.points.exact for k, s in card.criteria.items()} == case.criteria, case.because
     assert card.total.exact == case.total, case.because
@@ -119,7 +119,7 @@ def test_case(case: Case) -> None:
 
 @pytest.mark.parametrize("case", [case for case in CASES if case.class_], ids=str)
 def test_class(case: Case) -> None:
-    """A unit is in the class that a hand calculation gives it, or in none."""
+    """A unit is in the class that an independent calculation gives it, or in none."""
     found = conclude(standings(case.form)).classes[case.unit]
     assert (found or "none") == case.class_, case.because
 

@@ -1,4 +1,4 @@
-"""Scoring calculated by hand: merged units, facts, aggregates, waivers, treatments, stages, ranks."""
+"""Scoring model-calculated: merged units, facts, aggregates, waivers, treatments, stages, ranks."""
 
 from fractions import Fraction
 

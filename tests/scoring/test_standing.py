@@ -1,4 +1,4 @@
-"""Standings by hand: ranks, places still open, how they read, the stage, the receipt."""
+"""Standings (model-calculated): ranks, places still open, how they read, the stage, the receipt."""
 
 from fractions import Fraction
 from hashlib import sha256

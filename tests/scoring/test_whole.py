@@ -1,4 +1,4 @@
-"""Caps, gates, groups, combination, rounding and periods of a sheet, calculated by hand."""
+"""Caps, gates, groups, combination, rounding and periods of a sheet, model-calculated."""
 
 from fractions import Fraction
 

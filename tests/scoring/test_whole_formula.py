@@ -1,4 +1,4 @@
-"""A sheet as one formula, built without files: every node, line, veto and step by hand."""
+"""A sheet as one formula, built without files: every node, line, veto and step (model-calculated)."""
 
 from datetime import date
 from fractions import Fraction

@@ -53,7 +53,7 @@ REPORTED = {
     "population": 20000, "insured": 19200,
     "accidents": 3, "accidents_before": 5, "deaths": 0, "deaths_before": 0, "injuries": 4, "injuries_before": 4,
 }  # fmt: skip
-# By hand, 10 points each.
+# Model-calculated, 10 points each.
 POINTS = {
     "1.1": 10,  # all done, 20 % late
     "1.2": Fraction("9.75"),  # 97.5 % in time

@@ -60,7 +60,7 @@ REPORTED = {
     "injuries": 65, "injuries_before": 77,
     "defence_ensured": "có", "security_ensured": "có",
 }  # fmt: skip
-# By hand. The bonus of each criterion is at most 10, one point for each 10 % beyond the target.
+# Model-calculated. The bonus of each criterion is at most 10, one point for each 10 % beyond the target.
 POINTS = {
     "1.1": 35 + Fraction("5.08"),  # 50.8 % beyond the plan
     "1.2": 0,  # 79 % disbursed, 80 wanted
@@ -92,7 +92,7 @@ def test_profile_fills_eleven_slots_without_a_problem(tmp_path: Path) -> None:
 
 
 def test_profile_scores_what_the_district_reports(tmp_path: Path) -> None:
-    """Each criterion gives the points that the sources' way of counting gives by hand."""
+    """Each criterion gives the points that the sources' way of counting gives."""
     card = cr.score(cr.load(folder(tmp_path)))["huyen"].card
     found = {name: node.points.exact for name, node in card.criteria.items()}
     assert found == POINTS

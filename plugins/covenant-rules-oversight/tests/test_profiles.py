@@ -50,7 +50,7 @@ REPORTED = {
         "corruption_cases": 1,
     },
 }  # fmt: skip
-# By hand, 110 standard points each and at most 15 of bonus.
+# Model-calculated, 110 standard points each and at most 15 of bonus.
 POINTS = {
     "inspectorate": {
         "1.1": 110 + 15,  # 20 points beyond 80 %
@@ -87,6 +87,6 @@ def test_profile_fills_its_slots_without_a_problem(profile: str, tmp_path: Path)
 
 @pytest.mark.parametrize("profile", POINTS)
 def test_profile_scores_what_the_unit_reports(profile: str, tmp_path: Path) -> None:
-    """Each criterion gives the points that the sources' way of counting gives by hand."""
+    """Each criterion gives the points that the sources' way of counting gives."""
     card = cr.score(cr.load(folder(tmp_path, profile)))["don-vi"].card
     assert {name: one.points.exact for name, one in card.criteria.items()} == POINTS[profile]
