@@ -4,6 +4,7 @@ import cProfile
 import csv
 import json
 import tracemalloc
+from itertools import product
 
 import pytest
 
@@ -33,6 +34,7 @@ classes:
      quota: {percent: 20, of: ranked, rounding: down, order: points, ties: all, unused: lost}}
   - {id: kha, title: Khá, points: "< 70"}
 """
+SCENARIOS = "{covenant: cum, assume: [{target: target, of: target, values: [10, 50]}]}"
 
 
 def year(size):
@@ -70,10 +72,26 @@ def write_year(folder, size):
     for name, document in (("covenant", EVERY_FEATURE), ("registrations", given["registrations"])):
         (folder / f"{name}.yaml").write_text(json.dumps(document, ensure_ascii=False, indent=1), encoding="utf-8")
     (folder / "awards.yaml").write_text(AWARDS, encoding="utf-8")
+    (folder / "what-if.yaml").write_text(SCENARIOS, encoding="utf-8")
     with (folder / "reports.csv").open("w", encoding="utf-8", newline="") as file:
         writer = csv.DictWriter(file, ["unit", "measure", "value", "note"], extrasaction="ignore")
         writer.writeheader()
         writer.writerows(given["reports"])
+    return folder
+
+
+def write_task_year(folder, size):
+    folder.mkdir()
+    definition = covenant(
+        criterion("1.1", "work.quality", 100),
+        periods=TWO_MONTHS,
+        tasks={"work": {"title": "Nhiệm vụ", "each_fault": 25, "none_assigned": 100}},
+    )
+    (folder / "covenant.yaml").write_text(json.dumps(definition), encoding="utf-8")
+    rows = ["unit,period,task,coefficient,assigned,done,defects,late"]
+    for unit, month, task in product(range(size), ("t1", "t2"), range(3)):
+        rows.append(f"u{unit},{month},Việc {task},1.5,{10 + unit},{8 + task},{unit % 3},0")
+    (folder / "reports.csv").write_text("\n".join(rows), encoding="utf-8")
     return folder
 
 
@@ -93,18 +111,45 @@ def calls(action):
         "score . --format json",
         "score . --period t2",
         "awards .",
-        "explain . u0",
+        "explain . u0 --gains --reasons --goal-rank 1",
+        "explain . u0 --out account.html",
         "record . --out record.json; verify record.json",
+        "score . --out page.html",
+        "score . --out results.xlsx",
+        "papers . --out papers",
+        "batch . --in reports.csv --out scores.csv",
+        "form . --prefill final --out form.xlsx; score . --reports form.xlsx",
+        "form . --out forms",
+        "review .",
+        "diff . .",
+        "what-if . what-if.yaml",
+        "sheet . --out year.xlsx",
     ],
 )
 def test_commands_grow_linearly(commands, tmp_path, monkeypatch):
+    assert_linear(commands, write_year, tmp_path, monkeypatch)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "commands",
+    [
+        "check .; score .; record . --out record.json; verify record.json",
+        "batch . --in reports.csv --out scores.csv",
+    ],
+)
+def test_task_lists_grow_linearly(commands, tmp_path, monkeypatch):
+    assert_linear(commands, write_task_year, tmp_path, monkeypatch)
+
+
+def assert_linear(commands, write, tmp_path, monkeypatch):
     def run_all():
         for command in commands.split(";"):
             assert run(command.split()) == 0
 
     counts = []
     for size in (2, SMALL, 10 * SMALL):  # the first run pays for the imports
-        monkeypatch.chdir(write_year(tmp_path / str(size), size))
+        monkeypatch.chdir(write(tmp_path / str(size), size))
         counts.append(calls(run_all))
     _, small, large = counts
     assert sum(large.values()) <= MOST_GROWTH * sum(small.values())
