@@ -73,8 +73,8 @@ def output() -> Console:
                 yield part._replace(text=harmless(part.text))
 
     if sys.stdout.isatty():
-        return Output(highlight=False)
-    return Output(highlight=False, width=PLAIN_WIDTH, no_color=True, file=sys.stdout)
+        return Output(highlight=False, emoji=False)
+    return Output(highlight=False, emoji=False, width=PLAIN_WIDTH, no_color=True, file=sys.stdout)
 
 
 def write(text: str) -> None:

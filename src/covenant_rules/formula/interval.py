@@ -72,7 +72,10 @@ class Interval:
         )
 
     def __sub__(self, other: Interval) -> Interval:
-        return self + -other
+        return Interval(
+            None if self.low is None or other.high is None else self.low - other.high,
+            None if self.high is None or other.low is None else self.high - other.low,
+        )
 
     def __mul__(self, other: Interval) -> Interval:
         """Return the interval of all products; zero times an open end is zero."""
@@ -102,6 +105,9 @@ class Interval:
         Raises:
             ZeroDivisionError: *other* holds zero.
         """
+        if self.low is not None and self.high is not None and other.low and other.high:  # noqa: SIM102
+            if self.low.numerator >= 0 and other.low.numerator > 0:  # as in most ratios
+                return Interval(self.low / other.high, self.high / other.low)
         if other.contains(NOTHING):
             raise ZeroDivisionError
         # The divisor has one sign, so its reciprocals are again one interval: an open end gives 0.

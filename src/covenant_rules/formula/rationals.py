@@ -14,6 +14,7 @@ from covenant_rules.formula.rounding import RoundingMode, round_quotient
 Pair = tuple[int, int]
 ZERO: Pair = (0, 1)
 ONE: Pair = (1, 1)
+_TWO = 2  # a value and its limit: a third of all operators, and quicker without a loop
 
 
 def add(terms: Sequence[Pair], _: object = None) -> Pair:
@@ -32,8 +33,11 @@ def add(terms: Sequence[Pair], _: object = None) -> Pair:
 
 def subtract(pairs: Sequence[Pair], _: object = None) -> Pair:
     """Return the first number less the second."""
-    numerator, denominator = pairs[1]
-    return add((pairs[0], (-numerator, denominator)))
+    left, right = pairs
+    top = left[0] * right[1] - right[0] * left[1]
+    bottom = left[1] * right[1]
+    common = gcd(top, bottom)
+    return top // common, bottom // common
 
 
 def multiply(factors: Sequence[Pair], _: object = None) -> Pair:
@@ -63,6 +67,9 @@ def divide(pairs: Sequence[Pair], _: object = None) -> Pair:
 
 def minimum(pairs: Sequence[Pair], _: object = None) -> Pair:
     """Return the least number."""
+    if len(pairs) == _TWO:
+        left, right = pairs
+        return right if right[0] * left[1] < left[0] * right[1] else left
     least = pairs[0]
     for pair in pairs:
         if pair[0] * least[1] < least[0] * pair[1]:
@@ -72,6 +79,9 @@ def minimum(pairs: Sequence[Pair], _: object = None) -> Pair:
 
 def maximum(pairs: Sequence[Pair], _: object = None) -> Pair:
     """Return the greatest number."""
+    if len(pairs) == _TWO:
+        left, right = pairs
+        return right if right[0] * left[1] > left[0] * right[1] else left
     greatest = pairs[0]
     for pair in pairs:
         if pair[0] * greatest[1] > greatest[0] * pair[1]:

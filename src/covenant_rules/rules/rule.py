@@ -227,7 +227,8 @@ def _prove(rule: Rule, formula: Node) -> None:
     is_open = any(isinstance(node.data, str) for node in tables)
     for node in tables:
         _prove_whole(node)
-    for standard in SAMPLE_STANDARDS:
+    # Without the standard in the formula the range is the same for each, and the smallest is the strictest.
+    for standard in SAMPLE_STANDARDS if rule.takes_points else SAMPLE_STANDARDS[:1]:
         found = range_of(formula, {POINTS_SETTING: Interval.point(standard)})
         if not is_open and not keeps(rule.reading.promise, found, standard):
             raise RuleError(

@@ -57,6 +57,8 @@ def unmarked(text: str) -> str:
     >>> unmarked("Toà án Đà Nẵng") == unmarked("tòa án đà nẵng") == "toa an da nang"
     True
     """
+    if text.isascii():
+        return text.lower()
     parted = unicodedata.normalize("NFD", text.casefold().replace("đ", "d"))
     return "".join(letter for letter in parted if not unicodedata.combining(letter))
 

@@ -10,6 +10,7 @@ F = TypeVar("F", bound=Callable[..., Any])
 
 # For one function and one value. A server keeps a covenant for months, and must not grow with its requests.
 MAX_RESULTS = 512
+_ABSENT = object()
 
 
 def once_per_value(function: F) -> F:
@@ -21,10 +22,9 @@ def once_per_value(function: F) -> F:
     @wraps(function)
     def cached(value: Any, *key: object) -> Any:
         results = value._memo.setdefault(function, {})  # noqa: SLF001
-        try:
-            return results[key]
-        except KeyError:
-            pass
+        result = results.get(key, _ABSENT)
+        if result is not _ABSENT:
+            return result
         if len(results) >= MAX_RESULTS:
             results.clear()
         return results.setdefault(key, function(value, *key))

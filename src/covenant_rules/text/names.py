@@ -65,6 +65,7 @@ def name_key(name: str) -> str:
     return " ".join(_syllable_key(token) for token in _TOKEN.findall(text))
 
 
+@lru_cache(maxsize=4096)  # titles are made of few syllables
 def _syllable_key(syllable: str) -> str:
     decomposed = unicodedata.normalize("NFD", syllable)
     letters = _FINAL_Y.sub(r"\1i", _TONES.sub("", decomposed))

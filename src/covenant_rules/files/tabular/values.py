@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import re
+import sys
 from collections.abc import Callable, Iterable
 from datetime import date, datetime, time
 from decimal import Decimal
 from fractions import Fraction
 from functools import lru_cache
+from math import ceil, floor
 from numbers import Integral
 
 from covenant_rules.files.tabular.grid import BadCell, CellNumber
@@ -80,18 +82,23 @@ def parse_value(
 
 def plain_number_parser(quantity: Quantity) -> Callable[[str], Fraction | None]:
     """Return a quick `parse_value` for most cells, such as `12` or `95.5`; it gives None for all others."""
+    if quantity.unit in IN_WORDS:
+        return lambda _: None
+    # Between these ends a whole number needs no further check.
+    ends = quantity.range
+    lowest = 0 if ends.low is None else ceil(ends.low)
+    highest = sys.maxsize if ends.high is None else floor(ends.high)
+    sure_integers = range(lowest, highest + 1) if quantity.step is None else range(0)
 
     @lru_cache(maxsize=_REMEMBERED_NUMBERS)
     def parse(text: str) -> Fraction | None:
-        plain = None if quantity.unit in IN_WORDS else _PLAIN.fullmatch(text)
+        plain = _PLAIN.fullmatch(text)
         if plain is None:
             return None
-        whole, decimals = plain.groups()
-        number = (
-            Fraction(int(whole + decimals), 10 ** len(decimals))
-            if decimals
-            else Fraction(int(whole))
-        )
+        whole, decimals = plain.groups("")
+        if not decimals and (integer := int(whole)) in sure_integers:
+            return Fraction(integer)
+        number = Fraction(int(whole + decimals), 10 ** len(decimals))
         return number if _fits(number, quantity) else None
 
     return parse
