@@ -13,6 +13,7 @@ from covenant_rules.output.atomic_write import make_folder
 from covenant_rules.output.file_names import file_stems
 from covenant_rules.sheet.bloc import unknown_unit
 from covenant_rules.text.diagnostics import ReportError, diagnostic
+from covenant_rules.text.progress import tracked
 
 KIND = ".xlsx"
 
@@ -62,7 +63,7 @@ def form_command(
     from covenant_rules.output.xlsx.form import write_form  # noqa: PLC0415  (needs an extra)
 
     language = document_language(lang)
-    for file, one in wanted.items():
+    for file, one in tracked(wanted.items(), "writing"):
         write_form(bloc, file, unit=one, stage=stage, language=language, prefill=prefill)
         write(f"{file}\n")
     return CLEAN

@@ -20,6 +20,7 @@ from covenant_rules.files.office import office_beside
 from covenant_rules.output.atomic_write import make_folder, write_whole
 from covenant_rules.scoring.standing import Standings, score
 from covenant_rules.text.diagnostics import ReportError, diagnostic, unknown
+from covenant_rules.text.progress import tracked
 
 UNKNOWN_PAPER = "E566"
 WOULD_REPLACE = "E567"
@@ -86,7 +87,7 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
         raise ReportError(unknown(UNKNOWN_PAPER, None, name=only, names=files))
     make_folder(out)
     # A refusal comes before the first new file.
-    for name in sorted(names, key=lambda name: not (out / name).exists()):
+    for name in tracked(sorted(names, key=lambda name: not (out / name).exists()), "writing"):
         _write(out / name, files[name], replace=replace)
     return CLEAN
 

@@ -27,6 +27,7 @@ from covenant_rules.text.former import also_accepts, former_scorecard, was_calle
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text, environment_language, word
 from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.progress import tracked
 from covenant_rules.text.semantics import undone
 
 
@@ -169,7 +170,7 @@ class Scorecard(_LazyDetails):
 def score_units(bloc: Bloc, stage: str, /) -> tuple[Scorecard, ...]:
     """Return the scorecard of every registered unit at *stage*, in the order of registration."""
     every = evidence_of(bloc, stage)
-    return tuple(_card(every.of(unit)) for unit in every.registrations)
+    return tuple(_card(every.of(unit)) for unit in tracked(every.registrations, "scores"))
 
 
 def scorecard_of(bloc: Bloc, unit: str, stage: str) -> Scorecard:

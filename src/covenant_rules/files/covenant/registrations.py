@@ -34,6 +34,7 @@ from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text, exact_text
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import clean_name
+from covenant_rules.text.progress import tracked
 from covenant_rules.text.semantics import undone
 
 if TYPE_CHECKING:
@@ -58,7 +59,7 @@ def registrations(
     asked = _open_targets(covenant.lines)
     seen: dict[str, int] = {}
     found = []
-    for number, unit in enumerate(shape.units):
+    for number, unit in enumerate(tracked(shape.units, "registrations")):
         path: PathKey = ("units", number)
         if unit.unit in seen:
             first = problems.places.of(("units", seen[unit.unit], "unit"))

@@ -18,6 +18,7 @@ from covenant_rules.files.documents.problems import Document, Mark, PathKey, Pla
 from covenant_rules.files.documents.values import Plain, Scalar
 from covenant_rules.text.diagnostics import Diagnostic, Findings, Span, SpecError, diagnostic
 from covenant_rules.text.language import normalise
+from covenant_rules.text.progress import tracked
 
 DEEPEST = 24
 MOST_VALUES = 200_000
@@ -39,7 +40,7 @@ def parse_yaml(
     """Return YAML *text* as plain values with places, or with *in_paths* the paths to them; see `read_yaml`."""
     places = Places(shown, tuple(text.split("\n")), in_paths)
     loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
-    reader = _Composer(yaml.parse(text, Loader=loader), places, limit)
+    reader = _Composer(iter(tracked(yaml.parse(text, Loader=loader), "file")), places, limit)
     try:
         documents = reader.documents()
     except yaml.MarkedYAMLError as error:

@@ -14,11 +14,12 @@ from covenant_rules.files.tabular.labels import column_role
 from covenant_rules.files.tabular.limits import (
     MAX_CELLS,
     MAX_COLUMNS,
-    MAX_ROWS,
+    MAX_LINES,
     MAX_TEXT_BYTES,
     MEGABYTE,
 )
 from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
+from covenant_rules.text.progress import tracked
 
 FILE_TOO_LARGE = "E106"
 TOO_MANY_VALUES = "E108"
@@ -47,8 +48,8 @@ def read_csv(data: bytes, shown: str) -> Grid:
     for character in "\0\u202e":
         if character in text:
             raise ReportError(hidden_character(shown, text, text.index(character)))
-    if text.count("\n") > MAX_ROWS:
-        raise ReportError(diagnostic(TOO_MANY_VALUES, Span(shown, MAX_ROWS, 1), limit=MAX_ROWS))
+    if text.count("\n") > MAX_LINES:
+        raise ReportError(diagnostic(TOO_MANY_VALUES, Span(shown, MAX_LINES, 1), limit=MAX_LINES))
     lines = text.split("\n")
     if declared := re.fullmatch(r'"?sep=([,;\t|])"?', lines[0]):
         delimiter = declared[1]
@@ -98,7 +99,7 @@ def find_delimiter(lines: Sequence[str]) -> str:
 
 
 def _rows(lines: Sequence[str], delimiter: str, shown: str) -> dict[int, tuple[str, ...]]:
-    ended = (line + "\n" for line in lines)
+    ended = (line + "\n" for line in tracked(lines, "file"))
     reader = csv.reader(ended, delimiter=delimiter, strict=True, skipinitialspace=True)
     rows = {}
     distinct: dict[str, str] = {}  # equal cells share one string

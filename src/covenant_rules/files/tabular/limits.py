@@ -6,6 +6,8 @@ The limits leave room above two sizes: 3,321 communes x 100 figures x 2 stages, 
 """
 
 MAX_ROWS = 1_048_576  # as in Excel
+# A record holds all files of a year as one CSV: 960,000 lines for each stage of the 5,000 officials.
+MAX_LINES = 2_500_000
 MAX_COLUMNS = 16_384  # as in Excel
 MAX_CELLS = 10_000_000
 MAX_TEXT_BYTES = 150_000_000

@@ -25,6 +25,7 @@ from covenant_rules.files.tabular.limits import (
     MEGABYTE,
 )
 from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
+from covenant_rules.text.progress import tracked
 
 # A cell has up to three elements. What stands in no worksheet counts for more, since files need fewer.
 MAX_ELEMENTS = 3 * MAX_CELLS
@@ -67,7 +68,7 @@ class Package:
         parser: Any = XMLPullParser()
         held = 0
         yielded = 0
-        for start in range(0, len(data) + _CHUNK, _CHUNK):
+        for start in tracked(range(0, len(data) + _CHUNK, _CHUNK), "file"):
             chunk = data[start : start + _CHUNK]
             held += chunk.count(b"<") - chunk.count(b"</")
             if held > MAX_HELD or yielded > MAX_YIELDED:

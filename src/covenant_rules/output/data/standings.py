@@ -36,6 +36,7 @@ from covenant_rules.formula.quantity import Quantity, Unit, day_text, unmistakab
 from covenant_rules.scoring.scorecard import Earned, Scorecard, Status
 from covenant_rules.scoring.subtotals import subtotals
 from covenant_rules.text.language import LIVE, Language, Text, exact_text
+from covenant_rules.text.progress import tracked
 from covenant_rules.text.stages import corrected_stages, stage_key
 
 if TYPE_CHECKING:
@@ -103,7 +104,7 @@ def standings_data(standings: Standings) -> dict[str, Any]:
         "units": [
             _unit(result.card, result.position)
             | {"class": classes.get(result.card.unit), "awards": awards[result.card.unit]}
-            for result in standings
+            for result in tracked(standings, "results")
         ],
         "receipt": plain(standings.receipt),
     }

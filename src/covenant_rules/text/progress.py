@@ -1,0 +1,32 @@
+"""Long loops say how far they are, if somebody watches; the library itself shows nothing."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sized
+from contextlib import contextmanager
+from contextvars import ContextVar
+from typing import Any, TypeVar
+
+T = TypeVar("T")
+# Gets the items of a loop, the key of its step in progress.toml and their number, and passes the items on.
+Watcher = Callable[[Iterable[Any], str, int | None], Iterable[Any]]
+
+_watcher: ContextVar[Watcher | None] = ContextVar("watcher", default=None)
+
+
+def tracked(items: Iterable[T], step: str, total: int | None = None) -> Iterable[T]:
+    """Return *items* for one pass, which the watcher follows as *step*; *total* counts those of an iterator."""
+    watcher = _watcher.get()
+    if watcher is None:
+        return items
+    return watcher(items, step, len(items) if isinstance(items, Sized) else total)
+
+
+@contextmanager
+def watched_by(watcher: Watcher | None) -> Iterator[None]:
+    """Let *watcher*, or nobody, follow the loops that begin inside."""
+    token = _watcher.set(watcher)
+    try:
+        yield
+    finally:
+        _watcher.reset(token)
