@@ -1,15 +1,9 @@
 """Score emulation covenants (giao ước thi đua) exactly.
 
-A rule is a typed function from evidence to points, read once into a formula; every reading is a
-fold over that formula. Everything else in this package is a way to read, place, cap or add up such
-functions.
-
-```python
-import covenant_rules as cr
-
-bloc = cr.load("specs/kien-giang/khoi-1/2017")
-standings = cr.score(bloc)
-```
+>>> import covenant_rules as cr
+>>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+>>> cr.score(bloc)["don-vi-b"].rank
+1
 """
 
 from __future__ import annotations

@@ -367,7 +367,7 @@ def test_the_command_ends_with_one_for_wrong_rows(covenant, tmp_path, capsys):
     table, _ = spoilt(reports(100))
     words = ["batch", str(tmp_path / "s"), "--in", str(write(tmp_path / "in.parquet", table)), "--lang", "en"]
     assert run([*words, "--out", str(tmp_path / "o.parquet"), "--bad", str(tmp_path / "wrong.parquet")]) == 1
-    assert "1 wrong rows were not scored" in capsys.readouterr().err
+    assert "Invalid rows, not scored: 1" in capsys.readouterr().err
     assert pq.read_table(tmp_path / "wrong.parquet").column("row").to_pylist() == [51]
     assert run([*words, "--out", str(tmp_path / "p.parquet"), "--strict"]) == 1
     assert "error[E156]" in capsys.readouterr().err

@@ -116,6 +116,9 @@ def steps(low: Exact, high: Exact, step: Exact = 1) -> tuple[Fraction, ...]:
 
     Raises:
         SpecError: there is no such value (E840), or there are too many (E844).
+
+    >>> steps(1, 2, "0.5")
+    (Fraction(1, 1), Fraction(3, 2), Fraction(2, 1))
     """
     first, last, width = exact(low), exact(high), exact(step)
     if width <= 0 or last < first:

@@ -214,6 +214,12 @@ def what_if(
     Raises:
         SpecError: with everything that is wrong with the assumptions, or too many scenarios.
         ReportError: the stage has no reports, or is not clear.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> figure = cr.Assumption("evidence", "c4", [9, 10], unit="don-vi-f")
+    >>> cr.what_if(bloc, [figure]).shares("don-vi-b")  # first in every scenario
+    {1: Fraction(1, 1)}
     """
     expect(bloc, Bloc, "bloc")
     for one in assumptions:

@@ -141,6 +141,11 @@ def conclude(standings: Standings, policy: Policy | None = None) -> Conclusions:
 
     Raises:
         InferenceError: durable-rules names others, so nothing is concluded.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> cr.conclude(cr.score(bloc)).classes["don-vi-a"]
+    'xuat-sac'
     """
     expect(standings, Standings, "standings")
     chosen = policy or standings.bloc.awards

@@ -69,6 +69,11 @@ def score(
     Raises:
         ReportError: the stage is not clear, or a column of the frame means nothing.
         TypeError: there is a sheet alone and nothing to score.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> cr.score(bloc)["don-vi-a"].total
+    Fraction(90, 1)
     """
     if frame is None:
         if not isinstance(covenant, Bloc):
@@ -118,6 +123,16 @@ def batch(  # noqa: PLR0913  (each is a decision of the caller)
     Raises:
         ReportError: a column means nothing; with *strict*, also for the cells that were refused.
         FileError: a file cannot be read or written.
+
+    >>> from pathlib import Path
+    >>> from tempfile import TemporaryDirectory
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> with TemporaryDirectory() as folder:
+    ...     scores = Path(folder, "scores.csv")
+    ...     summary = cr.batch(bloc, "specs/nghe-an/du-thao/2025/reports.csv", scores)
+    ...     len(scores.read_bytes().splitlines())  # a header and seven units
+    8
     """
     sheet, signed = _sheet(covenant, registrations)
     with from_extra("columns"):

@@ -202,7 +202,7 @@ def load(
     links: Part | None = None,
     sources: Mapping[str, GivenSource] | None = None,
 ) -> Bloc:
-    """Load a bloc-year from a folder, or from what a program has in hand.
+    """Load a bloc-year from a folder, or from in-memory data.
 
     Each part may be the name of a file, the bytes or the open file that hold its text, or its values as
     a mapping in the shape of the YAML. Diagnostics of values name the path to them, such as
@@ -220,6 +220,11 @@ def load(
 
     Raises:
         SpecError: with every error of all parts.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> bloc.registrations[0].unit
+    'don-vi-a'
     """
     files = _with_links(_files(path, registrations, reports, awards), links, sources)
     return inspect(files, registry or Registry.discover()).sound()
@@ -241,7 +246,7 @@ def check(
 
     >>> from covenant_rules import check
     >>> [found.code for found in check({"covenant": "an-binh"})][:2]
-    ['E201', 'E201']
+    ['E202', 'E202']
     """
     files = _with_links(_files(path, registrations, reports, awards), links, sources)
     loaded = inspect(files, registry or Registry.discover())
@@ -492,6 +497,12 @@ def with_frame(bloc: Bloc, frame: Frame | Iterable[Values]) -> Bloc:
 
     Raises:
         SpecError: with every cell that cannot be taken; the line of a place is the frame's row.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> row = {"unit": "don-vi-a", "c1": 40, "c2": 30, "c3": 20, "c4": 5}
+    >>> cr.score(cr.with_frame(bloc, [row]))["don-vi-a"].total
+    Fraction(95, 1)
     """
     expect(bloc, Bloc, "bloc")
     found = Findings()

@@ -139,6 +139,11 @@ def render(standings: Standings, kind: str, *, language: Language = "vi") -> byt
     Raises:
         ReportError: there is no such format.
         MissingPackageError: it needs an extra that is not installed.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> b"don-vi-a" in cr.render(cr.score(bloc), "csv")
+    True
     """
     from covenant_rules.scoring import standing  # noqa: PLC0415  (light where nothing is scored)
 

@@ -100,6 +100,12 @@ def write_form(
 
     Raises:
         WriteError: the file cannot be written; what was there stays as it was.
+
+    >>> from tempfile import TemporaryDirectory
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> with TemporaryDirectory() as folder:
+    ...     cr.write_form(bloc, f"{folder}/form.xlsx", unit="don-vi-a")
     """
     data = form(bloc, unit=unit, stage=stage, language=language, prefill=prefill)
     write_whole(Path(path), data)
