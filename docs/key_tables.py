@@ -58,7 +58,8 @@ def page(language: Language) -> str:
             written.append(mappings[name])
             parts.append(f"## {file}.yaml\n" if name == root else f"### {name}\n")
             parts.append(_table(mappings[name], mappings, language))
-            names.extend(target for target in _references(mappings[name]) if target in mappings)
+            targets = _references(mappings[name]["properties"])
+            names.extend(target for target in targets if target in mappings)
     return "\n".join(parts)
 
 

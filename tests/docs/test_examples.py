@@ -72,6 +72,9 @@ def test_the_commands_and_code_of_a_page_succeed(page, tmp_path, monkeypatch):
             continue
         for line in block.text.splitlines():
             program, *arguments = shlex.split(line.partition(" > ")[0], comments=True)
+            if program == "mkdir":
+                (tmp_path / arguments[0]).mkdir()
+                continue
             assert program == "covenant-rules"
             assert run(arguments) == 0, f"{block.place}: {line}"
 
