@@ -40,6 +40,20 @@ KINDS = {
     "capitals without diacritics": ("STT|NOI DUNG|DIEM TOI DA / " + PLAIN, USUAL),
     "header repeated on a page": (HEAD + PLAIN.replace("II|", HEAD + "II|"), USUAL),
     "numbered columns": (HEAD + "A|B|1 / " + PLAIN, USUAL),
+    "total in the column of numbers": (HEAD + PLAIN + " / TỔNG|Toàn bộ năm nay|100", USUAL),
+    "total as the result": (HEAD + "1|Thu thuế|6 / 2|Y tế|4 / |Kết quả chung|10", "10(6 4)"),
+    "compiling is a task": (HEAD + PLAIN.replace("Giải ngân", "Tổng hợp, đánh giá"), USUAL),
+    "subtotal as a sentence": (HEAD + "I|Kinh tế| / 1|Thu thuế|6 / 2|Chi|4 / -|Tốt|4 / -|Khá|2 / |Điểm tối đa mục I là|10", "10(6 4:levels)"),
+    "headings of words alone": ("Nội dung|Điểm / Kinh tế| / Thu thuế|40 / Giải ngân|20 / Xã hội| / Y tế|30 / Giáo dục|10", USUAL),
+    "numbers that run through such headings": (HEAD + "|Kinh tế| / 1|Thu thuế|40 / 2|Giải ngân|20 / |Xã hội| / 3|Y tế|30 / 4|Giáo dục|10", USUAL),
+    "equal rows under a cap": ("Nội dung|Điểm / Phong trào (tối đa 2 điểm)| / Văn nghệ|1 / Thể thao|1 / Hiến máu|1", "2(1 1 1)"),
+    "only the lower levels": (HEAD + "1|Đúng giờ|4 / -|Bị nhắc|2 / -|Bị phạt|0 / 2|Dự họp|2 / |Tổng|6", "6(4 2)"),
+    "a penalty up to an amount": (HEAD + "1|Thu thuế|6 / 2|Y tế|4 / 3|Gây rối|-3 (tối đa)", "10(6 4 0-graded)"),
+    "a section earned case by case": (
+        HEAD + "1|Phong trào|10 / 1.1|Điểm cộng|+10 / 1.1.1|Hội viên|4 / 1.1.2|Đội trưởng|3 / 1.1.3|Dự thi|2 điểm/lần"
+        " / 1.2|Điểm trừ|-10 / 1.2.1|Kỷ luật|-2¶-5",
+        "10(10(4 3 10) 0(0-graded))",
+    ),
     "total on top": (HEAD + "|TỔNG ĐIỂM|100 / " + PLAIN, USUAL),
     "title with the total": (HEAD + "|THI ĐUA NĂM NAY|100 / " + PLAIN, USUAL),
     "signatures": (HEAD + PLAIN + TOTAL + " / |NGƯỜI LẬP BIỂU|THỦ TRƯỞNG", USUAL),
@@ -212,6 +226,36 @@ def test_too_many_rules_are_refused_at_the_table():
         draft(as_csv([["TT", "Nội dung", "Điểm", "Cách chấm"], *rows]), name="a.csv")
 
     assert caught.value.diagnostics[0].span.file == "a.csv"
+
+
+def test_a_wrong_sum_is_named_once_and_in_decimals():
+    result = draft(as_csv(table(HEAD + "1|Kinh tế|1,5 / 1.1|Thu thuế|1,25 / 1.2|Giải ngân|1 / 2|Y tế|1 / |Tổng|2,5")))
+    (question,) = (question for row in result.rows for question in row.questions)
+
+    assert "1,5" in question.vi
+    assert "2.25" in question.en
+
+
+def test_a_penalty_under_a_ceiling_adds_nothing_to_the_perfect_total():
+    drawing = "I|Học tập|20 / 1|Chuyên cần|15 / 2|Kết quả|12 / 3|Vắng|-3 (tối đa) / II|Điểm thưởng| / 1|Sáng kiến|5"
+    result = draft(as_csv(table(HEAD + drawing)))
+
+    assert (result.perfect_total, result.highest_total) == (20, 25)
+
+
+def test_a_total_that_is_no_number_is_named():
+    result = draft(as_csv(table(HEAD + PLAIN + " / |Tổng điểm cả năm nay|90+10")))
+
+    assert result.rows[-1].role is Role.TOTAL
+    assert "90+10" in result.rows[-1].questions[0].en
+
+
+def test_subtotals_do_not_make_descriptions_the_titles():
+    drawing = "TT|Tiêu chí|Mô tả|Điểm / I|Kinh tế|Thu đủ thuế|6 / ||Tổng điểm kinh tế|6 / II|Xã hội|Giảm hộ nghèo|4 / ||Tổng điểm xã hội|4"
+    result = draft(as_csv(table(drawing + " / |Tổng cộng||10")))
+
+    assert [row.title for row in result.rows if row.role is not Role.TOTAL] == ["Kinh tế", "Xã hội"]
+    assert result.perfect_total == result.printed_total == 10
 
 
 def test_a_list_of_figures_is_no_scoring_table():

@@ -17,7 +17,7 @@ MAX_STEPS = 200_000  # of the search, for one table; beyond them the numbering s
 
 def choice_runs(options: Sequence[Item], points: Fraction) -> list[list[Item]]:
     """Return the choices among *options*: one that reaches *points*, or several that add up to them."""
-    if not options or any(option.scoring for option in options):
+    if not options or any(option.scoring or "/" in option.unread for option in options):
         return []
     if max(option.worth for option in options) == points:
         # Several numbered rows with all the points are criteria under a wrong sum.
@@ -43,7 +43,18 @@ def are_levels(options: Sequence[Item]) -> bool:
 def is_proved(item: Item) -> bool:
     """Say whether the rows directly under *item* agree with its points."""
     parts = item.scoring
-    return not parts or item.worth == item.parts_sum or bool(choice_runs(parts, item.worth))
+    if not parts or item.worth == item.parts_sum:
+        return True
+    return bool(choice_runs(parts, item.worth)) or _has_lower_levels(item)
+
+
+def _has_lower_levels(item: Item) -> bool:
+    """Say whether *item* is itself the best level, and the rows under it fall from there to zero."""
+    levels = item.scoring
+    points = [item.worth, *(level.worth for level in levels)]
+    falls = all(higher > lower for higher, lower in pairwise(points)) and not points[-1]
+    is_plain = not any(level.label.parts or level.scoring for level in levels)
+    return falls and is_plain and item.worth != item.parts_sum
 
 
 def is_group(item: Item) -> bool:
@@ -59,7 +70,7 @@ def is_group(item: Item) -> bool:
         return False
     if len(item.scoring) == 1 and not parts[0].scoring:
         return bool(parts[0].label.parts) and (is_top or len(rows) == 1)
-    if choice_runs(item.scoring, item.worth):
+    if choice_runs(item.scoring, item.worth) or _has_lower_levels(item):
         return False
     return is_top or item.worth == item.parts_sum or any(part.label.parts for part in parts)
 
@@ -136,9 +147,11 @@ class Regrouper:
         for is_thorough in (False, True):
             rows = [*_loose_rows(item, is_thorough=is_thorough)]
             forest = self._search([row for row in rows if _counts(row)], item.points)
-            if forest is not None:
+            if forest is not None and not _only_hides_rows(forest):
+                parents = [row.under for row in rows]
                 _rebuild(item, forest.trees, rows)
-                self.regrouped.append(forest.trees[0].item)
+                if parents != [row.under for row in rows]:
+                    self.regrouped.append(forest.trees[0].item)
                 return True
         return False
 
@@ -156,7 +169,8 @@ class Regrouper:
                 trees[start][start + 1 + len(levels)] = _Tree(row, levels, len(levels), 1)
             for end, forest in self._forests(trees, start + 1, row.worth):
                 depth = 1 + max(tree.depth for tree in forest.trees)
-                if depth < MAX_DEPTH:
+                is_upside_down = row.label.bullet and not row.label.parts and forest.style
+                if depth < MAX_DEPTH and not is_upside_down:
                     # One part that equals its heading proves nothing, and may be its sibling.
                     weight = 2 * len(forest.trees) if len(forest.trees) > 1 else -1
                     trees[start][end] = _Tree(row, forest.trees, forest.proved + weight, depth)
@@ -190,6 +204,18 @@ class Regrouper:
                     rivals = pending.setdefault(end, {})
                     if new_sum not in rivals or rivals[new_sum].proved < proved:
                         rivals[new_sum] = _Forest((*forest.trees, tree), proved, style)
+
+
+def _only_hides_rows(forest: _Forest) -> bool:
+    """Say whether a sum was reached merely by putting rows under their equals in one list."""
+    nested = [tree for tree in forest.trees if tree.parts]
+    return bool(nested) and all(map(_is_chain, nested))
+
+
+def _is_chain(tree: _Tree) -> bool:
+    return len(tree.parts) <= 1 and all(
+        part.item.label == tree.item.label and _is_chain(part) for part in tree.parts
+    )
 
 
 def _continuity(forest: _Forest, tree: _Tree) -> int:

@@ -318,6 +318,8 @@ class Criterion:
                 yield self._line("veto", "core.if_any", [item], {"lose": 1})
             elif points and effect == "bonus" and cell.startswith(("-", "–")):
                 yield self._judged("penalty", item, points, ask(item, "sign"))
+            elif points and not same and says("up_to", cell):
+                yield self._judged(effect, item, points, None)
             elif points and {one.points for one in same} <= {points}:
                 found = Amount(
                     effect, points, each or says("each", f"{item.text}\n{cell}"), cap(item.text)

@@ -235,7 +235,12 @@ def _score_perfect_unit(text: str, body: Body) -> tuple[Fraction, Fraction]:
     highest = _best_total(bloc)
     if all(line.effect is not Effect.BONUS for line in bloc.covenant.lines):
         return highest, highest
-    without_bonus = evolve(bloc.covenant, limits=Limits(bonus=Fraction()))
+    # A limit on the whole would count again what the ceiling of a section has cut.
+    contents = tuple(
+        evolve(content, limits=evolve(content.limits, bonus=Fraction()))
+        for content in bloc.covenant.contents
+    )
+    without_bonus = evolve(bloc.covenant, contents=contents, limits=Limits())
     return _best_total(evolve(bloc, covenant=without_bonus)), highest
 
 

@@ -13,7 +13,7 @@ from covenant_rules.files.tabular.labels import is_signature
 from covenant_rules.files.tabular.scoring_tables.numbering import Label, split_label
 from covenant_rules.files.tabular.scoring_tables.printed import match_points, parse_figure
 from covenant_rules.files.tabular.scoring_tables.rows import PrintedRow, title_of
-from covenant_rules.text.language import Text, word
+from covenant_rules.text.language import Text, number_text, word
 
 MAX_RULE_TEXT = 4_000  # no rule is read from a longer cell: this bounds the time of the patterns
 MAX_QUOTED_CELL = 100
@@ -124,7 +124,13 @@ class Question:
 
 def ask(item: Item, key: str, *values: object) -> Question:
     """Return a question about *item*."""
-    return Question(item, word(f"drafting.{key}").filled(*values))
+    shown = (
+        Text(vi=number_text(value, "vi"), en=number_text(value, "en"))
+        if isinstance(value, Fraction)
+        else value
+        for value in values
+    )
+    return Question(item, word(f"drafting.{key}").filled(*shown))
 
 
 def items_of(rows: Sequence[tuple[str, PrintedRow]]) -> list[Item]:

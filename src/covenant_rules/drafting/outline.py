@@ -9,6 +9,7 @@ from attrs import define, field, frozen
 
 from covenant_rules.drafting.items import Item
 from covenant_rules.drafting.words import says, sign_of
+from covenant_rules.files.tabular.scoring_tables.rows import points_in_title
 
 MAX_DEPTH = 12
 
@@ -36,6 +37,8 @@ def outline_by_numbers(items: Sequence[Item]) -> tuple[Item, list[Total]]:
         else:
             after_total = bool(totals) and totals[-1].after is placer.last
             item.is_section |= placer.begins_section(item, following[item], after_total=after_total)
+            if item.is_section and not item.has_figure:
+                item.points = points_in_title(item.text)
             placer.place(item)
     return root, totals
 
@@ -81,6 +84,8 @@ class _Placer:
             return False
         if item.is_wide and not following.is_wide and not self.last.is_wide:
             return not any(row.is_wide and row.label.parts for row in self.last.ancestry())
+        if self._is_bare_heading(item, following):
+            return True
         if not following.label.parts:
             return False
         if self.last is self.root:
@@ -90,6 +95,23 @@ class _Placer:
         if top.is_section and top.items and top.items[0].label.style == following.label.style:
             return following.label.is_first or (bool(item.points) and top.points == top.parts_sum)
         return bool(sign_of(item.title)) and following.label.parts == ("1",)
+
+    def _is_bare_heading(self, item: Item, following: Item) -> bool:
+        """Say whether a row of words alone opens a section, in a table that begins with such a row."""
+        is_title = item.title[0].isupper() and not says("amount", item.text)
+        if item.has_figure or not is_title or not following.points or following.is_total:
+            return False
+        if self.last is self.root:
+            return True
+        first = self.root.items[0]
+        if not (first.is_section and first.items) or first.points or first.label.parts:
+            return False
+        opening = first.items[0].label
+        is_alike = (opening.style, opening.bullet) == (
+            following.label.style,
+            following.label.bullet,
+        )
+        return is_alike and not (first.is_wide or first.title.isupper())
 
     def _above_numbered(self, item: Item, open_rows: Sequence[Item]) -> Item | None:
         label = item.label

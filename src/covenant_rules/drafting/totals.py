@@ -8,11 +8,17 @@ from fractions import Fraction
 
 from attrs import frozen
 
-from covenant_rules.drafting.arithmetic import Regrouper, attach_rules, is_proved, settle_choices
+from covenant_rules.drafting.arithmetic import (
+    Regrouper,
+    attach_rules,
+    is_group,
+    is_proved,
+    settle_choices,
+)
 from covenant_rules.drafting.items import Item, Question, ask
 from covenant_rules.drafting.outline import Total, outline_by_numbers
-from covenant_rules.drafting.words import Effect, amounts, sign_of
-from covenant_rules.files.tabular.scoring_tables.printed import section_named
+from covenant_rules.drafting.words import Effect, amounts, number, sign_of
+from covenant_rules.files.tabular.scoring_tables.printed import match_points, section_named
 
 
 @frozen
@@ -37,7 +43,9 @@ class Outline:
 def build_outline(items: Sequence[Item], regrouper: Regrouper) -> Outline:
     """Arrange the rows of a table by their numbers and their sums."""
     root, totals = outline_by_numbers(items)
-    questions: list[Question] = []
+    # A formula that Excel did not save is no fault of the table.
+    unread = [total.item for total in totals if total.item.unread[:1].isdigit()]
+    questions = [ask(item, "unread", item.unread) for item in unread]
     grand_totals = _place_subtotals(
         root, [total for total in totals if total.item.points], questions
     )
@@ -55,9 +63,31 @@ def build_outline(items: Sequence[Item], regrouper: Regrouper) -> Outline:
         root.points = root.parts_sum if includes_bonus else total.worth
     regrouper.regrouped.clear()
     regrouper.repair(root)
+    for section in root.items:
+        _bound_rates(section)
     attach_rules(root)
     questions += [ask(item, "regrouped") for item in dict.fromkeys(regrouper.regrouped)]
     return Outline(root, _unwrap(root, total), tuple(questions))
+
+
+def _bound_rates(heading: Item) -> None:
+    """Let a criterion that prints `2 điểm/lần` reach the points of its section, which caps them all."""
+    if not heading.points or not is_group(heading):
+        return
+    is_full = heading.points == heading.parts_sum
+    for row in heading.items:
+        if row.points == heading.points:
+            _bound_rates(row)
+        elif row.label.parts and _is_rate(row) and not is_full:
+            row.points = heading.points
+
+
+def _is_rate(row: Item) -> bool:
+    figure, slash, unit = row.unread.partition("/")
+    printed = match_points(figure + slash + unit[:2])
+    return bool(printed and printed["each"] and not printed["sign"]) and not (
+        row.sign or row.points
+    )
 
 
 def _whole_total(root: Item, totals: Sequence[Item]) -> Item | None:
@@ -125,6 +155,10 @@ def _mark_adjustments(parent: Item, printed: Collection[Fraction | None]) -> Non
 
 def _settle_signs(parent: Item) -> None:
     """Let the points of *parent* say what a plus, or a missing minus, means in the rows under it."""
+    for row in parent.items:
+        # `Điểm cộng: +20` above all rows of a section of 20 says how its points are earned.
+        if row.items and row.plus and (row.plus, row.worth) == (parent.points, parent.parts_sum):
+            _count_as_standard(row)
     if not parent.points or parent.points == parent.parts_sum:
         return
     with_plus = [row for row in parent.walk() if row.plus]
@@ -134,13 +168,17 @@ def _settle_signs(parent: Item) -> None:
         <= parent.parts_sum + sum(row.plus or 0 for row in with_plus)
     ):
         for row in with_plus:
-            row.points = row.plus
-            row.plus = None
-            row.bonus = ""
+            _count_as_standard(row)
     losses = [row for row in parent.scoring if not row.items and _names_own_loss(row)]
     if parent.parts_sum - sum(row.worth for row in losses) in (0, parent.points):
         for row in losses:
             _give_sign(row, "penalty")
+
+
+def _count_as_standard(row: Item) -> None:
+    row.points = row.plus
+    row.plus = None
+    row.bonus = ""
 
 
 def _names_own_loss(row: Item) -> bool:
@@ -155,6 +193,9 @@ def _give_sign(item: Item, sign: Effect) -> None:
     if sign == "penalty" and "/" in item.unread:
         item.penalty = item.unread
         item.unread = ""
+    elif sign == "penalty" and item.unread.startswith("-") and item.under:
+        # Of several amounts in one cell a person enters those that apply, up to the common cap.
+        item.limit = item.under.limit or number(item.under.penalty)
     for child in item.items:
         _give_sign(child, sign_of(child.title) or sign)
 

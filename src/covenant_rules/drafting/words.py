@@ -47,6 +47,7 @@ PATTERNS = FrozenDict(
             rf"(?:không (?:vượt )?quá|tối đa)(?: là| không quá| trừ| cộng)?\s*{N}{_OF_POINTS}",
             "điểm trừ không quá 2 điểm",
         ),
+        "up_to": Pattern(r"tối đa|không quá|\bđến\b", "-10 điểm (tối đa)"),
         "each": Pattern(
             r"\bmỗi\b|\bcứ\b|(?:\d\s*(?:điểm|đ)|(?:^|\n)[-+–]? ?[\d.,]+)\s*/\s*(?:0?1\s)?\s*[^\W\d]"
             r"|(?<!tháng )(?<!ngày )(?<!\d[/.,])\b(?:01|1|một)"

@@ -12,7 +12,7 @@ from attrs import frozen
 
 from covenant_rules.files.tabular.scoring_tables.header import Cells, Hint
 from covenant_rules.files.tabular.scoring_tables.numbering import parse_label
-from covenant_rules.files.tabular.scoring_tables.printed import IN_TITLE, match_points
+from covenant_rules.files.tabular.scoring_tables.printed import IN_TITLE, TOTAL_START, match_points
 
 MOSTLY = Fraction(4, 5)
 _POINTS_ORDER = (
@@ -157,7 +157,8 @@ def _text_column(
     body: Sequence[Cells], candidates: Sequence[int], points: int, hints: Mapping[int, Hint]
 ) -> int:
     """Return the first column that has new words in most rows with points."""
-    scored: list[Cells] = [{}, *(cells for cells in body if points in cells)]
+    criteria = (cells for cells in body if not any(map(TOTAL_START.match, cells.values())))
+    scored: list[Cells] = [{}, *(cells for cells in criteria if points in cells)]
     counts = Counter(
         column
         for above, cells in pairwise(scored)

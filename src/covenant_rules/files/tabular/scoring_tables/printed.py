@@ -27,11 +27,12 @@ IN_TITLE = re.compile(
     rf"{_FIGURE} ?(?:điểm|đ)\)?[.:]?$",
     re.IGNORECASE,
 )
+TOTAL_START = re.compile("tổng (?:cộng|(?:số )?điểm(?! (?:trừ|thưởng|cộng)))", re.IGNORECASE)
 _TOTAL = re.compile(
-    r"(?:tổng|cộng(?! điểm$)|(?:mức )?điểm (?:tối đa|tổng)|(?:sub|grand )?total)"
+    r"(?:tổng|cộng(?! điểm$)|(?:mức )?điểm (?:tối đa|tổng)|kết quả chung|(?:sub|grand )?total)"
     r"(?:[\s:.,+=&–-]|\([^()]*\)|\b(?:cộng|hợp|số|điểm|chuẩn|tối đa|đạt|được|chung|của|các|cả|toàn|bộ|bảng"
     r"|thi đua|đánh giá|tự|chấm|rèn luyện|chỉ|cchc|mục|phần|nhóm|tiêu chí|tiêu chuẩn|nội dung|lĩnh vực|và|từ|đến"
-    r"|thưởng|trừ|sau khi|cuối cùng|[ivx]+|[a-eđ]|\d+)\b)*+",
+    r"|thưởng|trừ|sau khi|cuối cùng|là|[ivx]+|[a-eđ]|\d+)\b)*+",
     re.IGNORECASE,
 )
 

@@ -13,6 +13,7 @@ from covenant_rules.files.tabular.scoring_tables.columns import is_wording
 from covenant_rules.files.tabular.scoring_tables.numbering import Label, parse_label, split_label
 from covenant_rules.files.tabular.scoring_tables.printed import (
     IN_TITLE,
+    TOTAL_START,
     match_points,
     names_total,
     parse_figure,
@@ -22,7 +23,8 @@ from covenant_rules.files.tabular.values import decimal_mark_of
 
 MAX_TITLE = 1_000
 MAX_CODE = 30
-_TOTAL_START = re.compile("tổng (?:cộng|(?:số )?điểm(?! (?:trừ|thưởng|cộng)))", re.IGNORECASE)
+_BARE_TOTAL = re.compile("tổng(?: cộng| số)?(?: điểm)?:?", re.IGNORECASE)
+_COMPILING = re.compile("tổng hợp(?!.*điểm)", re.IGNORECASE)  # as a task, it is no sum
 _RULE = re.compile(
     r"(?<!căn )\b(?:mỗi|cứ)\b|(?<!công )(?<!tổng )\b(?:trừ|cộng)[ :(]{1,3}\d", re.IGNORECASE
 )
@@ -58,9 +60,10 @@ class PrintedRow:
     @property
     def is_total(self) -> bool:
         """Whether it prints a total or subtotal."""
-        if self.points and self.label == Label() and _TOTAL_START.match(self.title):
+        has_figure = self.points or self.points_text[:1].isdigit()
+        if has_figure and self.label == Label() and TOTAL_START.match(self.title):
             return True
-        return names_total(self.title)
+        return names_total(self.title) and not (self.label.parts and _COMPILING.match(self.title))
 
     def cell(self, column: int) -> str:
         """Return the text in a column; a group has no cells of its own."""
@@ -116,7 +119,12 @@ def _entries(table: ScoringTable, number: int) -> list[tuple[PrintedRow, int]]:
     columns = table.columns
     cells = table.body[number]
     worded = [column for column in (*columns.groups, columns.text) if column in cells]
-    if not worded:
+    first = min(cells)
+    if first < columns.text and _BARE_TOTAL.fullmatch(cells[first]):
+        worded = [first]  # the words beside it say what it is the total of
+    elif not worded and TOTAL_START.match(cells[first]):
+        worded = [first]
+    elif not worded:
         others = (column for column in cells if column < max(columns.points, columns.text))
         worded = [
             column for column in others if column != columns.method and is_wording(cells[column])
