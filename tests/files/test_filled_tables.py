@@ -196,3 +196,16 @@ def test_five_copies_give_ranks_and_minutes(tmp_path):
     assert run(["score", str(tmp_path), "--out", str(tmp_path / "minutes.docx")]) == 0
     assert [(result.rank, result.total) for result in cr.score(cr.load(tmp_path))] == [(lost + 1, Fraction(605 - lost, 10)) for lost in range(5)]
     assert "Tỉnh 4" in docx.Document(tmp_path / "minutes.docx").element.xml
+
+
+@pytest.mark.parametrize("header", ["Tự chấm", "Cụm trưởng"])
+def test_one_tick_chooses_a_level(load, header):
+    bloc = load({"a.csv": as_csv(filled(f"{header}|{OWN}", edits={"D8": "x"}))})
+
+    assert totals(bloc) == {"a": 39.5}
+
+
+@pytest.mark.parametrize(("edits", "code"), [({"D7": "x", "D8": "x"}, "E151"), ({"D4": "x"}, "E151"), ({"D6": "10", "D8": "x"}, "E956")])
+def test_a_tick_that_chooses_no_single_level_is_refused(load, edits, code):
+    with pytest.raises(cr.CovenantError, match=code):
+        load({"a.csv": as_csv(filled(f"Tự chấm|{OWN}", edits=edits))})

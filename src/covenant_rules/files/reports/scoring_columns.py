@@ -28,9 +28,12 @@ _STAGES = (
     (r"tham (dinh|tra)|phuc tra|apprais", "appraised"),
     (rf"^{_POINTS}( so| cham| dat| dat duoc| thuc hien| danh gia)?$", DEFAULT_STAGE),
 )  # fmt: skip
+_APPRAISER = re.compile(
+    r"tap the lop|(thu|hieu|to|cum|khoi) truong|bgh|cvht|gvcn|hdtd(kt)?|doan kiem tra"
+)
 _SCORER = re.compile(
-    rf"{_SELF}|lop|khoa|to|phong|cum|khoi|xa|huyen|tinh|so|truong|chi bo|tap the( lop)?|cap \w+|lanh dao"
-    r"|(thu|hieu|to|cum|khoi) truong|bgh|cvht|gvcn|hd(td)?(kt)?|doan kiem tra"
+    rf"{_SELF}|lop|khoa|to|phong|cum|khoi|xa|huyen|tinh|so|truong|chi bo|tap the|cap \w+|lanh dao"
+    rf"|hd(kt)?|{_APPRAISER.pattern}"
 )
 _OFFICE = re.compile(
     r"(xa|phuong|thi tran|huyen|tinh|(van )?phong|so|ban|truong|ubnd|trung tam|chi cuc) (?!l[iu])"
@@ -114,7 +117,7 @@ def _unit_name(texts: Sequence[str], vocabulary: Vocabulary) -> str:
 def _names_scores(texts: Sequence[str]) -> bool:
     lowest = texts[-1]
     words = unmarked(lowest)
-    if hint_of(lowest) in SCORE_HINTS or usual_stage(lowest):
+    if hint_of(lowest) in SCORE_HINTS or usual_stage(lowest) or _APPRAISER.fullmatch(words):
         return True
     return len(texts) > 1 and bool(_SCORER.fullmatch(words) or words.startswith("tong"))
 

@@ -21,6 +21,7 @@ from covenant_rules.sheet.covenant import Combine, Content, Covenant, Criterion,
 from covenant_rules.sheet.switches import at_period
 from covenant_rules.text.diagnostics import Diagnostic, NumberError, Span, diagnostic
 from covenant_rules.text.language import Text, unmarked
+from covenant_rules.text.names import clean_name
 
 UNKNOWN_ROW = "E955"
 ROWS_CONTRADICT = "E956"
@@ -34,6 +35,7 @@ FINEST_STEP = Fraction(1, 10_000)
 HALF_A_HUNDREDTH = Fraction(1, 200)  # sums are usually printed with two decimals
 MAX_NAMED = 12
 _BLANK = re.compile(r"[-–—.…_/ ]*")
+_TICKS = frozenset("xX×•✓✔√☑☒")
 _EXEMPT = ("khong ap dung", "kad", "n/a", "mien")
 
 
@@ -107,7 +109,7 @@ class ColumnReader:
             earned, _, out_of = text.partition("/")
             if row.points and out_of and parse_figure(out_of.strip()) == row.points:  # `8/10`
                 text = earned
-            value = re.sub(r"^[-–−] ?", "-", re.sub(r"^\+ ?| ?(điểm|đ)$", "", text.strip()))
+            value = re.sub(r"^[-–−] ?", "-", re.sub(r"^\+ ?| ?(điểm|đ)$", "", clean_name(text)))
             if text == row.points_text and row.points is not None:
                 return row.points
         try:
@@ -185,7 +187,9 @@ class ColumnReader:
         """Return what a criterion's own row says, or else the rows under it; None after an error."""
         rows = self._rows(node)
         filled = [row for row in rows if self._text(row)]
-        scores = {row: score for row in filled if (score := self._score(row)) is not None}
+        scores = self._ticked_level(rows[1:])
+        written = [row for row in filled if row not in scores]
+        scores |= {row: score for row in written if (score := self._score(row)) is not None}
         if len(scores) < len(filled):
             return None
         if not scores:  # an empty bonus or penalty is none
@@ -198,7 +202,7 @@ class ColumnReader:
             row: -1 if score < 0 else _sign(row) or self._sign_of_line(row, criterion)
             for row, score in scores.items()
         }
-        if not any(scores.values()):
+        if not any(scores.values()) and len(written) == len(filled):
             is_kept = own is None and all(signs.values())
             return criterion.points if is_kept else own or Fraction()
         levels = [score for row, score in scores.items() if not signs[row]]
@@ -221,6 +225,14 @@ class ColumnReader:
             return derived
         self._report(ROWS_CONTRADICT, head, node=criterion.id, value=own or Fraction(), sum=derived)
         return None
+
+    def _ticked_level(self, details: Sequence[PrintedRow]) -> dict[PrintedRow, Fraction]:
+        """Return the one level that has a tick, with its points. Several crosses may mean `leave empty`."""
+        levels = {row: row.points for row in details if row.points is not None and row.points >= 0}
+        marked = [*filter(self._text, levels)]
+        if len(levels) > len(marked) == 1 and self._text(marked[0]) in _TICKS:
+            return {marked[0]: levels[marked[0]]}
+        return {}
 
     def _sign_of_line(self, row: PrintedRow, criterion: Criterion) -> int:
         """Return -1 or 1 where a penalty or bonus of the covenant has the title of *row*, else 0."""

@@ -213,7 +213,8 @@ def _differences(matching: Matching) -> Iterator[Diagnostic]:
         columns = row.table.columns
         has_standard = row.table.hint(columns.points) is not Hint.SCORE and bool(part.points)
         is_level = any(not detail.text for detail in matching.details.get(node, ()))
-        other_points = has_standard and not is_level and row.points not in (None, part.points)
+        is_maximum = not is_level and "/" not in row.points_text
+        other_points = has_standard and is_maximum and row.points not in (None, part.points)
         if other_points or title_key(row.title) != node.key:
             location = row.table.grid.span(row.number, columns.text)
             yield diagnostic(
