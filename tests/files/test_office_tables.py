@@ -5,6 +5,7 @@ from fractions import Fraction
 from pathlib import Path
 
 import pytest
+from tests.drafting.tables import as_docx, rows_of
 from tests.support.folders import CORE
 from tests.support.office import COVENANT, HALF_YEARS, REGISTRATIONS, TASKS, as_csv, as_xlsx, zipped
 
@@ -40,10 +41,21 @@ def errors(reports, more=""):
         (f"Mã đơn vị;Tên đơn vị;{CASES}\n0017;Xã Tân Thạnh;3", {"vu": 3}),
         (f"TT;Đơn vị;{CASES}\nA;B;1\nI;Cụm 1;\n1;a;3\n;Bình quân;3", {"vu": 3}),
         (f"Đơn vị;{CASES};\n;Kế hoạch;Thực hiện\na;9;3", {"vu": 3}),
+        (f"Đơn vị;{CASES};\n;KH;TH\na;9;3", {"vu": 3}),
+        (f"Đơn vị;{CASES}¹\nX.Tân Thạnh (Cụm trưởng);3", {"vu": 3}),
+        (f"Đơn vị;Chỉ tiêu;Kết quả đạt được\na;{CASES};3\n;ho_so;90", {"vu": 3, "ho_so": 90}),
         (f"Đơn vị;{CASES};\n;Năm 2025;Năm 2026\na;9;3", {"vu": 3}),
         (f"Đơn vị;{CASES} năm 2025;{CASES} năm 2026\na;9;3", {"vu": 3}),
         ("Đơn vị;Thu ngân sách (triệu đồng)\na;1,5", {"thu": 1_500_000}),
         ("Đơn vị;Thu ngân sách\n;(tỷ đồng)\na;2", {"thu": 2 * 10**9}),
+        ("BẢNG TỔNG HỢP (ĐVT: triệu đồng)\nĐơn vị;Thu ngân sách\na;2", {"thu": 2 * 10**6}),
+        ("Đơn vị tính: %, triệu đồng, vụ.;\nĐơn vị;Thu ngân sách\na;2", {"thu": 2 * 10**6}),
+        ("Đơn vị;Tài chính (triệu đồng);\n;Thu ngân sách;Nợ đọng\na;2;1", {"thu": 2 * 10**6}),
+        ("ĐVT: triệu đồng\nĐơn vị;thu;vu\na;;3\nCộng;;3\nĐơn vị;thu;vu\na;2;", {"thu": 2 * 10**6, "vu": 3}),
+        ("Chỉ tiêu;ĐVT;a\nNợ đọng;Triệu đồng;1\nThu ngân sách;nt;2", {"thu": 2 * 10**6}),
+        ("Đơn vị;Kế hoạch;;Thực hiện;\n;vu;ho_so;vu;ho_so\na;1;1;3;90", {"vu": 3, "ho_so": 90}),
+        (";Năm 2025;Năm 2026\nĐơn vị;vu;vu\na;1;3", {"vu": 3}),
+        ("Đơn vị;Kế hoạch;\n;Ngày gửi kế hoạch;Người ký\na;2026-03-05;", {"ngay": date(2026, 3, 5).toordinal()}),
         ("Đơn vị;Thu ngân sách\nĐVT;Triệu đồng\na;2", {"thu": 2 * 10**6}),
         (f"ĐVT: triệu đồng\nĐơn vị;Thu ngân sách;{CASES}\na;2;3", {"thu": 2 * 10**6, "vu": 3}),
         ("Đơn vị:;Xã Tân Thạnh\nNội dung;Đơn vị;Chỉ tiêu;Thực hiện\nThu ngân sách;Triệu đồng;9;2\nDiện tích lúa;ha;1;1", {"thu": 2 * 10**6}),
@@ -185,3 +197,87 @@ def test_mistakes_of_all_files_come_at_once_and_nothing_is_written(tmp_path, cap
     printed = capsys.readouterr().err
     assert all(place in printed for place in ("a.xlsx:1:1", "b.xlsx:Sheet1!B2", "c.csv:2:3"))
     assert not list(tmp_path.glob("*out*"))
+
+
+BOTH = {"a": {"vu": 3, "ho_so": 90}, "b": {"vu": 4, "ho_so": 80}}
+
+
+@pytest.mark.parametrize("registered", [True, False])
+@pytest.mark.parametrize(
+    "pages",
+    [
+        ["Đơn vị|vu|ho_so\na|3|90", "b|4|80", "Nơi nhận:||CỤM TRƯỞNG"],
+        ["Đơn vị|vu|ho_so", "(1)|(2)|(3)\na|3|90", "(1)|(2)|(3)\nb|4|80"],
+        ["Đơn vị|vu|ho_so\na|3|90", "Đơn vị|ho_so|vu\nb|80|4"],
+        ["Chỉ tiêu|a|b\nvu|3|4", "ho_so|90|80"],
+        ["Đơn vị|Chỉ tiêu|Kết quả\na|vu|3", "|ho_so|90\nb|vu|4\n^|ho_so|80"],
+    ],
+)
+def test_a_word_table_goes_on_over_pages(pages, registered):
+    assert values(load(as_docx(*map(rows_of, pages)), registered=registered)) == BOTH
+
+
+@pytest.mark.parametrize(
+    ("between", "rest", "units"),
+    [("(tiếp theo)", "b|4", ["a", "b"]), ("Số liệu năm trước", "b|4", ["a"]), ("", "b|4|5", ["a"]), ("", "Thôn|2025\nĐông|4", ["a"])],
+)
+def test_another_word_table_is_no_further_page(between, rest, units):
+    bloc = load(as_docx(rows_of("Đơn vị|vu\na|3"), between, rows_of(rest)), registered=False)
+    assert list(values(bloc)) == units
+
+
+@pytest.mark.parametrize(
+    "table",
+    [
+        "Chỉ tiêu;Năm 2025;a;b;Tăng (%)\nvu;1;3;4;5\nho_so;1;90;80;5",
+        "TT;Đơn vị;vu;ho_so\nI;Vùng cao;7;85\n1;a;3;90\n2;b;4;80",
+        "Đơn vị;vu\na;3\nb;4\nBiểu 2;\nĐVT: %;\nĐơn vị;ho_so\na;90\nb;80",
+    ],
+)
+def test_sums_of_groups_and_titles_are_no_units(table):
+    assert values(load(table, registered=False)) == BOTH
+
+
+@pytest.mark.parametrize("between", ["", "Các phường"])
+def test_the_unit_of_money_holds_under_a_repeated_header(between):
+    document = as_docx("ĐVT: triệu đồng", rows_of("Đơn vị|thu\na|3"), between, rows_of("Đơn vị|thu\nb|4"))
+    assert values(load(document)) == {"a": {"thu": 3_000_000}, "b": {"thu": 4_000_000}}
+
+
+@pytest.mark.parametrize(
+    ("table", "code"),
+    [("Đơn vị;ho_so;Năm 2025;\n;;vu;thu\na;90;3;4", "E513"), ("ĐVT: tỷ đồng, triệu đồng;\nĐơn vị;thu\na;3", "E162")],
+)
+def test_figures_of_another_year_or_of_an_unclear_unit_are_refused(table, code):
+    with pytest.raises(cr.CovenantError, match=code):
+        load(table)
+
+
+def test_units_may_head_their_measures():
+    assert values(load("Chỉ tiêu;Kết quả\nI. Xã Tân Thạnh;\nvu;3\nho_so;90\nII. Xã Tân Thành;\nvu;4\nho_so;80")) == BOTH
+
+
+def test_a_gap_among_repeated_units_is_refused():
+    with pytest.raises(cr.CovenantError, match="E803"):
+        load("Đơn vị;Chỉ tiêu;Kết quả\na;vu;3\na;thu;5\n;ho_so;80\nb;vu;4")
+
+
+def test_a_title_can_say_that_a_number_is_money():
+    covenant = COVENANT.replace("(đồng), unit: money", "(triệu đồng), unit: number").encode()
+    bloc = cr.load(covenant, reports=[{"unit": "a", "Thu ngân sách (tỷ VNĐ)": "1,5"}], registry=CORE)
+    assert values(bloc) == {"a": {"thu": 1500}}
+    with pytest.raises(cr.CovenantError, match="E922"):
+        cr.with_frame(bloc, [{"unit": "a", "Thu ngân sách (%)": 105}])
+
+
+def test_a_file_with_the_month_first_leaves_dates_open():
+    table = "Dấu thời gian;Đơn vị;ngay\n12/25/2026 8:00;a;03/05/2026\n;b;{}"
+    assert [error[:4] for error in errors(table.format("04/4/2026"))] == ["E624"]
+    assert values(load(table.format("25/03/2026")))["a"] == {"ngay": date(2026, 5, 3).toordinal()}
+
+
+@pytest.mark.slow
+def test_batch_scores_no_date_that_may_have_the_month_first(tmp_path):
+    (tmp_path / "in.csv").write_text("unit,ngay\na,03/05/2026\nb,12/25/2026\nc,2026-03-05\n")
+    cr.batch(load(None), tmp_path / "in.csv", tmp_path / "out.csv")
+    assert "03/05/2026,E624" in (tmp_path / "out.bad.csv").read_text("utf-8")

@@ -24,10 +24,12 @@ from covenant_rules.files.tabular.cells import (
     UNIT,
     VALUE,
 )
+from covenant_rules.files.tabular.date_order import MONTH_FIRST
 from covenant_rules.files.tabular.labels import is_signature, is_total
 from covenant_rules.files.tabular.plausibility import written_alike
 from covenant_rules.files.tabular.rows import NO_ROWS
 from covenant_rules.files.tabular.values import shown_decimal_mark
+from covenant_rules.formula.quantity import Unit
 from covenant_rules.sheet.roster import roster_of
 from covenant_rules.text.diagnostics import Diagnostic, ReportError, Span, diagnostic
 from covenant_rules.text.language import normalise
@@ -116,6 +118,8 @@ def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
         [name for name in heads if not name.startswith(f"{SELF_SCORE}:")], roll.known
     )
     source = evolve(source, rows=source.rows.rename(names))
+    if _may_be_month_first(source, roll):
+        raise NotPlainError  # its dates are held against each other
     rows, findings = _at_stage(source.rows.lazy(), stage)
     rows = _with_blocs(rows, roll)
     bad = source.bad
@@ -148,6 +152,15 @@ def has_self_scores(table: Table) -> bool:
             table.source.rows.lazy().select(pl.col(MEASURE).unique()).collect()[MEASURE].to_list()
         )
     return any(str(name).startswith(f"{SELF_SCORE}:") for name in names)
+
+
+def _may_be_month_first(source: Source, roll: Roll) -> bool:
+    measures = roll.bloc.covenant.measures.values()
+    if all(measure.quantity.unit is not Unit.DATE for measure in measures):
+        return False
+    texts = pl.selectors.string().exclude(UNIT, STAGE, NOTE, BLOC)
+    matches = source.rows.lazy().select(texts.str.contains(MONTH_FIRST.pattern).any())
+    return any(column.any() for column in matches.collect())
 
 
 def _with_blocs(rows: pl.LazyFrame, roll: Roll) -> pl.LazyFrame:

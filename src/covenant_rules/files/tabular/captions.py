@@ -10,7 +10,7 @@ from covenant_rules.files.tabular.cells import UNIT
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.labels import PERSON, column_role
 from covenant_rules.files.tabular.layout import Figures
-from covenant_rules.files.tabular.units_of_measure import stated_unit
+from covenant_rules.files.tabular.units_of_measure import money_unit, stated_unit
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.names import clean_name
 from covenant_rules.text.stages import usual_stage
@@ -28,11 +28,12 @@ def read_caption(grid: Grid, rows: Sequence[int], vocabulary: Vocabulary) -> Fig
     stem = PurePath(grid.file).stem.replace("_", " ")
     names = [line.rpartition(":")[2].strip() for line in lines]
     periods = set(filter(None, map(vocabulary.period, [*names, sheet, stem])))
+    stated_units = (money_unit(line) or stated_unit(line) for line in reversed(lines))
     return Figures(
         unit=_unit(lines, sheet, stem, vocabulary),
         period=periods.pop() if len(periods) == 1 else "",
         stage=usual_stage(sheet) or "",
-        unit_of_measure=next(filter(None, map(stated_unit, reversed(lines))), ""),
+        unit_of_measure=next(filter(None, stated_units), ""),
     )
 
 
@@ -50,7 +51,7 @@ def _unit(lines: Sequence[str], sheet: str, stem: str, vocabulary: Vocabulary) -
     for line in lines:
         label, _, answer = line.partition(":")
         name = answer.strip(" .…")
-        if name and not stated_unit(line):
+        if name and not (stated_unit(line) or money_unit(name)):
             stated[column_role(label)] = name
     names = [stated[role] for role in (PERSON, UNIT) if role in stated]
     if not vocabulary.unit_titles:

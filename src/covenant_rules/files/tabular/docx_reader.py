@@ -120,6 +120,7 @@ class _Reader:
             Sheet(position, f"Bảng {position}"),
             merged=tuple(area for area in areas.values() if area[:2] != area[2:]),
             caption="\n".join(self.paragraphs[-CAPTION_PARAGRAPHS:]),
+            is_paged=True,
         )
 
     def _cell(self, cell: Element) -> str:

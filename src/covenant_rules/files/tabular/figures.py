@@ -10,10 +10,12 @@ from covenant_rules.files.tabular.labels import EVIDENCE, UNIT_OF_MEASURE, is_to
 from covenant_rules.files.tabular.layout import MAX_FOREIGN_NAMES, absent_measures, resembles
 from covenant_rules.files.tabular.row_facts import rows_with_facts
 from covenant_rules.files.tabular.tables import Table
-from covenant_rules.files.tabular.units_of_measure import InUnit, bears_on, split_unit
+from covenant_rules.files.tabular.units_of_measure import InUnit, bears_on, money_unit, split_unit
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.text.diagnostics import Diagnostic
+
+_DITTO = frozenset({'"', "''", "“", "”", "〃", "nt", "-nt-", "như trên"})
 
 
 def figure_cells(
@@ -23,7 +25,7 @@ def figure_cells(
     layout = table.layout
     origin = Origin(
         table.grid,
-        header_row=layout.header.rows[-1],
+        header_row=None if table.is_continuation else layout.header.rows[-1],
         unit_column=layout.roles.get(UNIT),
         measure_column=layout.roles.get(MEASURE),
     )
@@ -69,20 +71,22 @@ def _measures_in_rows(
     measures: dict[str, tuple[str, str]] = {}  # key and unit of measure, by written name
     foreign = _foreign_names(table, vocabulary)
     shares_note = len(layout.figures) > 1
+    listed_unit = ""
     for row, values, (unit, stage, period, bloc) in rows_with_facts(table, vocabulary, problems):
         name = cell_text(values[roles[MEASURE] - 1])
+        if UNIT_OF_MEASURE in roles:
+            text = cell_text(values[roles[UNIT_OF_MEASURE] - 1])
+            listed_unit = listed_unit if text.lower() in _DITTO else text
         if name in foreign:
             table.skipped_rows.append(row)
             continue
         if name not in measures:
             measures[name] = (vocabulary.measure(name) or name, vocabulary.unit_of_measure(name))
         measure, row_unit = measures[name]
-        if UNIT_OF_MEASURE in roles:
-            row_unit = cell_text(values[roles[UNIT_OF_MEASURE] - 1]) or row_unit
         note = _note(table, values)
         for column, figures in layout.figures.items():
             value = values[column - 1]
-            written_unit = row_unit or figures.unit_of_measure
+            written_unit = listed_unit or row_unit or figures.unit_of_measure
             unit_of_measure = _unit_of_measure(table, measure, written_unit, vocabulary)
             if unit_of_measure and cell_text(value):
                 value = InUnit(value, unit_of_measure)
@@ -131,10 +135,13 @@ def _unit_of_measure(table: Table, key: str, written: str, vocabulary: Vocabular
     if measure is None:
         return ""
     own_units = [split_unit(title)[1].casefold() for title in (measure.title.vi, measure.title.en)]
-    if not written and (measure.quantity.unit is Unit.MONEY or "đồng" in own_units[0]):
+    if not written and (
+        measure.quantity.unit is Unit.MONEY or "đồng" in own_units[0] or money_unit(own_units[0])
+    ):
         written = table.caption.unit_of_measure
     return (
         written
-        if written.casefold() not in own_units and bears_on(written, measure.quantity)
+        if written.casefold() not in own_units
+        and bears_on(written, measure.quantity, measure.title.vi)
         else ""
     )

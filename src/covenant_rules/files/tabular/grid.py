@@ -108,6 +108,7 @@ class Grid:
         sheet: the worksheet or Word table.
         merged: merged areas; the value of each stands in its top left cell.
         caption: the paragraphs above a Word table.
+        is_paged: whether it is a table of a document, which the end of a page may have cut.
         lines: the lines of a CSV file, whose cells are parted by *delimiter*.
         keys: the keys of rows that were mappings. Frames and mappings have their header in row 0.
     """
@@ -120,6 +121,7 @@ class Grid:
     hidden_rows: tuple[int, ...] = ()
     hidden_columns: tuple[int, ...] = ()
     caption: str = ""
+    is_paged: bool = False
     lines: Sequence[str] = field(default=(), repr=False)
     delimiter: str = ""
     keys: Sequence[str] = ()

@@ -16,6 +16,7 @@ from covenant_rules.files.tabular.labels import (
     TASK_NUMBERS,
     UNIT_OF_MEASURE,
     column_role,
+    names_other_figures,
 )
 from covenant_rules.files.tabular.units_of_measure import is_unit_of_measure
 from covenant_rules.files.tabular.vocabulary import Vocabulary
@@ -55,7 +56,10 @@ def header_at(grid: Grid, rows: Sequence[int], index: int, vocabulary: Vocabular
     """Return the header that `rows[index]` is part of; None where no column under it holds names."""
     row = rows[index]
     texts = {column: cell_text(value) for column, value in enumerate(grid.values[row], 1)}
-    names = _name_columns(grid, texts, rows[index + 1 : index + 1 + SAMPLE_ROWS], vocabulary)
+    sample = rows[index + 1 : index + 1 + SAMPLE_ROWS]
+    if len(sample) > 1 and _may_be_subheader(grid, sample[0], texts):
+        sample = sample[1:]
+    names = _name_columns(grid, texts, sample, vocabulary)
     if not names:
         return None
     taken = [row]
@@ -69,6 +73,13 @@ def header_at(grid: Grid, rows: Sequence[int], index: int, vocabulary: Vocabular
                 break
             taken.append(below)
     return Header(tuple(taken), _labels(grid, taken), names, UNIT in texts.values())
+
+
+def _may_be_subheader(grid: Grid, row: int, above: Mapping[int, str]) -> bool:
+    """Say whether a row has no figure, and nothing under `Đơn vị` or left of it."""
+    start = min(grid.filled_columns(row), default=0)
+    lacks_unit = any(column_role(above.get(column, "")) == UNIT for column in range(1, start))
+    return lacks_unit and not any(map(is_figure, grid.values[row]))
 
 
 def _name_columns(
@@ -156,6 +167,7 @@ def _groups_columns(grid: Grid, row: int, names: Mapping[str, int], vocabulary: 
     return any(
         vocabulary.period(text)
         or usual_stage(text)
+        or (len(columns) > 1 and names_other_figures(text, vocabulary.covenant.edition))
         or (UNIT not in names and vocabulary.unit(text))
         or (MEASURE not in names and vocabulary.measure(text))
         for text in texts

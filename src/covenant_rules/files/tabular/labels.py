@@ -33,7 +33,10 @@ _HEADERS = {
         "chỉ tiêu|tên chỉ tiêu|mã chỉ tiêu|số liệu|tên số liệu|mã số liệu|tiêu chí|tên tiêu chí"
         "|nội dung|nội dung chỉ tiêu|chỉ số|indicator"
     ),
-    VALUE: "giá trị|kết quả|thực hiện|kết quả thực hiện|số lượng|số báo cáo|result|actual",
+    VALUE: (
+        "giá trị|kết quả|thực hiện|kết quả thực hiện|kết quả đạt được|đã thực hiện|số thực hiện"
+        "|thực tế|th|số lượng|số báo cáo|số liệu báo cáo|result|actual"
+    ),
     STAGE: "giai đoạn|đợt|đợt chấm|vòng chấm",
     PERIOD: "kỳ|kỳ báo cáo|kỳ đánh giá|tháng|quý|month|quarter",
     NOTE: "ghi chú|lý do|lý do ghi chú|giải trình|thuyết minh|notes|comment|comments|remarks",
@@ -44,6 +47,7 @@ _HEADERS = {
     ASIDE: (
         "kế hoạch|chỉ tiêu giao|kế hoạch giao|chỉ tiêu đăng ký|điểm|điểm chuẩn|điểm tối đa|xếp hạng"
         "|thứ hạng|hạng|xếp loại|chức vụ|mã|mã số|ký tên|so sánh|cùng kỳ|target|rank"
+        "|kh|dự toán|dự toán giao|năm trước|cùng kỳ năm trước|chênh lệch"
     ),
     TASK: "nhiệm vụ|tên nhiệm vụ|công việc|tên công việc|nội dung công việc|sản phẩm công việc",
     LIST: "danh mục",
@@ -70,6 +74,11 @@ _SIGNATURE = re.compile(
     r"|(tm|kt|tl)\. ?\w|\(?(da ky\)|ky(,| ten| va))|.*, ngay\b.*\bthang\b.*\bnam\b"
     r"|[*( ]*(ghi chu|luu y|nguon|notes?|source) ?:"
 )
+_NOT_RESULTS = re.compile(
+    r"(ke hoach|kh|du toan|chi tieu (giao|dang ky|ke hoach)|cung ky|nam truoc)"
+    r"( giao| nam| truoc| 20\d\d)*"
+)
+_OF_YEAR = re.compile(r"(?:(?:ket qua|thuc hien|so lieu|nam) )*(20\d\d)")
 _COLUMN_NUMBER = re.compile(r"[(\[-]?(?:([0-9]{1,3})|[A-D])[)\]]?(?: ?=.*)?")
 
 
@@ -105,6 +114,19 @@ def is_total(text: str) -> bool:
     (True, False)
     """
     return _TOTAL.fullmatch(_bare(text)) is not None
+
+
+def names_other_figures(label: str, edition: str) -> bool:
+    """Say whether a header stands above plans, or above the results of another year than *edition*.
+
+    >>> names_other_figures("Năm 2025", "2026"), names_other_figures("Năm 2025", "1")
+    (True, False)
+    """
+    bare = _bare(label.partition("(")[0])
+    years = re.findall(r"20\d\d", edition)
+    if dated := _OF_YEAR.fullmatch(bare):
+        return bool(years) and not min(years) <= dated[1] <= max(years)
+    return _NOT_RESULTS.fullmatch(bare) is not None
 
 
 def is_signature(text: str) -> bool:

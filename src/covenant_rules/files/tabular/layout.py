@@ -22,8 +22,9 @@ from covenant_rules.files.tabular.labels import (
     UNIT_OF_MEASURE,
     column_role,
     is_total,
+    names_other_figures,
 )
-from covenant_rules.files.tabular.units_of_measure import is_unit_of_measure, split_unit
+from covenant_rules.files.tabular.units_of_measure import is_unit_of_measure, money_unit, split_unit
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import did_you_mean
 from covenant_rules.text.language import id_of
@@ -142,10 +143,20 @@ def _figures(labels: tuple[str, ...], header: Header, vocabulary: Vocabulary) ->
             is_named = True
         elif qualified := _qualified(figures, label, vocabulary):
             figures = qualified
-        elif not is_named:
+        elif not is_named or _heads_other_figures(label, labels[depth], vocabulary):
             return None
+        elif not figures.unit_of_measure:
+            figures = evolve(figures, unit_of_measure=money_unit(label))
     is_value = has_measures and not all(map(_COLUMN_NUMBER.fullmatch, labels))
     return figures if is_named or is_value else None
+
+
+def _heads_other_figures(label: str, below: str, vocabulary: Vocabulary) -> bool:
+    if not names_other_figures(label, vocabulary.covenant.edition):
+        return False
+    # `Kế hoạch` above `Ngày gửi kế hoạch` is a topic, and it may also begin the title of a measure.
+    is_topic = f"-{id_of(label)}-" in f"-{id_of(below)}-"
+    return not (is_topic or vocabulary.measure(f"{label} {below}"))
 
 
 def _qualified(figures: Figures, label: str, vocabulary: Vocabulary) -> Figures | None:
@@ -196,8 +207,15 @@ def _new_unit(labels: tuple[str, ...], vocabulary: Vocabulary) -> Figures | None
     for label in reversed(labels):
         if qualified := _qualified(figures, label, vocabulary):
             figures = qualified
+        elif names_other_figures(label, vocabulary.covenant.edition):
+            return None
         elif not figures.unit:
-            if column_role(label) or is_total(label) or any(map(vocabulary.unit, labels)):
+            if (
+                column_role(label)
+                or is_total(label)
+                or "%" in label
+                or any(map(vocabulary.unit, labels))
+            ):
                 return None
             figures = evolve(figures, unit=label)
     return figures

@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import chain
 
 from attrs import evolve
 
 from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, STAGE, TASK, UNIT, VALUE, Cell
 from covenant_rules.files.tabular.csv_rows import sound_rows
+from covenant_rules.files.tabular.date_order import refuse_unclear_dates, shows_month_first
 from covenant_rules.files.tabular.figures import figure_cells
 from covenant_rules.files.tabular.grid import Box, Grid, Position, cell_text
 from covenant_rules.files.tabular.labels import LIST, PERIOD, TASK_NUMBERS, column_role
 from covenant_rules.files.tabular.layout import Figures
-from covenant_rules.files.tabular.tables import Table, find_tables
+from covenant_rules.files.tabular.tables import Table, continued_tables, find_tables
 from covenant_rules.files.tabular.task_lists import task_cells
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import (
@@ -45,7 +47,7 @@ def file_cells(
     """Yield the cells of all tables of reports in one file; other worksheets are named."""
     filled = [grid for grid in grids if grid.values]
     visible = [grid for grid in filled if not grid.hidden]
-    tables = {grid: find_tables(grid, vocabulary) for grid in visible}
+    tables = _tables_by_grid(visible, vocabulary)
     if not any(tables.values()):
         tables = {grid: find_tables(grid, vocabulary, loosely=True) for grid in visible}
     if not any(tables.values()):
@@ -53,11 +55,25 @@ def file_cells(
         return
     if not any(table.rows for group in tables.values() for table in group):
         problems.append(diagnostic(NO_ROWS, Span(shown, 1, 1)))
+    is_month_first = vocabulary.dates and shows_month_first(chain(*tables.values()))
     for grid in filled:
         if tables.get(grid):
-            yield from _cells(tables[grid], vocabulary, problems)
+            cells = _cells(tables[grid], vocabulary, problems)
+            yield from refuse_unclear_dates(cells, vocabulary) if is_month_first else cells
         elif grid.sheet is not None:
             problems.append(diagnostic(SKIPPED_WORKSHEET, grid.span(1, 1), sheet=grid.sheet.name))
+
+
+def _tables_by_grid(grids: Sequence[Grid], vocabulary: Vocabulary) -> dict[Grid, list[Table]]:
+    by_grid = {}
+    tables: list[Table] = []
+    for grid in grids:
+        if tables and grid.is_paged:
+            tables = continued_tables(grid, tables[-1], vocabulary)
+        else:
+            tables = find_tables(grid, vocabulary)
+        by_grid[grid] = tables
+    return by_grid
 
 
 def table_cells(grid: Grid, vocabulary: Vocabulary, problems: list[Diagnostic]) -> Iterator[Cell]:
@@ -110,8 +126,9 @@ def _cells(
     skipped: dict[Text, Position] = {}
     for table in tables:
         errors = list(_header_errors(table))
-        problems += errors
         if errors:
+            if not table.is_continuation:  # they were reported where the header stands
+                problems += errors
             continue
         if grid.delimiter:
             table.rows = list(sound_rows(table, vocabulary, problems))
@@ -160,7 +177,7 @@ def _skipped(table: Table) -> Iterator[tuple[Text, Position]]:
     """Yield what was not read: columns first, since they may hold figures, and titles last."""
     grid = table.grid
     header = table.layout.header
-    for column in table.layout.skipped:
+    for column in () if table.is_continuation else table.layout.skipped:
         label = _quoted(" ".join(header.labels[column]))
         yield (
             word("files.skipped_column").filled(column_letters(column), label),

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from itertools import filterfalse
 
-from attrs import define, field
+from attrs import define, evolve, field
 
 from covenant_rules.files.tabular.captions import read_caption
 from covenant_rules.files.tabular.cells import MEASURE, TASK, UNIT
@@ -24,7 +25,10 @@ from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.memo import once_per_value
 
 MAX_TITLE_ROWS = 40
-_HEADING = re.compile(r"([IVX]+|[A-Z])[.)] |(?i:cụm|khối|nhóm) ")
+_HEADING = re.compile(r"([IVX]+|[A-Z])[.)] |(?i:cụm|khối|nhóm|biểu|bảng|phụ lục) |.*: ")
+_GROUP_NUMBER = re.compile(r"([IVX]+|[A-H])([.)]|$)")
+_YEAR = re.compile("20[1-4][0-9]")
+_BETWEEN_PAGES = re.compile(r"(trang|tiếp theo|tiếp|[\W\d])*+", re.IGNORECASE)
 
 
 @define
@@ -35,6 +39,8 @@ class Table:
         caption: what is said of all its figures.
         rows: the rows that hold figures.
         skipped_rows: the others under its header, and the titles above it.
+        is_continuation: whether its header stands in an earlier grid.
+        unit_above: in a continuation, the last unit of the page before.
     """
 
     grid: Grid
@@ -42,6 +48,13 @@ class Table:
     caption: Figures
     rows: list[int] = field(factory=list)
     skipped_rows: list[int] = field(factory=list)
+    is_continuation: bool = False
+    unit_above: str = ""
+
+    @property
+    def header_end(self) -> int:
+        """The row of the grid under which its own rows begin."""
+        return 0 if self.is_continuation else self.layout.header.rows[-1]
 
     @property
     def value_columns(self) -> list[int]:
@@ -53,13 +66,35 @@ class Table:
         """Yield each row with its number, as long as the header and with merged names filled in."""
         width = max(*self.layout.header.labels, *self.layout.roles.values())
         value_columns = self.value_columns
+        implied_units = self.implied_units()
         for row in self.rows:
             values = self.grid.values[row]
             if len(values) < width or self.grid.merged:
                 values = [*values, *[None] * (width - len(values))]
                 if self.grid.merged:
                     self._unmerge(row, values, value_columns)
+            if row in implied_units:
+                values = list(values)
+                values[self.layout.roles[UNIT] - 1] = implied_units[row]
             yield row, values
+
+    def implied_units(self) -> dict[int, str]:
+        """Return the unit of each row that leaves it out, where units stand beside their first row only."""
+        header = self.layout.header
+        if header.uses_ids or not {UNIT, MEASURE} <= header.names.keys():
+            return {}
+        units = {min(self.rows, default=0) - 1: self.unit_above}
+        implied = {}
+        previous = ""
+        for row in self.rows:
+            name = self.grid.text(row, header.names[UNIT])
+            if name and name == previous:  # where names are repeated, a gap is a slip
+                return {}
+            previous = name
+            units[row] = name or units.get(row - 1, "")
+            if units[row] and not name:
+                implied[row] = units[row]
+        return implied
 
     def _unmerge(self, row: int, values: list[object], value_columns: Sequence[int]) -> None:
         for column in (*self.layout.roles.values(), *value_columns):
@@ -79,22 +114,60 @@ def find_tables(grid: Grid, vocabulary: Vocabulary, *, loosely: bool = False) ->
     if layout is None:
         return []
     titles = rows[: rows.index(layout.header.rows[0])]
-    tables = [_table(grid, layout, titles, vocabulary)]
-    sorter = _RowSorter(tables[0], vocabulary)
+    return _sort_rows(_table(grid, layout, titles, vocabulary), vocabulary)
+
+
+def continued_tables(grid: Grid, previous: Table, vocabulary: Vocabulary) -> list[Table]:
+    """Return the tables of a Word table that may go on from *previous*, with or without a header."""
+    is_adjacent = _BETWEEN_PAGES.fullmatch(grid.caption) is not None
+    may_go_on = is_adjacent and grid.width == previous.grid.width
+    table = Table(grid, previous.layout, previous.caption, is_continuation=True)
+    if not (may_go_on and _RowSorter(table, vocabulary).begins_with_report()):
+        tables = find_tables(grid, vocabulary)
+        if tables:
+            has_titles = tables[0].layout.header.rows[0] > min(grid.values)
+            _inherit_caption(tables[0], previous, is_adjacent=is_adjacent and not has_titles)
+        return tables
+    if previous.rows and UNIT in previous.layout.roles:
+        last = previous.rows[-1]
+        written = previous.grid.text(last, previous.layout.roles[UNIT])
+        table.unit_above = previous.implied_units().get(last, written)
+    return _sort_rows(table, vocabulary)
+
+
+def _inherit_caption(table: Table, previous: Table, *, is_adjacent: bool) -> None:
+    """Keep the caption on a new page, and the unit of money wherever the same header stands again."""
+    is_repeated = table.layout.header.labels == previous.layout.header.labels
+    if is_adjacent:
+        table.caption = previous.caption
+    elif is_repeated and not table.caption.unit_of_measure:
+        table.caption = evolve(table.caption, unit_of_measure=previous.caption.unit_of_measure)
+
+
+def _sort_rows(first: Table, vocabulary: Vocabulary) -> list[Table]:
+    """Give each row of a grid to its *first* table, or to one that begins further down."""
+    grid = first.grid
+    rows = list(grid.values)
+    tables = [first]
+    sorter = _RowSorter(first, vocabulary)
     for index, row in enumerate(rows):
         table = tables[-1]
-        if row <= table.layout.header.rows[-1]:
+        if row <= table.header_end:
             continue
         if sorter.has_known_name(row):
             sorter.is_under_table = False
             table.rows.append(row)
         elif sorter.may_be_header(row) and (layout := _layout_at(grid, rows, index, vocabulary)):
-            last = table.rows[-1] if table.rows else table.layout.header.rows[-1]
+            last = table.rows[-1] if table.rows else table.header_end
             between = [skipped for skipped in table.skipped_rows if skipped > last]
             tables.append(_table(grid, layout, between, vocabulary))
-            if not between:  # the header of a new page
-                tables[-1].caption = table.caption
+            _inherit_caption(tables[-1], table, is_adjacent=not between)
             sorter = _RowSorter(tables[-1], vocabulary)
+        elif unit := sorter.unit_in_heading(row):
+            if table.rows:
+                tables.append(evolve(table, rows=[], skipped_rows=[]))
+                sorter = _RowSorter(tables[-1], vocabulary)
+            tables[-1].caption = evolve(table.caption, unit=unit)
         elif sorter.holds_report(row):
             table.rows.append(row)
         else:
@@ -185,6 +258,26 @@ class _RowSorter:
         is_label = column_role(name) or name in self.table.layout.header.labels.get(self.column, ())
         return bool(is_label) and 0 not in self.grid.values
 
+    def begins_with_report(self) -> bool:
+        """Say whether the first row that fills a column of figures is a report, and no header."""
+        for row in self.grid.values:
+            values = self._values(row)
+            if values and not self._numbers_columns(row):
+                has_number = any(text[0].isdigit() and not _YEAR.fullmatch(text) for text in values)
+                has_names = any(map(self.vocabulary.keys, filterfalse(is_figure, values)))
+                is_header = has_names or self.may_be_header(row)
+                return not is_header and (has_number or self.has_known_name(row))
+        return False
+
+    def unit_in_heading(self, row: int) -> str | None:
+        """Return the registered unit that a row names above its own list of measures, or None."""
+        if self.role != MEASURE or self._values(row):
+            return None
+        below = self.grid.text(row + 1, self.column)
+        if column_role(below):  # the title of a table with its own header
+            return None
+        return self.vocabulary.unit(self.grid.merged_text(row, self.column))
+
     def holds_report(self, row: int) -> bool:
         """Say whether a row with an unknown name is a report: of a new unit, or a mistake to name."""
         name = self.grid.merged_text(row, self.column)
@@ -194,9 +287,9 @@ class _RowSorter:
         )
         if is_rule or is_total(name or first) or self._numbers_columns(row):
             return False
-        values = [
-            text for column in self.table.value_columns if (text := self.grid.text(row, column))
-        ]
+        if self._heads_group(row):
+            return False
+        values = self._values(row)
         if any(map(is_figure, values)):
             if name and not self.is_under_table:
                 self.known_names.add(name)
@@ -206,6 +299,19 @@ class _RowSorter:
         if self.is_under_table:
             return False
         return bool(values) or (bool(name) and self._lists_unit(row))
+
+    def _values(self, row: int) -> list[str]:
+        texts = (self.grid.text(row, column) for column in self.table.value_columns)
+        return list(filter(None, texts))
+
+    def _heads_group(self, row: int) -> bool:
+        """Say whether a row is `I` above the units `1`, `2`, so that its figures are their sums."""
+        layout = self.table.layout
+        if self.role != UNIT or layout.header.uses_ids or len(layout.header.names) > 1:
+            return False
+        column = layout.roles.get(ROW_NUMBER, self.column)
+        is_group = _GROUP_NUMBER.match(self.grid.text(row, column))
+        return bool(is_group) and self.grid.text(row + 1, column)[:1].isdigit()
 
     def _lists_unit(self, row: int) -> bool:
         """Say whether a row without figures is a unit that has not reported, and no heading."""

@@ -95,14 +95,28 @@ def split_unit(header: str) -> tuple[str, str]:
     return header, ""
 
 
-def bears_on(unit: str, quantity: Quantity) -> bool:
+def money_unit(title: str) -> str:
+    """Return the unit of money that a title or remark states; several stay a list, which fits no measure.
+
+    >>> money_unit("Biểu 1 (ĐVT: %, tỷ đồng)"), money_unit("Tỷ đồng"), money_unit("Thu 5 tỷ đồng")
+    ('tỷ đồng', 'Tỷ đồng', '')
+    """
+    lead = _LEAD.search(title)
+    listed = lead[1] if lead else split_unit(title)[1] or title
+    units = (unit.strip(" .") for unit in re.split("[,;] | và ", listed))
+    return ", ".join(
+        unit for unit in units if Unit.MONEY in _nouns().matches(_split_scale(unit)[1])
+    )
+
+
+def bears_on(unit: str, quantity: Quantity, title: str) -> bool:
     """Say whether the *unit* that a table states can change what a number of *quantity* means."""
     scale, noun = _split_scale(unit)
     kinds = set(_nouns().matches(noun))
     if quantity.unit in IN_WORDS:
         return False
     if Unit.PERCENT in kinds:
-        return quantity.unit in (Unit.COUNT, Unit.MONEY)
+        return quantity.unit in (Unit.COUNT, Unit.MONEY) or bool(money_unit(title))
     if kinds & _DURATIONS:
         return quantity.unit in _DURATIONS
     return scale > 1 or Unit.MONEY in kinds
@@ -124,7 +138,8 @@ def conversion_factor(unit: str, quantity: Quantity, title: str) -> Fraction | N
         return Fraction(1) if scale == 1 and quantity.unit in kinds else None
     is_in_title = noun[:1].isalpha() and f" {name_key(noun)} " in f" {name_key(title)} "
     is_counted = quantity.unit is Unit.NUMBER and Unit.COUNT in kinds
-    if not noun or quantity.unit in kinds or is_in_title or is_counted:
+    is_money = Unit.MONEY in kinds and money_unit(title)
+    if not noun or quantity.unit in kinds or is_in_title or is_counted or is_money:
         return Fraction(scale, title_scale(title))
     return None
 

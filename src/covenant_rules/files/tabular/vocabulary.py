@@ -26,7 +26,11 @@ _KIND_OF_PLACE = re.compile(
     r"^(xã|phường|thị trấn|thị xã|huyện|tỉnh|thành phố) (?=\D)", re.IGNORECASE
 )
 _NUMBERING = re.compile(r"^([-+•*]|[0-9]+(\.[0-9]+)+\.?|([0-9]+|[a-zđ]|[IVX]+)[.)]) ")
-_FOOTNOTE = re.compile(r" ?(\(([0-9]{1,2}|\*+)\)|\*+)$")
+_FOOTNOTE = re.compile(r" ?(\(([0-9]{1,2}|\*+)\)|\*+|(?<!\bm)[⁰¹²³⁴⁵⁶⁷⁸⁹⁽⁾]{1,4})$")
+_POST_IN_BLOC = re.compile(
+    r" ?\(((cụm|khối) (trưởng|phó)|(trưởng|phó) (cụm|khối))\)$", re.IGNORECASE
+)
+_ABBREVIATIONS = {"x": "xã", "p": "phường", "tt": "thị trấn", "tx": "thị xã", "tp": "thành phố"}
 _WITH_PERIOD = re.compile(r"(.+)(?:@|, | [-–] | \()([^@()]+)\)?")
 
 
@@ -83,6 +87,13 @@ class Vocabulary:
         ]
 
     @cached_property
+    def dates(self) -> frozenset[str]:
+        """The keys of `measures` that are dates."""
+        return frozenset(
+            key for key, measure in self.measures.items() if measure.quantity.unit is Unit.DATE
+        )
+
+    @cached_property
     def reporters(self) -> Mapping[str, Registration]:
         """Every unit that may report, with the registration that it counts for."""
         return {
@@ -99,7 +110,9 @@ class Vocabulary:
             return ()
         if units := self._unit_index.matches(name):
             return units
-        return self._short_unit_index.matches(_OFFICE.sub("", _undecorated(name)))
+        place = _OFFICE.sub("", _POST_IN_BLOC.sub("", _undecorated(name)))
+        index = self._short_unit_index
+        return index.matches(place) or index.matches(_unabbreviated(place))
 
     def unit(self, name: str) -> str | None:
         """Return the one registered unit that *name* means, or None."""
@@ -180,6 +193,13 @@ def _recent_vocabulary(_covenant: Covenant) -> list[Vocabulary]:
 def _short_titles(measure: Measure) -> Iterable[str]:
     titles = [split_unit(title)[0] for title in (measure.title.vi, measure.title.en)]
     return [*titles, measure.id.replace("_", " ")]
+
+
+def _unabbreviated(place: str) -> str:
+    """Return `phường 1` for `P.1`, and any other name as it is."""
+    first, _, rest = place.replace(".", " ", 1).partition(" ")
+    kind = _ABBREVIATIONS.get(first.lower())
+    return f"{kind} {rest}" if kind else place
 
 
 def _undecorated(name: str) -> str:

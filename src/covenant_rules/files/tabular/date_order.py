@@ -1,0 +1,45 @@
+"""Dates are read day first. In a file that shows the other order, `03/05/2026` has two readings."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+
+from covenant_rules.files.tabular.cells import Cell
+from covenant_rules.files.tabular.grid import BadCell, cell_text
+from covenant_rules.files.tabular.tables import Table
+from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.text.semantics import undone
+
+UNCLEAR_DATE = "E624"
+
+_MONTH = "0?([1-9]|1[0-2])"
+_LATE_DAY = "(1[3-9]|2[0-9]|3[01])"
+MONTH_FIRST = re.compile(rf"^ *{_MONTH}[-/.]{_LATE_DAY}[-/.][0-9]{{4}}")
+_DAY_FIRST = re.compile(rf" *{_LATE_DAY}[-/.]{_MONTH}[-/.][0-9]{{4}}")
+_EITHER = re.compile(rf"{_MONTH}[-/.]{_MONTH}[-/.][0-9]{{4}}")
+
+
+def shows_month_first(tables: Iterable[Table]) -> bool:
+    """Say whether some date has the month first and none the day. Names and notes prove nothing."""
+    if undone("month-may-be-first"):
+        return False
+    is_month_first = False
+    for table in tables:
+        for column in (*table.layout.figures, *table.layout.skipped):
+            values = (table.grid.value(row, column) for row in table.rows)
+            texts = {value for value in values if isinstance(value, str)}
+            if any(map(_DAY_FIRST.match, texts)):
+                return False
+            is_month_first |= any(map(MONTH_FIRST.match, texts))
+    return is_month_first
+
+
+def refuse_unclear_dates(cells: Iterable[Cell], vocabulary: Vocabulary) -> Iterator[Cell]:
+    """Yield *cells*, with a bad cell for each date whose day and month could be swapped."""
+    for cell in cells:
+        match = _EITHER.match(cell_text(cell.value)) if cell.measure in vocabulary.dates else None
+        if match and match[1] != match[2]:
+            yield cell._replace(value=BadCell(UNCLEAR_DATE, match[0]))
+        else:
+            yield cell
