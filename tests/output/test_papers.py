@@ -103,6 +103,18 @@ def test_sums_against_plan_and_last_year():
     assert [row[2], row[4], row[5]] == ["80,00", "90,00", "+10,00"]
 
 
+def test_a_linked_year_before_is_compared_without_asking():
+    tables = word_tables(cr.papers(scored("kien-giang/cum-1/2018-illustration"))[REPORT])
+    assert ["Huyện An Biên", "1", "892,50"] in [row[:3] for table in tables for row in table]
+
+
+def test_the_summary_of_a_province_has_its_own_awards_too():
+    text = paper("kien-giang/hoi-dong/2017-illustration", "tong-hop.docx")
+    assert re.search("hội đồng đề nghị:\\n- .*: Công an tỉnh", text)
+    assert "796/867" in paper("kien-giang/hoi-dong/2017-illustration", "to-trinh.docx")
+    assert "giao-uoc.docx" not in cr.papers(scored("kien-giang/hoi-dong/2017-illustration"))
+
+
 def test_bac_giang_has_its_mid_year_report():
     text = paper("bac-giang/noi-chinh/2019", "bao-cao-so-ket.docx")
     assert "Sơ kết" in text

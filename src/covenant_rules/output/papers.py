@@ -47,7 +47,7 @@ def papers(
     Args:
         standings: what `score` returned. Those of several covenants give the province's summary alone.
         office: the heading and the signers: `office.yaml`, the folder that holds it, or its values.
-        previous: the standings of the year before, which the report compares with.
+        previous: the standings of the year before, which the report compares with; by default the linked one.
         templates: a folder of Word templates that replace those of the same name.
         language: `vi` or `en`.
 
@@ -76,14 +76,17 @@ def papers(
             raise ReportError(diagnostic(PREVIOUS_OF_SEVERAL))
     issuer = read_office(office, *(scored.bloc for scored in several))
     own_templates = {} if templates is None else read_templates(Path(templates))
-    years = [Year(scored, language, issuer, own_templates, previous) for scored in several]
+    years = [
+        Year(scored, language, issuer, own_templates, previous or _linked_year_before(scored))
+        for scored in several
+    ]
     blocs = [bloc for year in years for bloc in _blocs(year)]
     writers = _year_writers(years[0], blocs) if isinstance(standings, Standings) else {}
     if not writers or (len(blocs) > 1 and years[0].body is not Body.STAFF):
         council = evolve(years[0], office=evolve(issuer, kind=Body.COUNCIL))
         writers["tong-hop.docx"] = partial(write_summary, council, blocs)
     elif members := _member_blocs(years[0]):
-        writers["tong-hop.docx"] = partial(write_summary, years[0], members)
+        writers["tong-hop.docx"] = partial(write_summary, years[0], members, with_own_awards=True)
     return _Papers(writers)
 
 
@@ -109,6 +112,22 @@ def read_templates(folder: Path) -> dict[str, tuple[bytes, str]]:
     if not templates:
         raise ReportError(diagnostic(NO_TEMPLATES, folder=folder))
     return templates
+
+
+def _linked_year_before(standings: Standings) -> Standings | None:
+    """Return the source that is last year's edition of the same covenant, at the same stage."""
+    covenant = standings.covenant
+    if covenant.year.last is None or any(not period.weight for period in covenant.periods):
+        return None
+    for source in standings.bloc.sources.values():
+        end = source.covenant.year.last
+        is_year_before = end is not None and end.year == covenant.year.last.year - 1
+        if is_year_before and source.covenant.id == covenant.id:
+            if source.stage == standings.stage:
+                return source
+            if standings.stage in source.bloc.stages:
+                return score(source.bloc, stage=standings.stage)
+    return None
 
 
 def _blocs(year: Year) -> list[Year]:
@@ -149,7 +168,8 @@ def _year_writers(year: Year, blocs: Sequence[Year]) -> Writers:
 
 def _bloc_writers(year: Year) -> Iterator[tuple[str, Callable[[Year], bytes]]]:
     bloc = year.standings.bloc
-    if year.body is not Body.STAFF:
+    # The units of a province signed the covenants of their blocs, and its report is the summary.
+    if year.body is not Body.STAFF and not bloc.links.member_blocs:
         if not year.is_partial:
             yield "giao-uoc", write_covenant
         for stage in HALF_YEAR:

@@ -12,10 +12,12 @@ def write_proposal(year: Year) -> bytes:
     """Return the proposal; an award that is not decided has a blank for the name."""
     policy = year.standings.bloc.awards
     awards = []
+    described: set[str] = set()
     for rule in policy.awards if policy else ():
         given, undecided = year.receivers(rule)
         if not rule.elected and (given or undecided):
-            nominees = [_nominee(year, rule, who) for who in given]
+            nominees = [_nominee(year, rule, who, is_first=who not in described) for who in given]
+            described.update(given)
             awards.append(
                 {
                     "title": rule.title.in_(year.language),
@@ -26,7 +28,19 @@ def write_proposal(year: Year) -> bytes:
     return year.write("to-trinh", awards=awards)
 
 
-def _nominee(year: Year, rule: AwardRule, who: str) -> dict[str, object]:
+def _achievements(year: Year, unit: str) -> list[str]:
+    """Return the targets that a unit met; in a province, first those of its own bloc."""
+    links = year.standings.bloc.links
+    blocs = [links.standings[name] for name in links.member_blocs if name in links.standings]
+    return [
+        line
+        for standings in (*blocs, year.standings)
+        if unit in standings and standings[unit].title == year.standings[unit].title
+        for line in Overview(standings, year.language).achievements(standings[unit].card)
+    ]
+
+
+def _nominee(year: Year, rule: AwardRule, who: str, *, is_first: bool) -> dict[str, object]:
     assert year.conclusions is not None
     language = year.language
     achievements = []
@@ -43,8 +57,8 @@ def _nominee(year: Year, rule: AwardRule, who: str) -> dict[str, object]:
             result += year.say(
                 "ranked", rank, sum(other.rank is not None for other in year.standings)
             )
-        if card.is_classified:
-            achievements = list(Overview(year.standings, language).achievements(card))
+        if card.is_classified and is_first:
+            achievements = _achievements(year, who)
     facts = year.conclusions.verdict(rule.id, who).facts
     return {
         "name": year.names[who],

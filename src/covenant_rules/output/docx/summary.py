@@ -13,8 +13,8 @@ from covenant_rules.output.wording.standings import total_text
 from covenant_rules.scoring.statement.numbers import format_share
 
 
-def write_summary(council: Year, blocs: Sequence[Year]) -> bytes:
-    """Return the summary of *blocs* that *council* issues."""
+def write_summary(council: Year, blocs: Sequence[Year], *, with_own_awards: bool = False) -> bytes:
+    """Return the summary of *blocs* that *council* issues; a province also has awards of its own."""
     leaders = []
     details = []
     for number, bloc in enumerate(blocs, 1):
@@ -33,6 +33,7 @@ def write_summary(council: Year, blocs: Sequence[Year]) -> bytes:
         "tong-hop",
         leaders=table(heads, leaders, [10, 0, 16, 52, 24], "clrlr"),
         blocs=details,
+        awards=council.decisions("award") if with_own_awards else [],
         illustrative=council.say("made_up")
         if any(bloc.standings.bloc.illustrative for bloc in blocs)
         else "",

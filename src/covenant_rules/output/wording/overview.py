@@ -255,7 +255,7 @@ class Overview:
         )
 
     def _change(self, measure: Symbol, figures: dict[str, Fraction]) -> Iterator[str]:
-        """Yield the change of a sum from last year, over the units that have the figure in both years."""
+        """Yield the change of a sum from last year, over the unmerged units that have the figure in both years."""
         previous = self.previous
         declared = previous.covenant.measures.get(measure.name) if previous else None
         if (
@@ -268,7 +268,9 @@ class Overview:
         before = {
             unit: evidence.of(unit).figures[measure.name]
             for unit in figures
-            if unit in previous and measure.name in evidence.of(unit).figures
+            if unit in previous
+            and not self._evidence(unit).registration.merged_from
+            and measure.name in evidence.of(unit).figures
         }
         if before:
             now = sum((figures[unit] for unit in before), Fraction(0))
