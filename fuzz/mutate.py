@@ -173,7 +173,7 @@ def hostile_zip(seeds: Sequence[bytes], draw: Random) -> bytes:
     stream = io.BytesIO()
     with zipfile.ZipFile(stream, "w", zipfile.ZIP_DEFLATED) as new:
         for member, data in members.items():
-            new.writestr(member, data)
+            new.writestr(zipfile.ZipInfo(member), data, zipfile.ZIP_DEFLATED)  # undated, so a seed repeats
     return stream.getvalue()
 
 

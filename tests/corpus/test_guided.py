@@ -44,9 +44,10 @@ def test_any_input_can_be_changed(kind, atheris):
     """Text that is none any more, a zip file that is broken: a change never fails, and keeps to the size."""
     _, data = KINDS[kind].make(Random(0))
     for start in (data, data[: len(data) // 2], b"\xff\xfe\x00", b""):
-        made = [changed(kind, b"\x02" + start, 1_000, seed) for seed in range(12)]
-        assert all(len(one) <= 1_000 for one in made)
-        assert made[1] == changed(kind, b"\x02" + start, 1_000, 1)
+        largest = len(start) + 1_000  # a shorter cut would hide changes in the later members of a zip file
+        made = [changed(kind, b"\x02" + start, largest, seed) for seed in range(12)]
+        assert all(len(one) <= largest for one in made)
+        assert made[1] == changed(kind, b"\x02" + start, largest, 1)
         assert len(set(made)) > 2
 
 

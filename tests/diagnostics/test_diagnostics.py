@@ -158,6 +158,8 @@ def test_the_command_line_prints_every_place(capsys: pytest.CaptureFixture[str])
     assert run(["check", str(HERE), "--lang", "vi"]) == 1
     printed = capsys.readouterr().err
     found = re.findall(r"^\S.*\[([EW]\d+)\]: .*\n +--> (.+:\d+:\d+)$", printed, re.MULTILINE)
+    for code, file, repeats in re.findall(r"^… .* ([EW]\d+) \S+ (.+):\n((?:    .*\n)+)", printed, re.MULTILINE):
+        found += [(code, f"{file}:{place}") for place in re.findall(r"^    (\d+:\d+):", repeats, re.MULTILINE)]
     wanted = []
     for folder in FOLDERS:
         for line in expected(folder):
