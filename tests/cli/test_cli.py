@@ -577,7 +577,7 @@ def test_an_unexpected_exception(folder, monkeypatch, capsys):
 
 def test_a_missing_extra(monkeypatch, capsys):
     """Without the packages of the command line, the command that installs them is shown; exit code 2."""
-    monkeypatch.delitem(sys.modules, "covenant_rules.cli.app")
+    monkeypatch.delitem(sys.modules, "covenant_rules.cli.app", raising=False)
     monkeypatch.setitem(sys.modules, "cyclopts", None)
     assert main() == 2
     assert "pip install cyclopts rich" in capsys.readouterr().err

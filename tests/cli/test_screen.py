@@ -1,6 +1,5 @@
 """What the terminal shows: within 80 columns, numbers whole, pages written whole, an example for every command."""
 
-import io
 import os
 import subprocess
 import sys
@@ -10,7 +9,6 @@ import pytest
 
 from covenant_rules.cli import app, run, score
 from covenant_rules.cli.app import COMMANDS, application, paragraphs, summaries, vietnamese
-from covenant_rules.cli.check import tracked
 from covenant_rules.cli.screen import folded
 from covenant_rules.output.atomic_write import write_whole
 
@@ -86,19 +84,6 @@ def test_completion_knows_every_command(shell, capsys):
         assert words[-1] in script
     if shell == "bash":
         subprocess.run(["bash", "-n"], input=script, text=True, check=True)
-
-
-def test_progress_is_told_on_a_terminal_alone(monkeypatch):
-    """A bar is shown on a terminal and cleared; a pipe gets nothing; either way all things come through."""
-
-    class Terminal(io.StringIO):
-        def isatty(self):
-            return True
-
-    for stream, told in ((Terminal(), True), (io.StringIO(), False)):
-        monkeypatch.setattr(sys, "stderr", stream)
-        assert list(tracked([1, 2, 3], "vi")) == [1, 2, 3]
-        assert ("100%" in stream.getvalue()) is told
 
 
 @pytest.mark.slow

@@ -38,8 +38,8 @@ TABLES = {
     # much of what holds nothing
     "columns": ("unit," + ",".join(f"m{n}" for n in range(260_000)), "E904"),
     "empty columns": (HEAD + "," * SIZE, ""),
-    "empty lines": (HEAD + "\n" * SIZE, "E108"),
-    "lines in a cell": (f'{HEAD}don-vi-1,final,n,5,"' + "\n" * SIZE, "E108"),
+    "empty lines": (HEAD + "\n" * MAX_LINES, "E108"),
+    "lines in a cell": (f'{HEAD}don-vi-1,final,n,5,"' + "\n" * MAX_LINES, "E108"),
     # one thing without an end
     "a quote that is not closed": (f'{HEAD}don-vi-1,final,n,5,"' + "x,\n" * 600_000, "E505"),
     "a number": (f"{HEAD}don-vi-1,final,n," + "9" * SIZE, "E505"),

@@ -18,6 +18,7 @@ SMALL = 8
 MOST_GROWTH = 12
 JURY = {"m0": {**PERCENT, "juror": "u0"}, "m1": {**PERCENT, "juror": True}, "m2": {**PERCENT, "juror": True}}
 TARGET = {"award": "core.proportional", "with": {"target": "registered", "exceed": "stop"}, "from": {"actual": "cases"}}
+QUALITY = {**TARGET, "with": {"target": 100, "exceed": "stop"}, "from": {"actual": "work.quality"}}
 EVERY_FEATURE = covenant(
     criterion("1.1", OF_BEST, 40),
     criterion("1.2", {"median": list(JURY)}, 20),
@@ -83,7 +84,7 @@ def write_year(folder, size):
 def write_task_year(folder, size):
     folder.mkdir()
     definition = covenant(
-        criterion("1.1", "work.quality", 100),
+        criterion("1.1", points=100, lines=[QUALITY]),
         periods=TWO_MONTHS,
         tasks={"work": {"title": "Nhiệm vụ", "each_fault": 25, "none_assigned": 100}},
     )

@@ -6,7 +6,8 @@ from pathlib import Path
 from typing import Literal
 
 from covenant_rules.cli.blocs import installed_rules
-from covenant_rules.cli.screen import CLEAN, ERRORS, Lang, fitted, language_of, output, show, write
+from covenant_rules.cli.options import Lang
+from covenant_rules.cli.screen import CLEAN, ERRORS, fitted, language_of, output, show, write
 from covenant_rules.compat.audit import output as shown
 from covenant_rules.compat.audit.equations import Verdict
 from covenant_rules.compat.audit.reader import audit_files, read_audit

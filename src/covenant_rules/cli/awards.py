@@ -7,7 +7,7 @@ import sys
 from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.durable import installed
 from covenant_rules.awards.reasons import Verdict
-from covenant_rules.cli import screen
+from covenant_rules.cli import options, screen
 from covenant_rules.cli.blocs import opened
 from covenant_rules.files.loader import Files
 from covenant_rules.output.data.standings import awards_json
@@ -18,14 +18,14 @@ from covenant_rules.text.diagnostics import ReportError, diagnostic, did_you_mea
 
 
 def awards_command(
-    path: screen.Folder,
+    path: options.Folder,
     *,
     why: tuple[str, str] | None = None,
-    stage: screen.Stage = None,
-    reports: screen.Reports = None,
-    registrations: screen.Registrations = None,
-    format: screen.TableOrJson = "table",  # noqa: A002
-    lang: screen.Lang = None,
+    stage: options.Stage = None,
+    reports: options.Reports = None,
+    registrations: options.Registrations = None,
+    format: options.TableOrJson = "table",  # noqa: A002
+    lang: options.Lang = None,
 ) -> int:
     """Conclude classes, awards and elections of a bloc-year, with the facts of each.
 

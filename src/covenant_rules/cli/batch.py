@@ -11,10 +11,12 @@ from rich.console import Console
 from rich.progress import Progress
 
 from covenant_rules.cli.blocs import opened
-from covenant_rules.cli.screen import CLEAN, ERRORS, Lang, Registrations, language_of, show
+from covenant_rules.cli.options import Lang, Registrations
+from covenant_rules.cli.screen import CLEAN, ERRORS, language_of, show
 from covenant_rules.columns.scoring import batch
 from covenant_rules.files.loader import Files
 from covenant_rules.text.language import Text, say
+from covenant_rules.text.progress import watched_by
 
 
 def batch_command(  # noqa: PLR0913  (the options of the command)
@@ -57,11 +59,18 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
         Show the progress although there is no terminal, or not although there is one.
     """
     language = language_of(lang)
-    with opened(Files.of(path, registrations=registrations).without_reports) as bloc:
+    # This command has a bar of its own, which its options switch on and off.
+    with (
+        watched_by(None),
+        opened(Files.of(path, registrations=registrations).without_reports) as bloc,
+    ):
         pass
     screen = Console(stderr=True)
     is_shown = screen.is_terminal if progress is None else progress
-    with Progress(console=screen, transient=screen.is_terminal, disable=not is_shown) as bar:
+    with (
+        watched_by(None),
+        Progress(console=screen, transient=screen.is_terminal, disable=not is_shown) as bar,
+    ):
         task = bar.add_task(say("commands.step_score", language), total=None)
         done = batch(
             bloc, in_, out, stage=stage, period=period, ledger=ledger, strict=strict, bad=bad, language=language,

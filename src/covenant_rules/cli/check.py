@@ -2,24 +2,24 @@
 
 from __future__ import annotations
 
-import sys
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Literal
 
 from covenant_rules.cli.blocs import installed_rules
-from covenant_rules.cli.screen import CLEAN, ERRORS, Lang, language_of, show, write
+from covenant_rules.cli.screen import CLEAN, ERRORS, language_of, show, write
 from covenant_rules.files.loader import bloc_years, check, named_under
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import Diagnostic, Severity, in_file_order
-from covenant_rules.text.language import Language, say
+from covenant_rules.text.language import Language
+from covenant_rules.text.progress import tracked
 
 AUDIT = "audit.yaml"
 
 
 def check_command(
     *paths: Path,
-    lang: Lang = None,
+    lang: Language | None = None,
     format: Literal["text", "json"] = "text",  # noqa: A002
 ) -> int:
     """Find every error in sheets, registrations and reports.
@@ -30,6 +30,8 @@ def check_command(
     ----------
     paths
         Folders or covenant.yaml files; a folder of folders is searched.
+    lang
+        Language: vi or en.
     format
         text for people, json for programs.
     """
@@ -44,7 +46,7 @@ def check_command(
             if sheet not in figures and (sheet.exists() or not figures):
                 sheets.append(sheet)  # noqa: PERF401
     found = in_file_order(
-        d for one in tracked(sheets, language) for d in check(one, registry=registry)
+        d for one in tracked(sheets, "covenants") for d in check(one, registry=registry)
     )
     if audits:
         found += _check_audits(audits, registry)
@@ -67,14 +69,3 @@ def _check_audits(files: Sequence[Path], registry: Registry) -> tuple[Diagnostic
         for problem in read_audit(file, registry).diagnostics
         if problem.span is None or problem.span.file == str(file)
     )
-
-
-def tracked(sheets: Sequence[Path], language: Language) -> Iterable[Path]:
-    """Go through *sheets*, telling progress on the terminal of stderr, if it is one and there are several."""
-    if len(sheets) == 1 or not sys.stderr.isatty():
-        return sheets
-    from rich.console import Console  # noqa: PLC0415  (a single sheet does not wait for it)
-    from rich.progress import track  # noqa: PLC0415
-
-    words = say("commands.sheets", language)
-    return track(sheets, words, console=Console(stderr=True), transient=True)

@@ -10,7 +10,7 @@ from typing import Annotated
 from attrs import evolve
 from cyclopts import Parameter
 
-from covenant_rules.cli import screen
+from covenant_rules.cli import options, screen
 from covenant_rules.cli.blocs import installed_rules, opened
 from covenant_rules.files.loader import Files, inspect, is_workbook
 from covenant_rules.output.atomic_write import write_whole
@@ -26,11 +26,11 @@ def diff_command(
     old: Path,
     new: Path,
     *,
-    stage: screen.Stage = None,
+    stage: options.Stage = None,
     reports: Path | None = None,
     registrations: Path | None = None,
-    format: screen.TableOrJson = "table",  # noqa: A002
-    lang: screen.Lang = None,
+    format: options.TableOrJson = "table",  # noqa: A002
+    lang: options.Lang = None,
 ) -> int:
     """Show what changed between two editions of a sheet, and whom each change moved.
 
@@ -81,13 +81,13 @@ def _completed(files: Files, *, by: Files) -> Files:
 
 
 def review_command(
-    path: screen.Folder,
+    path: options.Folder,
     *,
     stages: Annotated[str | None, Parameter(name=("--stages", "--stage"))] = None,
     unit: str | None = None,
     against: Path | None = None,
-    format: screen.TableOrJson = "table",  # noqa: A002
-    lang: screen.Lang = None,
+    format: options.TableOrJson = "table",  # noqa: A002
+    lang: options.Lang = None,
 ) -> int:
     """Show the stages of a bloc-year side by side, and why they differ.
 
@@ -125,15 +125,15 @@ def review_command(
 
 
 def what_if_command(  # noqa: PLR0913  (one for each option)
-    path: screen.Folder,
+    path: options.Folder,
     scenarios: Path,
     *,
-    stage: screen.Stage = None,
-    reports: screen.Reports = None,
-    registrations: screen.Registrations = None,
-    format: screen.TableOrJson = "table",  # noqa: A002
+    stage: options.Stage = None,
+    reports: options.Reports = None,
+    registrations: options.Registrations = None,
+    format: options.TableOrJson = "table",  # noqa: A002
     out: Path | None = None,
-    lang: screen.Lang = None,
+    lang: options.Lang = None,
 ) -> int:
     """Rank a bloc under scenarios: how often each unit has each place, and its best and worst.
 

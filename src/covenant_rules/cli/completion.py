@@ -9,7 +9,8 @@ from typing import Literal
 
 from covenant_rules.cli.app import application
 from covenant_rules.cli.blocs import installed_rules
-from covenant_rules.cli.screen import CLEAN, Lang, language_of, write
+from covenant_rules.cli.options import Lang
+from covenant_rules.cli.screen import CLEAN, language_of, write
 from covenant_rules.files.json_schema import FileName, document_schema
 from covenant_rules.output.atomic_write import write_whole
 

@@ -11,7 +11,8 @@ from rich.markup import escape
 
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.cli.demo_province import show_province
-from covenant_rules.cli.screen import CLEAN, Lang, folded, language_of, output
+from covenant_rules.cli.options import Lang
+from covenant_rules.cli.screen import CLEAN, folded, language_of, output
 from covenant_rules.files.loader import load
 from covenant_rules.output.atomic_write import write_whole
 from covenant_rules.output.formats import FORMATS

@@ -8,7 +8,8 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from covenant_rules.cli.blocs import installed_rules
-from covenant_rules.cli.screen import CLEAN, Lang, document_language, language_of, write
+from covenant_rules.cli.options import Lang
+from covenant_rules.cli.screen import CLEAN, document_language, language_of, write
 from covenant_rules.drafting.definition import Role
 from covenant_rules.drafting.draft import OPEN_ROW, TOTAL_DIFFERS, Draft, draft
 from covenant_rules.files.loader import AWARDS, COVENANT, REGISTRATIONS, WORKBOOK

@@ -11,17 +11,8 @@ from covenant_rules.analysis.gains import gains as find_gains
 from covenant_rules.analysis.goals import Goal, seek
 from covenant_rules.analysis.reasons import reasons as find_reasons
 from covenant_rules.cli.blocs import opened
-from covenant_rules.cli.screen import (
-    CLEAN,
-    Folder,
-    Lang,
-    Reports,
-    Stage,
-    document_language,
-    fitted,
-    language_of,
-    write,
-)
+from covenant_rules.cli.options import Folder, Lang, Reports, Stage
+from covenant_rules.cli.screen import CLEAN, document_language, fitted, language_of, write
 from covenant_rules.files.loader import Files
 from covenant_rules.files.office import office_beside, read_office
 from covenant_rules.formula.quantity import number_from_text

@@ -5,7 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 
 from covenant_rules.cli.blocs import installed_rules, ready
-from covenant_rules.cli.screen import CLEAN, Folder, Lang, Registrations, document_language, write
+from covenant_rules.cli.options import Folder, Lang, Registrations
+from covenant_rules.cli.screen import CLEAN, document_language, write
 from covenant_rules.files.loader import Files, inspect
 from covenant_rules.files.reports.form_layout import reporters
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE

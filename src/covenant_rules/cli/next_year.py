@@ -6,7 +6,8 @@ import os
 from pathlib import Path
 
 from covenant_rules.cli.blocs import opened
-from covenant_rules.cli.screen import CLEAN, Folder, Lang, fitted, language_of, write
+from covenant_rules.cli.options import Folder, Lang
+from covenant_rules.cli.screen import CLEAN, fitted, language_of, write
 from covenant_rules.files.documents.in_memory import written
 from covenant_rules.files.loader import Files
 from covenant_rules.files.next_year import LAST_YEAR, next_year

@@ -5,16 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 
 from covenant_rules.cli.blocs import installed_rules, ready, show_unread
-from covenant_rules.cli.screen import (
-    CLEAN,
-    Folder,
-    Lang,
-    Reports,
-    Stage,
-    document_language,
-    language_of,
-    write,
-)
+from covenant_rules.cli.options import Folder, Lang, Reports, Stage
+from covenant_rules.cli.screen import CLEAN, document_language, language_of, write
 from covenant_rules.files.loader import Files, Seen, inspect
 from covenant_rules.files.office import office_beside
 from covenant_rules.output.atomic_write import make_folder, write_whole

@@ -12,8 +12,9 @@ from typing import Annotated, Any
 from cyclopts import App, Parameter
 
 from covenant_rules.cli.blocs import installed_rules
+from covenant_rules.cli.options import Lang
 from covenant_rules.cli.rules import rule_lines
-from covenant_rules.cli.screen import CLEAN, ERRORS, Lang, fitted, language_of, output, write
+from covenant_rules.cli.screen import CLEAN, ERRORS, fitted, language_of, output, write
 from covenant_rules.formula.words import describe
 from covenant_rules.output.atomic_write import make_folder
 from covenant_rules.output.data.standings import json_document, plain

@@ -11,7 +11,7 @@ from attrs import evolve
 from cyclopts import Group, Parameter
 from cyclopts.validators import LimitedChoice
 
-from covenant_rules.cli import screen
+from covenant_rules.cli import options, screen
 from covenant_rules.cli.blocs import installed_rules, opened
 from covenant_rules.files.loader import Files
 from covenant_rules.output.atomic_write import write_whole
@@ -28,17 +28,17 @@ _ONE_BEFORE = Group(validator=LimitedChoice(0, 1))
 
 
 def record_command(  # noqa: PLR0913  (one for each option)
-    path: screen.Folder,
+    path: options.Folder,
     *,
     out: Annotated[Path | None, Parameter(group=_ONE_PLACE)] = None,
     chain: Annotated[Path | None, Parameter(group=(_ONE_PLACE, _ONE_BEFORE))] = None,
-    stage: screen.Stage = None,
+    stage: options.Stage = None,
     at: date | None = None,
     previous: Annotated[Path | None, Parameter(group=_ONE_BEFORE)] = None,
     sign: Path | None = None,
-    reports: screen.Reports = None,
-    registrations: screen.Registrations = None,
-    lang: screen.Lang = None,  # noqa: ARG001  (every command takes it; the guard of the errors reads it)
+    reports: options.Reports = None,
+    registrations: options.Registrations = None,
+    lang: options.Lang = None,  # noqa: ARG001  (every command takes it; the guard of the errors reads it)
 ) -> int:
     """Write the decision record of a bloc-year: files, rules, versions and results, each with its hash.
 
@@ -85,7 +85,7 @@ def verify_command(
     previous: Path | None = None,
     key: Path | None = None,
     source: Annotated[tuple[str, ...], Parameter(negative="", show_default=False)] = (),
-    lang: screen.Lang = None,
+    lang: options.Lang = None,
 ) -> int:
     """Check decision records and recompute them offline; several make a chain, the oldest first.
 
@@ -153,7 +153,7 @@ def _records(path: Path) -> tuple[Path, ...]:
     return found
 
 
-def keygen_command(*, out: Path, lang: screen.Lang = None) -> int:
+def keygen_command(*, out: Path, lang: options.Lang = None) -> int:
     """Make a key to sign records with: the private one for you alone, the public one beside it.
 
     Example: covenant-rules keygen --out bloc.pem

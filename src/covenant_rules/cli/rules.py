@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from covenant_rules.cli.blocs import installed_rules
-from covenant_rules.cli.screen import CLEAN, Lang, fitted, language_of, write
+from covenant_rules.cli.options import Lang
+from covenant_rules.cli.screen import CLEAN, fitted, language_of, write
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.reading import Parameter
 from covenant_rules.formula.words import describe

@@ -6,45 +6,47 @@ import sys
 from codecs import BOM_UTF8
 from collections.abc import Callable
 from pathlib import Path
-from typing import Annotated, Literal, cast
+from typing import Literal, cast
 
 from attrs import evolve
-from cyclopts import Parameter
 
 from covenant_rules.cli import screen
 from covenant_rules.cli.blocs import installed_rules, ready, show_unread
 from covenant_rules.files.covenant.lints import check_results
 from covenant_rules.files.loader import Files, Seen, inspect
 from covenant_rules.output.atomic_write import check_place, write_whole
-from covenant_rules.output.formats import filed, format_names, format_of
+from covenant_rules.output.formats import Format, filed, format_names, format_of
 from covenant_rules.scoring.standing import Standings, score
-from covenant_rules.text.language import environment_language, say
+from covenant_rules.text.language import Language, say
 
 SIGNED = ("docx", "xlsx")  # their writers take the office too
 
 
-def _known_format(_: object, name: str) -> None:
-    """Check a value of `--format`.
+def _known_format(name: str, language: Language) -> Format:
+    """Return the format that `--format` names.
 
     Raises:
-        ValueError: no format of that name is printed.
+        CycloptsError: no format of that name is printed.
     """
     found = format_of(name)
     if found is None or not found.printed:
-        names = ", ".join(format_names(filed=False))
-        raise ValueError(say("commands.formats", environment_language(), names))
+        from cyclopts import CycloptsError  # noqa: PLC0415  (this command also runs without the parser)
+
+        choices = say("commands.formats", language, ", ".join(format_names(filed=False)))
+        raise CycloptsError(msg=f'Invalid value "{name}" for --format. {choices}')
+    return found
 
 
 def score_command(  # noqa: PLR0913  (each is an option of the command)
-    path: screen.Folder,
+    path: Path,
     *,
-    stage: screen.Stage = None,
+    stage: str | None = None,
     period: str | None = None,
-    reports: screen.Reports = None,
-    registrations: screen.Registrations = None,
-    format: Annotated[str, Parameter(validator=_known_format)] = "table",  # noqa: A002
+    reports: Path | None = None,
+    registrations: Path | None = None,
+    format: str = "table",  # noqa: A002
     out: Path | None = None,
-    lang: screen.Lang = None,
+    lang: Language | None = None,
 ) -> int:
     """Score every unit of a bloc-year and rank them.
 
@@ -52,16 +54,26 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
 
     Parameters
     ----------
+    path
+        The folder of the bloc-year, or its covenant.yaml.
+    stage
+        Which reports to score, such as half_year or final.
     period
         A part of the year to score alone: a period, q1 to q4, h1, h2, or FIRST..LAST.
+    reports
+        Another file of reports.
+    registrations
+        Another file of registrations.
     format
         table for people, json or csv for programs, or what an installed package adds.
     out
         A file to write, ending in .html, .xlsx, .docx, .json, .csv or what an installed package adds. Workbook
         and minutes are Vietnamese unless --lang en is given; the page speaks both languages.
+    lang
+        Language: vi or en.
     """
-    language, shown = screen.language_of(lang), format_of(format)
-    assert shown is not None
+    language = screen.language_of(lang)
+    shown = _known_format(format, language)
     write = None if out is None else _writing(out, path, lang)
     files = Files.of(path, registrations=registrations, reports=reports)
     seen = Seen.of(files)

@@ -1,4 +1,4 @@
-"""What the commands share: the options they have in common, and how they speak.
+"""How the commands speak.
 
 Results go to stdout, diagnostics to stderr, in one language.
 """
@@ -8,11 +8,8 @@ from __future__ import annotations
 import sys
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
-from pathlib import Path
 from textwrap import wrap
-from typing import TYPE_CHECKING, Annotated, Literal
-
-from cyclopts import Parameter
+from typing import TYPE_CHECKING, Literal
 
 from covenant_rules.text.diagnostics import Diagnostic, Severity, told
 from covenant_rules.text.language import Language, environment_language, harmless, say
@@ -23,15 +20,6 @@ if TYPE_CHECKING:
 
 CLEAN, ERRORS, USAGE = 0, 1, 2  # the exit codes that scripts rely on
 PLAIN_WIDTH = 80
-
-Lang = Annotated[Literal["vi", "en"] | None, Parameter(help="Language: vi or en.")]
-Folder = Annotated[Path, Parameter(help="The folder of the bloc-year, or its covenant.yaml.")]
-Stage = Annotated[str | None, Parameter(help="Which reports to score, such as half_year or final.")]
-Reports = Annotated[Path | None, Parameter(help="Another file of reports.")]
-Registrations = Annotated[Path | None, Parameter(help="Another file of registrations.")]
-TableOrJson = Annotated[
-    Literal["table", "json"], Parameter(help="table for people, json for programs.")
-]
 
 
 def language_of(asked: Literal["vi", "en"] | None) -> Language:

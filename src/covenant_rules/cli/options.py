@@ -1,0 +1,20 @@
+"""The options that commands have in common.
+
+`score` and `check` do not use these, since they must load without the parser: see `dispatch`.
+"""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Annotated, Literal
+
+from cyclopts import Parameter
+
+Lang = Annotated[Literal["vi", "en"] | None, Parameter(help="Language: vi or en.")]
+Folder = Annotated[Path, Parameter(help="The folder of the bloc-year, or its covenant.yaml.")]
+Stage = Annotated[str | None, Parameter(help="Which reports to score, such as half_year or final.")]
+Reports = Annotated[Path | None, Parameter(help="Another file of reports.")]
+Registrations = Annotated[Path | None, Parameter(help="Another file of registrations.")]
+TableOrJson = Annotated[
+    Literal["table", "json"], Parameter(help="table for people, json for programs.")
+]

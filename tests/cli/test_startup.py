@@ -1,0 +1,50 @@
+"""Imports are more than half of `score` and `check` on a small bloc, so each new one is a decision."""
+
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from covenant_rules.cli import app, run
+
+YEAR = str(Path(__file__).parents[2] / "specs/kien-giang/khoi-1/2017")
+PROGRAM = """
+import sys
+before = set(sys.modules)
+from covenant_rules.cli import main
+assert main() == 0
+print(*sys.modules.keys() - before)
+"""
+LIBRARIES = {"attr", "attrs", "cattrs", "cython_runtime", "pluggy", "typing_extensions", "yaml"}
+LAYERS = {"cli", "files", "formula", "plugin", "rules", "scoring", "sheet", "text", "version"}
+OF_OTHER_FORMATS = ("xls", "docx", "ooxml", "ods_", "form_", "scoring_table", "html")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("command", "libraries", "layers", "max_modules"),
+    [("score", {"rich"}, {"output"}, 134), ("check", set(), {"awards"}, 134)],
+)
+def test_modules_that_a_command_loads(command, libraries, layers, max_modules):
+    process = subprocess.run(
+        [sys.executable, "-c", PROGRAM, command, YEAR], capture_output=True, encoding="utf-8", check=True
+    )
+    modules = process.stdout.splitlines()[-1].split()
+    own = [name for name in modules if name.startswith("covenant_rules.")]
+    others = {name.split(".")[0] for name in modules if not name.startswith(("_", "covenant_rules"))}
+
+    assert others - sys.stdlib_module_names <= LIBRARIES | libraries
+    assert others.isdisjoint({"asyncio", "concurrent", "logging", "multiprocessing", "xml"})
+    assert {name.split(".")[1] for name in own} <= LAYERS | layers
+    assert [name for name in own if any(part in name for part in OF_OTHER_FORMATS)] == []
+    assert len(own) <= max_modules, "import where it is needed; see `python -m benchmarks --only commands`"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("command", ["score", "check"])
+@pytest.mark.parametrize("argument", [YEAR, "--help"], ids=["folder", "help"])
+def test_the_parser_would_do_the_same(command, argument, capsys):
+    parsed = (app.call([command, argument]), capsys.readouterr())
+
+    assert (run([command, argument]), capsys.readouterr()) == parsed
