@@ -15,6 +15,8 @@ import pytest
 from fuzz.blocs import HEAD, put_bloc
 from tests.support.patience import SECONDS
 
+from covenant_rules.files.tabular.limits import MAX_LINES
+
 pytestmark = pytest.mark.slow
 
 MEGABYTES, LETTERS = 500, 4_000
