@@ -39,6 +39,7 @@ ELSEWHERE = {
     "E108": "needs a file of 200 000 values: made below",
     "E115": "needs a file of over 100 errors: made below",
     "E116": "needs a sheet of over 2 000 lines: made below",
+    "W625": "comes with the warning of what was skipped: made in the tests of files",
     "E624": "comes with the diagnostic of another date: made in the tests of files",
     "E259": "needs dozens of marks: made in the tests of computed measures",
     "E879": "needs a policy of over 400 conditions: made below",

@@ -56,6 +56,9 @@ def errors(reports, more=""):
         ("Đơn vị;Kế hoạch;;Thực hiện;\n;vu;ho_so;vu;ho_so\na;1;1;3;90", {"vu": 3, "ho_so": 90}),
         (";Năm 2025;Năm 2026\nĐơn vị;vu;vu\na;1;3", {"vu": 3}),
         ("Đơn vị;Kế hoạch;\n;Ngày gửi kế hoạch;Người ký\na;2026-03-05;", {"ngay": date(2026, 3, 5).toordinal()}),
+        ("Đ.vị tính: triệu đồng\nĐơn vị;Thu ngân sách\na;2", {"thu": 2 * 10**6}),
+        ("Đơn vị;ĐVT;thu;vu\na;Triệu đồng;2;3", {"thu": 2 * 10**6, "vu": 3}),
+        ("Tên xã;Chỉ tiêu;Đơn vị;Kết quả\na;thu;Triệu đồng;2", {"thu": 2 * 10**6}),
         ("Đơn vị;Thu ngân sách\nĐVT;Triệu đồng\na;2", {"thu": 2 * 10**6}),
         (f"ĐVT: triệu đồng\nĐơn vị;Thu ngân sách;{CASES}\na;2;3", {"thu": 2 * 10**6, "vu": 3}),
         ("Đơn vị:;Xã Tân Thạnh\nNội dung;Đơn vị;Chỉ tiêu;Thực hiện\nThu ngân sách;Triệu đồng;9;2\nDiện tích lúa;ha;1;1", {"thu": 2 * 10**6}),
@@ -230,6 +233,7 @@ def test_another_word_table_is_no_further_page(between, rest, units):
     "table",
     [
         "Chỉ tiêu;Năm 2025;a;b;Tăng (%)\nvu;1;3;4;5\nho_so;1;90;80;5",
+        "Đơn vị;vu;ho_so\n1. a;3;90\n2. b;4;80\nTổng cộng các xã;7;\nChung toàn cụm;;85",
         "TT;Đơn vị;vu;ho_so\nI;Vùng cao;7;85\n1;a;3;90\n2;b;4;80",
         "Đơn vị;vu\na;3\nb;4\nBiểu 2;\nĐVT: %;\nĐơn vị;ho_so\na;90\nb;80",
     ],
@@ -251,6 +255,24 @@ def test_the_unit_of_money_holds_under_a_repeated_header(between):
 def test_figures_of_another_year_or_of_an_unclear_unit_are_refused(table, code):
     with pytest.raises(cr.CovenantError, match=code):
         load(table)
+
+
+@pytest.mark.parametrize(
+    ("blocks", "warns"),
+    [
+        (["Đơn vị|thu\na|2\nGhi chú: tính bằng tỷ đồng|"], True),
+        (["Số liệu tính bằng tỷ đồng", "Đơn vị|thu\na|2"], True),
+        (["Biểu 1|ĐVT: tỷ đồng", "Đơn vị|thu\na|2"], True),
+        (["Chỉ tiêu|Kết quả|Tính theo|Tên xã\nthu|2|tỷ đồng|a"], True),
+        (["Cả cụm thu 5 tỷ đồng", "Đơn vị|thu\na|2"], False),
+        (["Số liệu tính bằng tỷ đồng", "Đơn vị|Thu ngân sách (tỷ đồng)|vu\na|2|3"], False),
+        (["Số liệu tính bằng tỷ đồng", "Chỉ tiêu|ĐVT|a\nthu|đồng|2"], False),
+        (["ĐVT: tỷ đồng", "Đơn vị|thu\na|2"], False),
+    ],
+)
+def test_a_unit_of_money_that_was_not_applied_is_named(blocks, warns):
+    bloc = load(as_docx(*(rows_of(block) if "|" in block else block for block in blocks)))
+    assert ("W625" in {warning.code for warning in bloc.warnings}) == warns
 
 
 def test_units_may_head_their_measures():

@@ -36,21 +36,24 @@ def figure_cells(
 def _measures_in_columns(
     table: Table, origin: Origin, vocabulary: Vocabulary, problems: list[Diagnostic]
 ) -> Iterator[Cell]:
-    columns_by_period: dict[str, list[tuple[int, str, str, str]]] = {}
+    row_unit = ""
+    known_columns: dict[tuple[str, str], list[tuple[int, str, str, str]]] = {}
     for row, values, (unit, stage, period, bloc) in rows_with_facts(table, vocabulary, problems):
-        if period not in columns_by_period:
-            columns_by_period[period] = [
+        row_unit = _listed_unit(table, values, row_unit)
+        if (period, row_unit) not in known_columns:
+            money = money_unit(row_unit) or table.caption.unit_of_measure
+            known_columns[period, row_unit] = [
                 (
                     column,
                     _key(figures.measure, figures.period or period),
                     figures.stage,
-                    _unit_of_measure(table, figures.measure, figures.unit_of_measure, vocabulary),
+                    _unit_of_measure(figures.measure, figures.unit_of_measure, money, vocabulary),
                 )
                 for column, figures in table.layout.figures.items()
             ]
         note = _note(table, values)
         is_empty = True
-        for column, key, own_stage, unit_of_measure in columns_by_period[period]:
+        for column, key, own_stage, unit_of_measure in known_columns[period, row_unit]:
             value = values[column - 1]
             if value is None or (isinstance(value, str) and not value.strip()):
                 continue
@@ -58,8 +61,8 @@ def _measures_in_columns(
             if unit_of_measure:
                 value = InUnit(value, unit_of_measure)
             yield Cell(unit, own_stage or stage, key, value, note, origin, row, column, bloc)
-        if is_empty and columns_by_period[period]:  # the unit is there, with nothing to report yet
-            column, key, own_stage, _ = columns_by_period[period][0]
+        if is_empty and table.layout.figures:  # the unit is there, with nothing to report yet
+            column, key, own_stage, _ = known_columns[period, row_unit][0]
             yield Cell(unit, own_stage or stage, key, None, "", origin, row, column, bloc)
 
 
@@ -74,9 +77,7 @@ def _measures_in_rows(
     listed_unit = ""
     for row, values, (unit, stage, period, bloc) in rows_with_facts(table, vocabulary, problems):
         name = cell_text(values[roles[MEASURE] - 1])
-        if UNIT_OF_MEASURE in roles:
-            text = cell_text(values[roles[UNIT_OF_MEASURE] - 1])
-            listed_unit = listed_unit if text.lower() in _DITTO else text
+        listed_unit = _listed_unit(table, values, listed_unit)
         if name in foreign:
             table.skipped_rows.append(row)
             continue
@@ -87,7 +88,9 @@ def _measures_in_rows(
         for column, figures in layout.figures.items():
             value = values[column - 1]
             written_unit = listed_unit or row_unit or figures.unit_of_measure
-            unit_of_measure = _unit_of_measure(table, measure, written_unit, vocabulary)
+            unit_of_measure = _unit_of_measure(
+                measure, written_unit, table.caption.unit_of_measure, vocabulary
+            )
             if unit_of_measure and cell_text(value):
                 value = InUnit(value, unit_of_measure)
             key = _key(measure, figures.period or period)
@@ -117,6 +120,14 @@ def _foreign_names(table: Table, vocabulary: Vocabulary) -> set[str]:
     return {name for name in unknown if is_total(name) or not resembles(name, absent)}
 
 
+def _listed_unit(table: Table, values: Sequence[object], above: str) -> str:
+    column = table.layout.roles.get(UNIT_OF_MEASURE)
+    if column is None:
+        return ""
+    text = cell_text(values[column - 1])
+    return above if text.lower() in _DITTO else text
+
+
 def _key(measure: str, period: str) -> str:
     return f"{measure}@{period}" if period and "@" not in measure else measure
 
@@ -127,9 +138,12 @@ def _note(table: Table, values: Sequence[object]) -> str:
     return noted(note, cell_text(values[roles[EVIDENCE] - 1])) if EVIDENCE in roles else note
 
 
-def _unit_of_measure(table: Table, key: str, written: str, vocabulary: Vocabulary) -> str:
-    """Return the unit that the figures of a measure are given in, where it is not the measure's own."""
-    if not written and not table.caption.unit_of_measure:
+def _unit_of_measure(key: str, written: str, money: str, vocabulary: Vocabulary) -> str:
+    """Return the unit that the figures of a measure are given in, where it is not the measure's own.
+
+    *written* stands with this measure; *money* is said of all amounts in the row or table.
+    """
+    if not written and not money:
         return ""
     measure = vocabulary.covenant.measures.get(key.partition("@")[0])
     if measure is None:
@@ -138,7 +152,7 @@ def _unit_of_measure(table: Table, key: str, written: str, vocabulary: Vocabular
     if not written and (
         measure.quantity.unit is Unit.MONEY or "đồng" in own_units[0] or money_unit(own_units[0])
     ):
-        written = table.caption.unit_of_measure
+        written = money
     return (
         written
         if written.casefold() not in own_units

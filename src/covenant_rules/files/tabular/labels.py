@@ -43,7 +43,7 @@ _HEADERS = {
     EVIDENCE: "căn cứ|minh chứng|tài liệu kiểm chứng",
     BLOC: "khối|cụm|khối thi đua|cụm thi đua|cụm khối",
     ROW_NUMBER: "stt|tt|số tt|số thứ tự|no|#",
-    UNIT_OF_MEASURE: "đơn vị tính|đvt|đv tính",
+    UNIT_OF_MEASURE: "đơn vị tính|đvt|đv tính|đ.vị tính|đơn vị đo",
     ASIDE: (
         "kế hoạch|chỉ tiêu giao|kế hoạch giao|chỉ tiêu đăng ký|điểm|điểm chuẩn|điểm tối đa|xếp hạng"
         "|thứ hạng|hạng|xếp loại|chức vụ|mã|mã số|ký tên|so sánh|cùng kỳ|target|rank"
@@ -60,8 +60,8 @@ _HEADERS = {
 # These are matched without diacritics. `Tổng công ty` and `Cộng Hòa` are names of units.
 _TOTAL = re.compile(
     r"(tong( cong| so| diem| hop)?|cong|(diem )?(binh quan|trung binh)|(grand |sub)?totals?|average"
-    r"|toan (khoi|cum|tinh|huyen|nganh|thanh pho)|ca nuoc)"
-    r"( chung| (toan|ca|khoi|cum|thang|quy) .*| khoi| cum| ?[:(].*| \d.*|\.)?"
+    r"|(chung )?toan (khoi|cum|tinh|huyen|nganh|thanh pho)|ca nuoc)"
+    r"( chung| (toan|ca|cac|khoi|cum|thang|quy) .*| khoi| cum| ?[:(].*| \d.*|\.)?"
 )
 _POST = re.compile(
     r"(thu truong|(pho )?(chu tich|giam doc)|(cum|khoi) (truong|pho)|(truong|pho) (cum|khoi|phong|ban)"

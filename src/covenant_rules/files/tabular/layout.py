@@ -113,7 +113,9 @@ def _role(labels: tuple[str, ...], header: Header, vocabulary: Vocabulary) -> st
     role = next(filter(None, map(column_role, reversed(labels))), None)
     if TASK in header.names and role in (*TASK_NUMBERS, LIST, PERIOD):
         return role
-    if role == UNIT and UNIT not in header.names:
+    # Beside the names of units and measures, a further `Đơn vị` is the unit of measure.
+    is_further = MEASURE in header.names and id_of(labels[-1]) == "don-vi"
+    if role == UNIT and (is_further or UNIT not in header.names):
         return UNIT_OF_MEASURE
     if role == PERIOD and (vocabulary.covenant.periods or labels[-1] == PERIOD):
         return role

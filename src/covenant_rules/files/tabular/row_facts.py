@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
@@ -15,6 +16,8 @@ from covenant_rules.text.progress import tracked
 
 BLANK_STAGE = "W512"
 UNKNOWN_PERIOD = "E617"
+
+_LIST_NUMBER = re.compile(r"^[0-9]{1,3}[.)] +")
 
 
 class RowFacts(NamedTuple):
@@ -82,4 +85,7 @@ def _read_facts(
     stage = texts.get(STAGE) or table.caption.stage or DEFAULT_STAGE
     if STAGE in texts and not header.uses_ids:  # programs ask for a stage as they wrote it
         stage = stage_id(stage)
-    return RowFacts(texts.get(UNIT, table.caption.unit), stage, period, texts.get(BLOC, ""))
+    unit = texts.get(UNIT, table.caption.unit)
+    if not (header.uses_ids or vocabulary.unit_titles):  # the next list may number it differently
+        unit = _LIST_NUMBER.sub("", unit)
+    return RowFacts(unit, stage, period, texts.get(BLOC, ""))

@@ -14,6 +14,7 @@ from covenant_rules.files.tabular.figures import figure_cells
 from covenant_rules.files.tabular.grid import Box, Grid, Position, cell_text
 from covenant_rules.files.tabular.labels import LIST, PERIOD, TASK_NUMBERS, column_role
 from covenant_rules.files.tabular.layout import Figures
+from covenant_rules.files.tabular.stray_money import check_stray_money
 from covenant_rules.files.tabular.tables import Table, continued_tables, find_tables
 from covenant_rules.files.tabular.task_lists import task_cells
 from covenant_rules.files.tabular.vocabulary import Vocabulary
@@ -62,6 +63,7 @@ def file_cells(
             yield from refuse_unclear_dates(cells, vocabulary) if is_month_first else cells
         elif grid.sheet is not None:
             problems.append(diagnostic(SKIPPED_WORKSHEET, grid.span(1, 1), sheet=grid.sheet.name))
+    problems += check_stray_money(tables, vocabulary)
 
 
 def _tables_by_grid(grids: Sequence[Grid], vocabulary: Vocabulary) -> dict[Grid, list[Table]]:

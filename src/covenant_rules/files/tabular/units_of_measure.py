@@ -36,7 +36,7 @@ _NOUNS = {
 }
 _DURATIONS = {Unit.MINUTE, Unit.HOUR, Unit.DAY}
 _BRACKETED = re.compile(r"(.*)[(\[]([^()\[\]]*)[)\]]")
-_LEAD = re.compile(r"\(?(?:đơn vị(?: tính)?|đvt) ?: ?([^()]+)\)?", re.IGNORECASE)
+_LEAD = re.compile(r"\(?(?:đơn vị(?: tính)?|đvt|đ[./]?vị? tính) ?: ?([^()]+)\)?", re.IGNORECASE)
 
 
 @frozen

@@ -1,0 +1,74 @@
+"""Warn where a file names a unit of money in a place that was not read, and figures state none."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import chain, islice
+
+from covenant_rules.files.tabular.cells import MEASURE
+from covenant_rules.files.tabular.grid import Grid, Position
+from covenant_rules.files.tabular.headers import is_figure
+from covenant_rules.files.tabular.labels import UNIT_OF_MEASURE
+from covenant_rules.files.tabular.tables import Table
+from covenant_rules.files.tabular.units_of_measure import conversion_factor
+from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
+
+STRAY_MONEY_UNIT = "W625"
+
+_MAX_ROWS = 200  # that are searched in each table
+# After a number it is an amount, and says nothing of other figures.
+_MONEY = re.compile(r"(?<!\d )\b(t[ỷỉ]|triệu|nghìn|ngàn) (đồng|vn[dđ])\b", re.IGNORECASE)
+
+
+def check_stray_money(
+    tables: Mapping[Grid, Sequence[Table]], vocabulary: Vocabulary
+) -> Iterator[Diagnostic]:
+    """Yield one warning if such a unit would change what a figure means."""
+    mentions = dict(_mentions(tables))
+    if not mentions:
+        return
+    keys = (key for table in chain(*tables.values()) for key in _unstated_keys(table, vocabulary))
+    for key in dict.fromkeys(keys):
+        measure = vocabulary.covenant.measures.get(key.partition("@")[0])
+        if measure is None:
+            continue
+        for unit, span in mentions.items():
+            if conversion_factor(unit, measure.quantity, measure.title.vi) not in (None, 1):
+                yield diagnostic(STRAY_MONEY_UNIT, span, unit=unit, title=measure.title)
+                return
+
+
+def _mentions(tables: Mapping[Grid, Sequence[Table]]) -> Iterator[tuple[str, Span]]:
+    for grid, own_tables in tables.items():
+        if match := _MONEY.search(grid.caption):
+            yield match[0], grid.span(1, 1)
+        for position in _unread_cells(grid, own_tables):
+            if match := _MONEY.search(grid.text(*position)):
+                yield match[0], grid.span(*position)
+
+
+def _unread_cells(grid: Grid, tables: Sequence[Table]) -> Iterator[Position]:
+    is_letterhead = grid.is_paged and not tables
+    rows = grid.values if is_letterhead else chain(*(table.skipped_rows for table in tables))
+    for row in islice(rows, _MAX_ROWS):
+        yield from ((row, column) for column in grid.filled_columns(row))
+    for table in tables:
+        for column in table.layout.skipped:
+            yield from ((row, column) for row in table.rows[:_MAX_ROWS])
+
+
+def _unstated_keys(table: Table, vocabulary: Vocabulary) -> Iterator[str]:
+    """Yield the measure of each plain number for which the table states no unit."""
+    if table.caption.unit_of_measure:
+        return
+    grid = table.grid
+    roles = table.layout.roles
+    for row in table.rows[:_MAX_ROWS]:
+        name = grid.merged_text(row, roles.get(MEASURE, 0))
+        if vocabulary.unit_of_measure(name) or grid.merged_text(row, roles.get(UNIT_OF_MEASURE, 0)):
+            continue
+        for column, figures in table.layout.figures.items():
+            if not figures.unit_of_measure and is_figure(grid.value(row, column)):
+                yield figures.measure or vocabulary.measure(name) or ""
