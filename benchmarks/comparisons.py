@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Mapping
 from importlib import import_module
 from importlib.util import find_spec
 from pathlib import Path
-from shutil import copy, unpack_archive
+from shutil import copy, copytree, unpack_archive
 
 import polars as pl
 
@@ -16,6 +16,7 @@ import covenant_rules as cr
 from benchmarks import workloads
 from benchmarks.peers import queries, script
 from benchmarks.timing import Comparison, time_call, time_command
+from covenant_rules import model
 
 COMMUNES = 3321
 RELEASE = "dc4eef3e"
@@ -275,4 +276,35 @@ def _officials(decree: Path, folder: Path, count: int) -> Path:
     return folder
 
 
-GROUPS = {group.__name__: group for group in (one_unit, folders, tables, gaps, commands)}
+def province(folder: Path, scale: float) -> Iterator[Comparison]:
+    """A council that draws on twenty copies of a real cluster, beside these twenty by themselves."""
+    specs = workloads.ROOT / "specs/kien-giang"
+    cluster = specs / "cum-1/2017-illustration"
+    names = [f"cum-{number}" for number in range(_scaled(20, scale))]
+    own_units = [registration.unit for registration in cr.load(cluster).registrations]
+    parts = cr.definition(cr.load(specs / "hoi-dong/2017-illustration"))
+    links = parts["links"]
+    links["units"] = names
+    links["sources"] = {}
+    for link in (*links["figures"].values(), *links["groups"].values()):
+        link["from"] = names
+    units = []
+    for name in names:
+        copytree(cluster, folder / name)
+        match = {f"{name}.{unit}": unit for unit in own_units}
+        links["sources"][name] = {"path": name, "match": match}
+        units += [{"unit": unit, "title": unit} for unit in match]
+    parts["registrations"] = {"covenant": parts["covenant"]["covenant"], "units": units}
+    for part, values in parts.items():
+        (folder / f"{part}.yaml").write_text(model.to_yaml(values), encoding="utf-8")
+
+    def conclude(path: Path) -> cr.Conclusions:
+        return cr.conclude(cr.score(cr.load(path)))
+
+    parts_seconds, _ = time_call(lambda: [conclude(folder / name) for name in names])
+    seconds, _ = time_call(conclude, folder)
+    call = f"province of {len(names)} blocs"
+    yield Comparison(call, seconds, "its blocs one by one", parts_seconds, NOT_COMPARED, 1.3)
+
+
+GROUPS = {group.__name__: group for group in (one_unit, folders, tables, gaps, province, commands)}

@@ -14,35 +14,50 @@ from typing import TYPE_CHECKING, Any
 
 __all__ = [
     "Assumption",
+    "Batch",
     "Bloc",
     "Conclusions",
+    "Content",
     "Covenant",
     "CovenantError",
+    "Criterion",
     "Diagnostic",
     "Draft",
     "Draws",
     "Entries",
+    "FileError",
     "Format",
     "Impact",
+    "InferenceError",
     "Interval",
     "Ledger",
+    "Line",
+    "Measure",
+    "MissingPackageError",
+    "Page",
+    "Policy",
     "Position",
+    "Progress",
     "Quantity",
+    "RecordError",
     "Registration",
     "Registry",
     "Report",
     "ReportError",
     "Result",
+    "Scenarios",
     "Scorecard",
     "ScoredFrame",
     "Severity",
     "SpecError",
     "Standings",
     "Status",
+    "TableColumns",
     "Text",
     "UnknownUnitError",
     "Verification",
     "Watch",
+    "WriteError",
     "batch",
     "check",
     "compare_editions",
@@ -69,35 +84,50 @@ __all__ = [
 
 _HOMES = {
     "Assumption": "analysis.assumptions",
+    "Batch": "columns.batch",
     "Bloc": "sheet.bloc",
     "Conclusions": "awards.conclude",
+    "Content": "files.covenant.shapes:ContentShape",
     "Covenant": "sheet.covenant",
     "CovenantError": "text.diagnostics",
+    "Criterion": "files.covenant.shapes:CriterionShape",
     "Diagnostic": "text.diagnostics",
     "Draft": "drafting.draft",
     "Draws": "analysis.assumptions",
     "Entries": "files.reports.entries",
+    "FileError": "columns.sources",
     "Format": "output.formats",
     "Impact": "analysis.impact",
+    "InferenceError": "text.diagnostics",
     "Interval": "formula.interval",
     "Ledger": "scoring.ledger",
+    "Line": "files.covenant.shapes:LineShape",
+    "Measure": "files.covenant.shapes:MeasureShape",
+    "MissingPackageError": "text.diagnostics",
+    "Page": "files.reports.form_layout",
+    "Policy": "sheet.policy",
     "Position": "scoring.standing",
+    "Progress": "columns.progress",
     "Quantity": "formula.quantity",
+    "RecordError": "records.record",
     "Registration": "sheet.bloc",
     "Registry": "rules.registry",
     "Report": "sheet.bloc",
     "ReportError": "text.diagnostics",
     "Result": "scoring.standing",
+    "Scenarios": "analysis.whatif",
     "Scorecard": "scoring.scorecard",
     "ScoredFrame": "columns.batch",
     "Severity": "text.diagnostics",
     "SpecError": "text.diagnostics",
     "Standings": "scoring.standing",
     "Status": "scoring.scorecard",
+    "TableColumns": "files.tabular.scoring_tables.columns:Choice",
     "Text": "text.language",
     "UnknownUnitError": "text.diagnostics",
     "Verification": "records.replay",
     "Watch": "compat.watch",
+    "WriteError": "output.atomic_write",
     "batch": "columns.scoring",
     "check": "files.loader",
     "compare_editions": "analysis.impact:impact",
@@ -128,23 +158,32 @@ if TYPE_CHECKING:
     from covenant_rules.analysis.assumptions import Assumption, Draws, steps
     from covenant_rules.analysis.impact import Impact
     from covenant_rules.analysis.impact import impact as compare_editions
-    from covenant_rules.analysis.whatif import what_if
+    from covenant_rules.analysis.whatif import Scenarios, what_if
     from covenant_rules.awards.conclude import Conclusions, conclude
-    from covenant_rules.columns.batch import ScoredFrame
+    from covenant_rules.columns.batch import Batch, ScoredFrame
+    from covenant_rules.columns.progress import Progress
     from covenant_rules.columns.scoring import batch, score
+    from covenant_rules.columns.sources import FileError
     from covenant_rules.compat.watch import Watch
     from covenant_rules.drafting.draft import Draft
     from covenant_rules.drafting.draft import draft as import_table
+    from covenant_rules.files.covenant.shapes import ContentShape as Content
+    from covenant_rules.files.covenant.shapes import CriterionShape as Criterion
+    from covenant_rules.files.covenant.shapes import LineShape as Line
+    from covenant_rules.files.covenant.shapes import MeasureShape as Measure
     from covenant_rules.files.definition import definition
     from covenant_rules.files.loader import check, load, with_frame
     from covenant_rules.files.next_year import next_year
     from covenant_rules.files.reports.entries import Entries, read_entries, read_value
-    from covenant_rules.files.reports.form_layout import questions
+    from covenant_rules.files.reports.form_layout import Page, questions
+    from covenant_rules.files.tabular.scoring_tables.columns import Choice as TableColumns
     from covenant_rules.formula.interval import Interval
     from covenant_rules.formula.quantity import Quantity
+    from covenant_rules.output.atomic_write import WriteError
     from covenant_rules.output.formats import Format, render
     from covenant_rules.output.papers import papers
     from covenant_rules.output.xlsx.form import write_form
+    from covenant_rules.records.record import RecordError
     from covenant_rules.records.replay import Verification, record, verify
     from covenant_rules.rules.registry import Registry
     from covenant_rules.scoring.ledger import Ledger
@@ -152,9 +191,12 @@ if TYPE_CHECKING:
     from covenant_rules.scoring.standing import Position, Result, Standings, rank, score_unit
     from covenant_rules.sheet.bloc import Bloc, Registration, Report
     from covenant_rules.sheet.covenant import Covenant
+    from covenant_rules.sheet.policy import Policy
     from covenant_rules.text.diagnostics import (
         CovenantError,
         Diagnostic,
+        InferenceError,
+        MissingPackageError,
         ReportError,
         Severity,
         SpecError,

@@ -25,21 +25,38 @@ def values():
         cr.Assumption("weight", "1", cr.steps(1, 2)), cr.Draws(10, seed=1), cr.Format("module:function"),
         cr.Entries(()), first.card.total, first.status, cr.Severity.ERROR, cr.Registration("a", cr.Text.same("A")),
         *(kind(wrong.diagnostics) for kind in (cr.SpecError, cr.ReportError, cr.UnknownUnitError)),
+        *(kind(wrong.diagnostics) for kind in (cr.RecordError, cr.InferenceError, cr.MissingPackageError, cr.FileError, cr.WriteError)),
+    ]  # fmt: skip
+
+
+@pytest.fixture
+def detailed_values(tmp_path):
+    """Return the public values whose `repr` shows all their fields."""
+    bloc = cr.load("specs/nghi-dinh-335/2026/to-chuc")
+    criterion = cr.Criterion("1.1", "Dự họp", 4, graded=1)
+    steps = []
+    batch = cr.batch(bloc, "specs/nghi-dinh-335/2026/to-chuc/reports.csv", tmp_path / "scores.csv", watch=lambda step: steps.append(step))  # noqa: PLW0108
+    return [
+        criterion, cr.Content("1", "Một", 4, [criterion]), cr.Line(award="core.graded"), cr.Measure("Số vụ"),
+        bloc.awards, cr.questions(bloc, "so-a")[0], cr.compare_editions(bloc, bloc), cr.TableColumns(), steps[0],
+        cr.import_table("TT;Nội dung;Điểm\n1;Dự họp;4\n2;Gửi báo cáo;6".encode()),
+        batch, cr.what_if(bloc, [cr.Assumption("evidence", "1.1", [20, 25], unit="so-a")]),
     ]  # fmt: skip
 
 
 @pytest.mark.slow
-def test_public_values_travel(values):
+def test_public_values_travel(values, detailed_values):
     """They are the same behind a queue, in a cache and as a copy, and short in a console."""
     classes = {name for name in cr.__all__ if isinstance(getattr(cr, name), type)}
     classes -= {"Watch", "ScoredFrame"}  # a session and a table, which are not compared
-    assert classes <= {type(value).__name__ for value in values}
-    for value in values:
+    assert {getattr(cr, name) for name in classes} <= {type(value) for value in values + detailed_values}
+    for value in values + detailed_values:
         for other in (pickle.loads(pickle.dumps(value)), copy.deepcopy(value), copy.copy(value)):
             if isinstance(value, Exception):
                 assert (other.diagnostics, str(other)) == (value.diagnostics, str(value))
             else:
                 assert other == value
+    for value in values:
         assert len(repr(value)) < 200
         assert "\n" not in repr(value)
 

@@ -15,6 +15,7 @@ SOURCE = ROOT / "src"
 RUN_HERE = (
     "api.md",
     "json-output.md",
+    "model.md",
     "papers.md",
     "record.md",
     "report.md",

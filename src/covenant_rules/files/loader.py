@@ -8,9 +8,9 @@ from collections.abc import Iterable, Iterator, Mapping
 from hashlib import file_digest, sha256
 from os import PathLike
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeAlias, TypeGuard, overload
+from typing import TYPE_CHECKING, Any, TypeAlias, TypeGuard, overload
 
-from attrs import evolve, field, frozen
+from attrs import evolve, field, frozen, has
 
 from covenant_rules.files.covenant import lints
 from covenant_rules.files.covenant.builder import sheet
@@ -55,13 +55,18 @@ from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import word
 
 if TYPE_CHECKING:
+    from covenant_rules.files.links.shapes import LinksShape
     from covenant_rules.files.links.sources import SourceFinder, Visited
+    from covenant_rules.files.policy.shapes import AwardsShape
     from covenant_rules.sheet.covenant import Covenant
+
+    Shape: TypeAlias = SheetShape | RegistrationsShape | AwardsShape | LinksShape
 
 COVENANT, REGISTRATIONS, REPORTS = "covenant.yaml", "registrations.yaml", TABLE
 AWARDS = "awards.yaml"
 LINKS = "links.yaml"
 WORKBOOK = "covenant.xlsx"  # all three as people fill them in
+MISSING_FILE = "E101"
 NO_UNITS = "W306"
 HEADER_ERRORS = ("E501", "E502", "E503", "E613", "E905")
 
@@ -147,8 +152,8 @@ def _stem(name: str) -> str:
 @overload
 def _part(name: str, given: None) -> None: ...
 @overload
-def _part(name: str, given: Part | Iterable[Values] | Frame) -> Path | Given: ...
-def _part(name: str, given: Part | Iterable[Values] | Frame | None) -> Path | Given | None:
+def _part(name: str, given: Part | Shape | Iterable[Values] | Frame) -> Path | Given: ...
+def _part(name: str, given: Part | Shape | Iterable[Values] | Frame | None) -> Path | Given | None:
     """Return a part of a bloc-year that was named, or given as it is."""
     if isinstance(given, str) and ("\n" in given or given.lstrip().startswith("{")):
         raise TypeError(
@@ -156,7 +161,35 @@ def _part(name: str, given: Part | Iterable[Values] | Frame | None) -> Path | Gi
         )
     if isinstance(given, str | PathLike):
         return Path(given)
-    return None if given is None else Given(name, given)
+    if given is None:
+        return None
+    is_object = (
+        name != "reports"
+        and has(type(given))
+        and not isinstance(given, Mapping)
+        and not hasattr(given, "read")
+    )
+    content: Any = _unstructure(given) if is_object else given
+    return Given(name, content, _unstructure)
+
+
+def _unstructure(value: object) -> object:
+    from covenant_rules.files.unstructuring import unstructure  # noqa: PLC0415  (files need none of it)
+
+    return unstructure(value)
+
+
+def read_part(name: str, given: Part) -> Document:
+    """Return one part by itself, such as the `awards.yaml` that a workbook holds.
+
+    Raises:
+        SpecError: it is not there, or cannot be parsed.
+    """
+    problems: list[Diagnostic] = []
+    document = _document(name, _part(name.removesuffix(".yaml"), given), problems, {})
+    if document is None:
+        raise SpecError(_errors(problems) or [diagnostic(MISSING_FILE, file=name)])
+    return document
 
 
 def _present(path: Path) -> Path | None:
@@ -193,20 +226,20 @@ GivenSource: TypeAlias = Bloc | Standings | bytes | memoryview | str | PathLike[
 
 
 def load(
-    path: Part,
+    path: Part | SheetShape,
     *,
     registry: Registry | None = None,
-    registrations: Part | None = None,
+    registrations: Part | RegistrationsShape | None = None,
     reports: Part | Iterable[Values] | Frame | None = None,
-    awards: Part | None = None,
-    links: Part | None = None,
+    awards: Part | AwardsShape | None = None,
+    links: Part | LinksShape | None = None,
     sources: Mapping[str, GivenSource] | None = None,
 ) -> Bloc:
     """Load a bloc-year from a folder, or from in-memory data.
 
     Each part may be the name of a file, the bytes or the open file that hold its text, or its values as
-    a mapping in the shape of the YAML. Diagnostics of values name the path to them, such as
-    `contents[0].criteria[1].points`.
+    a mapping in the shape of the YAML, or an object of `covenant_rules.model`. Diagnostics of values name
+    the path to them, such as `contents[0].criteria[1].points`.
 
     Args:
         path: the folder, or its `covenant.yaml`; or the sheet itself.
@@ -231,13 +264,13 @@ def load(
 
 
 def check(
-    path: Part,
+    path: Part | SheetShape,
     *,
     registry: Registry | None = None,
-    registrations: Part | None = None,
+    registrations: Part | RegistrationsShape | None = None,
     reports: Part | Iterable[Values] | Frame | None = None,
-    awards: Part | None = None,
-    links: Part | None = None,
+    awards: Part | AwardsShape | None = None,
+    links: Part | LinksShape | None = None,
     sources: Mapping[str, GivenSource] | None = None,
 ) -> tuple[Diagnostic, ...]:
     """Return all that is wrong with a bloc-year, or worth saying; it takes what `load` takes.
@@ -261,10 +294,10 @@ def check(
 
 
 def _files(
-    path: Part,
-    registrations: Part | None,
+    path: Part | SheetShape,
+    registrations: Part | RegistrationsShape | None,
     reports: Part | Iterable[Values] | Frame | None,
-    awards: Part | None,
+    awards: Part | AwardsShape | None,
 ) -> Files:
     """Return the parts of a bloc-year, whichever way each is given."""
     signed, reported = _part("registrations", registrations), _part("reports", reports)
@@ -275,7 +308,7 @@ def _files(
 
 
 def _with_links(
-    files: Files, links: Part | None, sources: Mapping[str, GivenSource] | None
+    files: Files, links: Part | LinksShape | None, sources: Mapping[str, GivenSource] | None
 ) -> Files:
     return evolve(files, links=_part("links", links) or files.links, sources=sources or {})
 

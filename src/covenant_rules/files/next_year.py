@@ -123,7 +123,7 @@ def _next_registrations(old: Values | None, bloc: Bloc, ended: set[str]) -> Valu
         if last_post := posts[unit["unit"]].get(bloc.covenant.period_ids[-1]):
             unit["post"] = last_post
         units.append(unit)
-    return _move_dates({**old, "units": []}) | {"units": units}
+    return {**_move_dates({**old, "units": []}), "units": units}
 
 
 def _next_awards(old: Values | None, old_years: list[int], ended: set[str]) -> Values | None:

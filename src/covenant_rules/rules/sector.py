@@ -68,6 +68,21 @@ class RuleDraft:
     read: Callable[..., Rule]
 
 
+DECLARED_AS = "_covenant_rules_name"
+
+
+def declared_name(function: Callable[..., object]) -> str:
+    """Return `sector.rule@edition` of the first rule that *function* was declared as.
+
+    Raises:
+        TypeError: no sector has declared it.
+    """
+    name: str | None = getattr(function, DECLARED_AS, None)
+    if name is None:
+        raise TypeError(f"{function!r} is no rule; declare it with `@sector.rule(...)`")
+    return name
+
+
 def day_text(day: date) -> Text:
     """Return a day as reports write it."""
     return Quantity(Unit.DATE).text(Fraction(day.toordinal()))
@@ -136,7 +151,11 @@ class Sector:
                 formerly=tuple(formerly),
                 wording=wording,
             )
-            self.drafts.append(RuleDraft(function.__name__.rstrip("_"), edition, read))
+            name = function.__name__.rstrip("_")
+            self.drafts.append(RuleDraft(name, edition, read))
+            declarations = getattr(function, "__dict__", {})
+            if not hasattr(function, DECLARED_AS) or hasattr(function, "__wrapped__"):
+                declarations[DECLARED_AS] = f"{self.id}.{name}@{edition}"
             return function
 
         return declare

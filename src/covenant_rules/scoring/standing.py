@@ -20,6 +20,7 @@ from covenant_rules.formula.rounding import round_exact
 from covenant_rules.scoring.periods import for_period
 from covenant_rules.scoring.scorecard import Scorecard, Status, score_units, scorecard_of
 from covenant_rules.scoring.text import AccountRow, points_text, table
+from covenant_rules.scoring.total import formattable
 from covenant_rules.sheet.bloc import Bloc, digest, unknown_unit
 from covenant_rules.sheet.covenant import Covenant, Method, Ranking
 from covenant_rules.sheet.roster import roster_of
@@ -129,7 +130,7 @@ class Result:
 
         A unit that is not classified has none.
         """
-        return self.card.total.exact if self.card.is_classified else None
+        return formattable(self.card.total.exact) if self.card.is_classified else None
 
     @property
     def status(self) -> Status:

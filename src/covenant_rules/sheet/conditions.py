@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from attrs import frozen
+from attrs import field, frozen
 
+from covenant_rules.sheet.converters import Items, freeze_items, to_band, to_names
 from covenant_rules.text.added_fields import AddedFields
 
 if TYPE_CHECKING:
@@ -28,7 +29,7 @@ class Measured:
     """
 
     what: str
-    band: Band
+    band: Band = field(converter=to_band)
     node: str | None = None
 
 
@@ -41,7 +42,7 @@ class Marked:
     """
 
     what: str
-    names: tuple[str, ...]
+    names: tuple[str, ...] = field(converter=to_names)
 
 
 @frozen
@@ -61,18 +62,18 @@ class Not:
     inner: Condition
 
 
-@frozen
+@frozen(field_transformer=freeze_items)
 class AllOf:
     """Every part holds."""
 
-    parts: tuple[Condition, ...]
+    parts: Items[Condition]
 
 
-@frozen
+@frozen(field_transformer=freeze_items)
 class AnyOf:
     """At least one part holds."""
 
-    parts: tuple[Condition, ...]
+    parts: Items[Condition]
 
 
 @frozen

@@ -5,10 +5,12 @@ A value of a wrong type passes unchanged, so that `load` names it with its path,
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from decimal import Decimal
 from fractions import Fraction
-from typing import TypeAlias, TypeVar, cast
+from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar, cast
+
+from attrs import Attribute
 
 from covenant_rules.formula.quantity import ANSWERS, number_from_text
 from covenant_rules.formula.table import Band
@@ -16,6 +18,11 @@ from covenant_rules.text.language import Text
 
 T = TypeVar("T")
 ExactNumber: TypeAlias = int | Decimal | Fraction
+
+if TYPE_CHECKING:  # a list may be given, and a tuple is kept
+    Items: TypeAlias = Sequence[T]
+else:
+    Items = tuple[T, ...]
 
 
 def to_text(value: str | Text) -> Text:
@@ -42,14 +49,28 @@ def to_optional_number(value: ExactNumber | None) -> Fraction | None:
 
 def to_tuple(items: Iterable[T]) -> tuple[T, ...]:
     """Return *items* as a tuple; a `str` is not split into letters."""
-    if isinstance(items, Iterable) and not isinstance(items, str | Mapping):
+    if (
+        type(items) is not tuple
+        and isinstance(items, Iterable)
+        and not isinstance(items, str | Mapping)
+    ):
         return tuple(items)
     return cast("tuple[T, ...]", items)
 
 
-def to_optional_tuple(items: Iterable[T] | None) -> tuple[T, ...] | None:
-    """Return `to_tuple`, or None."""
-    return None if items is None else to_tuple(items)
+def freeze_items(_: type, fields: list[Attribute[Any]]) -> list[Attribute[Any]]:
+    """Give `to_tuple` to the fields of type `Items` or `Some`; mypy cannot follow a generic converter."""
+    return [
+        field.evolve(converter=to_tuple)
+        if str(field.type).startswith(("Items[", "Some["))
+        else field
+        for field in fields
+    ]
+
+
+def to_names(names: str | Iterable[str]) -> tuple[str, ...]:
+    """Return one name or several as a tuple."""
+    return (names,) if isinstance(names, str) else to_tuple(names)
 
 
 def to_band(value: str | int | Band) -> Band:

@@ -21,6 +21,7 @@ from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.rounding import RoundingMode  # read by cattrs
 from covenant_rules.formula.tree import Node, Symbol, symbols
 from covenant_rules.sheet.caps import NO_LIMITS, Limits
+from covenant_rules.sheet.converters import to_number, to_text
 from covenant_rules.sheet.switches import Role, role_of
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import SpecError, diagnostic
@@ -33,8 +34,12 @@ if TYPE_CHECKING:
     from covenant_rules.formula.table import Table
     from covenant_rules.rules.rule import Rule
 
-Id = NewType("Id", str)  # letters, digits, dots and dashes
-Whole = NewType("Whole", int)  # how many votes, units, people or places
+if TYPE_CHECKING:  # programs write a plain str or int; the names are for cattrs
+    Id = str
+    Whole = int
+else:
+    Id = NewType("Id", str)  # letters, digits, dots and dashes
+    Whole = NewType("Whole", int)  # how many votes, units, people or places
 Weight = Annotated[Fraction, "above zero"]
 T = TypeVar("T")
 # No text decides it for the body, so where it is missing it is told why.
@@ -287,9 +292,9 @@ class TaskList:
         none_assigned: what the shares are where nothing was assigned, in per cent.
     """
 
-    title: Text
-    each_fault: Fraction
-    none_assigned: Fraction
+    title: Text = field(converter=to_text)
+    each_fault: Fraction = field(converter=to_number)
+    none_assigned: Fraction = field(converter=to_number)
 
 
 @frozen
@@ -388,8 +393,8 @@ class Period:
     """
 
     id: Id
-    title: Text
-    weight: Weight
+    title: Text = field(converter=to_text)
+    weight: Weight = field(converter=to_number)
     valid: Dates = ALWAYS
 
     @property

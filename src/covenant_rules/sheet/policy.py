@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping
 from datetime import date
 from enum import StrEnum
 from fractions import Fraction
-from typing import Annotated, ClassVar, NewType
+from typing import TYPE_CHECKING, Annotated, ClassVar, NewType
 
 from attrs import field, frozen
 
@@ -19,6 +19,13 @@ from covenant_rules.formula.quantity import Measure
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.table import Band
 from covenant_rules.sheet.conditions import Condition, Measured
+from covenant_rules.sheet.converters import (
+    Items,
+    freeze_items,
+    to_band,
+    to_optional_number,
+    to_text,
+)
 from covenant_rules.sheet.covenant import Id, Stated, Whole
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import SpecError, diagnostic
@@ -30,7 +37,10 @@ Unit = Annotated[Id, "unit"]
 AwardId = Annotated[Id, "award"]
 BallotId = Annotated[Id, "ballot"]
 Days = Mapping[Annotated[str, "person"], date]
-Places = NewType("Places", int)  # how many a quota takes
+if TYPE_CHECKING:
+    Places = int
+else:
+    Places = NewType("Places", int)  # how many a quota takes
 
 NEXT, NONE, LOST, ALL = "next", "none", "lost", "all"
 
@@ -82,11 +92,15 @@ class Share:
         return above > 0 if self.strict else above >= 0
 
 
+def _to_share(value: str | Share) -> Share:
+    return Share.parse(value) if isinstance(value, str) else value
+
+
 @frozen
 class Quorum:
     """What makes a ballot valid: the *share* of the members that it *counts*; `none` asks for nobody."""
 
-    share: Share
+    share: Share = field(converter=_to_share)
     counts: Denominator | None = None
 
 
@@ -95,10 +109,10 @@ class Ballot:
     """A vote: the body of *members*, whose votes are the whole, and the share that passes."""
 
     id: Id
-    title: Text
+    title: Text = field(converter=to_text)
     members: Whole
     denominator: Stated[Denominator]
-    passes: Share
+    passes: Share = field(converter=_to_share)
     manner: Stated[Manner]
     written: Stated[bool]
     quorum: Stated[Quorum]
@@ -168,7 +182,7 @@ class Amount:
     """How many: a number, or a *percent* of the base."""
 
     at_most: Whole | None = None
-    percent: Fraction | None = None
+    percent: Fraction | None = field(default=None, converter=to_optional_number)
 
 
 @frozen
@@ -199,6 +213,10 @@ class Base:
         raise SpecError(diagnostic("E870", what=word("files.what_base"), name=text, names=known))
 
 
+def _to_base(value: str | Base | None) -> Base | None:
+    return Base.parse(value) if isinstance(value, str) else value
+
+
 class Counted(StrEnum):
     """When the members of a class are counted, that of the quota's own cut."""
 
@@ -206,7 +224,7 @@ class Counted(StrEnum):
     AFTER = "after"
 
 
-@frozen
+@frozen(field_transformer=freeze_items)
 class Quota(AddedFields):
     """How many may have an award or a class, and who: a number, a percentage, or an amount by class.
 
@@ -223,16 +241,16 @@ class Quota(AddedFields):
     ties: Stated[Ties]
     unused: Stated[Annotated[str, "heir"]]
     at_most: Places | None = None
-    percent: Fraction | None = None
+    percent: Fraction | None = field(default=None, converter=to_optional_number)
     by_class: Mapping[Annotated[str, "class"], Amount] = field(factory=dict, hash=False)
-    of: Base | None = None
+    of: Base | None = field(default=None, converter=_to_base)
     counted: Counted | None = None
     rounding: RoundingMode | None = None
     at_least: Whole = Whole(0)  # noqa: RUF009  (a number)
     ballot: BallotId | None = None
     within: Annotated[str, "within"] | None = None
     exception: Amount | None = None
-    except_groups: tuple[Annotated[str, "group"], ...] = ()
+    except_groups: Items[Annotated[str, "group"]] = ()
 
     @property
     def amount(self) -> Amount | None:
@@ -251,11 +269,11 @@ class Quota(AddedFields):
 class Floors:
     """The least that every criterion or content must reach, in per cent of its standard points."""
 
-    criteria: Fraction | None = None
-    contents: Fraction | None = None
+    criteria: Fraction | None = field(default=None, converter=to_optional_number)
+    contents: Fraction | None = field(default=None, converter=to_optional_number)
 
 
-@frozen
+@frozen(field_transformer=freeze_items)
 class ClassRule:
     """A class: its band of points, its floors, its conditions, and what becomes of those who miss them.
 
@@ -265,10 +283,10 @@ class ClassRule:
 
     sort: ClassVar[str] = "class"
     id: Id
-    title: Text
-    points: Band
+    title: Text = field(converter=to_text)
+    points: Band = field(converter=to_band)
     floors: Floors | None = None
-    when: tuple[Condition, ...] = ()
+    when: Items[Condition] = ()
     otherwise: str | None = None
     quota: Quota | None = None
     source: str | None = None
@@ -289,15 +307,15 @@ class To(StrEnum):
     PEOPLE = "people"
 
 
-@frozen
+@frozen(field_transformer=freeze_items)
 class AwardRule:
     """An award: who may have it, and how many; no quota is no limit."""
 
     sort: ClassVar[str] = "award"
     elected: ClassVar[bool] = False
     id: Id
-    title: Text
-    when: tuple[Condition, ...]
+    title: Text = field(converter=to_text)
+    when: Items[Condition]
     quota: Stated[Quota | None]
     to: To = To.UNITS
     source: str | None = None
@@ -315,13 +333,13 @@ class Office(AwardRule):
     elected: ClassVar[bool] = True
 
 
-@frozen
+@frozen(field_transformer=freeze_items)
 class Named:
     """A veto or a named condition."""
 
     id: Id
-    title: Text
-    when: tuple[Condition, ...]
+    title: Text = field(converter=to_text)
+    when: Items[Condition]
     source: str | None = None
 
 
@@ -353,14 +371,14 @@ class Below(StrEnum):
     MOVE_UP = "move_up"
 
 
-@frozen
+@frozen(field_transformer=freeze_items)
 class ShareRule:
     """The share of non-leaders among the people who get one of the awards *of*."""
 
     id: Id
-    title: Text
-    of: tuple[AwardId, ...]
-    non_leaders: Share
+    title: Text = field(converter=to_text)
+    of: Items[AwardId]
+    non_leaders: Share = field(converter=_to_share)
     missed: Stated[Missed]
     source: str | None = None
 
@@ -370,7 +388,7 @@ class Due:
     """A report that is due on a day."""
 
     id: Id
-    title: Text
+    title: Text = field(converter=to_text)
     due: date
 
 
@@ -409,19 +427,19 @@ class Person:
     """Somebody of a unit who may be awarded."""
 
     person: Id
-    title: Text
+    title: Text = field(converter=to_text)
     unit: Unit
     leader: bool
 
 
-@frozen
+@frozen(field_transformer=freeze_items)
 class Count(AddedFields):
     """The result of a ballot: votes by candidate, or who passed where a document prints no counts."""
 
     present: Whole | None = None
     written: Whole = Whole(0)  # noqa: RUF009  (a number)
     votes: Mapping[Annotated[str, "person"], Whole] | None = None
-    stated: tuple[Who, ...] = ()
+    stated: Items[Who] = ()
     illustrative: bool = False
     source: str = ""
     spoilt: Whole = Whole(0)  # noqa: RUF009  (a number)
@@ -435,7 +453,7 @@ class Raised:
     because: str
     authority: str
     at_most: Whole | None = None
-    percent: Fraction | None = None
+    percent: Fraction | None = field(default=None, converter=to_optional_number)
 
     @property
     def amount(self) -> Amount:
@@ -443,22 +461,22 @@ class Raised:
         return Amount(self.at_most, self.percent)
 
 
-@frozen
+@frozen(field_transformer=freeze_items)
 class Year:
     """The facts of the year. A section that is written is complete; None says nothing at all."""
 
     registered: Mapping[Annotated[str, "award"], tuple[Who, ...]] | None = None
-    violations: tuple[Violation, ...] | None = None
-    earlier: tuple[Earlier, ...] | None = None
+    violations: Items[Violation] | None = None
+    earlier: Items[Earlier] | None = None
     reports: Mapping[Annotated[str, "report"], Days] | None = None
     groups: Mapping[str, tuple[Who, ...]] = field(factory=dict)
     staff: Mapping[Annotated[str, "unit"], Whole] = field(factory=dict)
-    people: tuple[Person, ...] = ()
+    people: Items[Person] = ()
     proposed: Mapping[Annotated[str, "award"], tuple[Who, ...]] | None = None
     ballots: Mapping[Annotated[str, "ballot"], Count] = field(factory=dict)
-    withdrawn: tuple[Gone, ...] = ()
-    disqualified: tuple[Gone, ...] = ()
-    exceptions: tuple[Raised, ...] = ()
+    withdrawn: Items[Gone] = ()
+    disqualified: Items[Gone] = ()
+    exceptions: Items[Raised] = ()
     illustrative: bool = False
 
 

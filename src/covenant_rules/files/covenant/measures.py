@@ -108,7 +108,7 @@ def _quantity(shape: MeasureShape, unit: Unit, path: PathKey, problems: Problems
     if unit is Unit.LEVEL:
         if not shape.names:
             problems.add("E231", path, key=True)
-        return Quantity(Unit.LEVEL, 0, max(0, len(shape.names) - 1), names=shape.names)
+        return Quantity(Unit.LEVEL, 0, max(0, len(shape.names) - 1), names=tuple(shape.names))
     plain = Quantity(unit, decimals=shape.decimals or 0)
     if shape.low is None or shape.high is None:
         problems.add("E232", path, key=True)

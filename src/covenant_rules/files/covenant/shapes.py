@@ -15,7 +15,7 @@ from functools import cache, partial
 from typing import TYPE_CHECKING, Annotated, Any, NewType, TypeVar, get_args, get_origin
 
 import attrs
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 from cattrs import Converter
 from cattrs.errors import (
     AttributeValidationNote,
@@ -26,9 +26,24 @@ from cattrs.errors import (
 )
 from cattrs.gen import make_dict_structure_fn, override
 
+from covenant_rules.files.covenant.converters import (
+    to_limit,
+    to_optional_plain,
+    to_plain_tuple,
+    to_rule_name,
+    to_settings,
+)
 from covenant_rules.files.documents.values import Plain, Scalar
 from covenant_rules.formula.quantity import ANY, Unit, as_decimal, number_from_text, parse_date
 from covenant_rules.sheet.caps import CAPS, GAIN, LOSS, Cap
+from covenant_rules.sheet.converters import (
+    Items,
+    freeze_items,
+    to_number,
+    to_optional_number,
+    to_optional_text,
+    to_text,
+)
 from covenant_rules.sheet.covenant import (
     ALWAYS,
     Combine,
@@ -66,7 +81,7 @@ else:
 
 # Types with a mark: an editor is told what it means, and a sheet is held to it when it is resolved.
 T = TypeVar("T")
-Some = Annotated[tuple[T, ...], "not empty"]
+Some = Annotated[Items[T], "not empty"]
 Amount = Annotated[Fraction, "not below zero"]
 RuleName = Annotated[str, "rule"]
 
@@ -78,70 +93,88 @@ class RankingShape:
     method: Method
     precision: str
     ties: str
-    tie_breakers: tuple[Free, ...] = ()
+    tie_breakers: tuple[Free, ...] = field(default=(), converter=to_plain_tuple)
 
 
 def caps_shape(name: str, caps: Mapping[str, Cap]) -> type:
     """Return a shape with a key for each of *caps*; `net_low` and `net_high` are keys of one called `net`."""
     marks = {GAIN: Amount, LOSS: Annotated[Fraction, "not above zero"]}
-    fields = {}
+    fields: dict[str, Any] = {}
     for key in dict.fromkeys(cap.partition("_")[0] for cap in caps):
         inner = {
             cap.removeprefix(f"{key}_"): caps[cap] for cap in caps if cap.startswith(f"{key}_")
         }
         kind: Any = caps_shape(key, inner) if inner else marks.get(caps[key].allowed, Fraction)
-        fields[key] = attrs.field(default=None, type=kind | None)
-    return attrs.make_class(f"{name.title()}Shape", fields, frozen=True)
+        fields[key] = attrs.field(default=None, type=kind | None, converter=to_optional_number)
+    return attrs.make_class(f"{name.title()}Shape", fields, frozen=True, kw_only=True)
 
 
 if TYPE_CHECKING:
-    LimitsShape = Any
+
+    @frozen(kw_only=True)
+    class NetShape:
+        """The limits of bonus less penalty."""
+
+        high: Fraction | None = field(default=None, converter=to_optional_number)
+        low: Fraction | None = field(default=None, converter=to_optional_number)
+
+    @frozen(kw_only=True)
+    class LimitsShape:
+        """The caps of a criterion, a content or the covenant; at run time it is made from `CAPS`."""
+
+        bonus: Fraction | None = field(default=None, converter=to_optional_number)
+        penalty: Fraction | None = field(default=None, converter=to_optional_number)
+        net: NetShape | None = None
+        ceiling: Fraction | None = field(default=None, converter=to_optional_number)
+        floor: Fraction | None = field(default=None, converter=to_optional_number)
+
 else:
     LimitsShape = caps_shape("limits", CAPS)
+    NetShape = get_args(attrs.fields(LimitsShape).net.type)[0]
 
 
-@frozen
+@frozen(field_transformer=freeze_items)
 class MeasureShape:
     """What units report under one id, or what is computed `from` such measures."""
 
-    title: Text
+    title: Text = field(converter=to_text)
     unit: Unit | None = None
-    low: str | None = None
-    high: str | None = None
+    low: str | None = field(default=None, converter=to_limit)
+    high: str | None = field(default=None, converter=to_limit)
     decimals: int | None = None
-    names: tuple[str, ...] = ()
+    names: Items[str] = ()
     merge: str | None = None
-    from_: Free | None = None
-    juror: Free | None = None
+    from_: Free | None = field(default=None, converter=to_optional_plain)
+    juror: Free | None = field(default=None, converter=to_optional_plain)
 
 
-@frozen
+@frozen(field_transformer=freeze_items)
 class LineShape:
     """A rule applied, or several lines combined (`best_of`, `mean`, `sum`)."""
 
-    award: RuleName | None = None
-    bonus: RuleName | None = None
-    penalty: RuleName | None = None
-    veto: RuleName | None = None
+    award: RuleName | None = field(default=None, converter=to_rule_name)
+    bonus: RuleName | None = field(default=None, converter=to_rule_name)
+    penalty: RuleName | None = field(default=None, converter=to_rule_name)
+    veto: RuleName | None = field(default=None, converter=to_rule_name)
     best_of: Some[LineShape] | None = None
     mean: Some[LineShape] | None = None
     sum: Some[LineShape] | None = None
     id: Id | None = None
-    title: Text | None = None
-    points: Fraction | None = None
-    with_: dict[str, Free] | None = None
-    from_: dict[str, Free] | None = None
-    round_to: Weight | None = None
-    at_most: Amount | None = None
+    title: Text | None = field(default=None, converter=to_optional_text)
+    points: Fraction | None = field(default=None, converter=to_optional_number)
+    with_: dict[str, Free] | None = field(default=None, converter=to_settings)
+    from_: dict[str, Free] | None = field(default=None, converter=to_settings)
+    round_to: Weight | None = field(default=None, converter=to_optional_number)
+    at_most: Amount | None = field(default=None, converter=to_optional_number)
     only_if: str | None = None
     when_missing: Unknown | None = None
     when_invalid: Unknown | None = None
-    weight: Weight | None = None
+    weight: Weight | None = field(default=None, converter=to_optional_number)
     valid: Dates = ALWAYS
     source: str | None = None
 
 
-@frozen
+@frozen(field_transformer=freeze_items)
 class CriterionShape:
     """A scored item; one line may be written flat, as `rule`, `with` and `from`.
 
@@ -151,18 +184,18 @@ class CriterionShape:
     """
 
     id: Id
-    title: Text
-    points: Amount
+    title: Text = field(converter=to_text)
+    points: Amount = field(converter=to_number)
     registered: Slot | None = None
-    graded: Weight | None = None
+    graded: Weight | None = field(default=None, converter=to_optional_number)
     like: Id | None = None
-    rule: RuleName | None = None
-    with_: dict[str, Free] | None = None
-    from_: dict[str, Free] | None = None
-    round_to: Weight | None = None
+    rule: RuleName | None = field(default=None, converter=to_rule_name)
+    with_: dict[str, Free] | None = field(default=None, converter=to_settings)
+    from_: dict[str, Free] | None = field(default=None, converter=to_settings)
+    round_to: Weight | None = field(default=None, converter=to_optional_number)
     lines: Some[LineShape] | None = None
     combine: Combine | None = None
-    weight: Weight | None = None
+    weight: Weight | None = field(default=None, converter=to_optional_number)
     limits: LimitsShape | None = None
     not_applicable: NotApplicable | None = None
     when_missing: Unknown | None = None
@@ -172,87 +205,87 @@ class CriterionShape:
     criteria: Some[CriterionShape] | None = None
 
 
-@frozen
+@frozen(field_transformer=freeze_items)
 class ContentShape:
     """A top group of criteria."""
 
     id: Id
-    title: Text
-    points: Fraction
+    title: Text = field(converter=to_text)
+    points: Fraction = field(converter=to_number)
     criteria: Some[CriterionShape]
     combine: Combine | None = None
-    weight: Weight | None = None
+    weight: Weight | None = field(default=None, converter=to_optional_number)
     limits: LimitsShape | None = None
     not_applicable: NotApplicable | None = None
     when_missing: Unknown | None = None
     source: str | None = None
 
 
-@frozen
+@frozen(field_transformer=freeze_items)
 class SheetShape:
     """A whole `covenant.yaml`."""
 
     covenant: Id
     edition: str
-    title: Text
+    title: Text = field(converter=to_text)
     rounding: Rounding
     ranking: RankingShape
     contents: Some[ContentShape]
     source: str | None = None
-    scale: Fraction | None = None
+    scale: Fraction | None = field(default=None, converter=to_optional_number)
     year: Dates = ALWAYS
     registration_due: date | None = None
     combine: Combine | None = None
     limits: LimitsShape | None = None
     when_missing: Unknown | None = None
-    periods: tuple[Period, ...] = ()
+    periods: Items[Period] = ()
     tasks: dict[str, TaskList] | None = None
     corrects: dict[str, str] | None = None
     posts: dict[str, tuple[Id, ...]] | None = None
     measures: dict[str, MeasureShape] | None = None
 
 
-@frozen
+@frozen(field_transformer=freeze_items)
 class FillingShape:
     """What a unit registered for one slot; a single line may be written flat."""
 
-    title: Text | None = None
-    rule: RuleName | None = None
-    with_: dict[str, Free] | None = None
-    from_: dict[str, Free] | None = None
-    round_to: Weight | None = None
+    title: Text | None = field(default=None, converter=to_optional_text)
+    rule: RuleName | None = field(default=None, converter=to_rule_name)
+    with_: dict[str, Free] | None = field(default=None, converter=to_settings)
+    from_: dict[str, Free] | None = field(default=None, converter=to_settings)
+    round_to: Weight | None = field(default=None, converter=to_optional_number)
     lines: Some[LineShape] | None = None
     combine: Combine | None = None
     when_missing: Unknown | None = None
     when_invalid: Unknown | None = None
 
 
-@frozen
+@frozen(field_transformer=freeze_items)
 class UnitShape:
     """One unit with what it signed."""
 
     unit: Id
-    title: Text
+    title: Text = field(converter=to_text)
     ranked: bool = True
     because: str | None = None
     signed: date | None = None
     profile: str | None = None
     slots: dict[str, FillingShape] | None = None
-    targets: dict[str, dict[str, Free]] | None = None
+    targets: dict[str, dict[str, Free]] | None = field(default=None, converter=to_settings)
     active: Dates = ALWAYS
-    merged_from: tuple[Id, ...] = ()
+    merged_from: Items[Id] = ()
     former_names: dict[str, Text] | None = None
     shares: dict[str, Fraction] | None = None
     bloc: str | None = None
-    post: Free | None = None
+    post: Free | None = field(default=None, converter=to_optional_plain)
 
 
-@frozen
+@frozen(field_transformer=freeze_items)
 class RegistrationsShape:
     """A whole `registrations.yaml`; its measures are those that only slots need."""
 
     covenant: Id
-    units: tuple[UnitShape, ...]
+    units: Items[UnitShape]
     measures: dict[str, MeasureShape] | None = None
 
 

@@ -6,7 +6,7 @@ can hold what was scored.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from datetime import date
 from decimal import Decimal
 from fractions import Fraction
@@ -17,6 +17,7 @@ from typing import Protocol, TypeAlias
 import yaml
 from attrs import frozen
 
+from covenant_rules.files.documents.values import Scalar
 from covenant_rules.files.documents.yaml_parser import DEEPEST, MAX_UNIT_VALUES, MOST_VALUES
 from covenant_rules.formula.quantity import exact, shortest_decimal, unmistakable_text
 from covenant_rules.text.diagnostics import Span, SpecError, diagnostic
@@ -40,6 +41,8 @@ class Frame(Protocol):
 
 Text: TypeAlias = bytes | Readable
 Values: TypeAlias = Mapping[str, object]
+# Makes plain values of any other object, like `default` of `json.dumps`.
+Default: TypeAlias = Callable[[object], object] | None
 
 
 @frozen
@@ -48,6 +51,7 @@ class Given:
 
     name: str
     content: Text | Values | Iterable[Values] | Frame
+    default: Default = None
 
     def __str__(self) -> str:
         """Return its name, as a path does."""
@@ -65,7 +69,7 @@ class Given:
         try:
             if isinstance(given, Mapping):
                 limit = MAX_UNIT_VALUES if "units" in given else MOST_VALUES
-                return written(given, shown=self.name, limit=limit).encode()
+                return written(given, shown=self.name, limit=limit, default=self.default).encode()
             found = given.read() if hasattr(given, "read") else given
             if isinstance(found, bytes | str):
                 return found.encode() if isinstance(found, str) else found
@@ -81,11 +85,12 @@ class Given:
 
 
 def written(
-    values: Values | Sequence[object],
+    values: object,
     *,
     flow: bool = False,
     shown: str = "",
     limit: int = MOST_VALUES,
+    default: Default = None,
 ) -> str:
     """Return plain values as the YAML that says the same; with *flow* in brackets, on one line.
 
@@ -100,7 +105,7 @@ def written(
     stream = (
         yaml.StreamStartEvent(),
         yaml.DocumentStartEvent(explicit=False),
-        *_bounded(_events(values, 0, flow=flow), shown, limit),
+        *_bounded(_events(values, 0, flow=flow, default=default), shown, limit),
         yaml.DocumentEndEvent(explicit=False),
         yaml.StreamEndEvent(),
     )
@@ -118,28 +123,32 @@ def _bounded(events: Iterator[yaml.Event], shown: str, limit: int) -> Iterator[y
         yield event
 
 
-def _events(value: object, depth: int, *, flow: bool) -> Iterator[yaml.Event]:
+def _events(value: object, depth: int, *, flow: bool, default: Default) -> Iterator[yaml.Event]:
     if isinstance(value, str | Integral | float | Decimal | Fraction | date | None):
         text = scalar_text(value)
         is_null = value is not None and text in ("", "~", "null")
         yield yaml.ScalarEvent(
             None, None, (not is_null, True), text, style='"' if is_null else None
         )
-    elif depth > DEEPEST:  # the reader says where; a list that holds itself has no end
+    elif depth > DEEPEST and not isinstance(
+        value, Scalar
+    ):  # the reader says where; a list that holds itself has no end
         yield yaml.ScalarEvent(None, None, (True, True), "…")
     elif isinstance(value, Mapping):
         yield yaml.MappingStartEvent(None, None, implicit=True, flow_style=flow)
         for key, inner in value.items():
             # Other readers of YAML make true of the setting `yes`, which the files write as a word.
             name = ("no", "yes")[key] if isinstance(key, bool) else str(key)
-            yield from _events(name, depth, flow=flow)
-            yield from _events(inner, depth + 1, flow=flow)
+            yield from _events(name, depth, flow=flow, default=default)
+            yield from _events(inner, depth + 1, flow=flow, default=default)
         yield yaml.MappingEndEvent()
     elif isinstance(value, Iterable):
         yield yaml.SequenceStartEvent(None, None, implicit=True, flow_style=flow)
         for inner in value:
-            yield from _events(inner, depth + 1, flow=flow)
+            yield from _events(inner, depth + 1, flow=flow, default=default)
         yield yaml.SequenceEndEvent()
+    elif default is not None:
+        yield from _events(default(value), depth, flow=flow, default=default)
     else:
         raise TypeError(f"no sheet can hold {type(value).__name__}: {value!r}"[:200])
 
@@ -152,6 +161,7 @@ def scalar_text(value: str | Integral | float | Decimal | Fraction | date | None
         case bool():
             return str(value).lower()
         case str():
+            value = str.__str__(value)  # libyaml takes no subclass, such as a member of an enum
             value.encode()  # half a character is refused, since the text was cut
             return normalise(value) if value.replace("\n", "").isprintable() else clean_text(value)
         case int():

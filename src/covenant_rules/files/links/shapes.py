@@ -14,7 +14,7 @@ from covenant_rules.files.documents.values import Plain
 from covenant_rules.files.policy.shapes import awards_hooks
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.table import Band
-from covenant_rules.sheet.converters import to_optional_band
+from covenant_rules.sheet.converters import to_names, to_optional_band
 
 if TYPE_CHECKING:
     from cattrs import Converter
@@ -56,7 +56,7 @@ class Over(StrEnum):
 
 
 def _to_names(names: str | Sequence[str]) -> tuple[str, ...]:
-    return (names,) if isinstance(names, str) else tuple(dict.fromkeys(names))
+    return tuple(dict.fromkeys(to_names(names)))
 
 
 def _to_match(match: Mapping[str, str | Sequence[str]]) -> dict[str, tuple[str, ...]]:

@@ -5,14 +5,14 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Any
 
-from attrs import frozen
+from attrs import field, frozen
 
 from covenant_rules.files.covenant.shapes import shape_hook, text_of
 from covenant_rules.files.documents.values import Plain, Scalar
 from covenant_rules.formula.quantity import number_from_text
 from covenant_rules.formula.table import Band
 from covenant_rules.sheet import conditions, policy
-from covenant_rules.sheet.converters import to_band
+from covenant_rules.sheet.converters import Items, freeze_items, to_band, to_text
 from covenant_rules.sheet.covenant import Id, Stated, Whole
 from covenant_rules.text.diagnostics import (
     NumberError,
@@ -27,16 +27,16 @@ if TYPE_CHECKING:
     from cattrs import Converter
 
 
-@frozen
+@frozen(field_transformer=freeze_items)
 class ElectionShape:
     """An office that a ballot fills."""
 
     id: Id
-    title: Text
+    title: Text = field(converter=to_text)
     ballot: policy.BallotId
     seats: Whole
     ties: Stated[policy.Ties]
-    when: tuple[conditions.Condition, ...] = ()
+    when: Items[conditions.Condition] = ()
     source: str | None = None
 
     @property
@@ -50,23 +50,23 @@ class ElectionShape:
         return policy.Office(self.id, self.title, when, quota, source=self.source)
 
 
-@frozen
+@frozen(field_transformer=freeze_items)
 class AwardsShape:
     """A whole `awards.yaml`."""
 
     covenant: Id
     compare: Stated[policy.Compare]
     source: str | None = None
-    classes: tuple[policy.ClassRule, ...] = ()
+    classes: Items[policy.ClassRule] = ()
     vetoed: str | None = None
-    vetoes: tuple[policy.Named, ...] = ()
-    unclassified: tuple[policy.Unclassified, ...] = ()
-    conditions: tuple[policy.Named, ...] = ()
-    awards: tuple[policy.AwardRule, ...] = ()
-    elections: tuple[ElectionShape, ...] = ()
-    ballots: tuple[policy.Ballot, ...] = ()
-    reports: tuple[policy.Due, ...] = ()
-    shares: tuple[policy.ShareRule, ...] = ()
+    vetoes: Items[policy.Named] = ()
+    unclassified: Items[policy.Unclassified] = ()
+    conditions: Items[policy.Named] = ()
+    awards: Items[policy.AwardRule] = ()
+    elections: Items[ElectionShape] = ()
+    ballots: Items[policy.Ballot] = ()
+    reports: Items[policy.Due] = ()
+    shares: Items[policy.ShareRule] = ()
     withdrawal: policy.Below | None = None
     disqualification: policy.Below | None = None
     facts: policy.Year | None = None

@@ -1,0 +1,84 @@
+"""Between the objects of the model, dicts and YAML."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Mapping
+from os import PathLike
+from typing import Any, TypeVar
+
+from attrs import evolve
+
+from covenant_rules.files import loader
+from covenant_rules.files.covenant.converters import to_plain
+from covenant_rules.files.covenant.shapes import RegistrationsShape, SheetShape, structure
+from covenant_rules.files.documents.in_memory import written
+from covenant_rules.files.documents.problems import Problems
+from covenant_rules.files.documents.values import python_values
+from covenant_rules.files.documents.yaml_parser import parse_yaml
+from covenant_rules.files.links.shapes import LinksShape, links_hooks
+from covenant_rules.files.policy.shapes import AwardsShape
+from covenant_rules.files.unstructuring import unstructure
+from covenant_rules.sheet.bloc import Bloc
+from covenant_rules.text.diagnostics import SpecError, diagnostic, in_file_order
+
+T = TypeVar("T")
+
+FILE_OF: Mapping[type, str] = {
+    SheetShape: loader.COVENANT,
+    RegistrationsShape: loader.REGISTRATIONS,
+    AwardsShape: loader.AWARDS,
+    LinksShape: loader.LINKS,
+}
+
+
+def read(kind: type[T], source: Bloc | Mapping[str, object] | bytes | str | PathLike[str]) -> T:
+    """Return an object of *kind* from a loaded bloc, a dict, the bytes of YAML, or a file.
+
+    Keys and types are checked here; names and sums when the object is loaded.
+
+    Raises:
+        SpecError: with the diagnostics that `load` gives for these keys and types.
+
+    >>> import covenant_rules as cr
+    >>> from covenant_rules import model
+    >>> bloc = cr.load("specs/kien-giang/cum-1/2017")
+    >>> int(model.read(model.Covenant, bloc).contents[0].points)
+    650
+    """
+    name = FILE_OF.get(kind, kind.__name__.removesuffix("Shape").lower())
+    if isinstance(source, Bloc):
+        if kind not in FILE_OF:
+            raise TypeError("of a bloc, `read` gives the Covenant, Registrations, Awards or Links")
+        if name not in source.texts:
+            raise SpecError(diagnostic(loader.MISSING_FILE, file=name))
+        source = source.texts[name].encode()
+    document = loader.read_part(name, source)
+    problems = Problems(document.places)
+    if structure(document, kind, problems, links_hooks) is None:
+        raise SpecError(in_file_order(problems.found))
+    # Whether a setting stood in quotes must not tell two objects apart.
+    unquoted = evolve(document, value=to_plain(python_values(document.value)))
+    result = structure(unquoted, kind, problems, links_hooks)
+    assert result is not None
+    return result
+
+
+def to_yaml(value: object) -> str:
+    """Return an object of the model as YAML, without the keys that have their defaults.
+
+    >>> from covenant_rules import model
+    >>> to_yaml(model.Criterion("1.1", "Dự họp", 4, graded=1)).splitlines()
+    ['id: 1.1', 'title: Dự họp', 'points: 4', 'graded: 1']
+    """
+    return written(value, limit=sys.maxsize, default=unstructure)
+
+
+def to_dict(value: object) -> dict[str, Any]:
+    """Return an object of the model as dicts and lists; numbers are text, so JSON keeps them exact.
+
+    >>> from covenant_rules import model
+    >>> to_dict(model.Criterion("1.1", "Dự họp", 4, graded=1))
+    {'id': '1.1', 'title': 'Dự họp', 'points': '4', 'graded': '1'}
+    """
+    return dict(python_values(parse_yaml(to_yaml(value), "value", limit=sys.maxsize).value))

@@ -1,0 +1,90 @@
+"""Objects of the model as the plain values that a file writes: the inverse of `shapes.structure`."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+import attrs
+
+from covenant_rules.files.covenant.converters import to_rule_name
+from covenant_rules.files.covenant.shapes import keys
+from covenant_rules.files.documents.values import Scalar, python_values
+from covenant_rules.formula.quantity import unmistakable_text
+from covenant_rules.formula.table import Band
+from covenant_rules.rules.rule import Rule
+from covenant_rules.sheet import conditions, policy
+from covenant_rules.sheet.bloc import Bloc, Registration
+from covenant_rules.sheet.covenant import Content, Covenant, Criterion
+from covenant_rules.text.language import Text
+
+COMPILED = (Bloc, Covenant, Content, Criterion, Registration, policy.Policy)
+
+
+def unstructure(value: object) -> object:
+    """Return one object as a mapping or a text; the objects inside it stay as they are.
+
+    Raises:
+        TypeError: it is no part of the model.
+    """
+    match value:
+        case Scalar():
+            return python_values(value)
+        case Text():
+            return value.vi if value.vi == value.en else {"vi": value.vi, "en": value.en}
+        case Band():
+            return value.written(unmistakable_text)
+        case policy.Share(least, strict):
+            sign = ">" if strict else ">="
+            return f"{sign} {least.numerator}/{least.denominator}" if least else policy.NONE
+        case policy.Base(kind, names, number):
+            return f"{kind} {number or ', '.join(names)}".strip()
+    if isinstance(value, conditions.Condition):
+        return _condition(value)
+    if isinstance(value, Rule) or callable(value):
+        return to_rule_name(value)
+    if isinstance(value, COMPILED):
+        raise TypeError(
+            f"this {type(value).__name__} is loaded already; build one with `covenant_rules.model`, "
+            "or get its definition back with `model.read(model.Covenant, bloc)`"
+        )
+    if not attrs.has(type(value)):
+        raise TypeError(f"no sheet can hold {type(value).__name__}: {value!r}"[:200])
+    return _written_fields(value)
+
+
+def _written_fields(value: object) -> Mapping[str, object]:
+    written = {}
+    for key, field in keys(type(value)).items():
+        default: Any = field.default
+        if hasattr(default, "factory"):
+            default = default.factory()
+        if getattr(value, field.name) != default:
+            written[key] = getattr(value, field.name)
+    if isinstance(value, policy.AwardRule) and value.quota is None:
+        written["quota"] = {"at_most": policy.NONE}
+    return written
+
+
+def _condition(condition: conditions.Condition) -> Mapping[str, object]:
+    match condition:
+        case conditions.Measured(what, band, node):
+            if node is None:
+                return {what: band}
+            name, _, way = node.partition(conditions.OVER_THE_YEAR)
+            return {
+                what: {"of": name, "over": way, "is": band} if way else {"of": name, "is": band}
+            }
+        case conditions.Marked(what, names):
+            return {what: True if what == "leader" else names}
+        case conditions.Held(award, years, every, times):
+            asked = {"award": award, "running" if every else "within": years}
+            return {"earlier": asked if times == 1 else {**asked, "times": times}}
+        case conditions.Not(inner):
+            return {"not": inner}
+        case conditions.OfUnit(inner):
+            return {"unit": inner}
+        case conditions.AllOf(parts):
+            return {"all": parts}
+        case conditions.AnyOf(parts):
+            return {"any": parts}

@@ -1,0 +1,126 @@
+"""Objects, dicts and YAML say the same."""
+
+import builtins
+import inspect
+import json
+import pickle
+import re
+import runpy
+from decimal import Decimal
+from fractions import Fraction
+from pathlib import Path
+
+import pytest
+from attrs import evolve
+from tests.support.years import load_without_lints, year_of
+
+import covenant_rules as cr
+from covenant_rules import model as m
+from covenant_rules import plugin
+
+ROOT = Path(__file__).parents[2]
+EXAMPLE = ROOT / "tests/typing/readme_model.py"
+KINDS = {"covenant": m.Covenant, "registrations": m.Registrations, "awards": m.Awards, "links": m.Links}
+
+
+@pytest.fixture(scope="module")
+def covenant():
+    return runpy.run_path(str(EXAMPLE))["covenant"]
+
+
+def with_criteria(covenant, *criteria):
+    return evolve(covenant, contents=[evolve(covenant.contents[0], criteria=criteria)])
+
+
+def assert_round_trips(value):
+    assert m.read(type(value), m.to_yaml(value).encode()) == value
+    assert m.read(type(value), json.loads(json.dumps(m.to_dict(value)))) == value
+    assert pickle.loads(pickle.dumps(value)) == value
+
+
+def test_the_example_of_the_readme(capsys):
+    example = runpy.run_path(str(EXAMPLE))
+    assert capsys.readouterr().out == "1 An Bình 92.60\n2 Hòa Lợi 91.00\n"  # 57.6 + 35, 51 + 40
+    assert m.read(m.Covenant, example["bloc"]) == example["covenant"]
+    assert EXAMPLE.read_text(encoding="utf-8").partition("\n\n")[2] in (ROOT / "README.md").read_text(encoding="utf-8")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", KINDS)
+def test_every_file_of_specs(name):
+    files = list((ROOT / "specs").rglob(f"{name}.yaml"))
+    assert files
+    for file in files:
+        assert_round_trips(m.read(KINDS[name], file))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(12))
+def test_drawn_years_load_alike_as_objects(seed):
+    year = year_of(seed, linked=seed % 4 == 0)
+    expected = load_without_lints(year)
+    parts = {name: m.read(kind, expected) for name, kind in KINDS.items() if getattr(year, name)}
+    for part in parts.values():
+        assert_round_trips(part)
+    actual = cr.load(parts.pop("covenant"), **parts, reports=year.reports or None, sources=expected.sources, registry=year.registry)
+
+    def meaning(bloc):
+        awards = bloc.awards and evolve(bloc.awards, digest="")
+        return evolve(bloc, covenant=evolve(bloc.covenant, digest=""), awards=awards)
+
+    assert meaning(actual) == meaning(expected)
+
+
+@pytest.mark.parametrize(
+    ("change", "code"),
+    [({"id": "một"}, "E211"), ({"points": "many"}, "E151"), ({"rule": "core.percent"}, "E204"), ({"lines": "a"}, "E201")],
+)
+def test_objects_get_the_diagnostics_of_files(covenant, change, code):
+    first, second = covenant.contents[0].criteria
+    wrong = with_criteria(covenant, evolve(first, **change), second)
+    problems = cr.check(wrong)
+    assert (code, f"contents[0].criteria[0].{next(iter(change))}") in [(problem.code, problem.span.path) for problem in problems]
+    assert [problem.message("vi") for problem in problems] == [problem.message("vi") for problem in cr.check(m.to_yaml(wrong).encode())]
+
+
+def test_a_rule_is_given_as_itself(covenant):
+    police = runpy.run_path(str(ROOT / "tests/typing/police_plugin.py"))
+    registry = cr.Registry.of(police["police"])
+    covenant = evolve(covenant, measures={"time": m.Measure("Phút", m.Unit.MINUTE, 0, 240)})
+    for rule in (police["response_time"], registry["police.response_time"]):
+        values = {"id": "1.1", "title": "Nhanh", "points": 100, "rule": rule, "with": {"target": Decimal("12.5")}, "from": {"actual": "time"}}
+        typed = m.Criterion("1.1", "Nhanh", 100, rule=rule, with_=values["with"], from_=values["from"])
+        assert m.read(m.Criterion, values) == typed
+        bloc = cr.load(with_criteria(covenant, typed), reports=[{"unit": "a", "time": 15}], registry=registry)
+        assert cr.score(bloc)["a"].total == 80  # (25 - 15) / 12.5
+    with pytest.raises(TypeError, match="is no rule"):
+        m.Line(award=len)
+
+
+def test_what_cannot_be_converted_is_named(covenant):
+    bloc = cr.load(covenant)
+    with pytest.raises(TypeError, match=r"model\.read"):
+        cr.load(bloc.covenant)
+    with pytest.raises(TypeError, match="gives the Covenant"):
+        m.read(m.Criterion, bloc)
+    for kind, source, code in ((m.Awards, bloc, "E101"), (m.Awards, "nowhere.yaml", "E101"), (m.Line, {"awards": 1}, "E203")):
+        with pytest.raises(cr.SpecError, match=code):
+            m.read(kind, source)
+
+
+def test_a_total_stays_a_fraction(covenant):
+    total = cr.score(cr.load(covenant, reports=[{"unit": "a", "rate": 1, "1.2": 0}]))["a"].total
+    assert (f"{total:>6.2f}", f"{total}", repr(total)) == ("  0.60", "3/5", "Fraction(3, 5)")
+    assert type(pickle.loads(pickle.dumps(total))) is Fraction
+
+
+def test_every_class_in_a_public_signature_is_public():
+    standard = {"Any", "Callable", "Fraction", "Iterable", "Mapping", "Path", "PathLike", "Sequence", *dir(builtins)}
+    structural = {"Exact", "Frame", "GivenSource", "Kept", "Language", "Part", "Values"}
+    public = {cr.TableColumns.__name__, *(kind.__name__ for kind in KINDS.values()), *cr.__all__, *plugin.__all__, *m.__all__}
+    for name in cr.__all__:
+        function = getattr(cr, name)
+        if inspect.isfunction(function):
+            named = re.findall(r"\b[A-Z]\w+", " ".join(map(str, function.__annotations__.values())))
+            named += re.findall(r"(\w+Error):", function.__doc__)
+            assert not set(named) - standard - structural - public, name

@@ -1,0 +1,17 @@
+"""Mistakes that a type checker must find: an ignore that is not needed fails the check."""
+
+import covenant_rules as cr
+from covenant_rules import model as m
+
+criterion = cr.Criterion("1.1", "Dự họp", 4, graded=1, limits=m.Limits(bonus=1))
+m.AwardRule("co", "Cờ", [m.Measured("rank", 1), m.Not(m.Marked("violation", "any"))], None)
+
+m.Criterion("1.1", "Dự họp", 4, grade=1)  # type: ignore[call-arg]
+m.Criterion("1.1", "Dự họp", 4.5)  # type: ignore[arg-type]
+m.Criterion("1.1", 4, 4)  # type: ignore[arg-type]
+m.Criterion("1.1", "Dự họp", 4, lines=[criterion])  # type: ignore[list-item]
+m.Content("1", "Nhiệm vụ", 4, ["1.1"])  # type: ignore[list-item]
+m.Limits(bonuses=1)  # type: ignore[call-arg]
+m.Registration("a", "An Bình", signed="2026-01-05")  # type: ignore[arg-type]
+cr.load(criterion)  # type: ignore[arg-type]
+criterion.id = "1.2"  # type: ignore[misc]
