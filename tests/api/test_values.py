@@ -40,7 +40,7 @@ def detailed_values(tmp_path):
         criterion, cr.Content("1", "Một", 4, [criterion]), cr.Line(award="core.graded"), cr.Measure("Số vụ"),
         bloc.awards, cr.questions(bloc, "so-a")[0], cr.compare_editions(bloc, bloc), cr.TableColumns(), steps[0],
         cr.import_table("TT;Nội dung;Điểm\n1;Dự họp;4\n2;Gửi báo cáo;6".encode()),
-        batch, cr.what_if(bloc, [cr.Assumption("evidence", "1.1", [20, 25], unit="so-a")]),
+        batch,
     ]  # fmt: skip
 
 
@@ -48,7 +48,7 @@ def detailed_values(tmp_path):
 def test_public_values_travel(values, detailed_values):
     """They are the same behind a queue, in a cache and as a copy, and short in a console."""
     classes = {name for name in cr.__all__ if isinstance(getattr(cr, name), type)}
-    classes -= {"Watch", "ScoredFrame"}  # a session and a table, which are not compared
+    classes -= {"Watch", "ScoredFrame", "Scenarios"}  # a session and tables, which are not compared
     assert {getattr(cr, name) for name in classes} <= {type(value) for value in values + detailed_values}
     for value in values + detailed_values:
         for other in (pickle.loads(pickle.dumps(value)), copy.deepcopy(value), copy.copy(value)):

@@ -62,7 +62,7 @@ def test_docstring_examples(name, monkeypatch):
 @pytest.mark.slow
 @pytest.mark.parametrize("page", RUN_HERE)
 def test_the_commands_and_code_of_a_page_succeed(page, tmp_path, monkeypatch):
-    shutil.copytree(ROOT / "specs/kien-giang", tmp_path / "specs/kien-giang")
+    shutil.copytree(ROOT / "specs", tmp_path / "specs")
     monkeypatch.chdir(tmp_path)
     reader = Reader.in_(tmp_path, tmp_path)
 

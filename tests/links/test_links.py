@@ -60,6 +60,7 @@ def test_what_is_open_there_is_open_here_and_forfeits_nothing():
     result = cr.score(bloc)["b"]
     assert result.card.total == cr.Interval.of(45, 95)
     assert "waits for the total (mean of 2) in “Khối 2025”" in " ".join(result.ledger.text("en").split())
+    assert "not reported" not in result.ledger.text("en")
     assert state(bloc, "good", "b") == "open"
     assert cr.score(pickle.loads(pickle.dumps(bloc)))["b"].card.total == result.card.total
 

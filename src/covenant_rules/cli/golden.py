@@ -5,6 +5,8 @@ from __future__ import annotations
 import sys
 from pathlib import Path
 
+from attrs import evolve
+
 from covenant_rules.analysis.golden import golden_cases
 from covenant_rules.cli.blocs import opened
 from covenant_rules.cli.options import Folder, Lang
@@ -29,7 +31,9 @@ def golden_command(path: Folder, *, out: Path, lang: Lang = None) -> int:
     check_place(out)
     with opened(Files.of(path).without_reports) as bloc:
         sheet, cases = bloc.covenant, []
-        for case, about in golden_cases(bloc):
+        # A case states all its figures, so none may come from another year.
+        unlinked = evolve(bloc, links=evolve(bloc.links, figures={}))
+        for case, about in golden_cases(unlinked):
             evidence: dict[str, dict[str, str]] = {}
             for report in case.reports:
                 kinds = {k: sheet.measures[k.partition("@")[0]].quantity for k in report.values}

@@ -137,6 +137,8 @@ class Phrases:
     def _figure(self, symbol: Symbol, value: Fraction | None) -> str:
         if value is not None:
             return f"{self._title(symbol)}: {format_figure(value, symbol.quantity, self.language)}"
+        if at_period(symbol.name, self.period) in self.evidence.linked:
+            return say("links.open_at_source", self.language, self._title(symbol))
         reason = self.evidence.report.invalid.get(at_period(symbol.name, self.period))
         if reason is None:
             return self._say("missing", self._title(symbol))
