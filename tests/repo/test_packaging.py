@@ -37,13 +37,15 @@ def test_a_wheel_carries_the_licence(project, tmp_path):
 
 @pytest.mark.slow
 def test_the_root_wheel_holds_every_example_of_the_demo(tmp_path):
-    folders = [demo.BUILT_IN_EXAMPLE]
-    for example in demo.Example:
-        folders += [example.printed, example.completed]
+    folders = [demo.BUILT_IN_EXAMPLE, *(example.printed for example in demo.Example)]
+    provinces = {folder.parts[0] for folder in folders}
+    specs = ROOT / "specs"
+    files = [file for province in provinces for file in (specs / province).rglob("*.yaml")]
 
     with built_wheel(ROOT, tmp_path) as wheel:
-        for folder in folders:
-            assert f"covenant_rules/_specs/{folder.as_posix()}/covenant.yaml" in wheel.namelist()
+        names = set(wheel.namelist())
+    assert files
+    assert {f"covenant_rules/_specs/{file.relative_to(specs).as_posix()}" for file in files} <= names
 
 
 @pytest.mark.slow

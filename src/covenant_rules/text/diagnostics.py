@@ -296,13 +296,15 @@ def in_file_order(diagnostics: Iterable[Diagnostic]) -> tuple[Diagnostic, ...]:
 
 
 def _once_per_missing_sector(diagnostics: Iterable[Diagnostic]) -> Iterator[Diagnostic]:
-    """Keep only the first use of a sector that is not installed: one install fixes all of them."""
-    reported_sectors: set[Text] = set()
+    """Keep the first use of a missing sector in each folder: one install fixes all of them."""
+    reported: set[tuple[PurePath, Text]] = set()
     for problem in diagnostics:
         if problem.code in ("E207", "E208") and "sector" in problem.values:
-            if problem.values["sector"] in reported_sectors:
+            folder = PurePath(problem.span.file if problem.span else "").parent
+            key = (folder, problem.values["sector"])
+            if key in reported:
                 continue
-            reported_sectors.add(problem.values["sector"])
+            reported.add(key)
         yield problem
 
 
