@@ -99,7 +99,7 @@ def _of_measure(measure: Measure, band: Band) -> tuple[Text, Text]:
     if quantity.unit in IN_WORDS and band.low is not None and band.low == band.high:
         return measure.title, quantity.text(band.low)
     unit = " %" if quantity.unit is Unit.PERCENT else ""
-    return measure.title, Text.each(lambda lang: band_text(band, lang, unit))
+    return measure.title, Text.each(lambda lang: band_text(band, lang, unit).removeprefix("= "))
 
 
 def figure_text(measure: Measure, value: Interval) -> Text:

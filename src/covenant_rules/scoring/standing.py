@@ -347,6 +347,12 @@ def rank(cards: Sequence[Scorecard], covenant: Covenant) -> tuple[Position, ...]
     """Return the position of every card within its bloc, in their order.
 
     While something that decides a place is missing, only the places still possible are given.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> cards = [cr.score_unit(bloc, unit) for unit in ("don-vi-a", "don-vi-b")]
+    >>> [position.rank for position in cr.rank(cards, bloc.covenant)]
+    [2, 1]
     """
     blocs: dict[str | None, list[Scorecard]] = {}
     for card in cards:
