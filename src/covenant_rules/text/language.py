@@ -189,18 +189,30 @@ def words(subject: str) -> Mapping[str, Text]:
     """Return the words of one file of the catalogue, read when the first of them is needed."""
     import tomllib  # noqa: PLC0415  (importing the package stays light)
 
-    found = tomllib.loads(CATALOGUE.joinpath(f"{subject}.toml").read_text(encoding="utf-8"))
+    found = tomllib.loads(_catalogue_text(subject))
     return FrozenDict({key: Text(**entry) for key, entry in found.items()})
 
 
+@cache
+def _catalogue_text(subject: str) -> str:
+    return CATALOGUE.joinpath(f"{subject}.toml").read_text(encoding="utf-8")
+
+
+@cache
 def word(key: str) -> Text:
     """Return the word that *key* names: the file of the catalogue, a dot, and the entry there.
 
     >>> word("standings.rank").in_("vi")
     'Hạng'
     """
+    import tomllib  # noqa: PLC0415
+
     subject, _, name = key.partition(".")
-    return words(subject)[name]
+    # A command needs a few words of each of several files, so only their tables are parsed.
+    _, header, rest = _catalogue_text(subject).partition(f"\n[{name}]\n")
+    if not header:
+        return words(subject)[name]
+    return Text(**tomllib.loads(rest.partition("\n[")[0]))
 
 
 def say(key: str, language: Language, *values: object, **named: object) -> str:
