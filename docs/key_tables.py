@@ -16,7 +16,7 @@ INTRODUCTION = Text(
 
 Tiếng Việt: [Các khóa trong tệp](vi/cac-khoa.md).
 
-Every key of the three YAML files.
+Every key of the three main YAML files. [Links](links.md) and [papers](papers.md) describe their own.
 [Covenants](sheet.md) and [awards](awards.md) explain them, with examples and defaults.
 A key without a tick may still be needed beside another key; `covenant-rules check` says so.
 """,
@@ -24,7 +24,7 @@ A key without a tick may still be needed beside another key; `covenant-rules che
 
 English: [Keys of the files](../keys.md).
 
-Mọi khóa của ba tệp YAML.
+Mọi khóa của ba tệp YAML chính.
 Ví dụ và giá trị mặc định có ở trang [bảng điểm](bang-diem.md) và [khen thưởng](khen-thuong.md).
 Khóa không đánh dấu vẫn có thể cần khi đi cùng khóa khác; `covenant-rules check` sẽ báo.
 """,

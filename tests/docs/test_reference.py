@@ -20,6 +20,7 @@ LIMITS = {
     "declared decimals": "files.covenant.shapes:MOST_DECIMALS",
     "stages": "files.tabular.cells:MOST_STAGES",
     "rows of a worksheet": "files.tabular.limits:MAX_ROWS",
+    "rows of a CSV report": "files.tabular.limits:MAX_LINES",
     "columns of a table": "files.tabular.limits:MAX_COLUMNS",
     "cells of a report": "files.tabular.limits:MAX_CELLS",
     "CSV report, MB": "files.tabular.limits:MAX_TEXT_BYTES",
