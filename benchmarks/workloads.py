@@ -199,6 +199,8 @@ def real_folders() -> list[Path]:
         folder
         for folder in folders
         if folder.with_name(f"{folder.name}-illustration") not in folders
+        # The linked illustrations are made up, and columns refuse their figures.
+        and not (folder.name.endswith("-illustration") and (folder / "links.yaml").exists())
     ]
 
 
