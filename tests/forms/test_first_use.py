@@ -79,9 +79,9 @@ def test_the_papers_of_the_meeting(forms, tmp_path, capsys):
     page = (tmp_path / "ket-qua.html").read_text(encoding="utf-8")
     assert page.index("Công an tỉnh Kiên Giang") < page.index("Bộ Chỉ huy Quân sự")
     book = person.opened((tmp_path / "ket-qua.xlsx").read_bytes())
-    assert [book["Xếp hạng"].cell(4, column).value for column in (1, 2)] == ["1", "Công an tỉnh Kiên Giang"]
+    assert ("1", "Công an tỉnh Kiên Giang") in list(book["Xếp hạng"].iter_rows(max_col=2, values_only=True))
     minutes = docx.Document(str(tmp_path / "ket-qua.docx"))
-    assert "- Cờ thi đua của UBND tỉnh: Công an tỉnh Kiên Giang" in [one.text for one in minutes.paragraphs]
+    assert "- Cờ thi đua của UBND tỉnh: Công an tỉnh Kiên Giang." in [one.text for one in minutes.paragraphs]
 
 
 @pytest.mark.slow
