@@ -316,7 +316,11 @@ def rows_of_every_unit(run):
     rows = run.year.reports
     named = {row["unit"] for row in rows}
     blank = rows[-1] | {"value": "", "note": ""}
-    return [*rows, *(blank | {"unit": unit["unit"]} for unit in run.units if unit["unit"] not in named)]
+    rows = [*rows, *(blank | {"unit": unit["unit"]} for unit in run.units if unit["unit"] not in named)]
+    if run.year.covenant["ranking"]["ties"] == "listed":  # in a table, the list is the order of the rows
+        positions = {unit["unit"]: position for position, unit in enumerate(run.units)}
+        rows.sort(key=lambda row: positions.get(row["unit"], len(positions)))
+    return rows
 
 
 def by_frame(run, folder):
