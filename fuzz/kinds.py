@@ -50,7 +50,9 @@ class Kind:
 
 def _folder(path: Path, under: str = "bloc/") -> Folder:
     return {
-        under + file.name: file.read_bytes() for file in sorted(path.iterdir()) if file.is_file()
+        under + file.name: file.read_bytes()
+        for file in sorted(path.iterdir())
+        if file.is_file() and file.name != "links.yaml"
     }
 
 
@@ -70,7 +72,9 @@ def rule_forms() -> Sequence[Folder]:
 @cache
 def with_file(name: str) -> Sequence[Folder]:
     """Return the bloc-years of the repository that have a file of that name."""
-    return tuple(_folder(path.parent) for path in sorted(SPECS.rglob(name)))
+    need_sources = {path.parent for path in SPECS.rglob("*-illustration/links.yaml")}
+    folders = (path.parent for path in sorted(SPECS.rglob(name)))
+    return tuple(_folder(folder) for folder in folders if folder not in need_sources)
 
 
 @cache
@@ -103,7 +107,12 @@ def office_tables(suffix: str) -> Sequence[Folder]:
     """Return bloc-years, with and without registrations, whose reports are laid out as offices do it."""
     from tests.support import office
 
-    writers = {"csv": office.as_csv, "xlsx": office.as_xlsx, "ods": office.as_ods, "docx": office.as_docx}
+    writers = {
+        "csv": office.as_csv,
+        "xlsx": office.as_xlsx,
+        "ods": office.as_ods,
+        "docx": office.as_docx,
+    }
     files = [path.read_bytes() for path in (SPECS.parent / "tests/files").glob(f"saved.{suffix}")]
     if suffix in writers:
         for draw in map(Random, range(6)):
@@ -111,7 +120,9 @@ def office_tables(suffix: str) -> Sequence[Folder]:
             files.append(writers[suffix](office.decorate(header, rows, draw)))
     covenant = {f"bloc/{COVENANT}": office.COVENANT.encode()}
     registered = {**covenant, f"bloc/{REGISTRATIONS}": office.REGISTRATIONS.encode()}
-    return tuple({**base, f"office.{suffix}": data} for base in (registered, covenant) for data in files)
+    return tuple(
+        {**base, f"office.{suffix}": data} for base in (registered, covenant) for data in files
+    )
 
 
 def _office_kind(suffix: str, change: Callable[[Sequence[bytes], Random], bytes]) -> Kind:
@@ -236,12 +247,17 @@ def command_lines() -> Sequence[Folder]:
 
 def _scoring_table(name: str, change: Callable[[Sequence[bytes], Random], bytes]) -> Kind:
     """Return the kind in which one table is imported, and read as a unit's report."""
-    commands = (("import", name, "--out", "made"), ("score", "bloc", "--reports", name, "--stage", "self", "--format", "json"))
+    commands = (
+        ("import", name, "--out", "made"),
+        ("score", "bloc", "--reports", name, "--stage", "self", "--format", "json"),
+    )
     return Kind(name, commands, lambda: scoring_tables(name), change)
 
 
 # every kind of file that holds what people wrote
-_WRITTEN = tuple(("score", "bloc", "--out", f"out.{kind}") for kind in ("html", "xlsx", "docx", "csv"))
+_WRITTEN = tuple(
+    ("score", "bloc", "--out", f"out.{kind}") for kind in ("html", "xlsx", "docx", "csv")
+)
 _FORM = ("form", "bloc", "--out", "form.xlsx")
 _PLUGINS = (("plugins", "list"), ("plugins", "doctor", "zz"), ("plugins", "show", "zz"))
 KINDS: Mapping[str, Kind] = {
