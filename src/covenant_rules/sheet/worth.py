@@ -62,7 +62,8 @@ def line_text(
     language: Language,
 ) -> str:
     """Return how *line* of *criterion* is scored, with the targets that the unit registered."""
-    targets = registration.targets.items()
+    own = {key for role, key in line.roles if role is Role.TARGET}
+    targets = [(key, value) for key, value in registration.targets.items() if key in own]
     signed = {switch(Role.TARGET, *key).name: value for key, value in targets}
     teller = _Teller(line.effect, measures, language)
     settled: dict[Node, Node] = {}

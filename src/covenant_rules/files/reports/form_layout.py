@@ -176,6 +176,7 @@ def pages(
         more: by unit, further keys that have to find a row, such as those that a report already has.
     """
     known, deciding = reporters(bloc), _deciding(bloc)
+    line_texts: dict[object, str] = {}
     forms = [
         _Unit(
             fill(bloc.covenant, known[one]),
@@ -185,6 +186,7 @@ def pages(
             more.get(one, ()),
             deciding,
             _linked(bloc, one),
+            line_texts,
         )
         for one in units
     ]
@@ -290,6 +292,7 @@ class _Unit:
     more: Sequence[str]
     deciding: Sequence[str]
     linked: Mapping[str, Text]
+    line_texts: dict[object, str]  # shared by the units of one form
     asked: dict[str, str] = field(factory=dict)  # measure, with its period: who asks for it
 
     def content(self, place: int) -> list[Row]:
@@ -344,10 +347,18 @@ class _Unit:
 
     def _how(self, lines: Iterable[Line], criterion: Criterion) -> str:
         """Return how *lines* are scored."""
-        measures = self.sheet.measures
-        return "\n".join(
-            line_text(line, criterion, self.registration, measures, self.language) for line in lines
-        )
+        return "\n".join(self._line_text(line, criterion) for line in lines)
+
+    def _line_text(self, line: Line, criterion: Criterion) -> str:
+        """Word a line once for all units that signed it with the same targets."""
+        targets = self.registration.targets
+        signed = [targets.get((key[0], key[1])) for role, key in line.roles if role is Role.TARGET]
+        alike = (id(criterion), line.id, *signed)
+        if alike not in self.line_texts:
+            self.line_texts[alike] = line_text(
+                line, criterion, self.registration, self.sheet.measures, self.language
+            )
+        return self.line_texts[alike]
 
     def _measure(self, key: str, criterion: str, target: str, how: str) -> Row:
         title, quantity = self._title(key), self.sheet.measures[key.partition("@")[0]].quantity
