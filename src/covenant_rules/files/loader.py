@@ -129,7 +129,7 @@ class Files:
         missing = {_stem(name): name for name, found in there.items() if not found}
         for path in sorted(folder.iterdir()) if missing and folder and folder.is_dir() else ():
             wanted = missing.get(_stem(path.name))
-            if wanted is not None:
+            if wanted not in (None, path.name):  # some commands leave the reports aside
                 yield diagnostic("W506", Span(str(path), 1, 1), file=path.name, wanted=wanted)
 
 
