@@ -236,8 +236,8 @@ def commands(folder: Path, scale: float) -> Iterator[Comparison]:
     unpack_archive(archive, folder)
     ours = workloads.ROOT
     theirs = folder
-    for command in ("score", "check"):
-        words = [command, folder / "specs/kien-giang/khoi-1/2017"]
+    for command in ("score", "check", "score --lang en"):  # only an option needs the parser
+        words = [*command.split(), folder / "specs/kien-giang/khoi-1/2017"]
         seconds, _ = time_command(words, ours)
         release_seconds, _ = time_command(words, theirs)
         yield Comparison(

@@ -214,7 +214,9 @@ def __getattr__(name: str) -> Any:
     if name not in _HOMES:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
     module, _, inner_name = _HOMES[name].partition(":")
-    return getattr(import_module(f"{__name__}.{module}"), inner_name or name)
+    value = getattr(import_module(f"{__name__}.{module}"), inner_name or name)
+    globals()[name] = value  # the next use does not come here
+    return value
 
 
 def __dir__() -> list[str]:

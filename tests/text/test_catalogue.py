@@ -17,6 +17,11 @@ def gaps(text):
 
 
 @pytest.mark.parametrize("subject", SUBJECTS)
+def test_a_word_alone_is_that_of_the_whole_file(subject):
+    assert {key: word(f"{subject}.{key}") for key in words(subject)} == words(subject)
+
+
+@pytest.mark.parametrize("subject", SUBJECTS)
 def test_both_languages_have_the_same_gaps(subject):
     """A sentence has as many blanks in English as in Vietnamese, and neither is empty."""
     for key, text in words(subject).items():

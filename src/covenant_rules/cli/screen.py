@@ -58,7 +58,8 @@ def output() -> Console:
         ) -> Iterator[Segment]:
             """Draw what is shown; nothing in its texts steers the terminal."""
             for part in super().render(renderable, options):
-                yield part._replace(text=harmless(part.text))
+                text = harmless(part.text)
+                yield part if text == part.text else part._replace(text=text)
 
     if sys.stdout.isatty():
         return Output(highlight=False, emoji=False)

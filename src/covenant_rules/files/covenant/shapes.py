@@ -509,12 +509,16 @@ def _several(held: type, kind: Any, converter: Converter) -> Any:
 def shape_hook(kind: Any, converter: Converter) -> Any:
     """Return what structures a mapping as the attrs class *kind*, key by key."""
     attrs.resolve_types(kind)
-    renamed: Any = {one.name: override(rename=key) for key, one in keys(kind).items()}
-    make = make_dict_structure_fn(kind, converter, **renamed)
+
+    @cache
+    def compiled() -> Any:
+        """Generate the code when the first such mapping is met: most files use few of the shapes."""
+        renamed: Any = {one.name: override(rename=key) for key, one in keys(kind).items()}
+        return make_dict_structure_fn(kind, converter, **renamed)
 
     def hook(value: Plain, _: Any) -> Any:
         if not isinstance(value, dict):
             raise _refuse(value, "mapping")
-        return make(value, kind)
+        return compiled()(value, kind)
 
     return hook

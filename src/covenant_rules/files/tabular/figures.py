@@ -7,13 +7,19 @@ from collections.abc import Iterator, Sequence
 from covenant_rules.files.tabular.cells import MEASURE, NOTE, UNIT, Cell, Origin, noted
 from covenant_rules.files.tabular.grid import cell_text
 from covenant_rules.files.tabular.labels import EVIDENCE, UNIT_OF_MEASURE, is_total
-from covenant_rules.files.tabular.layout import MAX_FOREIGN_NAMES, absent_measures, resembles
+from covenant_rules.files.tabular.layout import (
+    MAX_FOREIGN_NAMES,
+    Layout,
+    absent_measures,
+    resembles,
+)
 from covenant_rules.files.tabular.row_facts import rows_with_facts
 from covenant_rules.files.tabular.tables import Table
 from covenant_rules.files.tabular.units_of_measure import InUnit, bears_on, money_unit, split_unit
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.text.diagnostics import Diagnostic
+from covenant_rules.text.memo import once_per_value
 
 _DITTO = frozenset({'"', "''", "“", "”", "〃", "nt", "-nt-", "như trên"})
 
@@ -37,33 +43,42 @@ def _measures_in_columns(
     table: Table, origin: Origin, vocabulary: Vocabulary, problems: list[Diagnostic]
 ) -> Iterator[Cell]:
     row_unit = ""
-    known_columns: dict[tuple[str, str], list[tuple[int, str, str, str]]] = {}
     for row, values, (unit, stage, period, bloc) in rows_with_facts(table, vocabulary, problems):
         row_unit = _listed_unit(table, values, row_unit)
-        if (period, row_unit) not in known_columns:
-            money = money_unit(row_unit) or table.caption.unit_of_measure
-            known_columns[period, row_unit] = [
-                (
-                    column,
-                    _key(figures.measure, figures.period or period),
-                    figures.stage,
-                    _unit_of_measure(figures.measure, figures.unit_of_measure, money, vocabulary),
-                )
-                for column, figures in table.layout.figures.items()
-            ]
+        columns = _columns(
+            table.layout, period, row_unit, table.caption.unit_of_measure, vocabulary
+        )
         note = _note(table, values)
         is_empty = True
-        for column, key, own_stage, unit_of_measure in known_columns[period, row_unit]:
+        for column, key, own_stage, unit_of_measure in columns:
             value = values[column - 1]
             if value is None or (isinstance(value, str) and not value.strip()):
                 continue
             is_empty = False
             if unit_of_measure:
                 value = InUnit(value, unit_of_measure)
-            yield Cell(unit, own_stage or stage, key, value, note, origin, row, column, bloc)
+            fields = (unit, own_stage or stage, key, value, note, origin, row, column, bloc)
+            yield tuple.__new__(Cell, fields)  # `Cell(...)` is a call in Python for each figure
         if is_empty and table.layout.figures:  # the unit is there, with nothing to report yet
-            column, key, own_stage, _ = known_columns[period, row_unit][0]
+            column, key, own_stage, _ = columns[0]
             yield Cell(unit, own_stage or stage, key, None, "", origin, row, column, bloc)
+
+
+@once_per_value
+def _columns(
+    layout: Layout, period: str, row_unit: str, table_unit: str, vocabulary: Vocabulary
+) -> list[tuple[int, str, str, str]]:
+    """Return the number, key, stage and unit of measure of each column of figures."""
+    money = money_unit(row_unit) or table_unit
+    return [
+        (
+            column,
+            _key(figures.measure, figures.period or period),
+            figures.stage,
+            _unit_of_measure(figures.measure, figures.unit_of_measure, money, vocabulary),
+        )
+        for column, figures in layout.figures.items()
+    ]
 
 
 def _measures_in_rows(

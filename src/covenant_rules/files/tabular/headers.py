@@ -8,7 +8,7 @@ from numbers import Number
 
 from attrs import frozen
 
-from covenant_rules.files.tabular.cells import MEASURE, TASK, UNIT
+from covenant_rules.files.tabular.cells import LONG, MEASURE, OPTIONAL, TASK, UNIT
 from covenant_rules.files.tabular.grid import CellNumber, Grid, cell_text
 from covenant_rules.files.tabular.labels import (
     ASIDE,
@@ -91,6 +91,8 @@ def _name_columns(
         for column, text in reversed(list(texts.items()))
         if text in (UNIT, MEASURE, TASK)
     }
+    if {UNIT, MEASURE} <= set(texts.values()) <= {*LONG, *OPTIONAL}:
+        return {UNIT: exact[UNIT], MEASURE: exact[MEASURE]}  # without indexing every title
     roles = {
         column: column_role(text)
         for column, text in texts.items()

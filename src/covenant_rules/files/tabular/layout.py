@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Mapping
 
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 
 from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, STAGE, TASK, UNIT, VALUE
 from covenant_rules.files.tabular.headers import Header
@@ -69,6 +69,7 @@ class Layout:
     repeated: tuple[int, ...]
     unknown: tuple[int, ...]
     is_recognised: bool
+    _memo: dict[object, object] = field(factory=dict, init=False, eq=False, repr=False)
 
 
 def layout_of(header: Header, vocabulary: Vocabulary) -> Layout:
