@@ -40,8 +40,8 @@ TABLES = {
     # much of what holds nothing
     "columns": ("unit," + ",".join(f"m{n}" for n in range(260_000)), "E904"),
     "empty columns": (HEAD + "," * SIZE, ""),
-    "empty lines": (HEAD + "\n" * MAX_LINES, "E108"),
-    "lines in a cell": (f'{HEAD}don-vi-1,final,n,5,"' + "\n" * MAX_LINES, "E108"),
+    "empty lines": (HEAD + "\n" * SIZE, ""),
+    "lines in a cell": (f'{HEAD}don-vi-1,final,n,5,"' + "\n" * SIZE, "E505"),
     # one thing without an end
     "a quote that is not closed": (f'{HEAD}don-vi-1,final,n,5,"' + "x,\n" * 600_000, "E505"),
     "a number": (f"{HEAD}don-vi-1,final,n," + "9" * SIZE, "E505"),
@@ -116,6 +116,12 @@ def answer(folder: Path, reports: Path) -> str:
     assert seconds < SECONDS
     assert len(printed) < LETTERS
     return printed
+
+
+def test_too_many_lines_are_refused(tmp_path):
+    reports = put_bloc(tmp_path / "bloc") / "hostile.csv"
+    reports.write_text(HEAD + "\n" * MAX_LINES, encoding="utf-8")
+    assert "E108" in answer(tmp_path / "bloc", reports)
 
 
 @pytest.mark.parametrize("name", TABLES)
