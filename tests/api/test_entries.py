@@ -66,3 +66,12 @@ def test_complete_questions_have_leave_and_agreed_points():
     assert rows["not_applicable:@t5"].title == "Tháng 5"
     assert {"agreed:1.1", "agreed:1.1@t5", "not_applicable:2.1@t5"} <= rows.keys()
     assert not any(row.extra for row in cr.questions(bloc, "ba-mai")[-1].rows)
+
+
+def test_several_uploads_are_read_together():
+    folder = SPECS / "kien-giang/khoi-1/2017"
+    tables = [b"unit,directive_05\ntoa-an,40", b"unit,measure,value\ntoa-an,resolutions_deployed,30"]
+    (report,) = cr.load(folder, reports=tables).reports
+    assert report.values == {"directive_05": 40, "resolutions_deployed": 30}
+    with pytest.raises(cr.CovenantError, match=r"reports\[1\]"):
+        cr.load(folder, reports=[tables[0], b"unit,directive_05\ncong-an-tinh,x"])

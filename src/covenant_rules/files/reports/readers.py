@@ -59,12 +59,26 @@ def read_reports(
         problems: where diagnostics are added.
         texts: where the text of a single CSV file in UTF-8 is kept.
     """
-    files = _files_in(path, problems) if isinstance(path, Path) and path.is_dir() else [path]
+    files = (
+        _files_in(path, problems) if isinstance(path, Path) and path.is_dir() else _uploads(path)
+    )
     for file in files:
         try:
             yield from _read(file, bloc, problems, texts if len(files) == 1 else {})
         except CovenantError as error:
             problems += error.diagnostics
+
+
+def _uploads(source: Path | Given) -> list[Path | Given]:
+    """Return each file of a list of bytes, which are read together like those of a folder."""
+    content: object = source.content if isinstance(source, Given) else None
+    if (
+        isinstance(content, list | tuple)
+        and content
+        and all(type(data) is bytes for data in content)
+    ):
+        return [Given(f"{source}[{position}]", data) for position, data in enumerate(content)]
+    return [source]
 
 
 def _files_in(folder: Path, problems: list[Diagnostic]) -> list[Path | Given]:
