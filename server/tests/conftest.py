@@ -1,55 +1,99 @@
-"""A year of the bloc of 2017 in a database of its own: SQLite, or PostgreSQL with `--postgresql NAME`."""
+"""Django in a database of its own: SQLite, or PostgreSQL with `--postgresql NAME`."""
 
+import shutil
 from pathlib import Path
+from tempfile import TemporaryDirectory
+from uuid import uuid4
 
-import covenant_rules as cr
+import psycopg
 import pytest
+from django.conf import settings
+from django.core.cache import cache
+from django.core.management import call_command
+from django.db import connection, transaction
 
-from covenant_rules_server.command import prepare
+from covenant_rules_server.environment import configure
 
-FOLDER = Path(__file__).parents[2] / "specs/kien-giang/khoi-1/2017-illustration"
+ROOT = Path(__file__).parents[2]
+FOLDER = ROOT / "specs/kien-giang/khoi-1/2017-illustration"
+DECREE = ROOT / "specs/nghi-dinh-335/2026/cong-chuc"
+# Half a point for each per cent of `rate`; 40 from 1,000 `trees`, else 10; 10 for a `plan`. Totals: 95, 90, 45.
+SMALL = Path(__file__).parent / "data/small"
 
 
 def pytest_addoption(parser):
-    parser.addoption("--postgresql", metavar="NAME", help="run in this database, which is written over")
-    parser.addoption("--minutes", type=float, default=0.25, help="how long the storm lasts")
+    parser.addoption("--postgresql", metavar="NAME", help="run in this database, and in new ones beside it")
+    parser.addoption("--saves", type=int, default=20, help="how many forms are saved between two kills of the storm")
     parser.addoption("--units", type=int, default=4, help="how many units save in the storm")
-    parser.addoption("--kills", type=int, default=2, help="how often the server is killed in the storm")
+    parser.addoption("--kills", type=int, default=1, help="how often the server is killed in the storm")
+    parser.addoption("--pictures", type=Path, help="add the pictures of pages that this folder lacks")
+
+
+def pytest_configure(config):
+    data = TemporaryDirectory()
+    config.add_cleanup(data.cleanup)
+    configure(Path(data.name), config.getoption("postgresql"))
+    settings.PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]  # the real one is slow on purpose
 
 
 @pytest.fixture(scope="session")
-def server(tmp_path_factory, pytestconfig):
-    """Django with its tables, and the year of the illustrated bloc."""
-    prepare(tmp_path_factory.mktemp("data"), pytestconfig.getoption("postgresql"))
-    from covenant_rules_server import year
-
-    year.take(cr.load(FOLDER))
-    return year
+def tables():
+    call_command("upgrade", verbosity=0)
+    yield
+    connection.close()
 
 
 @pytest.fixture
-def year(server):
-    """The module `year`; whatever a test does to the year is undone."""
-    from django.db import transaction
-
+def database(tables):
+    """Whatever a test writes is undone."""
+    cache.clear()
     with transaction.atomic():
-        yield server
+        yield
         transaction.set_rollback(True)
-    for kept in (server.sheet, server.questions, server.said_by, server.bloc, server.standings):  # numbers of acts come again, which they never do in an office
-        kept.cache_clear()
 
 
 @pytest.fixture
-def enter(year):
-    """Return the function that lets a member in, as a browser; the name of a person is that of the member."""
-    from django.test import Client
+def folder(tmp_path):
+    """A copy of the small bloc, to change."""
+    return shutil.copytree(SMALL, tmp_path / "year")
 
-    from covenant_rules_server.models import Member
 
-    def enter(name):
-        browser = Client(headers={"host": "localhost"})
-        answer = browser.post(f"/join/{Member.objects.get(name=name).key}", {"person": f"Người của {name}"})
-        assert answer.status_code == 302
-        return browser
+@pytest.fixture
+def bloc(database, folder):
+    """The small bloc, as the server takes it from its folder."""
+    from .people import Bloc
 
-    return enter
+    return Bloc.from_folder(folder)
+
+
+@pytest.fixture
+def installation(tmp_path, pytestconfig):
+    """Return the function that gives an empty place for a server process."""
+    from .processes import Installation
+
+    postgresql = pytestconfig.getoption("postgresql")
+    made = []
+
+    def execute(statement):
+        with psycopg.connect(dbname=postgresql, autocommit=True) as admin:
+            admin.execute(statement)
+
+    def make():
+        name = f"test_{uuid4().hex}"
+        if postgresql:
+            execute(f"CREATE DATABASE {name}")
+        made.append(Installation(tmp_path / name, name if postgresql else ""))
+        return made[-1]
+
+    yield make
+    for place in made:
+        place.kill()
+        if place.postgresql:
+            execute(f"DROP DATABASE {place.postgresql} WITH (FORCE)")
+
+
+@pytest.fixture
+def any_database(pytestconfig):
+    """For slow tests of what lies above the database."""
+    if pytestconfig.getoption("postgresql"):
+        pytest.skip("the same on both databases, so it runs on SQLite only")

@@ -21,7 +21,7 @@ UNIT = "cong-an-tinh"
 
 
 @pytest.fixture
-def post(server):
+def post():
     """Return the function that sends JSON as a stranger does, and answers with status and bytes; no database is asked."""
     from django.db import connection
     from django.test import Client
@@ -50,7 +50,7 @@ def printed(folder, name, *options):
 @pytest.mark.parametrize("folder", [FOLDER, FOLDER.with_name("2017")], ids=["whole", "pending"])
 def test_answers_are_what_the_command_line_prints(post, folder):
     """And their description has a name for each key."""
-    from covenant_rules_server import documents
+    from covenant_rules_server.api import documents
 
     year = {part: (folder / name).read_text("utf-8") for part, name in FILES.items() if (folder / name).exists()}
     for name, unit, kind in (
@@ -112,7 +112,7 @@ def test_what_is_wrong_is_told_with_its_path(post):
 
 
 @pytest.mark.external
-def test_a_client_in_another_language(server, tmp_path):
+def test_a_client_in_another_language(tmp_path):
     """TypeScript, generated from the description that the server gives of itself, type-checked and run."""
     if not shutil.which("npm"):
         assert os.environ.get("COVENANT_RULES_NODE") != "required", "apt-get install nodejs npm"

@@ -1,78 +1,62 @@
-"""A bloc of six lives through its year in a browser, by what is written on the pages and nothing else."""
+"""A province lives through its year in a browser, by what is written on the pages and nothing else."""
 
-import csv
-import os
 import re
 import shutil
-import socket
-import subprocess
-import sys
+from fractions import Fraction
+from zipfile import ZipFile
 
 import covenant_rules as cr
 import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect, sync_playwright
 
-from .conftest import FOLDER
+from .conftest import DECREE
+from .pages import PASSWORD
+from .people import word_table
+from .processes import program
 
 pytestmark = pytest.mark.external
 
-BROWSERS = ("chromium", "chromium-browser", "google-chrome", "chrome")
-START = "from covenant_rules_server.command import main; main()"
-PHONE = {"viewport": {"width": 360, "height": 640}, "has_touch": True, "is_mobile": True}
-SCREENS = {"bo-doi-bien-phong": {"keyboard": True, **PHONE}, "toa-an": {"java_script_enabled": False}}
-PRINTED = FOLDER.parent / "2017/reports.csv"
-DIRECTIVE, THIRD = "Điểm thực hiện Chỉ thị số 05 (điểm)", "Kết quả chỉ tiêu thứ ba (minh họa) (%)"
-MILITARY, POLICE = "Bộ Chỉ huy Quân sự tỉnh Kiên Giang", "Công an tỉnh Kiên Giang"
-BALLOTS = {"Suy tôn đơn vị dẫn đầu": POLICE, "Bầu Khối trưởng": "Thanh tra tỉnh", "Bầu Khối phó": MILITARY}
+PATIENCE = 120_000  # milliseconds: the machine may be busy
+NARROW = {"width": 360, "height": 640}
+WIDE = {"width": 1100, "height": 700}
+PHONE = {"viewport": NARROW, "has_touch": True, "is_mobile": True}
 SEEN = "at => { const { x, y } = at.getBoundingClientRect(); return at === document.elementFromPoint(x + 9, y + 20) }"
 
 
 @pytest.fixture
-def links(tmp_path):
-    """The links that a server prints; it begins with the figures that were printed in 2017, and no ballots."""
-    folder = shutil.copytree(FOLDER, tmp_path / "2017")
-    shutil.copy(PRINTED, folder)
-    policy = (folder / "awards.yaml").read_text("utf-8")
-    (folder / "awards.yaml").write_text(policy.partition("\nfacts:")[0], "utf-8")
-    with socket.create_server(("127.0.0.1", 0)) as free:
-        port = str(free.getsockname()[1])
-    command = [sys.executable, "-c", START, folder, "--data", tmp_path / "data", "--host", "127.0.0.1", "--port", port]
-    own = os.environ | {"COVENANT_RULES_DATABASE": ""}
-    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, env=own) as server:
-        yield dict(server.stdout.readline().split() for _ in range(8))
-        server.terminate()
+def enter(any_database, pytestconfig):
+    """Return the function by which somebody accepts an invitation. No page may complain, or ask another host."""
+    chromium = program("COVENANT_RULES_BROWSER", "chromium", "chromium-browser", "google-chrome", "chrome")
+    noise = []
 
-
-@pytest.fixture
-def enter():
-    """Return the function that lets somebody in. No browser may complain, or ask another host for anything."""
-    found, noise = next(filter(None, map(shutil.which, BROWSERS)), None), []
-    if found is None:
-        assert os.environ.get("COVENANT_RULES_BROWSER") != "required", "apt-get install chromium"
-        pytest.skip("no Chromium on this machine: apt-get install chromium")
-
-    def enter(link, name=None, *, keyboard=False, **screen):
-        context = browser.new_context(**screen)
-        context.set_default_timeout(300_000)
+    def enter(link, name, *, keyboard=False, **screen):
+        context = browser.new_context(**{"viewport": WIDE, **screen})
+        context.set_default_timeout(PATIENCE)
         context.on("console", lambda message: noise.append(message.text))
         context.on("weberror", lambda error: noise.append(str(error.error)))
-        context.on("request", lambda asked: asked.url.startswith("http://127.0.0.1:") or noise.append(asked.url))
-        person = Person(context.new_page(), keyboard)
+        context.on("request", lambda asked: asked.url.startswith(("http://127.0.0.1:", "data:")) or noise.append(asked.url))
+        person = Person(context.new_page(), keyboard, pytestconfig.getoption("pictures"))
+        person.page.on("dialog", lambda dialog: dialog.accept())
         person.page.goto(link)
-        return person.write("Họ và tên của bạn", name).press("Vào") if name else person
+        if name == "thu-ky":
+            person.look("first-run")
+        person.write("Họ và tên", name.title()).write("Tên đăng nhập", name)
+        return person.write("Mật khẩu mới", PASSWORD).write("Nhập lại mật khẩu", PASSWORD).press("Vào")
 
-    expect.set_options(300_000)  # milliseconds: the machine may be busy
+    expect.set_options(PATIENCE)
     with sync_playwright() as driver:
-        browser = driver.chromium.launch(executable_path=found, args=["--no-sandbox", "--disable-gpu"])
+        browser = driver.chromium.launch(executable_path=chromium, args=["--no-sandbox", "--disable-gpu"])
         yield enter
         browser.close()
-    assert noise == []
+    assert [line for line in noise if "ERR_INTERNET_DISCONNECTED" not in line] == []
 
 
 class Person:
-    def __init__(self, page, keyboard):
-        self.page, self.keyboard = page, keyboard
+    def __init__(self, page, keyboard, pictures):
+        self.page = page
+        self.keyboard = keyboard
+        self.pictures = pictures
 
     def reach(self, place):
         """Press Tab until a place has the focus, and see it there."""
@@ -81,97 +65,165 @@ class Person:
             self.page.keyboard.press("Tab")
         assert place.evaluate(SEEN)
 
+    def field(self, label):
+        return self.page.get_by_label(re.compile(rf"^\s*{re.escape(label)}")).first
+
     def write(self, label, text):
-        place = self.page.get_by_label(label, exact=True)
-        listed = place.evaluate("place => place.type") == "select-one"
         if self.keyboard:
-            self.reach(place)
-            self.page.keyboard.type(text[0] if listed else text)  # one letter chooses in a list
+            self.reach(self.field(label))
+            self.page.keyboard.insert_text(text)
         else:
-            (place.select_option if listed else place.fill)(text)
+            self.field(label).fill(text)
         return self
 
-    def press(self, name):
-        button, link = (self.page.get_by_role(role, name=name, exact=True) for role in ("button", "link"))
-        if self.keyboard:
-            self.reach(button.or_(link))
-            self.page.keyboard.press("Enter")
-        else:
-            button.or_(link).click()
+    def choose(self, label, option):
+        self.field(label).select_option(option)
         return self
+
+    def attach(self, label, name, content):
+        self.field(label).set_input_files({"name": name, "mimeType": "application/octet-stream", "buffer": content})
+        return self
+
+    def click(self, text):
+        self.page.locator("a, button, summary").filter(has_text=re.compile(rf"^{re.escape(text)}$")).first.press("Enter")
+        return self
+
+    def press(self, *names):
+        """Follow links and buttons, each of which leads to a page."""
+        for name in names:
+            with self.page.expect_navigation():
+                self.click(name)
+        return self
+
+    def download(self, name):
+        with self.page.expect_download() as download:
+            self.click(name)
+        return download.value.path()
 
     def see(self, text):
-        expect(self.page.get_by_role("main")).to_contain_text(text)
+        expect(self.page.locator("main")).to_contain_text(text, use_inner_text=True)
         return self
 
-    def examine(self):
-        """Find nothing that keeps people out, in light and in dark."""
-        for scheme, rules in (("light", {}), ("dark", {"runOnly": ["color-contrast"]})):
+    def look(self, name):
+        """Find that the page fits a phone."""
+        own = self.page.viewport_size
+        is_wanted = self.pictures and not any(self.pictures.glob(f"{name}-*.png"))
+        for size in (WIDE, NARROW) if is_wanted else (NARROW,):
+            self.page.set_viewport_size(size)
+            if is_wanted:
+                self.page.screenshot(path=self.pictures / f"{name}-{size['width']}.png", full_page=True)
+            assert self.page.evaluate("document.documentElement.scrollWidth") <= size["width"], name
+        self.page.set_viewport_size(own)
+        return self
+
+    def examine(self, name):
+        """Find nothing that keeps people out, in dark and in light."""
+        for scheme, rules in (("dark", {"runOnly": ["color-contrast"]}), ("light", {})):
             self.page.emulate_media(color_scheme=scheme)
-            self.page.wait_for_load_state()
-            found = Axe().run(self.page, options={"resultTypes": ["violations"], **rules})
-            assert found.response["violations"] == [], found.generate_report()
-        return self
+            findings = Axe().run(self.page, options={"resultTypes": ["violations"], **rules})
+            assert findings.response["violations"] == [], findings.generate_report()
+        return self.look(name)
 
-    def approve(self, count):
-        """Approve the units that wait for it."""
-        boxes = self.page.get_by_role("checkbox")
-        expect(boxes).to_have_count(count)
-        for box in boxes.all():
-            box.check()
-        self.press("Phê duyệt các đơn vị đã chọn")
-        expect(boxes).to_have_count(0)
-        return self
+    def open_bloc(self, title, name, table):
+        self.press("Các khối", "Mở khối mới").write("Tên khối", title).write("Năm", "2026")
+        return self.attach("Bảng điểm", name, table).look("new-year").press("Đọc bảng điểm", "Thêm đơn vị")
+
+    def invite(self):
+        self.press("Thành viên", "Tạo lời mời").look("members")
+        return [field.input_value() for field in self.page.locator(".secret").all()]
+
+    def approve(self, round_):
+        return self.press("Bảng chung", round_).click("Chọn cả trang").press("Phê duyệt các đơn vị đã chọn")
+
+    def export(self, folder):
+        """Return the standings of the exported folder, which its record must give, too."""
+        shutil.unpack_archive(self.press("Bảng chung").download("Tải thư mục của năm, kèm biên bản quyết định"), folder, "zip")
+        standings = cr.score(cr.load(folder))
+        assert cr.verify((folder / "record.json").read_bytes()).standings.to_dict()["units"] == standings.to_dict()["units"]
+        return standings
 
 
-def test_a_year(enter, links, tmp_path):
-    """Six units report, one disputes, one corrects late; what is published is what the command line computes."""
-    every, printed = (path.read_text("utf-8").splitlines() for path in (FOLDER / "reports.csv", PRINTED))
-    missing = {(unit, key): value.replace(".", ",") for unit, _, key, value, _ in csv.reader(set(every) - set(printed))}
-    bloc, units = cr.load(FOLDER), {}
-    for unit in list(links)[:6]:
-        person = units[unit] = enter(links[unit], "Chị Hoa", **SCREENS.get(unit, {}))
-        person.press("Phiếu của đơn vị")
-        for row in (row for page in cr.questions(bloc, unit) for row in page.rows if row.is_asked):
-            if (unit, row.key) in missing:
-                person.write(row.title, missing[unit, row.key])
-        if unit == "cong-an-tinh":
-            expect(person.page.get_by_text("Tổng 981,25", exact=True)).to_be_visible()  # nothing is saved yet
-            person.page.get_by_label(f"Đính kèm tệp: {DIRECTIVE}").set_input_files(PRINTED)
-        person.press("Lưu và nộp phiếu").see("Đã nộp")
-    police, inspectors = units["cong-an-tinh"], units["thanh-tra-tinh"]
-    police.see("reports.csv").press("Bảng chung").press(MILITARY).write(f"Ý kiến: {DIRECTIVE}", "Không đồng ý")
-    police.write(f"Lý do: {DIRECTIVE}", "chưa thấy kế hoạch").press("Lưu").see("1 số liệu phải xem lại").examine()
-    police.press("Phiếu của đơn vị").see("reports.csv").page.context.clear_cookies(name="sessionid")  # as when its link was changed
-    police.press("Lưu")
-    expect(police.page.get_by_text("mở liên kết của mình ở một thẻ khác")).to_be_visible()
-    appraiser = enter(links["@appraiser"], "Anh Tuấn").press(MILITARY).see("Chị Hoa, Công an tỉnh Kiên Giang: “chưa thấy kế hoạch”")
-    appraiser.write(DIRECTIVE, "45").write(f"Lý do: {DIRECTIVE}", "chậm").press("Lưu").see("Đã lưu 1 mục")
-    head = enter(links["@head"], "Bà Lan").approve(6)
-    inspectors.write(THIRD, "97").press("Lưu").see("Ghi lý do").examine()
-    inspectors.write(f"Minh chứng, và lý do sửa: {THIRD}", "thiếu quý bốn").press("Lưu").see("Đã lưu 1 mục")
-    head.press("Bảng chung").see("Phê duyệt không còn hiệu lực: Chị Hoa, Thanh tra tỉnh đã sửa số liệu").examine()
-    expect(head.page.get_by_role("button", name="Công bố kết quả")).to_be_disabled()
-    head.approve(1).press("Kiểm phiếu")
-    for ballot, unit in BALLOTS.items():
-        head.write(f"Số người dự: {ballot}", "6").write(f"{unit}: {ballot}", "5")
-    head.examine().press("Lưu").press("Công bố kết quả").see("Kết quả đã công bố")
-    for page in ("Nhật ký", "Liên kết", "Kết quả"):
-        head.press(page).examine()
-    guest = enter(links["@head"].partition("join")[0]).examine().press("Xem kết quả đã công bố")
-    guest.press("Xếp hạng, khen thưởng, diễn giải từng điểm").examine()
-    tables = (guest.page.get_by_role("table", name=name) for name in ("Xếp hạng, điểm", "Hình thức khen thưởng"))
-    rows = ([row.inner_text() for row in table.get_by_role("row").all()[1:]] for table in tables)
-    ranks, awards = ([re.split(r"\s*\t\s*", row) for row in table] for table in rows)
-    ranks = [(rank, unit, float(total.replace(",", "."))) for rank, unit, total, *_ in ranks]
-    assert ranks[1:3] == [("2", "Thanh tra tỉnh", 974.75), ("3", MILITARY, 973.85)]  # 970.75 and 978.85 at first
-    with head.press("Bảng chung").page.expect_download() as download:
-        head.press("Tải thư mục của năm, kèm biên bản quyết định")
-    shutil.unpack_archive(download.value.path(), tmp_path / "year", "zip")
-    program = [sys.executable, "-m", "covenant_rules"]
-    commands = ("score . --format csv", "awards .", "verify record.json")
-    told = [subprocess.check_output([*program, *one.split()], cwd=tmp_path / "year", text=True) for one in commands]
-    scored = csv.DictReader(told[0].splitlines())
-    assert ranks == [(one["rank"], one["title_vi"], float(one["total"])) for one in scored]
-    assert [(award, unit) for award, _, unit in awards] == re.findall(r"^  (\w.*): (.*)$", told[1], re.MULTILINE)
-    assert "GIỐNG" in told[2]
+def test_from_an_empty_server_to_the_board(enter, installation, tmp_path):
+    secretary = enter(installation().start().first_run_link(), "thu-ky")
+    secretary.open_bloc("Cụm 2", "cum-2.docx", word_table()).write("Tên các đơn vị", "Xã C\nXã D").press("Lưu")
+    secretary.press("Thời hạn, quyền xem, người ký").write("Hạn nộp", "2001-06-30").look("settings").press("Lưu")
+    secretary.press("Bảng chung", "Xã C").click("Điền từ tệp Excel hoặc Word")
+    secretary.attach("Phiếu Excel", "tu-cham.docx", word_table({"1.1": 30, "1.2": 30, "2.1": 20, "2.2": "8,5"}))
+    secretary.press("Đọc tệp").see("Tổng 88,5").press("Lưu và xác nhận đã thẩm định")
+
+    secretary.open_bloc("Khối 1", "khoi-1.docx", word_table()).write("Tên các đơn vị", "1. Sở A\n2. Sở B").press("Lưu")
+    secretary.press("1.1 Thu ngân sách").choose("Cách tính điểm", "Theo chỉ tiêu do từng đơn vị đăng ký").look("criterion").press("Lưu")
+    secretary.press("Thêm hình thức khen thưởng").write("Tên", "Cờ").choose("Số phiếu kín", "Quá nửa số thành viên").look("award")
+    secretary.press("Lưu").examine("setup")
+    links = secretary.invite()
+    first = enter(links[0], "so-a")
+    second = enter(links[1], "so-b", java_script_enabled=False)
+    for clerk, target in ((first, "200"), (second, "50")):
+        clerk.press("Phiếu của mình").write("Tên chỉ tiêu", "Thu (tỷ đồng)").write("Mức đăng ký", target)
+        clerk.choose("Cách tính điểm", "Theo tỷ lệ hoàn thành").press("Lưu và nộp phiếu")
+    first.look("targets")
+    secretary.approve("Đăng ký chỉ tiêu")
+
+    def report(clerk, round_, revenue):
+        clerk.press("Bảng chung", round_, "Phiếu của mình").write("Kết quả thực hiện", revenue)
+        return clerk.write("Cải cách", "30").write("Phát động", "20").write("Chế độ", "9,5")
+
+    report(first, "Sơ kết", "100").see("Tổng 79,5").press("Lưu và nộp phiếu")
+    report(second, "Sơ kết", "20").press("Lưu và nộp phiếu")
+    secretary.approve("Sơ kết").press("Công bố kết quả").see("1 Sở A 79,5 2 Sở B 75,5")
+    first.keyboard = True
+    report(first, "Tổng kết", "190").attach("Đính kèm tệp", "bao-cao.pdf", b"1").examine("form").press("Lưu và nộp phiếu")
+    report(second, "Tổng kết", "50").press("Lưu và nộp phiếu")
+    first.press("Bảng chung", "Sở B").choose("Ý kiến: Cải cách", "Không đồng ý").write("Lý do: Cải cách", "hồ sơ trễ")
+    first.press("Lưu").see("1 số liệu phải xem lại").look("dispute")
+    secretary.press("Bảng chung", "Tổng kết").examine("home").press("Sở B").see("So-A (so-a), Sở A: “hồ sơ trễ”")
+    secretary.write("Cải cách", "25").write("Lý do: Cải cách", "theo sổ").look("appraisal").press("Lưu và xác nhận đã thẩm định")
+    secretary.approve("Tổng kết").press("Vi phạm, dữ kiện").look("facts").press("Kiểm phiếu")
+    secretary.write("Số người dự", "2").write("Sở A", "2").look("votes").press("Lưu", "Công bố kết quả")
+    secretary.see("1 Sở A 97,5 Cờ 2 Sở B 94,5").look("summary")
+    assert [result.total for result in secretary.export(tmp_path / "export")] == [97.5, 94.5]
+    with ZipFile(secretary.press("Văn bản").look("papers").download("Tờ trình khen thưởng")) as paper:
+        assert "Sở A" in paper.read("word/document.xml").decode()
+    secretary.press("Nhật ký").look("history").press("Thiết lập", "Sở B").write("Tên", "Sở Bê").press("Lưu").look("changes")
+    secretary.press("Bỏ bản sửa", "Toàn văn (YAML)").look("texts").press("Thiết lập").click("Chép sang năm sau").press("Mở năm sau")
+    first.press("Các khối").see("Khối 1 · 2027").press("Kết quả").look("results").press("Đăng xuất").look("welcome")
+
+    secretary.press("Các khối").look("years").press("Sao lưu", "Sao lưu ngay").look("backups").press("Các khối")
+    board = enter(*secretary.invite(), "ban").press("Theo dõi mọi khối", "2026").examine("board")
+    board.see("Sơ kết (1): Xã D").see("1. Sở A (97,5) · Cờ").press("English").see("All blocs")
+
+
+def test_a_month_of_decree_335_on_a_phone(enter, installation, tmp_path):
+    covenant = (DECREE / "covenant.yaml").read_bytes().replace(b"2026-", b"2025-")  # so that its months have begun
+    head = enter(installation().start().first_run_link(), "lanh-dao", **PHONE).open_bloc("Văn phòng", "covenant.yaml", covenant)
+    head.write("Tên các đơn vị", "Công chức A\nCông chức B").choose("Vị trí", "chuyen-mon").press("Lưu")
+    official = enter(head.invite()[0], "cong-chuc-a", **PHONE).press("Tháng 5").look("month").press("Phiếu của mình")
+    page = official.page
+    tasks = [("Hộ tịch", "1,5", "10", "8", "4", ""), ("Chứng thực", "1", "3", "3", "", ""), ("Báo cáo", "2", "1", "1", "", "")]
+    for row, task in enumerate(tasks):
+        for column, text in enumerate(task):
+            page.locator(".task").nth(row).locator("input").nth(column).fill(text)
+    for number in range(1, 11):
+        page.locator(f'[name="value:1.{number}@t5"]').fill("2,5")
+    official.see("Tổng 82,75").examine("tasks")  # 25 + 70 x (17 + 15.5 + 17) / 60
+    assert page.evaluate("document.documentElement.scrollHeight") < 10 * NARROW["height"]
+
+    page.context.set_offline(True)
+    official.click("Lưu").see("Chưa gửi được đến máy chủ")
+    page.context.set_offline(False)
+    page.reload()
+    official.click("Điền lại").see("Tổng 82,75")
+    cookies = page.context.cookies()
+    page.context.clear_cookies()
+    official.click("Lưu").see("Phiên làm việc đã hết")
+    page.context.add_cookies(cookies)
+    official.press("Lưu và nộp phiếu").see("Đã nộp phiếu")
+    assert page.evaluate("localStorage.length") == 0
+
+    head.press("Bảng chung", "Tháng 5", "Công chức B").click("Nghỉ cả kỳ, không đánh giá").choose("Tháng 5", "có")
+    head.write("Lý do: Tháng 5", "nghỉ ốm").press("Lưu và xác nhận đã thẩm định").approve("Tháng 5").press("Công bố kết quả")
+    official.press("Kết quả", "Văn phòng · 2026 · Tháng 5").see("82,75")
+    assert "Công chức B" not in page.content()
+    standings = head.export(tmp_path / "export")
+    assert standings["cong-chuc-a"].card.periods["t5"].exact == Fraction("82.75")
+    assert standings["cong-chuc-b"].card.periods["t5"] is None

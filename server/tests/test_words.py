@@ -11,8 +11,8 @@ HERE = Path(covenant_rules_server.__file__).parent
 
 def test_every_word_is_there_in_english():
     """After a change: `django-admin makemessages -l en --no-location --no-wrap`, then `compilemessages`."""
-    texts = "".join(path.read_text("utf-8") for kind in ("*.py", "templates/*.html") for path in HERE.glob(kind))
-    used = {word for _, word in re.findall(r"""(?:\b_\(|trans )(["'])(.+?)\1""", texts)}
+    texts = "".join(path.read_text("utf-8") for kind in ("*.py", "*.html") for path in HERE.rglob(kind))
+    used = {word for _, word in re.findall(r"""(?:\b_\(\s*|trans )(["'])([^"']+)\1(?!\s*")""", texts)}
     with (HERE / "locale/en/LC_MESSAGES/django.mo").open("rb") as file:
         known = GNUTranslations(file)
     assert len(used) > 50

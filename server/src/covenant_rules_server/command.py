@@ -1,100 +1,107 @@
-"""`covenant-rules-server`: take a bloc-year's folder, and let its units in."""
+"""`covenant-rules-server`: choose the data folder, then serve or run a command for operators."""
 
 from __future__ import annotations
 
+import io
 import os
-import socket
 import sys
-import webbrowser
-from argparse import ArgumentParser, Namespace
+from argparse import ArgumentParser, ArgumentTypeError, RawDescriptionHelpFormatter
 from pathlib import Path
-from secrets import token_urlsafe
+from urllib.parse import urlsplit
 
 import covenant_rules as cr
+from django.core.exceptions import ImproperlyConfigured
+from django.core.management import CommandError, call_command
+from django.db import DatabaseError
 
+from covenant_rules_server.environment import configure
+from covenant_rules_server.errors import RefusedError
 
-def arguments() -> Namespace:
-    """Return what the command line asks for."""
-    parser = ArgumentParser("covenant-rules-server", description="Một năm thi đua của khối, trên trình duyệt.")
-    parser.add_argument("folder", type=Path, help="thư mục của năm thi đua: covenant.yaml hoặc covenant.xlsx, …")
-    parser.add_argument("--data", type=Path, help="nơi giữ dữ liệu; mặc định là thư mục mang tên bản giao ước, ở đây")
-    parser.add_argument("--postgresql", metavar="TÊN", help="cơ sở dữ liệu PostgreSQL thay cho SQLite")
-    parser.add_argument("--host", default="0.0.0.0", help="127.0.0.1 thì chỉ máy này vào được")  # noqa: S104
-    parser.add_argument("--port", type=int, default=8000)
-    return parser.parse_args()
+DEFAULT_DATA = "du-lieu-thi-dua"
+COMMANDS = {
+    "backup": "backup [TỆP]          sao lưu, kể cả khi máy chủ đang chạy / back up, also while it runs",
+    "restore": "restore TỆP           khôi phục một bản sao lưu / restore a backup",
+    "upgrade": "upgrade               kiểm tra và nâng cấp dữ liệu / check and upgrade the data",
+    "changepassword": "changepassword TÊN    đặt lại mật khẩu / set the password of an account",
+}
 
 
 def main() -> None:
-    """Take the folder as it is now, tell the links of all members, and serve until stopped."""
-    given = arguments()
+    """Run what the command line asks for, and end with a message where that cannot be done."""
+    for stream in (sys.stdout, sys.stderr):
+        if isinstance(stream, io.TextIOWrapper):
+            stream.reconfigure(encoding="utf-8", line_buffering=True)  # a pipe of Windows has a legacy code page
+    arguments = sys.argv[1:]
     try:
-        bloc = cr.load(given.folder)
-        prepare(given.data or Path(f"{bloc.covenant.id}-{bloc.covenant.edition}"), given.postgresql)
-        from covenant_rules_server import year  # noqa: PLC0415  (needs the settings that stand now)
-
-        year.take(bloc)
-        year.standings(year.State.at())  # now, and not eight times when everybody comes at once
+        if arguments and arguments[0] in COMMANDS and not any(Path(arguments[0]).glob("covenant.*")):
+            _run_command(arguments[0], arguments[1:])
+        else:
+            _serve(arguments)
     except cr.CovenantError as error:
         sys.exit(error.text("vi"))
-    except ValueError as error:
+    except (RefusedError, CommandError, OSError) as error:
         sys.exit(str(error))
-    from django.conf import settings  # noqa: PLC0415
-    from django.core.wsgi import get_wsgi_application  # noqa: PLC0415
-    from waitress.server import create_server  # noqa: PLC0415
-
-    from covenant_rules_server.models import Member  # noqa: PLC0415
-
-    try:
-        server = create_server(
-            get_wsgi_application(),
-            host=given.host,
-            port=given.port,
-            threads=8,
-            max_request_body_size=settings.DATA_UPLOAD_MAX_MEMORY_SIZE,
-            ident=None,
-            connection_limit=900,  # a browser keeps six for two minutes; a process mostly may have 1,024 files
-            trusted_proxy="127.0.0.1",
-            trusted_proxy_headers={"x-forwarded-for", "x-forwarded-proto"},
+    except (DatabaseError, ImproperlyConfigured) as error:
+        sys.exit(
+            f"{error}\n"
+            "Không dùng được cơ sở dữ liệu. Kiểm tra chỗ trống trên đĩa; với PostgreSQL: psycopg, createdb, PGHOST.\n"
+            "The database cannot be used. Check free disk space; for PostgreSQL: psycopg, createdb, PGHOST."
         )
-    except OSError as error:  # mostly it runs already
-        sys.exit(f"Cổng {given.port} không mở được ({error.strerror}): thử --port {given.port + 1}.")
-    here = f"http://{address(given.host)}:{given.port}"
-    links = {one.name: f"{here}/join/{one.key}" for one in Member.objects.order_by("pk")}
-    for name, link in links.items():
-        print(f"{name}\t{link}", flush=True)  # noqa: T201
-    print(f"Mỗi liên kết chỉ gửi cho thành viên của nó. Dữ liệu: {settings.DATA}. Dừng: Ctrl-C.", file=sys.stderr)  # noqa: T201
-    if sys.stdout.isatty():
-        webbrowser.open(links["@head"])
-    server.run()
 
 
 def prepare(data: Path, postgresql: str | None) -> None:
-    """Make the folder of the data and its database, or bring them up to date."""
-    data.mkdir(mode=0o700, parents=True, exist_ok=True)
-    secret = data / "secret.key"
-    if not secret.exists():
-        new = secret.with_suffix(".new")  # whoever is stopped in between begins anew
-        new.touch(mode=0o600)
-        new.write_text(token_urlsafe(48), encoding="ascii")
-        new.replace(secret)
-    os.environ["COVENANT_RULES_DATA"] = str(data.resolve())
-    if postgresql:
-        os.environ["COVENANT_RULES_DATABASE"] = postgresql
-    os.environ["DJANGO_SETTINGS_MODULE"] = "covenant_rules_server.settings"
-    import django  # noqa: PLC0415
-    from django.core.management import call_command  # noqa: PLC0415
-
-    django.setup()
-    call_command("migrate", verbosity=0)
+    """Make the data folder and its database, or bring them up to date."""
+    configure(data, postgresql)
+    call_command("upgrade", verbosity=0)
 
 
-def address(host: str) -> str:
-    """Return where other machines of the office find this one."""
-    if host != "0.0.0.0":  # noqa: S104
-        return host
-    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
-        try:
-            probe.connect(("10.255.255.255", 1))  # nothing is sent
-        except OSError:
-            return "127.0.0.1"
-        return str(probe.getsockname()[0])
+def _parser(description: str, epilog: str = "") -> ArgumentParser:
+    parser = ArgumentParser(
+        "covenant-rules-server", description=description, epilog=epilog, formatter_class=RawDescriptionHelpFormatter
+    )
+    parser.add_argument(
+        "--data",
+        type=Path,
+        default=os.environ.get("COVENANT_RULES_DATA"),
+        help=f"nơi giữ dữ liệu / the data folder ({DEFAULT_DATA})",
+    )
+    parser.add_argument("--postgresql", metavar="TÊN", help="PostgreSQL thay cho SQLite / instead of SQLite")
+    return parser
+
+
+def _run_command(name: str, arguments: list[str]) -> None:
+    options, rest = _parser(COMMANDS[name]).parse_known_args(arguments)
+    data = options.data or Path(DEFAULT_DATA)
+    if name in ("backup", "changepassword") and not (data / "secret.key").exists():
+        raise RefusedError(f"{data} không phải thư mục dữ liệu: thêm --data.\n{data} is no data folder: add --data.")
+    configure(data, options.postgresql)
+    call_command(name, *rest)
+
+
+def _serve(arguments: list[str]) -> None:
+    parser = _parser(
+        "Thi đua của các khối, trên trình duyệt / emulation blocs in a browser", "\n".join(COMMANDS.values())
+    )
+    parser.add_argument("folder", type=Path, nargs="?", help="thư mục của một năm, nếu có / a bloc-year, if any")
+    parser.add_argument("--host", default="0.0.0.0", help="127.0.0.1: chỉ máy này / this machine only")  # noqa: S104
+    parser.add_argument("--port", type=int, default=8000)
+    parser.add_argument(
+        "--public-url",
+        type=_public_url,
+        default=os.environ.get("COVENANT_RULES_PUBLIC_URL") or None,
+        help="địa chỉ mà người dùng mở, khi có proxy / the address behind a proxy",
+    )
+    options = parser.parse_args(arguments)
+    bloc = cr.load(options.folder) if options.folder else None
+    default = f"{bloc.covenant.id}-{bloc.covenant.edition}" if bloc else DEFAULT_DATA
+    configure(options.data or Path(default), options.postgresql, options.public_url)
+    from covenant_rules_server.serving import serve  # noqa: PLC0415  (its models need the settings)
+
+    serve(options.host, options.port, bloc, options.folder)
+
+
+def _public_url(text: str) -> str:
+    url = urlsplit(text)
+    if url.scheme not in ("http", "https") or not url.netloc or url.query or url.fragment or not text.isascii():
+        raise ArgumentTypeError("ví dụ / for example: https://example.org/thi-dua")
+    return text

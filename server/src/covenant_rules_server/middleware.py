@@ -1,39 +1,88 @@
-"""What holds for every request: how many of them, in which language, and what a page may load."""
+"""What holds for every request: its log line, language, headers, limits, and the pages of expected errors."""
 
+from __future__ import annotations
+
+import logging
 from collections.abc import Callable
+from http import HTTPStatus
 from itertools import chain
 
-from django.http import HttpRequest, HttpResponse
+import covenant_rules as cr
+from django.conf import settings
+from django.core.exceptions import BadRequest
+from django.http import Http404, HttpRequest, HttpResponse
 from django.utils import translation
+from django.utils.deprecation import MiddlewareMixin
+from django.utils.encoding import escape_uri_path
 from django.utils.translation import gettext as _
-from ninja.throttling import SimpleRateThrottle
+
+from covenant_rules_server.errors import RefusedError
+from covenant_rules_server.throttle import Throttle
+from covenant_rules_server.views.errors import error_response, is_api
+from covenant_rules_server.wording import explain_error
+
+Handler = Callable[[HttpRequest], HttpResponse]
 
 POLICY = "default-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; frame-ancestors 'none'"
+MEMBERS = Throttle("members", 900, 60)  # points are computed while somebody types
+VISITORS = Throttle("visitors", 900, 60)  # a whole office may share one address
+PROGRAMS = Throttle("programs", 300, 60)
+
+logger = logging.getLogger("covenant_rules_server.requests")
 
 
-class Throttle(SimpleRateThrottle):
-    """So many requests of one account, or of one address that has none."""
+def access_log(respond: Handler) -> Handler:
+    """Log each request, without its query."""
 
-    def get_cache_key(self, request: HttpRequest) -> str:
-        """Return who asks."""
-        who = request.user.pk if request.user.is_authenticated else self.get_ident(request)
-        return f"{self.rate}:{who}"
-
-
-def guarded(respond: Callable[[HttpRequest], HttpResponse]) -> Callable[[HttpRequest], HttpResponse]:
-    """Guard *respond*. Vietnamese is the language unless another one was chosen, whatever the browser prefers."""
-
-    def guard(request: HttpRequest) -> HttpResponse:
-        with translation.override("en" if request.COOKIES.get("django_language") == "en" else "vi"):
-            # Points are computed while somebody types. A throttle holds what it counts, so each request has its own.
-            rate = "900/m" if request.user.is_authenticated else "300/m"
-            if not Throttle(rate).allow_request(request):
-                response = HttpResponse(_("Quá nhiều yêu cầu; xin đợi một phút."), status=429)
-            elif any("\0" in text for text in chain([request.path], *dict(request.POST.lists()).values())):
-                response = HttpResponse(status=400)  # no browser sends it, and PostgreSQL does not keep it
-            else:
-                response = respond(request)
-        response.headers.setdefault("Content-Security-Policy", POLICY)
+    def log(request: HttpRequest) -> HttpResponse:
+        response = respond(request)
+        path = escape_uri_path(request.path)
+        logger.info("%s %s %s %s", request.META.get("REMOTE_ADDR"), request.method, path, response.status_code)
         return response
 
-    return guard
+    return log
+
+
+def language_and_headers(respond: Handler) -> Handler:
+    """Answer in Vietnamese unless English was chosen, and keep answers out of frames and shared caches."""
+
+    def answer(request: HttpRequest) -> HttpResponse:
+        with translation.override("en" if request.COOKIES.get(settings.LANGUAGE_COOKIE_NAME) == "en" else "vi"):
+            response = respond(request)
+        response.headers.setdefault("Content-Security-Policy", POLICY)
+        response.headers.setdefault("Cache-Control", "private, no-cache")
+        return response
+
+    return answer
+
+
+class RequestLimits(MiddlewareMixin):
+    """Refuses too many requests, and text that no browser sends."""
+
+    def process_view(self, request: HttpRequest, *_view: object) -> HttpResponse | None:
+        """Return the refusal, if there is one."""
+        address = request.META.get("REMOTE_ADDR")
+        if is_api(request):
+            if request.method == "POST" and not settings.OPEN_API:
+                raise Http404
+            allowed = PROGRAMS.allows(address)
+        else:
+            texts = chain([request.path], request.GET.values(), *dict(request.POST.lists()).values())
+            if any("\0" in text for text in texts):  # PostgreSQL cannot keep it
+                raise BadRequest
+            allowed = MEMBERS.allows(request.user.pk) if request.user.is_authenticated else VISITORS.allows(address)
+        if allowed:
+            return None
+        response = error_response(request, HTTPStatus.TOO_MANY_REQUESTS, _("Quá nhiều yêu cầu; xin đợi một phút."))
+        response["Retry-After"] = "60"
+        return response
+
+
+class ExpectedErrors(MiddlewareMixin):
+    """Shows what a service or the library refuses, where the page has no place of its own for it."""
+
+    def process_exception(self, request: HttpRequest, error: Exception) -> HttpResponse | None:
+        """Return the page that gives the reason."""
+        if isinstance(error, RefusedError | cr.CovenantError):
+            return error_response(request, HTTPStatus.CONFLICT, explain_error(error))
+        return None

@@ -1,13 +1,15 @@
-"""What is kept of a year. Every act is added, with who, when and why; only a file may go until its unit hands in."""
+"""What an installation keeps. Acts are added with who, when and why; what they say is never rewritten."""
 
 from __future__ import annotations
 
 from secrets import token_urlsafe
+from typing import ClassVar, Self
 
-from django.contrib.auth.base_user import AbstractBaseUser
+from django.contrib.auth.base_user import AbstractBaseUser, BaseUserManager
 from django.db import models
 from django.utils.crypto import salted_hmac
-from django.utils.timezone import now
+from django.utils.timezone import localdate, now
+from django.utils.translation import gettext_lazy as _
 
 
 def new_key() -> str:
@@ -16,27 +18,151 @@ def new_key() -> str:
 
 
 class Member(AbstractBaseUser):
-    """Who takes part: a unit, whoever appraises, or the head. Whoever has the link with the *key* is the member."""
+    """An account: a person with a password, or a shared link with a *key*, whose users type their names."""
 
-    class Role(models.TextChoices):
-        UNIT = "unit"
-        APPRAISER = "appraiser"
-        HEAD = "head"
+    name = models.CharField(_("Tên đăng nhập"), max_length=200, unique=True)
+    full_name = models.CharField(_("Họ và tên"), max_length=80, default="")
+    key = models.CharField(max_length=40, unique=True, null=True)  # noqa: DJ001  (empty keys would not be unique)
 
-    name = models.CharField(max_length=200, unique=True)  # of a unit its id
-    role = models.CharField(max_length=10, choices=Role)
-    key = models.CharField(max_length=40, unique=True, default=new_key)
+    objects: ClassVar[BaseUserManager[Self]] = BaseUserManager()
     USERNAME_FIELD = "name"
 
     def get_session_auth_hash(self) -> str:
-        """Return what ends every session when the key is changed."""
-        return salted_hmac("covenant_rules_server", self.key).hexdigest()
+        """Return what ends every session when the key or the password is changed."""
+        return salted_hmac("covenant_rules_server", f"{self.key}:{self.password}", algorithm="sha256").hexdigest()
+
+
+class Audience(models.TextChoices):
+    """Who sees a publication."""
+
+    MEMBERS = "members", _("Chỉ thành viên")
+    SUMMARY = "summary", _("Công khai xếp hạng và khen thưởng, không kèm ghi chú")
+    EVERYTHING = "everything", _("Công khai toàn bộ, kể cả ghi chú")  # only for years begun with version 0.1
+    WITHDRAWN = "withdrawn", _("Thu hồi")
+
+
+class Year(models.Model):
+    """One year of one bloc."""
+
+    class Peers(models.TextChoices):
+        NOTHING = "nothing", _("Không xem được")
+        FIGURES = "figures", _("Xem số liệu đã nộp")
+        EVIDENCE = "evidence", _("Xem số liệu đã nộp và tệp minh chứng")
+
+    title = models.CharField(_("Tên khối, cụm"), max_length=400)
+    edition = models.CharField(_("Năm"), max_length=200)
+    previous = models.ForeignKey("self", models.PROTECT, null=True, related_name="successors")
+    peers = models.CharField(_("Phiếu của đơn vị khác"), max_length=10, choices=Peers, default=Peers.FIGURES)
+    rates_persons = models.BooleanField(_("Đánh giá cá nhân: mỗi người chỉ thấy kết quả của mình"), default=False)
+    locks = models.BooleanField(_("Khóa phiếu sau khi nộp"), default=True)
+    audience = models.CharField(_("Kết quả khi mới công bố"), max_length=10, choices=Audience, default=Audience.MEMBERS)
+    office = models.JSONField(default=dict)  # as `covenant_rules.papers` takes it
+    folder_digests = models.JSONField(null=True)  # of each part as last read; None for a year without a folder
+    cache_key = models.CharField(max_length=40, default=new_key)  # after a restore, ids may mean other acts
+
+    class Meta:
+        ordering = ("-edition", "title", "pk")
+
+    @property
+    def shares_figures(self) -> bool:
+        """Whether units see each other's forms."""
+        return self.peers != self.Peers.NOTHING and not self.rates_persons
+
+    def final_round(self) -> Round:
+        """Return the year-end round, which every year has."""
+        return self.rounds.get(kind=Round.Kind.FINAL)
+
+    def current_round(self) -> Round:
+        """Return the round to work on: the furthest that has begun, or the next one once it is published."""
+        rounds = list(self.rounds.all())
+        published = set(Publication.objects.filter(round__year=self).values_list("round", flat=True))
+        signed = set(Signature.objects.filter(round__year=self).order_by().values_list("round", flat=True).distinct())
+        begun = [
+            place for place, round_ in enumerate(rounds) if round_.pk in signed or (round_.opens and round_.has_opened)
+        ]
+        candidates = [round_ for round_ in rounds[max(begun, default=0) :] if round_.has_opened] or rounds[:1]
+        return next((round_ for round_ in candidates if round_.pk not in published), candidates[-1])
+
+
+class Round(models.Model):
+    """A time in which units hand something in."""
+
+    class Kind(models.TextChoices):
+        TARGETS = "targets", _("Đăng ký chỉ tiêu")
+        MIDYEAR = "midyear", _("Sơ kết")
+        PERIOD = "period", _("Kỳ đánh giá")
+        FINAL = "final", _("Tổng kết")
+
+    year = models.ForeignKey(Year, models.PROTECT, related_name="rounds")
+    kind = models.CharField(max_length=10, choices=Kind)
+    period = models.CharField(max_length=200, blank=True)  # its id in the covenant
+    title = models.CharField(max_length=400, blank=True)
+    position = models.PositiveIntegerField()
+    part_of = models.ForeignKey("self", models.PROTECT, null=True, related_name="parts")  # of a period: the year-end
+    opens = models.DateField(_("Mở từ ngày"), null=True, blank=True)
+    due = models.DateField(_("Hạn nộp"), null=True, blank=True)
+    disputes_until = models.DateField(_("Hạn cho ý kiến"), null=True, blank=True)
+
+    class Meta:
+        ordering = ("position", "pk")
+        constraints = (models.UniqueConstraint(fields=("year", "kind", "period"), name="one_round_of_a_kind"),)
+
+    def __str__(self) -> str:
+        return self.title or self.get_kind_display()
+
+    @property
+    def holder_id(self) -> int:
+        """The round that holds its figures and files: those of a period count for the year-end, too."""
+        return self.part_of_id or self.pk
+
+    @property
+    def is_removable(self) -> bool:
+        """Whether the year can do without it: it has no act."""
+        tables = (Figure, Evidence, Signature, Publication)
+        return self.kind != self.Kind.FINAL and not any(table.objects.filter(round=self).exists() for table in tables)
+
+    @property
+    def has_opened(self) -> bool:
+        """Whether units may begin."""
+        return self.opens is None or self.opens <= localdate()
+
+    @property
+    def is_overdue(self) -> bool:
+        """Whether the last day to hand in has passed."""
+        return self.due is not None and self.due < localdate()
+
+    @property
+    def takes_disputes(self) -> bool:
+        """Whether the last day for opinions has not passed."""
+        return self.disputes_until is None or localdate() <= self.disputes_until
+
+
+class Role(models.TextChoices):
+    """What somebody is in a year, or, the last two, in the whole installation."""
+
+    UNIT = "unit", _("Đơn vị")
+    APPRAISER = "appraiser", _("Thường trực thẩm định")
+    HEAD = "head", _("Trưởng khối")
+    BOARD = "board", _("Ban Thi đua - Khen thưởng")
+    ADMIN = "admin", _("Quản trị")
+
+
+class Membership(models.Model):
+    """A role of an account."""
+
+    member = models.ForeignKey(Member, models.PROTECT, related_name="memberships")
+    year = models.ForeignKey(Year, models.PROTECT, null=True, related_name="memberships")
+    role = models.CharField(max_length=10, choices=Role)
+    unit = models.CharField(max_length=240, blank=True)
+
+    class Meta:
+        ordering = ("pk",)
 
 
 class Act(models.Model):
     """Something that somebody did."""
 
-    by = models.ForeignKey(Member, models.PROTECT, null=True)  # none: it stood in the folder
+    by = models.ForeignKey(Member, models.PROTECT, null=True)  # none: a folder or a command
     person = models.CharField(max_length=200)
     at = models.DateTimeField(default=now)
 
@@ -45,18 +171,59 @@ class Act(models.Model):
         ordering = ("pk",)
 
 
-class Sheet(Act):
-    """The texts of a folder: the sheet, what the units signed, and who may be proposed for what."""
+class Invitation(Act):
+    """A link that gives a role once, or lets *account* choose a new password. Only its digest is kept."""
 
+    digest = models.CharField(max_length=64, unique=True)
+    year = models.ForeignKey(Year, models.PROTECT, null=True)
+    role = models.CharField(max_length=10, choices=Role, blank=True)
+    unit = models.CharField(max_length=240, blank=True)
+    account = models.ForeignKey(Member, models.PROTECT, null=True, related_name="+")
+    expires = models.DateTimeField()
+
+
+class Token(Act):
+    """Lets a program read the published results of a year, or of all years. Only its digest is kept."""
+
+    digest = models.CharField(max_length=64, unique=True)
+    year = models.ForeignKey(Year, models.PROTECT, null=True)
+    name = models.CharField(max_length=80)
+
+
+class Texts(Act):
+    """The texts that define a year: the covenant, what the units signed, and the rules of awards."""
+
+    year = models.ForeignKey(Year, models.PROTECT)
     covenant = models.TextField()
     registrations = models.TextField()
     awards = models.TextField(blank=True)
+    links = models.TextField(blank=True)
+    sources = models.JSONField(default=dict)  # the records of other bloc-years that *links* draws on, by name
+    open_rows = models.JSONField(default=list)  # what the import of a table could not decide
+
+    class Meta(Act.Meta):
+        abstract = True
+
+
+class Sheet(Texts):
+    """An edition of the texts that was in force.
+
+    Acts name units and measures by their present ids. *renames* says which ids this edition replaced.
+    """
+
+    renames = models.JSONField(default=dict)
+
+
+class Proposal(Texts):
+    """Changed texts that wait for the head, who first sees how they differ."""
 
 
 class Votes(Act):
-    """The ballots as they were counted, in the shape of `facts.ballots` of awards.yaml."""
+    """Ballots, violations and other sections of `facts`, which stand in place of those in the rules of awards."""
 
-    ballots = models.JSONField()
+    year = models.ForeignKey(Year, models.PROTECT)
+    facts = models.JSONField()
+    summary = models.TextField(blank=True)  # of what this act changed, for the log
 
 
 class Figure(Act):
@@ -66,42 +233,91 @@ class Figure(Act):
         SELF = "self"
         FINAL = "final"
 
-    unit = models.CharField(max_length=200)
+    round = models.ForeignKey(Round, models.PROTECT)
+    unit = models.CharField(max_length=240)
     stage = models.CharField(max_length=10, choices=Stage)
     measure = models.CharField(max_length=400)
     value = models.TextField(blank=True)
     note = models.TextField(blank=True)  # the evidence, or the reason
 
+    class Meta(Act.Meta):
+        indexes = (models.Index(fields=("round", "unit", "id"), name="figures_of_a_unit"),)
+
 
 class Opinion(Act):
-    """What another unit says of a figure as it stood."""
+    """What the unit *speaker* says of another's figure as it stood."""
 
     figure = models.ForeignKey(Figure, models.PROTECT, related_name="opinions")
+    round = models.ForeignKey(Round, models.PROTECT)
+    speaker = models.CharField(max_length=240)
     agrees = models.BooleanField()
     reason = models.TextField(blank=True)
 
 
 class Evidence(Act):
-    """A file that a unit attached to a figure."""
+    """A file that a unit attached to a figure. A removed one keeps its name and digest for the log."""
 
-    unit = models.CharField(max_length=200)
+    round = models.ForeignKey(Round, models.PROTECT)
+    unit = models.CharField(max_length=240)
     measure = models.CharField(max_length=400)
     name = models.CharField(max_length=200)
+    digest = models.CharField(max_length=64)
+    removed = models.BooleanField(default=False)
     data = models.BinaryField()
 
 
 class Signature(Act):
-    """A unit handed in, or the head approved, the figures of *unit* up to *figure*, scored by *sheet*."""
+    """A step of *unit* in a round, which covers the figures up to *figure* as *sheet* scores them."""
 
-    approves = models.BooleanField()  # otherwise the unit hands in
-    unit = models.CharField(max_length=200)
+    class Kind(models.TextChoices):
+        SUBMIT = "submit", _("Nộp phiếu")
+        APPRAISE = "appraise", _("Thẩm định xong")
+        APPROVE = "approve", _("Phê duyệt")
+        SEND_BACK = "send_back", _("Trả lại phiếu")
+        REVOKE = "revoke", _("Hủy phê duyệt")
+
+    round = models.ForeignKey(Round, models.PROTECT)
+    kind = models.CharField(max_length=10, choices=Kind)
+    unit = models.CharField(max_length=240)
     figure = models.PositiveBigIntegerField()
     sheet = models.ForeignKey(Sheet, models.PROTECT)
+    reason = models.TextField(blank=True)
 
 
 class Publication(Act):
     """A result as it was published, with the record that proves it."""
 
+    round = models.ForeignKey(Round, models.PROTECT)
+    audience = models.CharField(max_length=10, choices=Audience)
+    summary = models.JSONField(null=True)  # ranks, classes and awards; None if version 0.1 published it
     record = models.BinaryField()
     page = models.BinaryField()
     minutes = models.BinaryField()
+
+
+class Event(Act):
+    """An act that has no table of its own."""
+
+    class Kind(models.TextChoices):
+        SETTINGS = "settings", _("Đổi thiết lập")
+        FOLDER = "folder", _("Thông báo về thư mục")
+        PROPOSE = "propose", _("Đề xuất sửa giao ước")
+        DISCARD = "discard", _("Bỏ bản sửa")
+        REMOVE_FILE = "remove_file", _("Gỡ tệp")
+        AUDIENCE = "audience", _("Đổi phạm vi công bố")
+        INVITE = "invite", _("Tạo lời mời")
+        UNINVITE = "uninvite", _("Hủy lời mời")
+        GRANT = "grant", _("Nhận vai trò")
+        DISMISS = "dismiss", _("Gỡ vai trò")
+        LINK = "link", _("Đổi liên kết")
+        SIGN_IN = "sign_in", _("Đăng nhập")
+        PASSWORD = "password", _("Đổi mật khẩu")
+        TOKEN = "token", _("Tạo mã truy cập")
+        END_TOKEN = "end_token", _("Hủy mã truy cập")
+        BACKUP = "backup", _("Sao lưu")
+        RESTORE = "restore", _("Khôi phục")
+
+    year = models.ForeignKey(Year, models.PROTECT, null=True)
+    kind = models.CharField(max_length=20, choices=Kind)
+    unit = models.CharField(max_length=240, blank=True)
+    text = models.TextField(blank=True)

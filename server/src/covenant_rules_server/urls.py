@@ -1,32 +1,104 @@
 """Where everything is."""
 
 from django.contrib.auth.decorators import login_not_required
-from django.urls import path
-from django.views.generic import TemplateView
+from django.contrib.auth.views import LogoutView
+from django.urls import include, path
 from django.views.i18n import set_language
 
-from covenant_rules_server import access, api, figures, pages
+from covenant_rules_server.api import unversioned, v1
+from covenant_rules_server.api.common import open_urls
+from covenant_rules_server.forms.awards import AwardForm, RemoveAwardForm
+from covenant_rules_server.forms.criteria import CriterionForm, OpenRowsForm
+from covenant_rules_server.forms.drafts import TextsForm
+from covenant_rules_server.forms.units import PastedUnitsForm, UnitForm
+from covenant_rules_server.forms.uploads import UploadForm
+from covenant_rules_server.state.progress import Step
+from covenant_rules_server.views import (
+    cross_scores,
+    downloads,
+    errors,
+    facts,
+    history,
+    operations,
+    overview,
+    people,
+    publications,
+    setup,
+    sign_in,
+    unit_files,
+    units,
+    years,
+)
+
+handler400 = errors.bad_request
+handler403 = errors.forbidden
+handler404 = errors.not_found
+handler500 = errors.server_error
+
+# These also answer without a round in the address, as in version 0.1.
+first_pages = [
+    path("units/<str:unit>", units.unit_page, name="unit"),
+    path("units/<str:unit>/points", units.points_while_typing, name="points"),
+    path("units/<str:unit>/hand-in", units.unit_page, {"step": Step.SUBMIT}, name="hand_in"),
+    path("approve", overview.approve, name="approve"),
+    path("votes", facts.votes, name="votes"),
+    path("preview", publications.preview, name="preview"),
+    path("publish", publications.publish, name="publish"),
+    path("history", history.history, name="history"),
+    path("export", downloads.export, name="export"),
+    path("members", people.members, name="members"),
+]
+
+round_pages = [
+    path("", overview.home, name="home"),
+    *first_pages,
+    path("units/<str:unit>/appraise", units.unit_page, {"step": Step.APPRAISE}, name="appraise"),
+    path("units/<str:unit>/send-back", units.send_back, name="send_back"),
+    path("units/<str:unit>/excel", unit_files.excel_form, name="excel_form"),
+    path("units/<str:unit>/upload", unit_files.upload, name="upload"),
+    path("cross-scores", cross_scores.cross_scores, name="cross_scores"),
+    path("facts", facts.facts, name="facts"),
+    path("papers", downloads.papers, name="papers"),
+    path("setup", setup.setup, name="setup"),
+    path("setup/upload", setup.edit, {"form_class": UploadForm}, name="edit_upload"),
+    path("setup/open-rows", setup.edit, {"form_class": OpenRowsForm}, name="edit_open_rows"),
+    path("setup/criteria/<str:name>", setup.edit, {"form_class": CriterionForm}, name="edit_criterion"),
+    path("setup/units", setup.edit, {"form_class": PastedUnitsForm}, name="add_units"),
+    path("setup/units/<str:name>", setup.edit, {"form_class": UnitForm}, name="edit_unit"),
+    path("setup/awards", setup.edit, {"form_class": AwardForm}, name="add_award"),
+    path("setup/awards/remove", setup.edit, {"form_class": RemoveAwardForm}, name="remove_award"),
+    path("setup/texts", setup.edit, {"form_class": TextsForm}, name="edit_texts"),
+    path("setup/links", setup.links, name="edit_links"),
+    path("setup/changes", setup.changes, name="changes"),
+    path("setup/settings", setup.settings, name="settings"),
+    path("next-year", years.next_year, name="next_year"),
+]
 
 urlpatterns = [
-    path("", pages.home, name="home"),
-    path("welcome", login_not_required(TemplateView.as_view(template_name="welcome.html")), name="welcome"),
-    path("join/<str:key>", access.join, name="join"),
+    path("rounds/<int:round_id>/", include(round_pages)),
+    *first_pages,
+    path("", overview.start, name="start"),
+    path("welcome", sign_in.SignInView.as_view(), name="welcome"),
+    path("sign-out", login_not_required(LogoutView.as_view()), name="sign_out"),
+    path("password", sign_in.password, name="password"),
+    path("join/<str:key>", sign_in.join, name="join"),
+    path("invitations/<str:key>", sign_in.invitation, name="invitation"),
     path("language", login_not_required(set_language), name="set_language"),
-    path("units/<str:unit>", figures.unit_page, name="unit"),
-    path("units/<str:unit>/points", figures.points_page, name="points"),
-    path("units/<str:unit>/hand-in", figures.unit_page, {"hands_in": True}, name="hand_in"),
-    path("evidence/<int:number>", figures.evidence, name="evidence"),
-    path("approve", pages.approve, name="approve"),
-    path("votes", pages.votes, name="votes"),
-    path("preview", pages.preview, name="preview"),
-    path("publish", pages.publish, name="publish"),
-    path("results", pages.results, name="results"),
+    path("years", years.own_years, name="years"),
+    path("years/new", years.new_year, name="new_year"),
+    path("board", years.board, name="board"),
+    path("evidence/<int:number>", unit_files.evidence, name="evidence"),
+    path("results", publications.listing, name="results"),
+    path("results/<int:number>", publications.summary, name="summary"),
     *(
-        path(f"results/<int:number>/{part}", pages.published, {"part": part}, name=part)
+        path(f"results/<int:number>/{part}", publications.details, {"part": part}, name=part)
         for part in ("page", "minutes", "record")
     ),
-    path("history", pages.history, name="history"),
-    path("export", pages.export, name="export"),
-    path("members", access.members, name="members"),
-    path("", api.urls),
+    path("admin/people", people.administrators, name="administrators"),
+    path("admin/history", history.installation_log, name="installation_log"),
+    path("admin/backups", operations.backup, name="backups"),
+    path("admin/restore", operations.restore, name="restore"),
+    path("health", operations.health, name="health"),
+    path("api/v1/", open_urls(v1.api)),
+    path("", open_urls(unversioned.api)),
 ]

@@ -1,0 +1,97 @@
+"""What both versions of the interface share: types of requests, and errors as diagnostics."""
+
+from __future__ import annotations
+
+from datetime import date
+from http import HTTPStatus
+from typing import Annotated, Any
+
+import covenant_rules as cr
+from django.contrib.auth.decorators import login_not_required
+from django.http import HttpRequest, HttpResponse, JsonResponse, RawPostDataException
+from ninja import NinjaAPI, Router
+from ninja.errors import AuthenticationError, HttpError, ValidationError
+from pydantic import BeforeValidator, WithJsonSchema
+
+from covenant_rules_server.api.documents import Diagnostic, Failure
+
+WRONG_KIND = "E201"
+CODES = {"missing": "E202", "extra_forbidden": "E203"}
+DESCRIBED = cr.Text(vi="nội dung như mô tả ở `/docs`", en="what `/docs` describes")
+SEE_DOCS = {"vi": "xem mô tả của yêu cầu ở `docs`", "en": "see the description of the request at `docs`"}
+OTHER = cr.Text(vi="giá trị kiểu khác", en="a value of another kind")
+NO_JSON = cr.Text(vi="nội dung không phải JSON hợp lệ", en="a body that is not valid JSON")
+OBJECT = cr.Text(vi="một đối tượng JSON", en="a JSON object")
+STRING = cr.Text(vi="một chuỗi", en="a string")
+WANTED = {  # by the kind of error that pydantic reports
+    "value_error": cr.Text(vi="một ngày có thật, dạng 2026-12-31", en="a real day such as 2026-12-31"),
+    "bytes_type": STRING,
+    "string_type": STRING,
+    "dict_type": OBJECT,
+    "list_type": cr.Text(vi="một mảng", en="an array"),
+}
+
+# Text arrives as bytes, since the library takes a `str` for the name of a file.
+FileText = Annotated[bytes, WithJsonSchema({"type": "string"})]
+Day = Annotated[date, BeforeValidator(lambda given: date.fromisoformat(str(given)))]  # no timestamp
+
+FAILURES: dict[int, Any] = {400: Failure, 404: Failure, 422: list[Diagnostic], 429: Failure}
+
+
+def make_api(**options: Any) -> NinjaAPI:
+    """Return an interface that reports every mistake as the library's diagnostics."""
+    api = NinjaAPI(title="covenant-rules", default_router=Router(by_alias=True), **options)
+    api.add_exception_handler(cr.CovenantError, _refused)
+    api.add_exception_handler(AuthenticationError, _unauthorised)
+    api.add_exception_handler(ValidationError, _misshapen)
+    for error in (RawPostDataException, HttpError):
+        api.add_exception_handler(error, _unreadable)
+    return api
+
+
+def open_urls(api: NinjaAPI) -> Any:
+    """Return the addresses of an interface, for which nobody signs in."""
+    urls: Any = api.urls
+    for address in urls[0]:
+        login_not_required(address.callback)
+    return urls
+
+
+def remarks_of(verification: cr.Verification) -> dict[str, Any]:
+    """Return what a verification says beside the results."""
+    warnings = [warning.to_dict() for warning in verification.warnings]
+    return {"corrections": list(verification.corrections), "warnings": warnings}
+
+
+def _refused(request: HttpRequest, error: Any) -> HttpResponse:
+    return _unprocessable([diagnostic.to_dict() for diagnostic in error.diagnostics])
+
+
+def _unauthorised(request: HttpRequest, error: Any) -> HttpResponse:
+    status = HTTPStatus.UNAUTHORIZED
+    return JsonResponse({"detail": status.phrase}, status=status, headers={"WWW-Authenticate": "Bearer"})
+
+
+def _unreadable(request: HttpRequest, error: Any) -> HttpResponse:
+    return _unprocessable([_of_request(WRONG_KIND, "", NO_JSON, OBJECT)])
+
+
+def _misshapen(request: HttpRequest, error: Any) -> HttpResponse:
+    kinds: dict[str, list[str]] = {}  # a field that takes two types has an error for each
+    for problem in error.errors:
+        kinds.setdefault("".join(map(str, problem["loc"][2:3])), []).append(problem["type"])
+    diagnostics = []
+    for key, failed in kinds.items():
+        wanted = dict.fromkeys(WANTED.get(kind, DESCRIBED) if key else OBJECT for kind in failed)
+        code = CODES.get(failed[0], WRONG_KIND) if key else WRONG_KIND
+        diagnostics.append(_of_request(code, key, OTHER, cr.Text.joined(" / ", list(wanted))))
+    return _unprocessable(diagnostics)
+
+
+def _of_request(code: str, key: str, found: cr.Text, wanted: cr.Text) -> dict[str, Any]:
+    values = {"found": found, "wanted": wanted, "known": DESCRIBED, "key": cr.Text.same(key)}
+    return {**cr.Diagnostic(code, values=values).to_dict(), "help": SEE_DOCS, "file": "request", "path": key}
+
+
+def _unprocessable(diagnostics: list[dict[str, Any]]) -> HttpResponse:
+    return JsonResponse(diagnostics, safe=False, status=HTTPStatus.UNPROCESSABLE_ENTITY)

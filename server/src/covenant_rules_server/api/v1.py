@@ -1,0 +1,172 @@
+"""`/api/v1`: the library for anybody, and published results for whoever has a token."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Mapping
+from decimal import Decimal
+from fractions import Fraction
+from typing import Any
+
+import covenant_rules as cr
+from django.db.models import QuerySet
+from django.http import HttpRequest
+from django.shortcuts import get_object_or_404
+from ninja.security import HttpBearer
+
+from covenant_rules_server.api import v1_documents as documents
+from covenant_rules_server.api.common import FAILURES, make_api, remarks_of
+from covenant_rules_server.api.documents import Diagnostic, Failure
+from covenant_rules_server.models import Audience, Publication, Token
+from covenant_rules_server.services.accounts import digest_of
+from covenant_rules_server.state.results import summary_of
+from covenant_rules_server.wording import both_languages
+
+Json = dict[str, Any]
+DECIMALS = 6
+WITH_TOKEN = {**FAILURES, 401: Failure}
+
+api = make_api(version="1", urls_namespace="v1")
+
+
+class TokenAuth(HttpBearer):
+    """A token that the head of a bloc or an administrator made."""
+
+    def authenticate(self, request: HttpRequest, token: str) -> Token | None:
+        """Return the token, if it is one."""
+        return Token.objects.filter(digest=digest_of(token)).first()
+
+
+@api.post("/check", operation_id="check", response={200: list[Diagnostic], **FAILURES})
+def check(request: HttpRequest, year: documents.BlocYear) -> list[Json]:
+    """Report all that is wrong with a bloc-year, or worth saying."""
+    return [diagnostic.to_dict() for diagnostic in cr.check(year.covenant, **_parts(year))]
+
+
+@api.post("/score", operation_id="score", response={200: documents.Results, **FAILURES})
+def score(request: HttpRequest, year: documents.BlocYear) -> Json:
+    """Score every unit and rank them."""
+    return _results(cr.score(cr.load(year.covenant, **_parts(year)), stage=year.stage))
+
+
+@api.post("/explain", operation_id="explain", response={200: documents.Explanation, **FAILURES})
+def explain(request: HttpRequest, year: documents.UnitOfYear) -> Json:
+    """Account for every point of one unit."""
+    result = cr.score(cr.load(year.covenant, **_parts(year)), stage=year.stage)[year.unit]
+    ledger = result.ledger
+    described = zip(ledger.entries, ledger.to_dict()["entries"], strict=True)
+    entries = [{**fields, "points": _points(entry.points)} for entry, fields in described]
+    return {"unit": result.unit, "total": _points(result.card.total), "entries": entries}
+
+
+@api.post("/record", operation_id="record", response={200: documents.RecordText, **FAILURES})
+def record(request: HttpRequest, year: documents.Decision) -> Json:
+    """Make the record of a decision, from which anybody can compute it again years later."""
+    bloc = cr.load(year.covenant, **_parts(year))
+    return {"record": cr.record(bloc, stage=year.stage, at=year.at, previous=year.previous).decode()}
+
+
+@api.post("/verify", operation_id="verify", response={200: documents.VerifiedResults, **FAILURES})
+def verify(request: HttpRequest, proof: documents.Proof) -> Json:
+    """Compute a decision again from its record alone."""
+    verification = cr.verify(proof.record, previous=proof.previous)
+    return _results(verification.standings) | remarks_of(verification)
+
+
+@api.get(
+    "/results", operation_id="listResults", auth=TokenAuth(), response={200: list[documents.Published], **WITH_TOKEN}
+)
+def list_results(request: HttpRequest) -> list[Json]:
+    """List the publications that the token opens."""
+    return [_published(publication) for publication in _readable(request).defer("summary")]
+
+
+@api.get(
+    "/results/{int:number}",
+    operation_id="getResults",
+    auth=TokenAuth(),
+    response={200: documents.PublishedResults, **WITH_TOKEN},
+)
+def get_results(request: HttpRequest, number: int) -> Json:
+    """Give the ranks, totals, classes and awards of a publication."""
+    publication = get_object_or_404(_readable(request), pk=number)
+    units = [{**row, "total": row["total"] and _amount(Fraction(row["total"]))} for row in summary_of(publication)]
+    return {**_published(publication), "units": units}
+
+
+def _parts(year: documents.BlocYear) -> Json:
+    return {
+        "registrations": year.registrations,
+        "awards": year.awards,
+        "reports": year.reports or None,
+        "links": year.links,
+        "sources": {source.name: source.record for source in year.sources},
+    }
+
+
+def _readable(request: Any) -> QuerySet[Publication]:
+    """Return what a token opens. Ratings of persons need a token of their own year."""
+    year = request.auth.year
+    scope = {"round__year": year} if year else {"round__year__rates_persons": False}
+    publications = Publication.objects.filter(**scope).exclude(audience=Audience.WITHDRAWN)
+    return publications.select_related("round__year").defer("record", "page", "minutes")
+
+
+def _published(publication: Publication) -> Json:
+    round_ = publication.round
+    return {
+        "id": publication.pk,
+        "bloc": round_.year.title,
+        "edition": round_.year.edition,
+        "round_id": round_.pk,
+        "round_kind": round_.kind,
+        "period": round_.period,
+        "published_at": publication.at,
+    }
+
+
+def _amount(value: Fraction | None) -> Json | None:
+    if value is None:
+        return None
+    rounded = Decimal(f"{round(value * 10**DECIMALS)}e-{DECIMALS}")
+    return {"exact": str(value), "decimal": f"{rounded:f}"}
+
+
+def _points(points: cr.Interval) -> Json:
+    return {"value": _amount(points.exact), "low": _amount(points.low), "high": _amount(points.high)}
+
+
+def _parts_of(points: Mapping[str, cr.Interval | None]) -> list[Json]:
+    return [{"id": name, "points": _points(value)} for name, value in points.items() if value is not None]
+
+
+def _results(standings: cr.Standings) -> Json:
+    conclusions = cr.conclude(standings)
+    classes = conclusions.classes
+    awards = defaultdict(list)
+    for award in conclusions.awards:
+        awards[award.unit].append(award.name)
+    units = [
+        {
+            "unit": result.unit,
+            "title": both_languages(result.title),
+            "bloc": result.card.bloc,
+            "status": str(result.status),
+            "total": {**_points(result.card.total), "value": _amount(result.total)},
+            "rank": result.rank,
+            "class_id": classes.get(result.unit),
+            "awards": awards[result.unit],
+            "contents": _parts_of({name: earned.points for name, earned in result.card.contents.items()}),
+            "criteria": _parts_of({name: earned.points for name, earned in result.card.criteria.items()}),
+            "periods": _parts_of(result.card.periods),
+            "missing": result.card.missing,
+        }
+        for result in standings
+    ]
+    return {
+        "covenant": standings.covenant.id,
+        "edition": standings.covenant.edition,
+        "stage": standings.stage,
+        "illustrative": standings.bloc.illustrative,
+        "units": units,
+    }

@@ -1,0 +1,159 @@
+"""The requests and answers of `/api/v1`. Each field has one type, so that generated clients compile."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from pydantic import BaseModel, Field
+
+from covenant_rules_server.api.common import Day, FileText
+from covenant_rules_server.api.documents import Diagnostic, Status, Text
+
+
+class Source(BaseModel, extra="forbid"):
+    """Another bloc-year, as the text of its record."""
+
+    name: str
+    record: FileText
+
+
+class BlocYear(BaseModel, extra="forbid"):
+    """A bloc-year, each part as the text of its file. JSON text is YAML, too."""
+
+    covenant: FileText
+    registrations: FileText | None = None
+    awards: FileText | None = None
+    reports: list[FileText] = Field([], description="Tables of figures or of tasks, each as CSV.")
+    links: FileText | None = None
+    sources: list[Source] = Field([], description="The years that `links` names.")
+    stage: str | None = Field(None, description="Whose figures count; by default the last ones.")
+
+
+class UnitOfYear(BlocYear):
+    """A bloc-year, and one of its units."""
+
+    unit: str
+
+
+class Decision(BlocYear):
+    """A bloc-year that is decided on."""
+
+    at: Day | None = Field(None, description="The day of the decision.")
+    previous: FileText | None = Field(None, description="The record that this one continues.")
+
+
+class Proof(BaseModel, extra="forbid"):
+    """A decision record to compute again."""
+
+    record: FileText
+    previous: FileText | None = Field(None, description="The record that it must continue.")
+
+
+class RecordText(BaseModel):
+    """A decision record, as the text of its file."""
+
+    record: str
+
+
+class Amount(BaseModel):
+    """A number."""
+
+    exact: str = Field(description="An integer or a fraction, such as `25/3`.")
+    decimal: str = Field(description="The same to six decimals, such as `8.333333`.")
+
+
+class Points(BaseModel):
+    """Points; while evidence is missing `value` is null and they lie from `low` to `high`."""
+
+    value: Amount | None
+    low: Amount | None
+    high: Amount | None
+
+
+class Part(BaseModel):
+    """The points of a content, criterion or period."""
+
+    id: str
+    points: Points
+
+
+class UnitResult(BaseModel):
+    """The result of a unit."""
+
+    unit: str
+    title: Text
+    bloc: str | None
+    status: Status
+    total: Points
+    rank: int | None
+    class_id: str | None
+    awards: list[str]
+    contents: list[Part]
+    criteria: list[Part]
+    periods: list[Part]
+    missing: list[str]
+
+
+class Results(BaseModel):
+    """The results of a bloc, best first."""
+
+    covenant: str
+    edition: str
+    stage: str
+    illustrative: bool
+    units: list[UnitResult]
+
+
+class VerifiedResults(Results):
+    """Results as they were decided. `corrections` names later ones by which they would differ today."""
+
+    corrections: list[str]
+    warnings: list[Diagnostic]
+
+
+class Step(BaseModel):
+    """What one entry of an account adds, and why."""
+
+    id: str
+    kind: str
+    points: Points
+    text: Text
+    steps: list[Text]
+
+
+class Explanation(BaseModel):
+    """Every point of a unit: the entries add up to the total."""
+
+    unit: str
+    total: Points
+    entries: list[Step]
+
+
+class Published(BaseModel):
+    """A publication. A later one of the same `round_id` replaces it."""
+
+    id: int
+    bloc: str
+    edition: str
+    round_id: int
+    round_kind: str
+    period: str
+    published_at: datetime
+
+
+class PublishedUnit(BaseModel):
+    """The published result of a unit."""
+
+    unit: str
+    title: Text
+    bloc: str | None
+    rank: int | None
+    total: Amount | None
+    class_title: Text | None
+    awards: list[Text]
+
+
+class PublishedResults(Published):
+    """A publication with its ranks and awards."""
+
+    units: list[PublishedUnit]

@@ -1,0 +1,1 @@
+"""Forms, which turn what was sent into values for the services."""

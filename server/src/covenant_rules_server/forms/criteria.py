@@ -1,0 +1,153 @@
+"""Settle what an imported table left open: edit a criterion, or accept rows as they were read."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from attrs import evolve
+from django import forms
+from django.http import Http404
+from django.utils.translation import gettext_lazy as _
+
+from covenant_rules_server.forms.drafts import DraftForm, new_id, retitled
+from covenant_rules_server.forms.fields import AMOUNT, ValueField
+from covenant_rules_server.services.editions import Draft
+from covenant_rules_server.wording import spoken
+
+WAYS = {
+    "": _("Giữ nguyên"),
+    "entered": _("Ghi điểm, từ 0 đến điểm chuẩn"),
+    "yes_no": _("Đạt thì đủ điểm, không đạt thì 0"),
+    "percent": _("Theo phần trăm hoàn thành"),
+    "declining": _("Đủ điểm, mỗi trường hợp bị trừ"),
+    "bonus": _("Điểm thưởng cho mỗi trường hợp"),
+    "penalty": _("Điểm trừ cho mỗi trường hợp"),
+    "registered": _("Theo chỉ tiêu do từng đơn vị đăng ký"),
+    "removed": _("Bỏ tiêu chí này"),
+}
+COUNTED = ("declining", "bonus", "penalty")
+KEPT_KEYS = ("id", "title", "points", "weight", "not_applicable", "owner", "source")
+
+
+def outline(nodes: list[dict[str, Any]]) -> Iterator[tuple[dict[str, Any], list[dict[str, Any]]]]:
+    """Yield every content, heading and criterion of a definition, with the list that holds it."""
+    for node in nodes:
+        yield node, nodes
+        yield from outline(node.get("criteria") or [])
+
+
+class CriterionForm(DraftForm):
+    """The title and points of a content or criterion, and one of the usual ways to score it."""
+
+    title = _("Sửa tiêu chí")
+
+    name = ValueField(label=_("Tên"), required=True, widget=forms.Textarea({"rows": 2}))
+    points = ValueField(AMOUNT, label=_("Điểm chuẩn"), required=True)
+
+    def __init__(self, data: Any, files: Any, draft: Draft, name: str) -> None:
+        self.covenant = draft.rules.definition("covenant")
+        places = {node["id"]: (node, siblings) for node, siblings in outline(self.covenant["contents"])}
+        if name not in places:
+            raise Http404
+        self.node, self.siblings = places[name]
+        super().__init__(data, files, draft)
+
+    def add_fields(self) -> None:
+        """Fill the fields in; only a criterion has a way of scoring."""
+        title = self.node["title"]
+        self.initial["name"] = title["vi"] if isinstance(title, dict) else title
+        self.initial["points"] = self.node["points"]
+        if "criteria" not in self.node:
+            self.fields["way"] = forms.ChoiceField(label=_("Cách tính điểm"), choices=WAYS, required=False)
+            self.fields["each"] = ValueField(AMOUNT, label=_("Số điểm mỗi trường hợp, nếu tính theo trường hợp"))
+            self.fields["at_most"] = ValueField(AMOUNT, label=_("Điểm thưởng hoặc điểm trừ tối đa, nếu có"))
+
+    def edit(self) -> Draft:
+        """Change the node, which settles the open rows of its title."""
+        typed = self.cleaned_data
+        way = typed.get("way")
+        if bool(typed.get("each")) != (way in COUNTED):
+            raise forms.ValidationError({"each": _("Ghi ô này khi và chỉ khi chọn cách tính theo trường hợp.")})
+        if typed.get("at_most") and way not in ("bonus", "penalty", "registered"):
+            raise forms.ValidationError({"at_most": _("Cách tính đã chọn không dùng ô này.")})
+        if "name" in self.changed_data:
+            self.node["title"] = retitled(self.node["title"], typed["name"])
+        self.node["points"] = typed["points"]
+        if way:
+            self._drop_scoring()
+        if way == "removed":
+            self.siblings.remove(self.node)
+        elif way:
+            self.node |= self._scoring(way)
+        rows = self.draft.open_rows
+        own_rows = [row for row in rows if row["title"] == self.initial["name"]]
+        if len(own_rows) == 1:  # of several rows with the same words, the head says which are settled
+            rows = [row for row in rows if row not in own_rows]
+        return evolve(self.with_parts(covenant=self.covenant), open_rows=rows)
+
+    def _drop_scoring(self) -> None:
+        """Remove the lines of the criterion, and the measures that no other line uses."""
+        own: set[str] = set()
+        others: set[str] = set()
+        for criterion in self.draft.rules.bloc.covenant.criteria:
+            used = own if criterion.id == self.node["id"] else others
+            used.update(measure for line in criterion.lines for measure in line.measures)
+        measures = self.covenant.get("measures") or {}
+        self.covenant["measures"] = {name: measures[name] for name in measures if name not in own - others}
+        for key in self.node.keys() - KEPT_KEYS:
+            del self.node[key]
+
+    def _scoring(self, way: str) -> dict[str, Any]:
+        each = {"each": self.cleaned_data["each"]}
+        at_most = self.cleaned_data["at_most"]
+        if way == "entered":
+            return {"graded": "0.01"}
+        if way == "registered":
+            limits = {"limits": {"bonus": at_most}} if at_most else {}
+            return {"registered": {"unfilled": "pending", "bounded": True}, **limits}
+        if way == "yes_no":
+            settings = {"yes": self.node["points"], "no": 0}
+            return {"rule": "core.yes_no", "with": settings, "from": {"met": self._measure("yes_no")}}
+        if way == "percent":
+            actual = self._measure("percent", low=0, high=10_000, decimals=2)
+            return {"rule": "core.proportional", "with": {"target": 100, "exceed": "stop"}, "from": {"actual": actual}}
+        cases = {"count": self._measure("count", low=0, high=100_000)}
+        if way == "declining":
+            return {"rule": "core.declining", "with": each, "from": cases}
+        standard = [] if self.node["points"] == "0" else [{"award": "core.full"}]
+        cap = {"at_most": at_most} if at_most else {}
+        return {"lines": [*standard, {way: "core.per_case", "with": each, "from": cases, **cap}]}
+
+    def _measure(self, unit: str, **limits: int) -> str:
+        """Declare a measure. Its id has its unit, so that points entered earlier are never taken for a count."""
+        name = new_id(f"{unit} {self.node['id'].replace('.', ' ')}", self.covenant["measures"])
+        self.covenant["measures"][name] = {"title": self.node["title"], "unit": unit, **limits}
+        return name
+
+
+class OpenRowsForm(DraftForm):
+    """The printed total, and the open rows that are right as they were read."""
+
+    title = _("Xác nhận các dòng chưa rõ")
+    intro = _("Đánh dấu những dòng đã sửa xong, hoặc đúng như chương trình đã đọc.")
+
+    scale = ValueField(AMOUNT, label=_("Tổng điểm chuẩn"))
+
+    def add_fields(self) -> None:
+        """Add a box for each open row."""
+        self.initial["scale"] = self.draft.rules.definition("covenant").get("scale")
+        for position, row in enumerate(self.draft.open_rows):
+            self.fields[f"row-{position}"] = forms.BooleanField(
+                label=f"{row['row']} {row['title']}", help_text="; ".join(map(spoken, row["questions"])), required=False
+            )
+
+    def edit(self) -> Draft:
+        """Take the total, and drop the marked rows."""
+        covenant = self.draft.rules.definition("covenant")
+        if "scale" in self.changed_data:
+            covenant["scale"] = self.cleaned_data["scale"]
+            if not covenant["scale"]:
+                del covenant["scale"]
+        rows = [row for position, row in enumerate(self.draft.open_rows) if not self.cleaned_data[f"row-{position}"]]
+        return evolve(self.with_parts(covenant=covenant), open_rows=rows)

@@ -1,0 +1,131 @@
+"""What the forms that change the texts of a year share, and those that edit or review the texts as a whole."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Container
+from itertools import count
+from typing import Any
+
+import covenant_rules as cr
+from attrs import evolve
+from django import forms
+from django.utils.text import slugify
+from django.utils.translation import gettext_lazy as _
+
+from covenant_rules_server.services.editions import Draft, retired_id
+from covenant_rules_server.state.differences import LABELS
+from covenant_rules_server.state.renames import Doubt, Renames
+from covenant_rules_server.state.rules import PARTS
+from covenant_rules_server.state.snapshots import RETIRED
+from covenant_rules_server.wording import explain, spoken
+
+MAX_ID = 50
+
+
+class DraftForm(forms.Form):
+    """Edits a draft. It is valid if the library loads the result, which is then `edited`."""
+
+    title: object = ""
+    intro: object = ""
+    locates_errors = False  # whether the user has the text that a diagnostic points into
+
+    seen = forms.CharField(widget=forms.HiddenInput)
+
+    def __init__(self, data: Any, files: Any, draft: Draft) -> None:
+        super().__init__(data, files, initial={"seen": draft.version})
+        self.draft = draft
+        self.edited = draft
+        self.add_fields()
+
+    def add_fields(self) -> None:
+        """Add the fields that depend on the draft."""
+
+    def edit(self) -> Draft:
+        """Return the draft as the cleaned fields change it."""
+        raise NotImplementedError
+
+    def with_parts(self, **parts: Any) -> Draft:
+        """Return the draft with other parts; one whose values are the same keeps its text and comments."""
+        rules = self.draft.rules
+        changed = {name: part for name, part in parts.items() if part != rules.definition(name)}
+        return evolve(self.draft, rules=rules.replace(**changed))
+
+    def clean(self) -> None:
+        """Make the edit, and turn what the library says against it into an error of the form."""
+        if self.cleaned_data.get("seen") != self.draft.version:
+            raise forms.ValidationError(_("Giao ước vừa được sửa. Xin mở lại trang."))
+        if not self.errors:
+            try:
+                self.edited = self.edit()
+            except cr.CovenantError as error:
+                raise forms.ValidationError(explain(error.diagnostics, located=self.locates_errors)) from error
+
+
+class TextsForm(DraftForm):
+    """The texts themselves, for all that the other forms do not offer."""
+
+    title = _("Toàn văn (YAML)")
+    intro = _("Dành cho người quen với tệp của chương trình. Ở đây có mọi quy định của năm.")
+    locates_errors = True
+
+    def add_fields(self) -> None:
+        """Add a field for each text."""
+        for part, text in self.draft.rules.texts.items():
+            widget = forms.Textarea({"class": "code", "spellcheck": "false"})
+            self.fields[part] = forms.CharField(
+                label=LABELS[part], initial=text, required=part == "covenant", strip=False, widget=widget
+            )
+
+    def edit(self) -> Draft:
+        """Take the texts that differ in more than the line ends that a browser sends."""
+        stored = self.draft.rules.texts
+        typed = {part: self.cleaned_data[part].replace("\r\n", "\n") for part in PARTS}
+        return self.with_parts(
+            **{part: typed[part] for part in PARTS if typed[part] != stored[part].replace("\r\n", "\n")}
+        )
+
+
+class RenamesForm(forms.Form):
+    """What became of each unit or measure that has acts and is not in the draft as it was."""
+
+    def __init__(self, data: Any, draft: Draft, doubts: list[Doubt]) -> None:
+        self.draft = draft
+        self.doubts = {f"{doubt.kind}:{doubt.old}": doubt for doubt in doubts}
+        super().__init__(data or {name: doubt.suggestion for name, doubt in self.doubts.items()})
+        for name, doubt in self.doubts.items():
+            candidates = [(key, f"{spoken(title)} ({key})") for key, title in doubt.candidates.items()]
+            self.fields[name] = forms.ChoiceField(
+                label=_("“{}” ({}) nay là").format(spoken(doubt.title), doubt.old),
+                choices=[("", ""), *candidates, (RETIRED, _("Không còn nữa: số liệu chỉ còn trong nhật ký"))],
+                error_messages={"required": _("Xin chọn một mục.")},
+            )
+
+    def clean(self) -> None:
+        """Refuse two old things as one new one."""
+        chosen = {name: (self.doubts[name].kind, new) for name, new in self.cleaned_data.items() if new != RETIRED}
+        times = Counter(chosen.values())
+        for name, choice in chosen.items():
+            if times[choice] > 1:
+                self.add_error(name, _("Hai mục cũ không thể cùng thành một mục mới."))
+
+    def renames(self) -> Renames:
+        """Return the ids that change."""
+        by_kind: dict[str, dict[str, str]] = {"units": {}, "keys": {}}
+        for name, doubt in self.doubts.items():
+            new = self.cleaned_data[name]
+            if new != doubt.old:
+                by_kind[doubt.kind][doubt.old] = retired_id(self.draft, doubt.old) if new == RETIRED else new
+        return Renames(**by_kind)
+
+
+def new_id(title: str, taken: Container[str] = ()) -> str:
+    """Return an id for something new. It stays when the title is corrected later."""
+    stem = slugify(title.lower().replace("đ", "d").replace("_", " "))[:MAX_ID].strip("-") or "x"
+    numbered = (f"{stem}-{number}" for number in count(2))
+    return stem if stem not in taken else next(name for name in numbered if name not in taken)
+
+
+def retitled(old: Any, typed: str) -> Any:
+    """Return a title with its Vietnamese replaced; an English one stays."""
+    return {**old, "vi": typed} if isinstance(old, dict) else typed

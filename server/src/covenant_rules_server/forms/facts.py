@@ -1,0 +1,152 @@
+"""Ballots and the other facts of a year. What a form does not show, it keeps."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+import covenant_rules as cr
+from django import forms
+from django.utils.translation import gettext_lazy as _
+
+from covenant_rules_server.forms.fields import AMOUNT, COUNT, DayInput, ValueField, choices_of
+from covenant_rules_server.state.differences import describe
+from covenant_rules_server.state.facts import TABLES, Row, candidates
+from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.wording import spoken
+
+TOTALS = {
+    "present": _("Số người dự"),
+    "written": _("Số phiếu gửi bằng văn bản"),
+    "spoilt": _("Số phiếu không hợp lệ"),
+    "source": _("Căn cứ"),
+}
+
+
+class BallotsForm(forms.Form):
+    """The counts of all ballots: a field `@TOTAL:BALLOT` or `CANDIDATE:BALLOT` for each."""
+
+    def __init__(self, data: Any, rules: Rules) -> None:
+        super().__init__(data, label_suffix="")
+        self.ballots = rules.bloc.awards.ballots if rules.bloc.awards else ()
+        self.counts = rules.facts().get("ballots") or {}
+        self.candidates = candidates(rules)
+        self.stated = rules.bloc.awards.year.ballots if rules.bloc.awards else {}
+        for ballot in self.ballots:
+            count = self.counts.get(ballot.id) or {}
+            for name, label in TOTALS.items():
+                if name != "written" or ballot.written:
+                    self._add(f"@{name}", ballot, label, count.get(name))
+            for candidate, title in self.candidates.items():
+                self._add(candidate, ballot, spoken(title), (count.get("votes") or {}).get(candidate))
+
+    def groups(self) -> Iterator[tuple[Any, list[cr.Text], list[forms.BoundField]]]:
+        """Yield each ballot with those whom a document says it passed, and with its fields."""
+        for ballot in self.ballots:
+            passed = self.stated[ballot.id].stated if ballot.id in self.stated else ()
+            fields = [field for field in self if field.name.endswith(f":{ballot.id}")]
+            yield ballot, [self.candidates[candidate] for candidate in passed], fields
+
+    def section(self) -> dict[str, Any]:
+        """Return `facts.ballots`. Counted votes replace a stated outcome."""
+        section = dict(self.counts)
+        for ballot, _passed, fields in self.groups():
+            sent = [field for field in fields if field.name in self.data or not _is_later_field(field.name)]
+            if not any(field.name in self.changed_data for field in sent):
+                continue
+            typed = {field.name.rpartition(":")[0]: self.cleaned_data[field.name] for field in sent}
+            count = dict(section.pop(ballot.id, None) or {})
+            count |= {name: typed[f"@{name}"] for name in TOTALS if f"@{name}" in typed}
+            count = {name: value for name, value in count.items() if value and name != "votes"}
+            votes = {candidate: typed[candidate] for candidate in self.candidates if typed[candidate]}
+            if votes or ("present" in count and "stated" not in count):
+                count.pop("stated", None)
+                count["votes"] = votes
+            if count.keys() - {"illustrative"}:
+                section[ballot.id] = count
+        return section
+
+    def _add(self, row: str, ballot: Any, label: object, value: str | None) -> None:
+        quantity = None if row == "@source" else COUNT
+        attributes = {"aria-label": f"{label}: {spoken(ballot.title)}", "inputmode": "numeric" if quantity else "text"}
+        initial = " ".join((value or "").split())
+        self.fields[f"{row}:{ballot.id}"] = ValueField(
+            quantity, label=label, initial=initial, widget=forms.TextInput(attributes)
+        )
+
+
+def _is_later_field(name: str) -> bool:
+    """Say whether the page of version 0.1 lacked a field, so that its absence does not mean blank."""
+    return name.startswith("@") and not name.startswith("@present:")
+
+
+class FactForm(forms.Form):
+    """A new row of one section of facts."""
+
+    def __init__(self, data: Any, rules: Rules, name: str) -> None:
+        super().__init__(data, prefix=name, label_suffix="")
+        self.table = TABLES[name]
+        self.stored = rules.facts().get(name)
+        fields = _fact_fields(rules, name)
+        self.fields.update({column: fields[column] for column in self.table.columns})
+
+    def rows(self) -> Iterator[list[str]]:
+        """Yield the stored rows, with titles for ids."""
+        titles = {column: dict(getattr(field, "choices", ())) for column, field in self.fields.items()}
+        for row in self.table.rows(self.stored):
+            texts = {column: describe(row.get(column)) for column in self.fields}
+            yield [titles[column].get(text, text) for column, text in texts.items()]
+
+    def with_new_row(self) -> Any:
+        """Return the section with the row of this form, once."""
+        row: Row = {column: str(value) for column, value in self.cleaned_data.items() if value}
+        rows = self.table.rows(self.stored)
+        return self.table.section(rows if row in rows else [*rows, row], self.stored)
+
+    def without_row(self, position: str) -> Any:
+        """Return the section without one of its rows."""
+        rows = [row for place, row in enumerate(self.table.rows(self.stored)) if str(place) != position]
+        return self.table.section(rows, self.stored)
+
+
+def _fact_fields(rules: Rules, name: str) -> dict[str, forms.Field]:
+    policy = rules.bloc.awards
+    awards = {award.id: award.title for award in (policy.awards if policy else ())}
+    decisions = {decision.id: decision.title for decision in (policy.decisions if policy else ())}
+    reports = {report.id: report.title for report in (policy.due if policy else ())}
+    if policy and name == "earlier":
+        awards = {earlier.award: policy.title(earlier.award) for earlier in policy.year.earlier or ()} | decisions
+    groups = ", ".join(policy.year.groups if policy else ())
+    kinds = ", ".join(sorted(set(_violation_kinds(rules.definition("awards"))))) if name == "violations" else ""
+    return {
+        "unit": forms.ChoiceField(label=_("Đơn vị, cá nhân"), choices=choices_of(candidates(rules))),
+        "award": forms.ChoiceField(label=_("Danh hiệu"), choices=choices_of(awards)),
+        "from": forms.ChoiceField(label=_("Danh hiệu"), choices=choices_of(awards, _("Tất cả")), required=False),
+        "quota": forms.ChoiceField(label=_("Danh hiệu"), choices=choices_of(decisions)),
+        "report": forms.ChoiceField(label=_("Báo cáo"), choices=choices_of(reports)),
+        "leader": forms.ChoiceField(label=_("Là lãnh đạo"), choices=(("false", _("không")), ("true", _("có")))),
+        "day": forms.DateField(label=_("Ngày"), widget=DayInput()),
+        "kind": ValueField(label=_("Loại vi phạm"), required=True, help_text=kinds),
+        "group": ValueField(label=_("Nhóm"), required=True, help_text=groups),
+        "person": forms.SlugField(label=_("Mã, không dấu")),
+        "title": ValueField(label=_("Họ và tên"), required=True),
+        "because": ValueField(label=_("Lý do"), required=True),
+        "authority": ValueField(label=_("Cấp quyết định"), required=True),
+        "year": ValueField(COUNT, label=_("Năm"), required=True),
+        "count": ValueField(COUNT, label=_("Số người"), required=True),
+        "at_most": ValueField(COUNT, label=_("Số lượng tối đa")),
+        "percent": ValueField(AMOUNT, label=_("Tỷ lệ phần trăm")),
+        "note": ValueField(label=_("Ghi chú")),
+        "source": ValueField(label=_("Căn cứ")),
+    }
+
+
+def _violation_kinds(value: Any) -> Iterator[str]:
+    """Yield the kinds that conditions name, so that whoever records a violation can use the same words."""
+    if isinstance(value, dict):
+        named = value.get("violation") or []
+        yield from (kind for kind in ([named] if isinstance(named, str) else named) if kind != "any")
+        value = list(value.values())
+    if isinstance(value, list):
+        for member in value:
+            yield from _violation_kinds(member)

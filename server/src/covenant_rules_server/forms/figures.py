@@ -1,0 +1,177 @@
+"""The form of a unit. Only rows that differ from what it showed are read, so an untouched one never changes."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from itertools import count, takewhile
+from typing import Any
+
+import covenant_rules as cr
+from django import forms
+from django.utils.translation import gettext_lazy as _
+
+from covenant_rules_server.forms.fields import COUNT, ValueField
+from covenant_rules_server.state import tasks
+from covenant_rules_server.state.questions import Question
+from covenant_rules_server.state.reports import answers_in
+from covenant_rules_server.state.snapshots import SELF, Answer, Answers, Snapshot
+from covenant_rules_server.wording import explain, written
+
+COEFFICIENT = cr.Quantity("number", low=0, high=1_000, decimals=None)
+
+
+class TaskForm(forms.Form):
+    """One row of a list of tasks."""
+
+    task = ValueField(required=True, max_length=1_000)
+    coefficient = ValueField(COEFFICIENT, required=True)
+    assigned = ValueField(COUNT, required=True)
+    done = ValueField(COUNT, required=True)
+    defects = ValueField(COUNT)
+    late = ValueField(COUNT)
+
+
+class TasksField(forms.Field):
+    """A list of tasks, as the value of a figure."""
+
+    def to_python(self, value: Any) -> str:
+        """Return the list with its numbers as they are stored."""
+        rows = [TaskForm(task) for task in tasks.load_tasks(value)]
+        problems = [
+            _("Dòng {}, {}: {}").format(position, tasks.COLUMNS[column], errors[0])
+            for position, row in enumerate(rows, start=1)
+            for column, errors in row.errors.items()
+        ]
+        if problems:
+            raise forms.ValidationError(problems)
+        return tasks.dump_tasks({column: text or "0" for column, text in row.cleaned_data.items()} for row in rows)
+
+
+class RowsForm(forms.Form):
+    """A value and a note for each of the rows that were *typed* in."""
+
+    def __init__(self, typed: Mapping[str, Answer]) -> None:
+        values = {f"value:{key}": answer.value for key, answer in typed.items()}
+        notes = {f"note:{key}": answer.note for key, answer in typed.items()}
+        super().__init__(values | notes)
+        self.typed = typed
+        self.fields.update({name: ValueField() for name in notes})
+
+    def problems(self) -> dict[str, str]:
+        """Return what is wrong, by row."""
+        return {name.partition(":")[2]: " ".join(map(str, errors)) for name, errors in self.errors.items()}
+
+    def changes(self) -> dict[str, Answer]:
+        """Return the rows that are right; one slip does not hold the others back."""
+        wrong = self.problems()
+        return {
+            key: Answer(self.cleaned_data[f"value:{key}"], self.cleaned_data[f"note:{key}"])
+            for key in self.typed
+            if key not in wrong
+        }
+
+
+class FiguresForm(RowsForm):
+    """The figures of a unit at a stage, on a page that showed *answers*."""
+
+    def __init__(
+        self, data: Mapping[str, Any], questions: Mapping[str, Question], answers: Answers, stage: str, prefix: str = ""
+    ) -> None:
+        typed = {}
+        fields: dict[str, forms.Field] = {}
+        for key, question in questions.items():
+            name = f"{prefix}{key}"
+            if f"value:{name}" not in data and f"note:{name}" not in data:
+                continue
+            stored = answers.shown(stage, key)
+            shown = shown_value(question, stored.value)
+            value = _typed_tasks(data, name, shown) if question.kind == "tasks" else data.get(f"value:{name}", shown)
+            note = data.get(f"note:{name}", stored.note)
+            if _is_same(value, shown) or value == stored.value:
+                if _is_same(note, stored.note):
+                    continue
+                value = stored.value
+                fields[f"value:{key}"] = forms.CharField(required=False)
+            else:
+                fields[f"value:{key}"] = _value_field(question)
+            typed[key] = Answer(value, note)
+        super().__init__(typed)
+        self.fields.update(fields)
+
+
+class OpinionsForm(RowsForm):
+    """What a peer says of figures."""
+
+    def __init__(self, data: Mapping[str, Any], questions: Mapping[str, Question]) -> None:
+        rows = {key: Answer(data.get(f"value:{key}", ""), data.get(f"note:{key}", "").strip()) for key in questions}
+        super().__init__({key: answer for key, answer in rows.items() if answer != Answer()})
+        choose = dict.fromkeys(("required", "invalid_choice"), _("Chọn “Đồng ý” hoặc “Không đồng ý”."))
+        for key, answer in self.typed.items():
+            self.fields[f"value:{key}"] = forms.ChoiceField(choices=(("yes", ""), ("no", "")), error_messages=choose)
+            self.fields[f"note:{key}"] = ValueField(
+                required=answer.value == "no", error_messages={"required": _("Không đồng ý thì ghi lý do.")}
+            )
+
+
+class ReasonForm(forms.Form):
+    """Why something is taken back."""
+
+    reason = ValueField(required=True)
+
+
+class ReportUploadForm(forms.Form):
+    """An Excel form, a table of figures or tasks, or the filled scoring table, of one unit."""
+
+    report = forms.FileField()
+
+    def __init__(self, files: Any, snapshot: Snapshot, unit: str, stage: str) -> None:
+        super().__init__({}, files)
+        self.bloc = snapshot.rules.bloc
+        self.unit = unit
+        self.stage = stage
+        self.warnings = ""
+
+    def clean_report(self) -> dict[str, Answer]:
+        """Return what the file says of the unit: its first stage for the unit itself, its last for the appraiser."""
+        upload = self.cleaned_data["report"]
+        name = f"{self.unit}.{upload.name.rpartition('.')[2]}"  # a table that names no unit is then this one's
+        try:
+            entries = cr.read_entries(self.bloc, upload.read(), name=name)
+        except cr.CovenantError as error:
+            raise forms.ValidationError(explain(error.diagnostics, located=True).replace(name, upload.name)) from error
+        self.warnings = explain(entries.warnings, located=True).replace(name, upload.name)
+        stages = [units[self.unit] for units in answers_in(entries).values() if self.unit in units]
+        if not stages:
+            raise forms.ValidationError(_("Tệp không có số liệu nào của đơn vị này."))
+        return stages[0] if self.stage == SELF else stages[-1]
+
+
+def shown_value(question: Question, value: str) -> str:
+    """Return a stored value as its field shows it."""
+    if question.kind == "tasks":
+        rows = tasks.load_tasks(value)
+        return tasks.dump_tasks(
+            {**row, "task": " ".join(row["task"].split()), "coefficient": written(row["coefficient"])} for row in rows
+        )
+    return written(value) if question.quantity and not question.choices else " ".join(value.split())
+
+
+def _value_field(question: Question) -> forms.Field:
+    if question.kind == "tasks":
+        return TasksField(required=False)
+    if question.choices and question.kind == "measure" and not question.quantity:
+        return forms.ChoiceField(choices=question.choices, required=False)
+    return ValueField(question.quantity, unit_hint=question.unit_hint)
+
+
+def _is_same(typed: str, shown: str) -> bool:
+    return typed == shown or cr.read_value(typed) == cr.read_value(shown)
+
+
+def _typed_tasks(data: Mapping[str, Any], name: str, shown: str) -> str:
+    positions = takewhile(lambda position: f"task:{name}:{position}" in data, count())
+    rows = [
+        {column: data.get(f"{column}:{name}:{position}", "").strip() for column in tasks.COLUMNS}
+        for position in positions
+    ]
+    return tasks.dump_tasks(row for row in rows if any(row.values())) if rows else shown

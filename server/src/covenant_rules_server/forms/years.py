@@ -1,0 +1,108 @@
+"""The settings of a year, the dates of its rounds, and the filters of its log."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+import covenant_rules as cr
+from django import forms
+from django.utils.translation import gettext_lazy as _
+
+from covenant_rules_server.forms.fields import DayInput, ValueField, choices_of
+from covenant_rules_server.models import Audience, Round, Year
+from covenant_rules_server.state.log import KINDS
+
+OFFICE = {
+    "parent": _("Cơ quan cấp trên"),
+    "name": _("Cơ quan ban hành văn bản"),
+    "code": _("Chữ viết tắt trong số văn bản"),
+    "place": _("Địa danh"),
+    "recipient": _("Nơi nhận tờ trình"),
+    "signer.title": _("Chức vụ người ký"),
+    "signer.name": _("Họ tên người ký"),
+    "secretary.title": _("Chức vụ thư ký"),
+    "secretary.name": _("Họ tên thư ký"),
+}
+
+
+class YearForm(forms.ModelForm):  # type: ignore[type-arg]
+    """Who sees what, which rounds to add, and what the papers say of the office."""
+
+    class Meta:
+        model = Year
+        fields = ("title", "peers", "rates_persons", "locks", "audience")
+
+    def __init__(self, data: Any, year: Year, missing_rounds: list[Round.Kind]) -> None:
+        super().__init__(data, instance=year)
+        audiences = dict.fromkeys((Audience.MEMBERS, Audience.SUMMARY, Audience(year.audience)))
+        self.fields["audience"] = forms.ChoiceField(
+            label=self.fields["audience"].label, choices=[(audience.value, audience.label) for audience in audiences]
+        )
+        for kind in missing_rounds:
+            self.fields[f"add-{kind}"] = forms.BooleanField(label=_("Thêm đợt: {}").format(kind.label), required=False)
+        for name, label in OFFICE.items():
+            person, _dot, key = name.rpartition(".")
+            stored = year.office.get(person, {}) if person else year.office
+            self.fields[name] = ValueField(label=label, initial=stored.get(key), max_length=200)
+
+    def new_rounds(self) -> list[str]:
+        """Return the kinds of rounds to add."""
+        return [kind for kind in Round.Kind if self.cleaned_data.get(f"add-{kind}")]
+
+    def changed_year(self) -> Year:
+        """Return the year, not yet saved."""
+        year: Year = self.save(commit=False)
+        year.office = {}
+        for name in OFFICE:
+            person, _dot, key = name.rpartition(".")
+            if text := self.cleaned_data[name]:
+                branch = year.office.setdefault(person, {}) if person else year.office
+                branch[key] = text
+        return year
+
+
+class RoundForm(forms.ModelForm):  # type: ignore[type-arg]
+    """The dates of a round."""
+
+    class Meta:
+        model = Round
+        fields = ("opens", "due", "disputes_until")
+        widgets = {name: DayInput() for name in fields}
+
+    def __init__(self, data: Any, **options: Any) -> None:
+        super().__init__(data, **options)
+        if self.instance.is_removable and not self.instance.period:
+            self.fields["remove"] = forms.BooleanField(label=_("Bỏ đợt này"), required=False)
+
+    def clean(self) -> None:
+        """Refuse dates that are out of order."""
+        days = [day for day in map(self.cleaned_data.get, self.Meta.fields) if day]
+        if days != sorted(days):
+            raise forms.ValidationError(_("Ngày mở, hạn nộp và hạn cho ý kiến phải theo thứ tự."))
+
+
+class LogFilterForm(forms.Form):
+    """Which acts the log shows."""
+
+    kind = forms.ChoiceField(label=_("Việc"), choices=[("", _("Tất cả")), *KINDS.items()], required=False)
+    text = ValueField(label=_("Có chữ"), max_length=200)
+    first = forms.DateField(label=_("Từ ngày"), widget=DayInput(), required=False)
+    last = forms.DateField(label=_("Đến ngày"), widget=DayInput(), required=False)
+
+    def __init__(self, data: Any, units: Mapping[str, cr.Text]) -> None:
+        super().__init__(data)
+        if units:
+            choices = choices_of(units, _("Tất cả"))
+            self.fields["unit"] = forms.ChoiceField(label=_("Đơn vị"), choices=choices, required=False)
+
+
+def changes_of(form: forms.BaseForm) -> str:
+    """Return what a valid form changed, for the log."""
+    parts = []
+    for name in form.changed_data:
+        field = form.fields[name]
+        words = {True: _("có"), False: _("không"), None: "—", **dict(getattr(field, "choices", ()))}
+        value = form.cleaned_data[name]
+        parts.append(f"{field.label}: {words.get(value, value)}")
+    return "; ".join(parts)

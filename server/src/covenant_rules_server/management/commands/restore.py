@@ -1,0 +1,27 @@
+"""`covenant-rules-server restore FILE`."""
+
+from argparse import ArgumentParser
+from pathlib import Path
+from typing import Any
+
+from django.core.management import BaseCommand
+
+from covenant_rules_server.models import Event
+from covenant_rules_server.storage import backups, database
+
+
+class Command(BaseCommand):
+    """Restores a backup into a new, a running or a damaged installation."""
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        """Take the backup."""
+        parser.add_argument("file", type=Path)
+
+    def handle(self, *args: Any, **options: Any) -> str:
+        """Restore it, and say where the replaced data are."""
+        backups.check_backup(options["file"])
+        damaged = database.set_aside() if database.is_damaged() else None
+        database.open_database()
+        replaced = backups.restore(options["file"])
+        Event.objects.create(kind=Event.Kind.RESTORE, text=options["file"].name)
+        return f"Đã khôi phục. Dữ liệu trước đó / restored; the data before: {damaged or replaced}"

@@ -1,0 +1,1 @@
+"""Everything that writes, each as one transaction."""

@@ -1,0 +1,169 @@
+"""Accounts, roles, invitations, shared links and tokens."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from datetime import timedelta
+from hashlib import sha256
+from pathlib import Path
+
+from django.conf import settings
+from django.db import transaction
+from django.db.models import QuerySet
+from django.utils import timezone
+from django.utils.translation import gettext as _
+
+from covenant_rules_server.environment import write_secret
+from covenant_rules_server.errors import RefusedError
+from covenant_rules_server.models import Event, Invitation, Member, Membership, Role, Token, Year, new_key
+from covenant_rules_server.services.acts import Actor
+
+INVITATION_LIFE = timedelta(days=14)
+
+
+def digest_of(key: str) -> str:
+    """Return what is kept of a random key, so that a backup does not give it away."""
+    return sha256(key.encode()).hexdigest()
+
+
+def actor_of(member: Member) -> Actor:
+    """Return the person who has an account."""
+    return Actor(member, f"{member.full_name} ({member.name})")
+
+
+def open_invitations() -> QuerySet[Invitation]:
+    """Return the invitations that can still be used."""
+    return Invitation.objects.filter(expires__gt=timezone.now())
+
+
+@transaction.atomic
+def invite(actor: Actor, year: Year | None, role: str = "", unit: str = "", account: Member | None = None) -> str:
+    """Return the key of a new invitation to a role, or to choose a new password for *account*."""
+    key = new_key()
+    purpose = {"year": year, "role": role, "unit": unit, "account": account}
+    Invitation.objects.create(
+        **actor.stamp(), **purpose, digest=digest_of(key), expires=timezone.now() + INVITATION_LIFE
+    )
+    if actor.member:
+        text = f"{Event.Kind.PASSWORD.label}: {account.name}" if account else str(Role(role).label)
+        actor.log(year, Event.Kind.INVITE, text, unit)
+    return key
+
+
+@transaction.atomic
+def cancel_invitation(actor: Actor, invitation: Invitation) -> None:
+    """End an invitation that nobody has used."""
+    actor.log(invitation.year, Event.Kind.UNINVITE, invitation.get_role_display(), invitation.unit)
+    invitation.delete()
+
+
+@transaction.atomic
+def accept(invitation: Invitation, member: Member) -> None:
+    """Use an invitation up, save the new or changed account, and give it the role."""
+    if not open_invitations().filter(pk=invitation.pk).delete()[0]:
+        raise RefusedError(_("Lời mời này đã được dùng hoặc đã hết hạn."))
+    member.save()
+    if invitation.account:
+        actor_of(member).log(None, Event.Kind.PASSWORD)
+    else:
+        grant(actor_of(member), member, invitation.year, invitation.role, invitation.unit)
+    if invitation.by is None:
+        first_run_file().unlink(missing_ok=True)
+
+
+def grant(actor: Actor, member: Member, year: Year | None, role: str, unit: str = "") -> None:
+    """Give an account a role."""
+    if Membership.objects.get_or_create(member=member, year=year, role=role, unit=unit)[1]:
+        actor.log(year, Event.Kind.GRANT, f"{member.name}: {Role(role).label}", unit)
+
+
+@transaction.atomic
+def dismiss(actor: Actor, membership: Membership) -> None:
+    """Take a role away, with the invitations and tokens that were made in it."""
+    _keep_a_manager(membership)
+    if membership.role in (Role.HEAD, Role.ADMIN):
+        scope = {"year": membership.year} if membership.year else {}
+        for table in (Invitation, Token):
+            table.objects.filter(by=membership.member, **scope).delete()
+    text = f"{membership.member.name}: {membership.get_role_display()}"
+    actor.log(membership.year, Event.Kind.DISMISS, text, membership.unit)
+    membership.delete()
+
+
+def first_run_file() -> Path:
+    """Return the file with the link by which the first administrator is made."""
+    return Path(settings.DATA, "first-run.txt")
+
+
+def offer_first_run(url: str) -> str | None:
+    """Return a link for the first administrator while there is none. Only who can read the data folder gets it."""
+    if Membership.objects.filter(role=Role.ADMIN).exists():
+        return None
+    Invitation.objects.filter(by=None).delete()
+    link = f"{url}/invitations/{invite(Actor(), None, Role.ADMIN)}"
+    write_secret(first_run_file(), f"{link}\n")
+    return link
+
+
+def links_of(year: Year) -> QuerySet[Membership]:
+    """Return the roles of a year that are held by a shared link, which has no password."""
+    return year.memberships.filter(member__password="").select_related("member")
+
+
+def link_keys(year: Year) -> dict[str, str]:
+    """Return the key of each link that is switched on: by unit, then `@appraiser` and `@head`."""
+    links = sorted(links_of(year), key=lambda link: Role.values.index(link.role))
+    return {link.unit or f"@{link.role}": link.member.key for link in links if link.member.key}
+
+
+@transaction.atomic
+def change_link(actor: Actor, link: Membership, *, enabled: bool) -> None:
+    """End a link and every session that it opened; make a new one unless it is switched off."""
+    if not enabled:
+        _keep_a_manager(link)
+    link.member.key = new_key() if enabled else None
+    link.member.save(update_fields=["key"])
+    actor.log(link.year, Event.Kind.LINK, link.get_role_display() if enabled else _("Tắt liên kết"), link.unit)
+
+
+def match_units(year: Year, units: Collection[str]) -> None:
+    """End the roles of units that left; in a year that came from a folder, give each new one a link."""
+    for membership in year.memberships.filter(role=Role.UNIT):
+        if membership.unit not in units:
+            membership.delete()
+            Member.objects.filter(pk=membership.member_id, memberships=None).update(key=None)
+    for invitation in Invitation.objects.filter(year=year, role=Role.UNIT):
+        if invitation.unit not in units:
+            invitation.delete()
+    if year.folder_digests is None:
+        return
+    linked = set(links_of(year).values_list("role", "unit"))
+    for role, unit in [*((Role.UNIT, unit) for unit in units), (Role.APPRAISER, ""), (Role.HEAD, "")]:
+        if (role, unit) not in linked:
+            name = unit or f"@{role}"
+            if Member.objects.filter(name=name).exists():
+                name = f"{name[:180]}#{Member.objects.count()}"
+            member = Member.objects.create(name=name, key=new_key())
+            Membership.objects.create(member=member, year=year, role=role, unit=unit)
+
+
+@transaction.atomic
+def make_token(actor: Actor, year: Year | None, name: str) -> str:
+    """Return a new token with which a program reads published results."""
+    key = new_key()
+    Token.objects.create(**actor.stamp(), year=year, name=name, digest=digest_of(key))
+    actor.log(year, Event.Kind.TOKEN, name)
+    return key
+
+
+@transaction.atomic
+def end_token(actor: Actor, token: Token) -> None:
+    """End a token."""
+    actor.log(token.year, Event.Kind.END_TOKEN, token.name)
+    token.delete()
+
+
+def _keep_a_manager(leaving: Membership) -> None:
+    others = Membership.objects.filter(year=leaving.year, role=leaving.role).exclude(pk=leaving.pk)
+    if leaving.role in (Role.HEAD, Role.ADMIN) and not others.exclude(member__password="", member__key=None).exists():
+        raise RefusedError(_("Đây là người cuối cùng có vai trò này: mời người thay trước."))

@@ -1,0 +1,229 @@
+"""Change the texts of a year: propose an edition, review what it would do, and put it into force."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from hashlib import sha256
+from itertools import islice
+from typing import Any
+
+from attrs import asdict, evolve, frozen
+from django.db.models import QuerySet
+from django.utils.translation import gettext as _
+
+from covenant_rules_server.errors import RefusedError
+from covenant_rules_server.models import (
+    Event,
+    Evidence,
+    Figure,
+    Invitation,
+    Membership,
+    Opinion,
+    Proposal,
+    Round,
+    Sheet,
+    Signature,
+    Votes,
+    Year,
+)
+from covenant_rules_server.services import accounts, rounds
+from covenant_rules_server.services.acts import Actor, writing
+from covenant_rules_server.state.effects import Effects, effects
+from covenant_rules_server.state.facts import rename_units
+from covenant_rules_server.state.progress import Step
+from covenant_rules_server.state.renames import Renames, doubts
+from covenant_rules_server.state.rules import Rules, rules_in
+from covenant_rules_server.state.snapshots import RETIRED, Snapshot, last_id, period_of
+from covenant_rules_server.state.targets import asks_for_targets
+
+BATCH = 500  # ids in one statement
+
+
+@frozen
+class Draft:
+    """The texts that the head works on: the waiting proposal if there is one, else those in force."""
+
+    rules: Rules
+    open_rows: list[dict[str, Any]]
+    sheet: int = 0
+    proposal: int = 0
+
+    @property
+    def version(self) -> str:
+        """What a form sends back, so that no edit is made over an unseen one."""
+        return f"{self.sheet}.{self.proposal}"
+
+
+@frozen
+class Review:
+    """A draft with what it would do; *facts* are the entered ones that stay."""
+
+    draft: Draft
+    renames: Renames
+    facts: dict[str, Any]
+    effects: Effects
+
+    @property
+    def is_harmless(self) -> bool:
+        """Whether no figure is cleared and no approval revoked."""
+        return not self.effects.misfits and not any(move.revoked for move in self.effects.moves)
+
+    @property
+    def digest(self) -> str:
+        """What tells that the head confirmed just this."""
+        revoked = [move for move in self.effects.moves if move.revoked]
+        return sha256(repr((self.draft.version, self.renames, self.effects.misfits, revoked)).encode()).hexdigest()
+
+
+def draft_of(year: Year) -> Draft:
+    """Return the draft of a year."""
+    now = Snapshot.of(year.final_round())
+    if proposal := Proposal.objects.filter(year=year).last():
+        return Draft(rules_in(proposal), proposal.open_rows, now.version.sheet, proposal.pk)
+    return Draft(now.rules, Sheet.objects.get(pk=now.version.sheet).open_rows, now.version.sheet)
+
+
+def propose(actor: Actor, year: Year, draft: Draft) -> bool:
+    """Keep a changed draft for review, or put it into force if nothing depends on the texts yet; say which."""
+    with writing(year):
+        _check_current(year, draft)
+        in_force = Snapshot.of(year.final_round()).rules
+        acts = (Figure.objects.filter(round__year=year), Signature.objects.filter(round__year=year), year.votes_set)
+        is_same = draft.rules.texts == in_force.texts and draft.rules.sources == in_force.sources
+        if is_same or not (any(table.exists() for table in acts) or doubts(year, in_force, draft.rules)):
+            _enact(actor, year, review(year, draft, Renames()))
+            return True
+        keep_proposal(actor, year, draft)
+    return False
+
+
+def keep_proposal(actor: Actor, year: Year, draft: Draft) -> None:
+    """Let a draft wait in place of the one before, within the caller's transaction."""
+    Proposal.objects.filter(year=year).delete()
+    Proposal.objects.create(**actor.stamp(), year=year, **text_fields(draft))
+    actor.log(year, Event.Kind.PROPOSE)
+
+
+def discard(actor: Actor, year: Year) -> None:
+    """Drop the waiting proposal."""
+    with writing(year):
+        if Proposal.objects.filter(year=year).delete()[0]:
+            actor.log(year, Event.Kind.DISCARD)
+
+
+def review(year: Year, draft: Draft, renames: Renames) -> Review:
+    """Return what a draft would do. A section of facts that it changes replaces the one that was entered."""
+    now = Snapshot.of(year.final_round())
+    gone = {unit for unit in now.rules.titles if renames.unit(unit) not in draft.rules.titles}
+
+    def rename(unit: str) -> str | None:
+        return None if unit in gone else renames.unit(unit)
+
+    old_facts = rename_units(now.rules.facts(), rename)
+    new_facts = rename_units(draft.rules.facts(), str)
+    entered = rename_units(entered_facts(year), rename)
+    facts = {
+        name: section
+        for name, section in entered.items()
+        if not new_facts.get(name) or new_facts[name] == old_facts.get(name)
+    }
+    if "ballots" in facts:  # the review shows the counts that go with their ballot
+        kept = draft.rules.bloc.awards.ballot if draft.rules.bloc.awards else {}
+        facts["ballots"] = {ballot: count for ballot, count in facts["ballots"].items() if ballot in kept}
+    return Review(draft, renames, facts, effects(year, draft.rules.with_facts(facts), renames))
+
+
+def retired_id(draft: Draft, old: str) -> str:
+    """Return the id under which acts stay whose unit or measure a draft gives up."""
+    return f"{RETIRED}{draft.sheet}{RETIRED}{old}"
+
+
+def enact_proposal(actor: Actor, year: Year, confirmed: Review) -> None:
+    """Put the proposal into force, if it still does what the head saw."""
+    with writing(year):
+        draft = confirmed.draft
+        _check_current(year, draft)
+        current = review(year, draft, confirmed.renames)
+        if current.digest != confirmed.digest:
+            raise RefusedError(_("Giao ước vừa được sửa. Xin mở lại trang."))
+        _enact(actor, year, current)
+
+
+def enact_targets(actor: Actor, year: Year, rules: Rules) -> None:
+    """Put registrations with approved targets into force, within the transaction of the approval."""
+    if Proposal.objects.filter(year=year).exists():
+        raise RefusedError(_("Có bản sửa giao ước đang chờ: áp dụng hoặc bỏ bản ấy trước."))
+    draft = draft_of(year)
+    if rules.texts == draft.rules.texts:
+        return
+    reviewed = review(year, evolve(draft, rules=rules), Renames())
+    if reviewed.effects.misfits:
+        raise RefusedError("\n".join(misfit.reason for misfit in reviewed.effects.misfits))
+    moves = [move for move in reviewed.effects.moves if move.round.kind != Round.Kind.TARGETS]
+    _enact(actor, year, evolve(reviewed, effects=Effects([], moves)))
+
+
+def text_fields(draft: Draft) -> dict[str, Any]:
+    """Return the fields under which a draft is stored."""
+    return {**draft.rules.texts, "sources": draft.rules.sources, "open_rows": draft.open_rows}
+
+
+def _check_current(year: Year, draft: Draft) -> None:
+    current = (last_id(Sheet.objects.filter(year=year)), last_id(Proposal.objects.filter(year=year)))
+    if (draft.sheet, draft.proposal) != current:
+        raise RefusedError(_("Giao ước vừa được sửa. Xin mở lại trang."))
+
+
+def entered_facts(year: Year) -> dict[str, Any]:
+    """Return the sections of facts that were entered in the browser."""
+    return Votes.objects.filter(year=year).values_list("facts", flat=True).last() or {}
+
+
+def _enact(actor: Actor, year: Year, reviewed: Review) -> None:
+    Proposal.objects.filter(year=year).delete()
+    covenant = Snapshot.of(year.final_round()).rules.bloc.covenant
+    if asks_for_targets(reviewed.draft.rules.bloc.covenant) and not asks_for_targets(covenant):
+        rounds.add_rounds(year, reviewed.draft.rules, [Round.Kind.TARGETS])
+    stamp = actor.stamp()
+    renames = reviewed.renames
+    stored = {} if renames == Renames() else asdict(renames)
+    sheet = Sheet.objects.create(**stamp, year=year, renames=stored, **text_fields(reviewed.draft))
+    if stored:
+        _rename_acts(year, renames)
+    if reviewed.facts != entered_facts(year):
+        Votes.objects.create(**stamp, year=year, facts=reviewed.facts, summary=_("Theo giao ước đã sửa"))
+    accounts.match_units(year, reviewed.draft.rules.titles)
+    steps = {
+        (move.round, move.unit): (Step.REVOKE, _("Giao ước được sửa làm kết quả của đơn vị thay đổi."))
+        for move in reviewed.effects.moves
+        if move.revoked
+    }
+    for misfit in reviewed.effects.misfits:
+        cleared = {"round": misfit.round, "unit": misfit.unit, "stage": misfit.stage, "measure": misfit.key}
+        Figure.objects.create(**stamp, **cleared)
+        entered_in = misfit.round.parts.filter(period=period_of(misfit.key)).first() or misfit.round
+        steps[entered_in, misfit.unit] = (Step.SEND_BACK, f"{_('Theo giao ước đã sửa')}: {misfit.reason}")
+    for (round_, unit), (kind, reason) in steps.items():
+        Signature.objects.create(**stamp, round=round_, unit=unit, kind=kind, reason=reason, figure=0, sheet=sheet)
+
+
+def _rename_acts(year: Year, renames: Renames) -> None:
+    for table in (Figure, Evidence):
+        _rename(table.objects.filter(round__year=year), "measure", renames.key)
+        _rename(table.objects.filter(round__year=year), "unit", renames.unit)
+    _rename(Signature.objects.filter(round__year=year), "unit", renames.unit)
+    _rename(Opinion.objects.filter(round__year=year), "speaker", renames.unit)
+    for of_year in (Membership, Invitation, Event):
+        _rename(of_year.objects.filter(year=year), "unit", renames.unit)
+
+
+def _rename(rows: QuerySet[Any], column: str, new_name: Callable[[str], str]) -> None:
+    """Rename by primary key, since two ids may change places."""
+    by_name: dict[str, list[int]] = {}
+    for pk, name in rows.values_list("pk", column):
+        if new_name(name) != name:
+            by_name.setdefault(new_name(name), []).append(pk)
+    for name, ids in by_name.items():
+        remaining = iter(ids)
+        while batch := list(islice(remaining, BATCH)):
+            rows.model.objects.filter(pk__in=batch).update(**{column: name})

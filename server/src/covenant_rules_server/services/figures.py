@@ -1,0 +1,154 @@
+"""Save figures, their evidence, and what peers say of them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from hashlib import sha256
+
+import covenant_rules as cr
+from attrs import define, field
+from django.core.files.uploadedfile import UploadedFile
+from django.db.models import Sum
+from django.db.models.functions import Length
+from django.utils.timezone import localtime
+from django.utils.translation import gettext as _
+
+from covenant_rules_server.errors import RefusedError
+from covenant_rules_server.models import Act, Event, Evidence, Figure, Opinion, Round
+from covenant_rules_server.services.acts import Actor, writing
+from covenant_rules_server.state import results, tasks
+from covenant_rules_server.state.permissions import FormRights
+from covenant_rules_server.state.progress import progress_of
+from covenant_rules_server.state.questions import questionnaire
+from covenant_rules_server.state.reports import try_changes
+from covenant_rules_server.state.snapshots import SELF, Answer, Snapshot
+
+MAX_EVIDENCE = 2 * 2**30  # bytes of one unit in a round
+
+
+@define
+class Outcome:
+    """How many rows of a form were saved, and why each other one was not."""
+
+    saved: int = 0
+    problems: dict[str, str] = field(factory=dict)
+
+
+def save_figures(
+    actor: Actor,
+    seen: Snapshot,
+    unit: str,
+    stage: str,
+    changes: Mapping[str, Answer],
+    files: Mapping[str, Sequence[UploadedFile[bytes]]],
+    juror: str | None = None,
+) -> Outcome:
+    """Save every change that is right, made on a form that showed *seen*.
+
+    What is there already is kept once, since a form is sent again where no answer came.
+    """
+    outcome = Outcome()
+    with writing(seen.round.year):
+        now = _same_edition(seen)
+        rights = FormRights(now.round, progress_of(now, unit), stage, juror)
+        questions = questionnaire(now, unit).by_key
+        before = seen.answers(unit)
+        current = now.answers(unit)
+        allowed = {}
+        for key, answer in changes.items():
+            if answer == current.shown(stage, key)._replace(pk=0):
+                continue
+            problem = rights.refusal(questions[key])
+            if not problem and current.latest(key) != before.latest(key):
+                problem = _overtaken_figure(current.latest(key))
+            if not problem and rights.needs_reason and answer.note in ("", before.shown(stage, key).note):
+                problem = _("Ghi lý do của lần sửa này ở ô bên cạnh.")
+            if problem:
+                outcome.problems[key] = problem
+            else:
+                allowed[key] = answer
+        if allowed and now.round.kind != Round.Kind.TARGETS:
+            outcome.problems |= try_changes(now.rules, results.group_of(now, unit), unit, stage, allowed)[1]
+        common = {**actor.stamp(), "round_id": now.round.holder_id, "unit": unit, "stage": stage}
+        accepted = [
+            Figure(**common, measure=key, value=answer.value, note=answer.note)
+            for key, answer in allowed.items()
+            if key not in outcome.problems
+        ]
+        outcome.saved = len(Figure.objects.bulk_create(accepted))
+        if stage == SELF:
+            for key, uploads in files.items():
+                _attach(actor, now.round, unit, key, uploads, rights.refusal(questions[key]), outcome)
+    return outcome
+
+
+def save_opinions(actor: Actor, seen: Snapshot, unit: str, speaker: str, opinions: Mapping[str, Answer]) -> Outcome:
+    """Save whether the unit *speaker* agrees (`yes`) with figures of another, and why."""
+    outcome = Outcome()
+    with writing(seen.round.year):
+        now = _same_edition(seen)
+        rights = FormRights(now.round, progress_of(now, unit), None)
+        questions = questionnaire(now, unit).by_key
+        for key, opinion in opinions.items():
+            figure = now.answers(unit).latest(key)
+            if refusal := rights.refusal(questions[key]):
+                outcome.problems[key] = refusal
+            elif figure != seen.answers(unit).latest(key):
+                outcome.problems[key] = _overtaken_figure(figure)
+            elif figure:
+                about = {"round_id": now.round.holder_id, "figure_id": figure, "speaker": speaker}
+                verdict = {"agrees": opinion.value == "yes", "reason": opinion.note}
+                if Opinion.objects.filter(**about).values(*verdict).last() != verdict:
+                    Opinion.objects.create(**actor.stamp(), **about, **verdict)
+                    outcome.saved += 1
+    return outcome
+
+
+def remove_file(actor: Actor, file: Evidence, reason: str) -> None:
+    """Erase the content of a file that was attached by mistake; the log keeps its name."""
+    with writing(file.round.year):
+        Evidence.objects.filter(pk=file.pk).update(removed=True, data=b"")
+        actor.log(file.round.year, Event.Kind.REMOVE_FILE, f"{file.name}\n{reason}".strip(), file.unit)
+
+
+def overtaken(latest: Act, content: str) -> str:
+    """Return that somebody else was faster, and what to do."""
+    message = _("{} vừa ghi “{}” lúc {}. Muốn giữ nội dung của mình thì bấm Lưu lần nữa.")
+    return message.format(latest.person, content, f"{localtime(latest.at):%H:%M}")
+
+
+def _overtaken_figure(pk: int) -> str:
+    figure = Figure.objects.get(pk=pk)
+    return overtaken(figure, tasks.value_text(figure.measure, figure.value))
+
+
+def _same_edition(seen: Snapshot) -> Snapshot:
+    now = Snapshot.of(seen.round)
+    if now.version.sheet != seen.version.sheet:
+        raise RefusedError(_("Giao ước vừa được sửa. Xin mở lại trang."))
+    return now
+
+
+def _attach(
+    actor: Actor,
+    round_: Round,
+    unit: str,
+    key: str,
+    uploads: Sequence[UploadedFile[bytes]],
+    refusal: str,
+    outcome: Outcome,
+) -> None:
+    owner = {"round_id": round_.holder_id, "unit": unit, "removed": False}
+    stored = Evidence.objects.filter(**owner)
+    if (stored.aggregate(size=Sum(Length("data")))["size"] or 0) > MAX_EVIDENCE:
+        refusal = _("Tệp của đơn vị đã quá 2 GB: gỡ bớt rồi đính kèm lại.")
+    for upload in uploads:
+        data = upload.read()
+        identity = {"measure": key, "name": cr.read_value(upload.name or "")[-200:], "digest": sha256(data).hexdigest()}
+        if stored.filter(**identity).exists():
+            continue
+        if refusal:
+            outcome.problems[key] = refusal
+        else:
+            Evidence.objects.create(**actor.stamp(), **owner, **identity, data=data)
+            outcome.saved += 1

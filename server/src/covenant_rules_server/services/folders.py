@@ -1,0 +1,173 @@
+"""Take the folder that the server is started with: as a new year, or as a change to the one that came from it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from hashlib import sha256
+from pathlib import Path
+
+import covenant_rules as cr
+from attrs import evolve
+from django.db import transaction
+
+from covenant_rules_server.errors import RefusedError
+from covenant_rules_server.models import Event, Figure, Proposal, Round, Sheet, Year
+from covenant_rules_server.services import accounts, editions, rounds, years
+from covenant_rules_server.services.acts import Actor, writing
+from covenant_rules_server.state.renames import Renames, doubts
+from covenant_rules_server.state.reports import InvalidFiguresError, answers_in, read_reports
+from covenant_rules_server.state.rules import HALF_YEAR, PARTS, Rules, load_rules, stored_rules
+from covenant_rules_server.state.snapshots import FINAL, SELF, Answer, Answers, Snapshot
+
+Stages = Mapping[str, Mapping[str, Mapping[str, Answer]]]  # by stage, unit and key
+
+WAITING = (
+    "Thư mục đã thay đổi. Giao ước cũ vẫn áp dụng cho đến khi Trưởng khối xem và đồng ý ở trang Thiết lập. / "
+    "The folder has changed. The old covenant stays in force until the head accepts it on the Set-up page."
+)
+NOT_TAKEN = (
+    "reports của thư mục không được nhận cho các đơn vị sau; tải tệp lên ở phiếu của đơn vị. / "
+    "The folder's reports were not taken for these units; upload the file on the unit's form: {}"
+)
+
+
+@transaction.atomic
+def take_folder(bloc: cr.Bloc, folder: Path) -> tuple[Year, list[str]]:
+    """Return the year of the *bloc* that was loaded from *folder*, and what its operator should know."""
+    rules = _rules_of(bloc)
+    digests = _digests(rules)
+    digests["reports"] = _digest(repr(cr.read_entries(bloc).figures))
+    year = _year_of(bloc.covenant)
+    notices = []
+    if year is None:
+        year = years.open_year(Actor(), editions.Draft(rules, []), folder_digests={})
+    with writing(year):
+        current = Snapshot.of(year.final_round()).rules
+        accounts.match_units(year, current.titles)  # version 0.1 kept the links of units that had left
+        known = year.folder_digests or _digests(current)
+        if changed := [part for part in PARTS if known[part] != digests[part]]:
+            is_edited = any(_digests(current)[part] != known[part] for part in changed)
+            _take_texts(year, rules, changed, needs_review=is_edited)
+        if Proposal.objects.filter(year=year, by=None).exists():
+            notices.append(WAITING)
+            digests["reports"] = known.get("reports", "")  # they are read once the covenant is settled
+        elif bloc.reports and known.get("reports") != digests["reports"]:
+            entries = cr.read_entries(bloc, folder if folder.is_dir() else folder.parent)
+            if skipped := _take_reports(year, answers_in(entries)):
+                notices.append(NOT_TAKEN.format(", ".join(sorted(skipped))))
+                Actor().log(year, Event.Kind.FOLDER, notices[-1])
+        year.folder_digests = digests
+        year.save(update_fields=["folder_digests"])
+    return year, notices
+
+
+def _digest(text: str) -> str:
+    return sha256(text.encode()).hexdigest()
+
+
+def _digests(rules: Rules) -> dict[str, str]:
+    """Return the digest of each part; that of the links covers their sources."""
+    sources = "".join(source.hash for source in rules.bloc.links.extracts.values())
+    return {part: _digest(text + sources if part == "links" else text) for part, text in rules.texts.items()}
+
+
+def _rules_of(bloc: cr.Bloc) -> Rules:
+    """Return the rules of a folder. Where its reports name the blocs of units, the registrations say so instead."""
+    sources = {name: cr.record(source.bloc, stage=source.stage).decode() for name, source in bloc.sources.items()}
+    rules = load_rules({part: bloc.texts.get(f"{part}.yaml") for part in PARTS}, sources)
+    blocs = {report.unit: report.bloc for report in bloc.reports if report.bloc}
+    if not blocs or not rules.titles:
+        return rules
+    registrations = rules.registrations_with()
+    for entry in registrations["units"]:
+        if entry["unit"] in blocs:
+            entry["bloc"] = blocs[entry["unit"]]
+    return rules.replace(registrations=registrations)
+
+
+def _year_of(covenant: cr.Covenant) -> Year | None:
+    for year in Year.objects.filter(folder_digests__isnull=False):
+        sheet = Sheet.objects.filter(year=year, by=None).latest("pk")
+        stored = stored_rules(year.cache_key, sheet.pk, 0).bloc.covenant
+        if (stored.id, stored.edition) == (covenant.id, covenant.edition):
+            return year
+    return None
+
+
+def _take_texts(year: Year, rules: Rules, changed: list[str], *, needs_review: bool) -> None:
+    """Propose the changed parts, and put them into force at once where nobody has anything to decide."""
+    draft = editions.draft_of(year)
+    needs_review |= Proposal.objects.filter(year=year).exclude(by=None).exists()
+    try:
+        sources = rules.sources if "links" in changed else draft.rules.sources
+        rules = load_rules(draft.rules.texts | {part: rules.texts[part] for part in changed}, sources)
+    except cr.CovenantError:  # they do not fit what was changed in the browser, so the whole folder is proposed
+        needs_review = True
+    editions.keep_proposal(Actor(), year, evolve(draft, rules=rules))
+    current = Snapshot.of(year.final_round()).rules
+    if needs_review or any(doubt.suggestion != doubt.old for doubt in doubts(year, current, rules)):
+        return
+    with suppress(cr.CovenantError, RefusedError):  # the page of the proposal says why
+        review = editions.review(year, editions.draft_of(year), Renames())
+        if review.is_harmless and review.facts == editions.entered_facts(year):
+            editions.enact_proposal(Actor(), year, review)
+
+
+def _take_reports(year: Year, stages: Stages) -> set[str]:
+    """Take the reports of units that have no figure yet, and return the others whose figures differ."""
+    final = year.final_round()
+    midyear = {stage: units for stage, units in stages.items() if stage.replace("_", "-") == HALF_YEAR}
+    others = {stage: units for stage, units in stages.items() if stage not in midyear}
+    if not (midyear and others):
+        return _take_round(final, stages)
+    rounds.add_rounds(year, Snapshot.of(final).rules, [Round.Kind.MIDYEAR])
+    return _take_round(year.rounds.get(kind=Round.Kind.MIDYEAR), midyear) | _take_round(final, others)
+
+
+def _take_round(round_: Round, stages: Stages) -> set[str]:
+    now = Snapshot.of(round_)
+    signed = set(round_.signature_set.values_list("unit", flat=True))
+    stamp = Actor().stamp()
+    figures = []
+    skipped = set()
+    for unit in dict.fromkeys(unit for units in stages.values() for unit in units):
+        steps = list(_steps(unit, stages))
+        answers = Answers(unit, {}, {})
+        for stage, changes in steps:
+            answers = answers.updated(stage, changes)
+        stored = now.answers(unit)
+        if stored.at(FINAL) or unit in signed or not _fits(now.rules, answers):
+            if _values(stored) != _values(answers):
+                skipped.add(unit)
+            continue
+        figures += [
+            Figure(**stamp, round=round_, unit=unit, stage=stage, measure=key, value=answer.value, note=answer.note)
+            for stage, changes in steps
+            for key, answer in changes.items()
+        ]
+    Figure.objects.bulk_create(figures)
+    return skipped
+
+
+def _steps(unit: str, stages: Stages) -> Iterator[tuple[str, dict[str, Answer]]]:
+    """Yield what each stage changes: the units speak first, and the later stages decide over them."""
+    standing: dict[str, Answer] = {}
+    for position, units in enumerate(stages.values()):
+        if unit in units:
+            said = {**dict.fromkeys(standing, Answer()), **units[unit]}  # what a stage leaves out no longer counts
+            changes = {key: answer for key, answer in said.items() if answer != standing.get(key, Answer())}
+            yield FINAL if position else SELF, changes
+            standing = said
+
+
+def _values(answers: Answers) -> dict[str, str]:
+    return {key: answer.value for key, answer in answers.at(FINAL).items() if answer.value}
+
+
+def _fits(rules: Rules, answers: Answers) -> bool:
+    try:
+        read_reports(rules, (answers,))
+    except InvalidFiguresError:
+        return False
+    return answers.unit in rules.titles

@@ -1,0 +1,61 @@
+"""Publish the results of a round, and change who sees them."""
+
+from __future__ import annotations
+
+import covenant_rules as cr
+from django.utils.timezone import localdate
+from django.utils.translation import gettext as _
+
+from covenant_rules_server.errors import RefusedError
+from covenant_rules_server.models import Audience, Event, Publication, Round, Year
+from covenant_rules_server.services.acts import Actor, writing
+from covenant_rules_server.state import results
+from covenant_rules_server.state.progress import progress_of_all
+from covenant_rules_server.state.snapshots import FINAL, Snapshot, Version
+
+
+def publish(actor: Actor, round_: Round, seen: Version | None) -> Publication:
+    """Publish what the head saw. The papers are made before the lock is taken, so nobody waits for them."""
+    snapshot = Snapshot.of(round_)
+    _check_ready(snapshot, seen or snapshot.version)
+    earlier = Publication.objects.filter(round=round_).only("record")
+    previous = earlier.last()
+    bloc, stage = results.current_bloc(snapshot)
+    standings = results.standings(snapshot)
+    papers = cr.papers(standings, office=round_.year.office or None)
+    contents = {
+        "summary": list(results.summarise(standings)),
+        "record": cr.record(bloc, stage=stage, at=localdate(), previous=bytes(previous.record) if previous else None),
+        "page": cr.render(standings, "html"),
+        "minutes": papers.get("bien-ban.docx") or cr.render(standings, "docx"),  # several blocs have one paper each
+    }
+    with writing(round_.year):
+        _check_ready(Snapshot.of(round_), snapshot.version)
+        if earlier.last() != previous:
+            raise RefusedError(_("Kết quả vừa được công bố."))
+        return Publication.objects.create(**actor.stamp(), **contents, round=round_, audience=round_.year.audience)
+
+
+def audiences(year: Year) -> list[Audience]:
+    """Return to whom results of a year may be shown. Ratings of persons are never made public."""
+    return [Audience.MEMBERS] if year.rates_persons else [Audience.MEMBERS, Audience.SUMMARY]
+
+
+def set_audience(actor: Actor, publication: Publication, audience: Audience) -> None:
+    """Show a publication to others, or withdraw it. Its record stays, since later ones continue it."""
+    year = publication.round.year
+    with writing(year):
+        Publication.objects.filter(pk=publication.pk).update(audience=audience)
+        actor.log(year, Event.Kind.AUDIENCE, f"{publication.round} (#{publication.pk}): {audience.label}")
+
+
+def _check_ready(now: Snapshot, seen: Version) -> None:
+    if now.round.kind == Round.Kind.TARGETS:
+        raise RefusedError(_("Chỉ tiêu có hiệu lực ngay khi được phê duyệt, không cần công bố."))
+    progress = progress_of_all(now)
+    if not progress or not all(unit.is_settled for unit in progress.values()):
+        raise RefusedError(_("Chưa công bố được: mọi đơn vị phải được phê duyệt, và không còn gì phải xem lại."))
+    before = now.as_seen(seen)
+    has_new_figures = any(now.answers(unit).at(FINAL) != before.answers(unit).at(FINAL) for unit in progress)
+    if has_new_figures or (seen.sheet, seen.votes) != (now.version.sheet, now.version.votes):
+        raise RefusedError(_("Số liệu, phiếu bầu hoặc giao ước vừa thay đổi; xin xem lại rồi công bố."))

@@ -1,0 +1,32 @@
+"""The rounds that a covenant allows."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from covenant_rules_server.models import Round, Year
+from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.state.targets import asks_for_targets
+
+POSITIONS: dict[str, int] = {Round.Kind.TARGETS: 0, Round.Kind.MIDYEAR: 1, Round.Kind.FINAL: 10_000}
+
+
+def possible_rounds(rules: Rules) -> list[Round.Kind]:
+    """Return the kinds of rounds that a covenant can have before the year-end."""
+    covenant = rules.bloc.covenant
+    kinds = [Round.Kind.TARGETS] if asks_for_targets(covenant) else []
+    return [*kinds, Round.Kind.PERIOD if covenant.periods else Round.Kind.MIDYEAR]
+
+
+def add_rounds(year: Year, rules: Rules, kinds: Iterable[str]) -> None:
+    """Add the rounds of these kinds that the year lacks, with the dates that the covenant gives."""
+    covenant = rules.bloc.covenant
+    for kind in kinds:
+        if kind != Round.Kind.PERIOD:
+            due = covenant.registration_due if kind == Round.Kind.TARGETS else None
+            year.rounds.get_or_create(kind=kind, defaults={"position": POSITIONS[kind], "due": due})
+            continue
+        final = year.final_round()
+        for position, period in enumerate(covenant.periods, start=2):
+            fields = {"position": position, "title": period.title.vi, "opens": period.valid.first, "part_of": final}
+            year.rounds.get_or_create(kind=kind, period=period.id, defaults=fields)

@@ -1,0 +1,97 @@
+"""The steps of a unit in a round: submit, appraise, approve, and back."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from django.utils.timezone import localdate
+from django.utils.translation import gettext as _
+
+from covenant_rules_server.errors import RefusedError
+from covenant_rules_server.models import Figure, Round, Signature
+from covenant_rules_server.services import editions
+from covenant_rules_server.services.acts import Actor, writing
+from covenant_rules_server.state.permissions import FormRights
+from covenant_rules_server.state.progress import Progress, Status, Step, progress_of, progress_of_all
+from covenant_rules_server.state.snapshots import SELF, Snapshot, Version
+from covenant_rules_server.state.targets import with_targets
+from covenant_rules_server.wording import spoken
+
+
+def submit(actor: Actor, round_: Round, unit: str) -> None:
+    """Hand a form in; doing so twice changes nothing."""
+    with writing(round_.year):
+        now = Snapshot.of(round_)
+        progress = progress_of(now, unit)
+        if Step.SUBMIT in progress.steps:
+            return
+        if lock := FormRights(round_, progress, SELF).lock:
+            raise RefusedError(lock)
+        if round_.kind == Round.Kind.TARGETS:
+            with_targets(now, {unit: localdate()})  # refuses targets that could never be approved
+        _sign(actor, now, unit, Step.SUBMIT)
+
+
+def appraise(actor: Actor, round_: Round, unit: str, seen: Version) -> None:
+    """Vouch for all figures of a unit: those that the form showed, and the appraiser's own since."""
+    with writing(round_.year):
+        now = Snapshot.of(round_)
+        progress = progress_of(now, unit)
+        unseen = Figure.objects.filter(pk__in=_figures_since(now, unit, seen)).exclude(by=actor.member)
+        if problem := _obstacle(now, unit, progress, is_stale=seen.sheet != now.version.sheet or unseen.exists()):
+            raise RefusedError(problem)
+        if not progress.is_appraised:
+            _sign(actor, now, unit, Step.APPRAISE)
+
+
+def approve(actor: Actor, round_: Round, units: Collection[str], seen: Version) -> list[str]:
+    """Approve units as they were on the screen, and return why any was not. Approved targets come into force."""
+    problems = []
+    with writing(round_.year):
+        now = Snapshot.of(round_)
+        submitted_on = {}
+        for unit, progress in progress_of_all(now).items():
+            if unit not in units or progress.status == Status.APPROVED:
+                continue
+            is_stale = seen.sheet != now.version.sheet or bool(_figures_since(now, unit, seen))
+            if problem := _obstacle(now, unit, progress, is_stale=is_stale):
+                problems.append(problem)
+            else:
+                submission = progress.steps.get(Step.SUBMIT)
+                submitted_on[unit] = localdate(submission.at if submission else None)
+        if submitted_on and round_.kind == Round.Kind.TARGETS:
+            editions.enact_targets(actor, round_.year, with_targets(now, submitted_on))
+            now = Snapshot.of(round_)
+        for unit in submitted_on:
+            _sign(actor, now, unit, Step.APPROVE)
+    return problems
+
+
+def take_back(actor: Actor, round_: Round, unit: str, step: str, reason: str, *, as_head: bool) -> None:
+    """Send a form back to its unit, or revoke its approval. Only the head undoes an approval."""
+    with writing(round_.year):
+        now = Snapshot.of(round_)
+        status = progress_of(now, unit).status
+        if status == Status.APPROVED and not as_head:
+            raise RefusedError(_("Phiếu đã được phê duyệt. Muốn sửa, đề nghị Trưởng khối trả lại phiếu."))
+        if status != Status.DRAFT:
+            _sign(actor, now, unit, step, reason)
+
+
+def _figures_since(now: Snapshot, unit: str, seen: Version) -> list[int]:
+    answers = now.answers(unit)
+    return [answer.pk for answer in (*answers.own.values(), *answers.decided.values()) if answer.pk > seen.figure]
+
+
+def _obstacle(now: Snapshot, unit: str, progress: Progress, *, is_stale: bool) -> str:
+    title = spoken(now.rules.titles[unit])
+    if is_stale:
+        return _("{} vừa có thay đổi nên chưa được ghi nhận; xin xem lại rồi bấm lần nữa.").format(title)
+    if progress.undecided:
+        return _("{} còn số liệu phải xem lại: thường trực ghi quyết định kèm lý do trước.").format(title)
+    return ""
+
+
+def _sign(actor: Actor, now: Snapshot, unit: str, step: str, reason: str = "") -> None:
+    covered = {"figure": now.version.figure, "sheet_id": now.version.sheet}
+    Signature.objects.create(**actor.stamp(), **covered, round=now.round, unit=unit, kind=step, reason=reason)

@@ -1,0 +1,121 @@
+"""Open a year and its rounds, change its settings, and copy it to the next."""
+
+from __future__ import annotations
+
+from calendar import monthrange
+from collections.abc import Iterable
+from datetime import date
+from typing import Any
+
+import covenant_rules as cr
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from covenant_rules_server.errors import RefusedError
+from covenant_rules_server.models import Audience, Event, Publication, Role, Round, Sheet, Year
+from covenant_rules_server.services import accounts, publishing
+from covenant_rules_server.services.acts import Actor, writing
+from covenant_rules_server.services.editions import Draft, text_fields
+from covenant_rules_server.services.rounds import add_rounds, possible_rounds
+from covenant_rules_server.state import results
+from covenant_rules_server.state.rules import Rules, load_rules
+from covenant_rules_server.state.snapshots import FINAL, SELF, Snapshot
+
+LAST_YEAR = "last-year"  # the source that `covenant_rules.next_year` names
+
+
+@transaction.atomic
+def open_year(actor: Actor, draft: Draft, **settings: Any) -> Year:
+    """Open a year with its year-end round. One that lists tasks or posts is taken to rate persons."""
+    covenant = draft.rules.bloc.covenant
+    defaults = {
+        "title": covenant.title.vi[:400],
+        "edition": covenant.edition[:200],
+        "rates_persons": bool(covenant.tasks or covenant.posts),
+    }
+    year = Year.objects.create(**(defaults | settings))
+    Sheet.objects.create(**actor.stamp(), year=year, **text_fields(draft))
+    add_rounds(year, draft.rules, [Round.Kind.FINAL])
+    accounts.match_units(year, draft.rules.titles)
+    return year
+
+
+@transaction.atomic
+def set_up_year(actor: Actor, draft: Draft, **settings: Any) -> Year:
+    """Open a year with all rounds that its covenant allows; who opens it is its head and appraiser."""
+    year = open_year(actor, draft, **settings)
+    add_rounds(year, draft.rules, possible_rounds(draft.rules))
+    if actor.member:
+        for role in (Role.HEAD, Role.APPRAISER):
+            accounts.grant(actor, actor.member, year, role)
+    return year
+
+
+def save_settings(
+    actor: Actor, year: Year, rounds: Iterable[Round], removed: Iterable[Round], new_kinds: Iterable[str], summary: str
+) -> None:
+    """Save a changed year and the dates of its rounds. Ratings of persons leave the public at once."""
+    with writing(year):
+        if year.rates_persons:
+            year.audience = Audience.MEMBERS
+            public = Publication.objects.filter(round__year=year, audience__in=(Audience.SUMMARY, Audience.EVERYTHING))
+            for publication in public.only("round"):
+                publishing.set_audience(actor, publication, Audience.MEMBERS)
+        year.save()
+        for round_ in rounds:
+            round_.save()
+        for round_ in removed:
+            if round_.is_removable:
+                round_.delete()
+        add_rounds(year, Snapshot.of(year.final_round()).rules, new_kinds)
+        actor.log(year, Event.Kind.SETTINGS, summary)
+
+
+def copy_to_next_year(actor: Actor, year: Year) -> Year:
+    """Open the next year with the same covenant, units, people and rounds, and with no figure."""
+    rules = _next_rules(year)
+    with writing(year):
+        if year.successors.exists():
+            raise RefusedError(_("Năm sau của khối này đã được mở."))
+        kept = {name: getattr(year, name) for name in ("title", "peers", "rates_persons", "office")}
+        successor = open_year(actor, Draft(rules, []), previous=year, **kept)
+        add_rounds(successor, rules, possible_rounds(rules))
+        for round_ in year.rounds.all():
+            dates = {name: _a_year_later(getattr(round_, name)) for name in ("opens", "due", "disputes_until")}
+            successor.rounds.filter(kind=round_.kind, period=round_.period).update(**dates)
+        for membership in year.memberships.select_related("member"):
+            if not membership.unit or membership.unit in rules.titles:
+                accounts.grant(actor, membership.member, successor, membership.role, membership.unit)
+    return successor
+
+
+def _next_rules(year: Year) -> Rules:
+    """Return next year's rules. They draw on this year as it was published, or else as it stands."""
+    now = Snapshot.of(year.final_round())
+    rules = now.rules
+    bloc, stage = results.current_bloc(now)
+    parts = cr.next_year(bloc, edition=str(int(year.edition) + 1) if year.edition.isdecimal() else None)
+    publication = results.latest_publication(year, Round.Kind.FINAL)
+    record = bytes(publication.record) if publication else cr.record(bloc, stage=stage)
+    if bloc.links.member_blocs:  # its units came from blocs that it is no longer linked to
+        parts["registrations"] = rules.registrations_with(registration.unit for registration in bloc.registrations)
+    parts["links"] = _links_to_last_year(parts["links"] or {})
+    return load_rules(parts, {LAST_YEAR: record.decode()} if parts["links"] else {})
+
+
+def _links_to_last_year(links: dict[str, Any]) -> dict[str, Any]:
+    """Drop the links to other blocs, which have no results for the new year yet."""
+    if LAST_YEAR not in links.get("sources", {}):
+        return {}
+    kept: dict[str, Any] = {"sources": {LAST_YEAR: links["sources"][LAST_YEAR]}, "earlier": links.get("earlier")}
+    for section in ("figures", "groups"):
+        kept[section] = {name: link for name, link in links.get(section, {}).items() if link["from"] == LAST_YEAR}
+    for link in kept["figures"].values():
+        link["stages"] = [SELF, FINAL]  # half a year is not compared with a whole one
+    return {section: content for section, content in kept.items() if content}
+
+
+def _a_year_later(day: date | None) -> date | None:
+    if day is None:
+        return None
+    return date(day.year + 1, day.month, min(day.day, monthrange(day.year + 1, day.month)[1]))

@@ -1,0 +1,92 @@
+"""Start the built-in web server, say where it is, and stop it cleanly."""
+
+from __future__ import annotations
+
+import signal
+import socket
+import sys
+import webbrowser
+from pathlib import Path
+
+import covenant_rules as cr
+from django.conf import settings
+from django.db import connections
+from waitress.server import create_server
+
+from covenant_rules_server.application import make_application
+from covenant_rules_server.errors import RefusedError
+from covenant_rules_server.models import Year
+from covenant_rules_server.services import accounts, folders
+from covenant_rules_server.storage.database import open_database
+
+MAX_CONNECTIONS = 480  # `select` takes 512 sockets on Windows; further browsers wait
+IDLE_SECONDS = 20  # after which a browser's spare connection makes room for them
+
+
+def serve(host: str, port: int, bloc: cr.Bloc | None, folder: Path | None) -> None:
+    """Serve until stopped, after taking the *bloc* that was loaded from *folder*."""
+    listener = _listen(host, port)  # first, so that a second start changes no data under the first
+    notices = open_database()
+    year = None
+    if bloc and folder:
+        year, remarks = folders.take_folder(bloc, folder)
+        notices += remarks
+    server = create_server(
+        make_application(),
+        sockets=[listener],
+        threads=8,
+        max_request_body_size=settings.MAX_REQUEST_SIZE,
+        ident=None,
+        connection_limit=MAX_CONNECTIONS,
+        channel_timeout=IDLE_SECONDS,
+        cleanup_interval=5,
+        trusted_proxy="127.0.0.1",
+        trusted_proxy_headers={"x-forwarded-for", "x-forwarded-proto", "x-forwarded-host"},
+    )
+    for name in ("SIGTERM", "SIGHUP", "SIGBREAK"):
+        number = getattr(signal, name, None)
+        if number and signal.getsignal(number) != signal.SIG_IGN:  # as under nohup
+            signal.signal(number, lambda *_: sys.exit())  # waitress lets running requests finish
+    _announce(settings.PUBLIC_URL or f"http://{_address(host)}:{listener.getsockname()[1]}", year, notices)
+    connections.close_all()
+    server.run()
+
+
+def _listen(host: str, port: int) -> socket.socket:
+    try:
+        if ":" in host:
+            return socket.create_server((host.strip("[]"), port), family=socket.AF_INET6)
+        return socket.create_server(("" if host == "*" else host, port))
+    except OSError as error:
+        raise RefusedError(
+            f"Cổng {port} không mở được ({error.strerror}): thử --port {port + 1}.\n"
+            f"Port {port} cannot be opened: try --port {port + 1}."
+        ) from error
+
+
+def _announce(url: str, year: Year | None, notices: list[str]) -> None:
+    """Say where the server is. Started without a folder, it writes no secret to anything but a terminal."""
+    start_page = f"{url}/"
+    if link := accounts.offer_first_run(url):
+        start_page = link
+        where = link if sys.stderr.isatty() else accounts.first_run_file()
+        notices.append(f"Tạo tài khoản quản trị / create the administrator: {where}")
+    notices.append(f"Dữ liệu / data: {settings.DATA}. Dừng / stop: Ctrl-C.")
+    sys.stderr.write("\n".join(notices) + "\n")
+    links = {name: f"{url}/join/{key}" for name, key in accounts.link_keys(year).items()} if year else {}
+    lines = [f"{name}\t{link}" for name, link in links.items()] or [f"{url}/"]
+    sys.stdout.write("\n".join(lines) + "\n")
+    if sys.stdout.isatty():
+        webbrowser.open(links.get("@head", start_page))
+
+
+def _address(host: str) -> str:
+    """Return where other machines of the office find this one."""
+    if host != "0.0.0.0":  # noqa: S104
+        return host
+    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
+        try:
+            probe.connect(("10.255.255.255", 1))  # nothing is sent
+        except OSError:
+            return "127.0.0.1"
+        return str(probe.getsockname()[0])

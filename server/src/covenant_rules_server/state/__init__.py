@@ -1,0 +1,1 @@
+"""What the stored acts amount to. Nothing here writes."""

@@ -1,0 +1,128 @@
+"""What a new edition would do to the figures and results of a year."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import covenant_rules as cr
+from attrs import frozen
+from django.utils.translation import gettext as _
+
+from covenant_rules_server.errors import RefusedError
+from covenant_rules_server.models import Round, Year
+from covenant_rules_server.state import results
+from covenant_rules_server.state.progress import progress_of_all
+from covenant_rules_server.state.renames import Renames
+from covenant_rules_server.state.reports import InvalidFiguresError, stored_reports
+from covenant_rules_server.state.rules import Rules, rules_of_round
+from covenant_rules_server.state.snapshots import FINAL, Answer, Answers, Snapshot
+from covenant_rules_server.wording import explain
+
+
+@frozen
+class Misfit:
+    """A figure that the new edition refuses, under its new ids. It is cleared, and stays in the log."""
+
+    round: Round
+    unit: str
+    stage: str
+    key: str
+    value: str
+    reason: str
+
+
+@frozen
+class Move:
+    """A unit whose result in a round changes; its appraisal or approval is *revoked* if it has one."""
+
+    round: Round
+    unit: str
+    before: cr.Interval | None
+    after: cr.Interval | None
+    revoked: bool
+
+
+@frozen
+class Effects:
+    """All that the head sees before a new edition comes into force."""
+
+    misfits: list[Misfit]
+    moves: list[Move]
+
+
+def effects(year: Year, new: Rules, renames: Renames) -> Effects:
+    """Score every round that has begun under both editions."""
+    outcome = Effects([], [])
+    for round_ in year.rounds.all():
+        if round_.period and round_.period not in new.bloc.covenant.period_ids:
+            raise RefusedError(_("Kỳ “{}” đã có đợt riêng: giữ mã của kỳ ấy trong giao ước.").format(round_.period))
+        snapshot = Snapshot.of(round_)
+        appraised = {unit for unit, progress in progress_of_all(snapshot).items() if progress.is_appraised}
+        if round_.kind == Round.Kind.TARGETS:
+            outcome.moves.extend(_changed_targets(snapshot, new, renames, appraised))
+        elif appraised or (snapshot.version.figure and not round_.period):
+            _score_round(snapshot, new, renames, appraised, outcome)
+    return outcome
+
+
+def _changed_targets(snapshot: Snapshot, new: Rules, renames: Renames, appraised: set[str]) -> Iterator[Move]:
+    for unit in sorted(appraised):
+        before = snapshot.rules.registrations[unit]
+        after = new.registrations.get(renames.unit(unit))
+        if after and _signed(before) != _signed(after):
+            yield Move(snapshot.round, after.unit, None, None, revoked=True)
+
+
+def _signed(registration: cr.Registration) -> object:
+    lines = (line for filling in registration.slots.values() for line in filling.lines)
+    return dict(registration.targets), [(line.rule.id, dict(line.settings)) for line in lines]
+
+
+def _score_round(snapshot: Snapshot, new: Rules, renames: Renames, appraised: set[str], outcome: Effects) -> None:
+    round_ = snapshot.round
+    reading = rules_of_round(new, round_.kind)
+    answers = {unit: Answers(unit, {}, {}) for unit in new.titles}
+    answers |= {renames.unit(unit): renames.answers(snapshot.answers(unit)) for unit in snapshot.rules.titles}
+    for registration in new.bloc.registrations:
+        misfits = _clear_misfits(round_, reading, registration.unit, answers)
+        if not round_.period:  # the year-end round holds the figures of periods
+            outcome.misfits.extend(misfits)
+    bloc, stage = results.decided_bloc(round_, new, results.read_all(reading, answers.__getitem__))
+    standings = cr.score(bloc, stage=stage, period=round_.period or None)
+    old_classes = cr.conclude(results.standings(snapshot)).classes if appraised else {}
+    new_classes = cr.conclude(standings).classes if appraised else {}
+    for unit in snapshot.rules.titles:
+        if registered := new.registrations.get(renames.unit(unit)):
+            before = results.scorecard(snapshot, unit, FINAL)
+            after = standings[registered.unit].card
+            if _result(before) != _result(after) or old_classes.get(before.unit) != new_classes.get(after.unit):
+                outcome.moves.append(Move(round_, renames.unit(unit), before.total, after.total, unit in appraised))
+
+
+def _result(card: cr.Scorecard) -> object:
+    """Return what an approval vouches for, without ids and order, which may change harmlessly."""
+    criteria = sorted(str(earned.points) for earned in card.criteria.values())
+    return card.total, card.status, len(card.vetoes), criteria
+
+
+def _clear_misfits(round_: Round, rules: Rules, unit: str, answers: dict[str, Answers]) -> list[Misfit]:
+    """Clear in *answers* what the rules refuse of a unit and of those merged into it."""
+    group = rules.scored_together(unit)
+    misfits: list[Misfit] = []
+    while True:
+        try:
+            stored_reports(rules, tuple(answers[member] for member in group))
+        except InvalidFiguresError as error:
+            refused = [
+                Misfit(round_, member, error.stage, key, answer.value, explain(error.by_key[key]))
+                for member in group
+                for key, answer in answers[member].at(error.stage).items()
+                if key in error.by_key and answer.value
+            ]
+            if not refused:
+                raise
+            for misfit in refused:
+                answers[misfit.unit] = answers[misfit.unit].updated(misfit.stage, {misfit.key: Answer()})
+            misfits += refused
+        else:
+            return misfits

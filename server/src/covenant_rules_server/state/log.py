@@ -1,0 +1,76 @@
+"""The log: the acts of all tables as one list, which the database filters, sorts and pages."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from django.db.models import BigIntegerField, Case, F, Q, QuerySet, TextField, Value, When
+from django.db.models.functions import Cast
+from django.utils.translation import gettext_lazy as _
+
+from covenant_rules_server.models import Event, Evidence, Figure, Opinion, Publication, Sheet, Signature, Votes, Year
+
+KINDS = {
+    "self": _("Ghi số liệu"),
+    "final": _("Thẩm định"),
+    "agrees": _("Đồng ý"),
+    "disputes": _("Không đồng ý"),
+    "file": _("Đính kèm tệp"),
+    **dict(Signature.Kind.choices),
+    "votes": _("Ghi phiếu bầu, dữ kiện"),
+    "publication": _("Công bố kết quả"),
+    "sheet": _("Áp dụng giao ước"),
+    **dict(Event.Kind.choices),
+}
+MARKS = {
+    "points": _("điểm ghi thẳng"),
+    "agreed": _("điểm thống nhất"),
+    "self_score": _("điểm tự cho"),
+    "not_applicable": _("không áp dụng"),
+    "invalid": _("bác bỏ"),
+    "waiver": _("miễn trừ"),
+}
+TEXT_COLUMNS = ("action", "whose", "key", "content", "remark")
+
+
+def entries(year: Year | None, filters: Mapping[str, Any]) -> QuerySet[Any, Any]:
+    """Return the acts of a year, or those of the installation, the latest first."""
+    tables = [_columns(Event.objects.filter(year=year), action=F("kind"), whose=F("unit"), remark=F("text"))]
+    if year:
+        tables += _tables_of(year)
+    lookups = {"kind": "action", "unit": "whose", "first": "at__date__gte", "last": "at__date__lte"}
+    condition = Q(**{lookup: filters[name] for name, lookup in lookups.items() if filters.get(name)})
+    if text := filters.get("text"):
+        condition &= Q(person__icontains=text) | Q(content__icontains=text) | Q(remark__icontains=text)
+    first, *others = (rows.filter(condition).values("id", "at", "person", "in_round", *TEXT_COLUMNS) for rows in tables)
+    return (first.union(*others, all=True) if others else first).order_by("-at", "action", "-id")
+
+
+def _tables_of(year: Year) -> list[QuerySet[Any]]:
+    in_year = Q(round__year=year)
+    about = {"whose": F("unit"), "key": F("measure")}
+    return [
+        _columns(Figure.objects.filter(in_year), action=F("stage"), content=F("value"), remark=F("note"), **about),
+        _columns(Evidence.objects.filter(in_year), action=Value("file"), remark=F("name"), **about),
+        _columns(
+            Opinion.objects.filter(in_year),
+            action=Case(When(agrees=True, then=Value("agrees")), default=Value("disputes")),
+            whose=F("figure__unit"),
+            key=F("figure__measure"),
+            content=F("figure__value"),
+            remark=F("reason"),
+        ),
+        _columns(Signature.objects.filter(in_year), action=F("kind"), whose=F("unit"), remark=F("reason")),
+        _columns(Publication.objects.filter(in_year), action=Value("publication")),
+        _columns(Votes.objects.filter(year=year), action=Value("votes"), remark=F("summary")),
+        _columns(Sheet.objects.filter(year=year), action=Value("sheet")),
+    ]
+
+
+def _columns(acts: QuerySet[Any], **given: Any) -> QuerySet[Any]:
+    """Give a table the columns of the log, in one order and of one type, as a union needs them."""
+    round_id = F("round") if hasattr(acts.model, "round") else Value(None)
+    texts = {name: Cast(given.get(name, Value("")), TextField()) for name in TEXT_COLUMNS}
+    annotated: QuerySet[Any] = acts.order_by().annotate(in_round=Cast(round_id, BigIntegerField()), **texts)
+    return annotated

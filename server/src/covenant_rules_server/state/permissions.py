@@ -1,0 +1,160 @@
+"""Who may see and do what in a year. Every such rule is here."""
+
+from __future__ import annotations
+
+from functools import cached_property
+
+from attrs import frozen
+from django.utils.translation import gettext as _
+
+from covenant_rules_server.models import Audience, Member, Membership, Publication, Role, Round, Year
+from covenant_rules_server.state.progress import Progress, Status
+from covenant_rules_server.state.questions import Question
+from covenant_rules_server.state.snapshots import FINAL, SELF, period_of
+
+
+@frozen
+class Access:
+    """The roles of an account in the installation and in one year, and the units that it speaks for there."""
+
+    year: Year | None
+    roles: frozenset[str] = frozenset()
+    units: tuple[str, ...] = ()
+
+    @classmethod
+    def of(cls, member: object, year: Year | None) -> Access:
+        """Return the access of an account; a visitor has none."""
+        if not isinstance(member, Member):
+            return cls(year)
+        rows = Membership.objects.filter(member=member.pk).values_list("year", "role", "unit")
+        held = [(role, unit) for year_id, role, unit in rows if year_id in (None, year and year.pk)]
+        return cls(year, frozenset(role for role, _unit in held), tuple(unit for _role, unit in held if unit))
+
+    @property
+    def is_head(self) -> bool:
+        """Whether it sets the year up, approves and publishes."""
+        return Role.HEAD in self.roles
+
+    @property
+    def is_office(self) -> bool:
+        """Whether it is the head or appraises."""
+        return self.is_head or Role.APPRAISER in self.roles
+
+    @property
+    def is_admin(self) -> bool:
+        """Whether it looks after accounts and backups."""
+        return Role.ADMIN in self.roles
+
+    @property
+    def sees_all_blocs(self) -> bool:
+        """Whether it sees how far every bloc is, and opens new ones."""
+        return self.is_admin or Role.BOARD in self.roles
+
+    @property
+    def manages_people(self) -> bool:
+        """Whether it gives and takes roles."""
+        return self.is_admin or self.is_head
+
+    @property
+    def oversees(self) -> bool:
+        """Whether it reads everything of the year. The board does, except ratings of persons."""
+        return self.is_office or (Role.BOARD in self.roles and not self._is_private)
+
+    @property
+    def takes_part(self) -> bool:
+        """Whether it sees the year at all."""
+        return self.oversees or bool(self.units)
+
+    @property
+    def _is_private(self) -> bool:
+        return self.year is None or self.year.rates_persons
+
+    @property
+    def _is_peer(self) -> bool:
+        return bool(self.units) and self.year is not None and self.year.shares_figures
+
+    def lists(self, unit: str) -> bool:
+        """Say whether a unit's name, state and published result are shown."""
+        return self.oversees or unit in self.units or not self._is_private
+
+    def reads(self, unit: str, progress: Progress) -> bool:
+        """Say whether the figures of a unit are shown."""
+        return self.oversees or unit in self.units or self.comments(progress)
+
+    def comments(self, progress: Progress) -> bool:
+        """Say whether it is a peer who may give opinions on another unit; peers see no draft."""
+        return self._is_peer and progress.status != Status.DRAFT
+
+    def reads_evidence(self, unit: str, progress: Progress) -> bool:
+        """Say whether the files of a unit are given."""
+        if self.year and self.year.peers == Year.Peers.EVIDENCE:
+            return self.reads(unit, progress)
+        return self.oversees or unit in self.units
+
+    def stage_for(self, unit: str) -> str | None:
+        """Return the stage at which it writes figures of a unit. Nobody appraises their own."""
+        if unit in self.units:
+            return SELF
+        return FINAL if Role.APPRAISER in self.roles else None
+
+    def reads_summary(self, publication: Publication) -> bool:
+        """Say whether the ranks and awards of a publication are shown, as far as it `lists` the units."""
+        if publication.audience == Audience.WITHDRAWN:
+            return self.is_office
+        if self._is_private:
+            return self.takes_part or publication.audience == Audience.EVERYTHING
+        return self.takes_part or self.sees_all_blocs or publication.audience != Audience.MEMBERS
+
+    def reads_details(self, publication: Publication) -> bool:
+        """Say whether the accounts, minutes and record are given, which hold every figure and note."""
+        if publication.audience == Audience.WITHDRAWN:
+            return self.is_office
+        return self.oversees or self._is_peer or publication.audience == Audience.EVERYTHING
+
+
+@frozen
+class FormRights:
+    """What somebody may change on the form of a unit; *juror* is the unit for which they cross-score it."""
+
+    round: Round
+    progress: Progress
+    stage: str | None
+    juror: str | None = None
+
+    @cached_property
+    def periods_elsewhere(self) -> frozenset[str]:
+        """The periods whose figures are entered in rounds of their own."""
+        return frozenset(self.round.parts.values_list("period", flat=True))
+
+    @cached_property
+    def lock(self) -> str:
+        """Why nothing can be changed now; empty where something can."""
+        locks = self.round.year.locks
+        status = self.progress.status
+        if self.stage is None or self.juror:
+            if not self.round.takes_disputes or (locks and self.progress.is_appraised):
+                return _("Đã hết thời gian cho ý kiến và chấm chéo phiếu này.")
+        elif locks and status == Status.APPROVED:
+            return _("Phiếu đã được phê duyệt. Muốn sửa, đề nghị Trưởng khối trả lại phiếu.")
+        elif locks and self.stage == SELF and status != Status.DRAFT:
+            return _("Phiếu đã khóa. Muốn sửa, đề nghị thường trực trả lại phiếu.")
+        if self.stage != FINAL and not self.round.has_opened:
+            return _("Đợt này mở từ ngày {:%d/%m/%Y}.").format(self.round.opens)
+        return ""
+
+    @property
+    def needs_reason(self) -> bool:
+        """Whether a change must say why it is made."""
+        return self.stage == FINAL or (not self.juror and self.progress.status != Status.DRAFT)
+
+    def is_elsewhere(self, key: str) -> bool:
+        """Say whether a figure belongs to another round."""
+        return bool(period_of(key)) and period_of(key) in self.periods_elsewhere
+
+    def refusal(self, question: Question) -> str:
+        """Return why one row cannot be changed; nothing where it can."""
+        if self.is_elsewhere(question.key):
+            return _("Mục này ghi ở đợt của kỳ đó.")
+        if self.stage == SELF and question.juror != self.juror:
+            return _("Mục này do người chấm chéo hoặc thường trực ghi.")
+        return self.lock

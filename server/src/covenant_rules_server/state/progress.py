@@ -1,0 +1,165 @@
+"""How far each unit is in a round: draft, submitted, appraised or approved."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Mapping
+from functools import cached_property
+
+from attrs import frozen
+from django.db.models import TextChoices
+from django.utils.translation import gettext_lazy as _
+
+from covenant_rules_server.models import Figure, Opinion, Signature
+from covenant_rules_server.state.caching import MAX_UNITS, MAX_YEARS, cached
+from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.state.snapshots import Answers, Snapshot, last_id, period_of
+
+Step = Signature.Kind
+
+
+class Status(TextChoices):
+    """The states of a unit, in order."""
+
+    DRAFT = "draft", _("Chưa nộp")
+    SUBMITTED = "submitted", _("Đã nộp")
+    APPRAISED = "appraised", _("Đã thẩm định")
+    APPROVED = "approved", _("Đã phê duyệt")
+
+
+@frozen
+class Progress:
+    """The state of one unit.
+
+    Attributes:
+        steps: the signatures that no later one took back, by kind.
+        changed: the ids of the figures that came after the appraisal or approval, which fell with them, by key.
+        undecided: the keys that are disputed, or were corrected after a decision.
+    """
+
+    status: Status
+    steps: Mapping[str, Signature]
+    changed: Mapping[str, int]
+    undecided: tuple[str, ...]
+
+    @property
+    def is_settled(self) -> bool:
+        """Whether its result can be published."""
+        return self.status == Status.APPROVED and not self.undecided
+
+    @property
+    def is_approvable(self) -> bool:
+        """Whether the head can approve it."""
+        return self.status != Status.APPROVED and not self.undecided
+
+    @property
+    def is_appraised(self) -> bool:
+        """Whether somebody answers for all its figures as they stand."""
+        return self.status in (Status.APPRAISED, Status.APPROVED)
+
+    @property
+    def last_step(self) -> Signature | None:
+        """The latest signature."""
+        return max(self.steps.values(), key=lambda step: step.pk, default=None)
+
+    @cached_property
+    def first_change(self) -> Figure | None:
+        """The figure with which an appraisal or approval fell."""
+        return Figure.objects.get(pk=min(self.changed.values())) if self.changed else None
+
+
+def progress_of(snapshot: Snapshot, unit: str) -> Progress:
+    """Return how far one unit is."""
+    signatures = tuple(Signature.objects.filter(round=snapshot.round, unit=unit))
+    return _progress(snapshot.answers(unit), snapshot.round.period, signatures, _disputes(snapshot).get(unit, ()))
+
+
+def progress_of_all(snapshot: Snapshot) -> dict[str, Progress]:
+    """Return how far each unit is that takes part in the round."""
+    round_ = snapshot.round
+    signatures = _signatures(snapshot.rules, round_.pk, last_id(Signature.objects.filter(round=round_)))
+    disputes = _disputes(snapshot)
+    return {
+        unit: _progress(snapshot.answers(unit), round_.period, signatures.get(unit, ()), disputes.get(unit, ()))
+        for unit in participants(snapshot)
+    }
+
+
+def participants(snapshot: Snapshot) -> list[str]:
+    """Return the units of a round: not those who joined after its period or left before it."""
+    rules = snapshot.rules
+    if snapshot.round.kind == snapshot.round.Kind.TARGETS:
+        return [registration.unit for registration in rules.bloc.registrations]
+    for period in rules.bloc.covenant.periods:
+        if period.id == snapshot.round.period:
+            return [
+                unit
+                for unit, registration in rules.registrations.items()
+                if registration.merged_from or period.valid.meets(registration.active)
+            ]
+    return list(rules.titles)
+
+
+@cached(MAX_UNITS)
+def _progress(
+    answers: Answers, period: str, signatures: tuple[Signature, ...], disputes: tuple[tuple[str, int], ...]
+) -> Progress:
+    steps = _steps_in_force(signatures)
+    status = Status.SUBMITTED if Step.SUBMIT in steps else Status.DRAFT
+    changed: dict[str, int] = {}
+    if appraisal := steps.get(Step.APPRAISE):
+        changed = {key: answer.pk for key, answer in answers.own.items() if answer.pk > appraisal.figure}
+        if not changed:
+            status = Status.APPRAISED
+    if approval := steps.get(Step.APPROVE):
+        latest = {key: answers.latest(key) for key in (*answers.own, *answers.decided)}
+        changed = {key: pk for key, pk in latest.items() if pk > approval.figure}
+        if not changed:
+            status = Status.APPROVED
+    undecided = {key for key, decision in answers.decided.items() if decision.pk < answers.latest(key)}
+    for key, disputed in disputes:
+        decision = answers.decided.get(key)
+        if answers.latest(key) and (decision is None or decision.pk <= disputed):
+            undecided.add(key)
+    return Progress(status, steps, changed, tuple(key for key in undecided if period in ("", period_of(key))))
+
+
+def _steps_in_force(signatures: tuple[Signature, ...]) -> dict[str, Signature]:
+    survivors: dict[str, tuple[str, ...]] = {
+        Step.SUBMIT: (Step.APPRAISE, Step.APPROVE),
+        Step.APPRAISE: (Step.SUBMIT,),
+        Step.APPROVE: (Step.SUBMIT, Step.APPRAISE),
+        Step.REVOKE: (Step.SUBMIT,),
+        Step.SEND_BACK: (),
+    }
+    steps: dict[str, Signature] = {}
+    for signature in signatures:
+        steps = {kind: step for kind, step in steps.items() if kind in survivors[signature.kind]}
+        steps[signature.kind] = signature
+    return steps
+
+
+@cached(MAX_YEARS)
+def _signatures(rules: Rules, round_id: int, until: int) -> dict[str, tuple[Signature, ...]]:
+    by_unit = defaultdict(list)
+    for signature in Signature.objects.filter(round=round_id, pk__lte=until):
+        by_unit[signature.unit].append(signature)
+    return {unit: tuple(signatures) for unit, signatures in by_unit.items()}
+
+
+def _disputes(snapshot: Snapshot) -> dict[str, tuple[tuple[str, int], ...]]:
+    holder = snapshot.round.holder_id
+    return _disputes_until(snapshot.rules, holder, last_id(Opinion.objects.filter(round=holder)))
+
+
+@cached(MAX_YEARS)
+def _disputes_until(rules: Rules, holder: int, until: int) -> dict[str, tuple[tuple[str, int], ...]]:
+    """Return, by unit, the key and id of each figure with which a peer disagreed when it last spoke."""
+    opinions = Opinion.objects.filter(round=holder, pk__lte=until)
+    rows = opinions.values_list("figure__unit", "figure__measure", "speaker", "figure", "agrees")
+    latest = {(unit, key, speaker): (figure, agrees) for unit, key, speaker, figure, agrees in rows}
+    by_unit = defaultdict(list)
+    for (unit, key, _speaker), (figure, agrees) in latest.items():
+        if not agrees:
+            by_unit[unit].append((key, figure))
+    return {unit: tuple(disputes) for unit, disputes in by_unit.items()}

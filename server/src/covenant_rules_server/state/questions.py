@@ -1,0 +1,239 @@
+"""What the form of a unit asks in a round, in sections."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import cached_property
+from typing import Any
+
+import covenant_rules as cr
+from attrs import evolve, frozen
+from django.utils.translation import gettext as _
+
+from covenant_rules_server.models import Round
+from covenant_rules_server.state import targets
+from covenant_rules_server.state.caching import MAX_YEARS, cached
+from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.state.snapshots import FINAL, Snapshot, period_of
+from covenant_rules_server.state.tasks import task_key
+from covenant_rules_server.wording import POINTS, Language, language, points, spoken
+
+LEAVE = "not_applicable:@"
+AGREED = "agreed:"
+
+
+@frozen
+class Question:
+    """One row of a form: a heading or remark, whose key begins with `#`, or something to fill in.
+
+    Attributes:
+        choices: the answers to choose from, as they are kept and as they are read.
+        unit_hint: the title of its measure, which may say that it is counted in millions.
+        juror: the unit that gives this mark; empty where only the appraiser enters it; None where the unit does.
+        spare: whether it is shown only when it has an answer.
+    """
+
+    key: str
+    kind: str
+    title: str
+    number: str = ""
+    points: str = ""
+    target: str = ""
+    how: str = ""
+    quantity: cr.Quantity | None = None
+    choices: tuple[tuple[str, str], ...] = ()
+    unit_hint: str = ""
+    juror: str | None = None
+    spare: bool = False
+
+    @property
+    def is_asked(self) -> bool:
+        """Whether something may be filled in."""
+        return not self.key.startswith("#")
+
+
+@frozen
+class Section:
+    """Rows under a heading; those that are *seldom* needed are collapsed while they are empty."""
+
+    heading: Question
+    questions: list[Question]
+    seldom: bool = False
+
+
+@frozen
+class Questionnaire:
+    """A whole form."""
+
+    sections: tuple[Section, ...]
+
+    @cached_property
+    def by_key(self) -> dict[str, Question]:
+        """The rows that ask for something."""
+        questions = (question for section in self.sections for question in section.questions)
+        return {question.key: question for question in questions if question.is_asked}
+
+
+def questionnaire(snapshot: Snapshot, unit: str) -> Questionnaire:
+    """Return the form of a unit, in the language of this request."""
+    if snapshot.round.kind == Round.Kind.TARGETS:
+        return Questionnaire(tuple(_target_sections(snapshot.rules, unit)))
+    return _questionnaire(snapshot.rules, unit, snapshot.round.period, language())
+
+
+@cached(MAX_YEARS)
+def subjects(rules: Rules) -> dict[str, cr.Text]:
+    """Return the title of everything that a figure can be about, by its key without a period."""
+    covenant = rules.bloc.covenant
+    titles = {"not_applicable:": cr.Text(vi="Kỳ không đánh giá", en="Period not assessed")}
+    titles |= {task_key(name, None): task_list.title for name, task_list in covenant.tasks.items()}
+    for name, measure in covenant.measures.items():
+        titles |= dict.fromkeys((name, f"invalid:{name}"), measure.title)
+    titles |= {f"not_applicable:{name}": covenant.measures[name].title for name in covenant.jurors}
+    for name, node in covenant.nodes.items():
+        titles |= {f"{mark}:{name}": node.title for mark in ("points", "agreed", "self_score", "not_applicable")}
+    for criterion in covenant.criteria:
+        if criterion.slot:
+            titles |= {targets.slot_key(criterion.id, part): criterion.title for part in targets.SLOT_PARTS}
+    for registration in rules.bloc.registrations:
+        titles |= {f"waiver:{line.id}": line.title for line in targets.lines_of(covenant, registration)}
+        titles |= {target.key: target.title for target in targets.open_targets(covenant, registration)}
+    return titles
+
+
+@cached(1_024)
+def _questionnaire(rules: Rules, unit: str, period: str, in_language: Language) -> Questionnaire:
+    covenant = rules.bloc.covenant
+    *contents, others = cr.questions(rules.bloc, unit, language=in_language, complete=True)
+
+    linked = rules.bloc.links.figures_of(unit, FINAL)
+    unused = _of_other_posts(rules, unit, period)
+
+    def questions_of(page: Any) -> Iterator[Question]:
+        for row in page.rows[1:]:  # the first names the unit
+            is_repeat = row.kind == "remark" and period_of(row.key)
+            if not is_repeat and not (period and row.is_asked and period_of(row.key) != period):
+                question = _question(row, rules, period)
+                yield evolve(question, spare=True) if row.key in unused or row.key in linked else question
+                if figure := linked.get(row.key):
+                    exact = figure.value.exact
+                    value = points(figure.value) if exact is None else row.quantity.format(exact, in_language)
+                    yield Question(f"#{row.key}", "remark", f"{row.title}: {value} ({spoken(figure.origin)})")
+            if row.kind == "criterion" and not period:
+                title = _("Điểm đơn vị tự cho (chỉ để so sánh)")
+                yield Question(f"self_score:{row.number}", "points", title, quantity=POINTS, spare=True)
+
+    sections = [Section(_heading(_("Danh sách nhiệm vụ")), list(_task_lists(covenant, period)))]
+    for page in contents:
+        heading, *questions = questions_of(page)
+        sections.append(Section(heading, questions))
+    leave = Section(_heading(_("Nghỉ cả kỳ, không đánh giá")), [], seldom=True)
+    agreed = Section(_heading(_("Điểm do hội nghị thống nhất")), [], seldom=True)
+    sections.append(leave)
+    for question in questions_of(others):
+        if question.kind == "section":
+            sections.append(Section(_heading(question.title), [], seldom=question.key != "#deciding"))
+        elif question.key.startswith(LEAVE):
+            leave.questions.append(evolve(question, spare=False))
+        elif question.key.startswith(AGREED):
+            agreed.questions.append(evolve(question, juror=""))
+        else:
+            sections[-1].questions.append(question)
+    return Questionnaire((*sections, agreed))
+
+
+def _of_other_posts(rules: Rules, unit: str, only: str) -> set[str]:
+    """Return the keys of rows that count only for a post that the unit does not hold in their period."""
+    covenant = rules.bloc.covenant
+    keys: set[str] = set()
+    for period, post in rules.registrations[unit].posts.items():
+        foreign = {node for nodes in covenant.posts.values() for node in nodes} - set(covenant.posts[post])
+        needed = {name.partition("@")[0] for name in rules.bloc.awards.measures} if rules.bloc.awards else set()
+        idle: set[str] = set()
+        for content in covenant.contents:
+            for criterion in content.criteria:
+                measures = idle if foreign & {content.id, criterion.id} else needed
+                measures.update(measure for line in criterion.lines for measure in line.measures)
+        keys.update(f"{measure}@{period}" if period else measure for measure in idle - needed)
+        if only == (period or ""):
+            keys.update(f"#{node}" for node in foreign)
+    return keys
+
+
+def _heading(title: str) -> Question:
+    return Question("#", "section", title)
+
+
+def _question(row: Any, rules: Rules, period: str) -> Question:
+    covenant = rules.bloc.covenant
+    mark, _colon, name = row.key.partition("@")[0].rpartition(":")
+    measure = covenant.measures.get(name) if row.kind == "measure" else None
+    juror = covenant.jurors.get(name)
+    is_task_sum = name.rpartition(".")[0] in covenant.tasks
+    is_extra = row.extra and (row.kind == "measure" or period_of(row.key) != period)
+    return Question(
+        row.key,
+        str(row.kind),
+        row.title,
+        row.number,
+        row.points,
+        row.target,
+        row.how,
+        row.quantity,
+        _choices(row),
+        unit_hint=measure.title.vi if measure else "",
+        juror="" if juror and mark else juror,
+        spare=is_task_sum or is_extra or juror == row.unit,
+    )
+
+
+def _choices(row: Any) -> tuple[tuple[str, str], ...]:
+    yes = ("có", _("có"))
+    if row.kind in ("not_applicable", "invalid"):
+        return (yes,)
+    if row.quantity and row.quantity.unit == "yes_no":
+        return (yes, ("không", _("không")))
+    return tuple((name, name) for name in row.quantity.names) if row.quantity else ()
+
+
+def _task_lists(covenant: cr.Covenant, only: str) -> Iterator[Question]:
+    how = _("Mỗi nhiệm vụ một dòng. Để trống số lần sai sót, trễ hạn nghĩa là 0.")
+    for name, task_list in covenant.tasks.items():
+        title = spoken(task_list.title)
+        if not covenant.periods:
+            yield Question(task_key(name, None), "tasks", title, how=how)
+        for period in covenant.periods:
+            if only in ("", period.id):
+                yield Question(task_key(name, period.id), "tasks", f"{title}, {spoken(period.title)}", how=how)
+
+
+def _target_sections(rules: Rules, unit: str) -> Iterator[Section]:
+    covenant = rules.bloc.covenant
+    registration = rules.registrations[unit]
+    questions = []
+    for target in targets.open_targets(covenant, registration):
+        value = registration.targets.get((target.line, target.setting))
+        signed = "" if value is None else target.quantity.format(value, language())
+        title = f"{spoken(target.title)} ({spoken(target.quantity.name)})"
+        if target.setting != "target":
+            title = f"{title}: {target.setting}"
+        questions.append(Question(target.key, "measure", title, target.line, target=signed, quantity=target.quantity))
+    yield Section(_heading(_("Mức đăng ký")), questions)
+    for criterion in covenant.criteria:
+        if criterion.slot:
+            title = f"{spoken(criterion.title)} ({points(criterion.points)})"
+            heading = Question("#", "section", title, criterion.id)
+            yield Section(heading, list(_slot_questions(criterion, registration)))
+
+
+def _slot_questions(criterion: Any, registration: cr.Registration) -> Iterator[Question]:
+    if filling := registration.slots.get(criterion.id):
+        title = spoken(filling.title or criterion.title)
+        yield Question("#filled", "remark", _("Đang áp dụng: {}. Để trống bên dưới thì giữ nguyên.").format(title))
+    keys = {part: targets.slot_key(criterion.id, part) for part in targets.SLOT_PARTS}
+    ways = tuple((way, str(label)) for way, label in targets.WAYS.items())
+    yield Question(keys["title"], "measure", _("Tên chỉ tiêu, kèm đơn vị tính"))
+    yield Question(keys["target"], "measure", _("Mức đăng ký"), quantity=targets.AMOUNT)
+    yield Question(keys["way"], "measure", _("Cách tính điểm"), choices=ways)
+    bonus = _("Điểm thưởng cho mỗi đơn vị tính vượt mức")
+    yield Question(keys["bonus"], "measure", bonus, quantity=targets.AMOUNT, spare=not criterion.limits.bonus)

@@ -1,0 +1,124 @@
+"""Stored figures become reports of the library, and its entries become figures."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
+
+import covenant_rules as cr
+from attrs import evolve
+
+from covenant_rules_server.state import tasks
+from covenant_rules_server.state.caching import MAX_UNITS, cached
+from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.state.snapshots import FINAL, SELF, Answer, Answers
+from covenant_rules_server.wording import explain
+
+MAX_NOTE = 4_000  # characters
+
+
+class InvalidFiguresError(cr.CovenantError):
+    """The library refuses figures of a *stage*; *by_key* has the diagnostics that it places at each of them."""
+
+    def __init__(self, stage: str, by_key: Mapping[str, list[cr.Diagnostic]]) -> None:
+        super().__init__([diagnostic for diagnostics in by_key.values() for diagnostic in diagnostics])
+        self.stage = stage
+        self.by_key = by_key
+
+
+@cached(MAX_UNITS)
+def stored_reports(rules: Rules, group: tuple[Answers, ...]) -> cr.Bloc:
+    """Return `read_reports` of figures that are saved."""
+    return read_reports(rules, group)
+
+
+def read_reports(rules: Rules, group: tuple[Answers, ...]) -> cr.Bloc:
+    """Return the bloc with the reports, at both stages, of units that are scored together."""
+    own = _read_stage(rules, group, SELF)
+    if any(answers.decided for answers in group):
+        return join_reports(rules.bloc, [own, _read_stage(rules, group, FINAL)])
+    return evolve(own, reports=(*own.reports, *(evolve(report, stage=FINAL) for report in own.reports)))
+
+
+def join_reports(bloc: cr.Bloc, parts: list[cr.Bloc]) -> cr.Bloc:
+    """Return *bloc* with the reports of all *parts*; of two for one unit and stage, the later."""
+    reports = {(report.unit, report.stage): report for part in parts for report in part.reports}
+    ordered = sorted(reports.values(), key=lambda report: report.stage != SELF)
+    return evolve(bloc, reports=ordered, illustrative=any(part.illustrative for part in parts))
+
+
+def try_changes(
+    rules: Rules, group: tuple[Answers, ...], unit: str, stage: str, changes: Mapping[str, Answer]
+) -> tuple[cr.Bloc, dict[str, str]]:
+    """Return the reports with all *changes* that the library takes, and why it refuses each other one."""
+
+    def read(chosen: Mapping[str, Answer]) -> cr.Bloc:
+        changed = (answers.updated(stage, chosen) if answers.unit == unit else answers for answers in group)
+        return read_reports(rules, tuple(changed))
+
+    remaining = dict(changes)
+    problems: dict[str, str] = {}
+    while remaining:  # all at once, since a part and its whole may be right only together
+        try:
+            return read(remaining), problems
+        except InvalidFiguresError as error:
+            blamed = remaining.keys() & error.by_key.keys()
+            for key in blamed:
+                problems[key] = explain(error.by_key[key])
+                del remaining[key]
+            if not blamed:
+                break
+    accepted: dict[str, Answer] = {}
+    for key, answer in remaining.items():  # the error stands at a saved figure: which change contradicts it?
+        try:
+            read({**accepted, key: answer})
+            accepted[key] = answer
+        except InvalidFiguresError as error:
+            problems[key] = explain(error.diagnostics)
+    return read(accepted), problems
+
+
+def answers_in(entries: cr.Entries) -> dict[str, dict[str, dict[str, Answer]]]:
+    """Return what a file says, by stage, unit and key."""
+    stages: dict[str, dict[str, dict[str, Answer]]] = defaultdict(lambda: defaultdict(dict))
+    for row in entries.figures:
+        stages[row["stage"]][row["unit"]][row["measure"]] = Answer(row["value"], row["note"])
+    lists = defaultdict(list)
+    for row in entries.tasks:
+        lists[row["stage"], row["unit"], tasks.task_key(row["list"], row["period"])].append(row)
+    for (stage, unit, key), rows in lists.items():
+        stages[stage][unit][key] = Answer(tasks.dump_tasks(rows))
+    return dict(sorted(stages.items(), key=lambda entry: (entry[0] != SELF, entry[0] == FINAL)))
+
+
+def _read_stage(rules: Rules, group: Iterable[Answers], stage: str) -> cr.Bloc:
+    rows = []
+    keys = []  # of the figure that each row comes from
+    for answers in group:
+        for key, answer in answers.at(stage).items():
+            if not answer.value:
+                continue
+            for row in _rows(rules, answers.unit, stage, key, answer):
+                rows.append({**row, "stage": stage})
+                keys.append(key)
+    try:
+        return cr.with_frame(rules.bloc, rows) if rows else rules.bloc
+    except cr.CovenantError as error:
+        key_at = dict(enumerate(keys, start=1))
+        by_key = defaultdict(list)
+        for diagnostic in error.diagnostics:
+            by_key[key_at.get(diagnostic.span.line if diagnostic.span else 0, "")].append(diagnostic)
+        raise InvalidFiguresError(stage, by_key) from error
+
+
+def _rows(rules: Rules, unit: str, stage: str, key: str, answer: Answer) -> list[dict[str, str]]:
+    if not key.startswith(tasks.PREFIX):
+        return [{"unit": unit, "measure": key, "value": answer.value, "note": answer.note}]
+    try:
+        sums = list(cr.read_entries(cr.with_frame(rules.bloc, tasks.task_rows(unit, key, answer.value))).figures)
+    except cr.CovenantError as error:
+        raise InvalidFiguresError(stage, {key: list(error.diagnostics)}) from error
+    if sums:  # a record holds only the sums, so the first of them names the tasks
+        names = "; ".join(task["task"] for task in tasks.load_tasks(answer.value))
+        sums[0]["note"] = f"{answer.note}\nNhiệm vụ: {names}"[:MAX_NOTE].strip()
+    return sums

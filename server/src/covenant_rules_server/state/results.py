@@ -1,0 +1,157 @@
+"""Points, ranks and awards of a round. A unit is scored anew only when figures that bear on it change."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator
+from typing import Any
+
+import covenant_rules as cr
+from attrs import evolve
+
+from covenant_rules_server.models import Audience, Publication, Round, Year
+from covenant_rules_server.state.caching import MAX_UNITS, MAX_YEARS, cached
+from covenant_rules_server.state.reports import join_reports, stored_reports
+from covenant_rules_server.state.rules import HALF_YEAR, Rules, bloc_of_period, recorded_standings, without_awards
+from covenant_rules_server.state.snapshots import FINAL, Answers, Snapshot
+from covenant_rules_server.wording import both_languages, points
+
+
+def group_of(snapshot: Snapshot, unit: str) -> tuple[Answers, ...]:
+    """Return the figures that make one result with those of *unit*."""
+    return tuple(map(snapshot.answers, snapshot.rules.scored_together(unit)))
+
+
+def scorecard(snapshot: Snapshot, unit: str, stage: str = FINAL) -> cr.Scorecard:
+    """Return the points of a unit, or of the one into which it was merged."""
+    if snapshot.rules.compares_units:
+        return _standings_at(snapshot, stage)[snapshot.rules.registrations[unit].unit].card
+    group = group_of(snapshot, unit)
+    is_decided = any(answers.decided for answers in group)
+    return _scorecard(snapshot.rules, snapshot.round.period, group, stage if is_decided else FINAL)
+
+
+def trial_scorecard(snapshot: Snapshot, unit: str, stage: str, reports: cr.Bloc) -> cr.Scorecard:
+    """Return the points that unsaved *reports* of a unit would give."""
+    rules = snapshot.rules
+    together = rules.scored_together(unit)
+    parts = [reports]
+    if rules.compares_units:
+        saved = _all_reports(snapshot)
+        parts.append(evolve(saved, reports=[report for report in saved.reports if report.unit not in together]))
+    bloc = join_reports(bloc_of_period(rules, snapshot.round.period), parts)
+    return cr.score_unit(scorable(bloc, stage), together[0], stage=stage)
+
+
+def node_points(card: cr.Scorecard) -> dict[str, str]:
+    """Return the points of each content and criterion, for a reader."""
+    return {node: points(earned.points) for node, earned in {**card.contents, **card.criteria}.items()}
+
+
+@cached(MAX_YEARS)
+def positions(snapshot: Snapshot) -> dict[str, cr.Position]:
+    """Return the place of each registered unit."""
+    bloc = snapshot.rules.bloc
+    cards = [scorecard(snapshot, registration.unit) for registration in bloc.registrations]
+    return {position.unit: position for position in cr.rank(cards, bloc.covenant)}
+
+
+def read_all(rules: Rules, answers_of: Callable[[str], Answers]) -> cr.Bloc:
+    """Return the bloc with the reports of all its units."""
+    groups = (rules.scored_together(registration.unit) for registration in rules.bloc.registrations)
+    return join_reports(rules.bloc, [stored_reports(rules, tuple(map(answers_of, group))) for group in groups])
+
+
+def decided_bloc(round_: Round, rules: Rules, reports: cr.Bloc) -> tuple[cr.Bloc, str]:
+    """Return the bloc-year that a round decides on, and at which stage. Only the year-end gives awards."""
+    if round_.kind != Round.Kind.FINAL:
+        rules = without_awards(rules)
+    bloc = scorable(join_reports(rules.bloc, [reports]), FINAL)
+    # Read back from a record, self-scores would be inherited where the appraiser cleared them, or be held
+    # against the linked figures of the year-end.
+    if bloc.covenant.corrects or (bloc.links.figures and round_.kind == Round.Kind.MIDYEAR):
+        bloc = evolve(bloc, reports=bloc.at(FINAL).values())
+    if round_.kind == Round.Kind.MIDYEAR:
+        renamed = [evolve(report, stage=HALF_YEAR) if report.stage == FINAL else report for report in bloc.reports]
+        return evolve(bloc, reports=renamed), HALF_YEAR
+    return bloc, FINAL
+
+
+def current_bloc(snapshot: Snapshot) -> tuple[cr.Bloc, str]:
+    """Return `decided_bloc` of a snapshot."""
+    return decided_bloc(snapshot.round, snapshot.rules_with_facts, _all_reports(snapshot))
+
+
+@cached(16)
+def standings(snapshot: Snapshot) -> cr.Standings:
+    """Return the results that would be published."""
+    bloc, stage = current_bloc(snapshot)
+    return cr.score(bloc, stage=stage, period=snapshot.round.period or None)
+
+
+@cached(MAX_YEARS)
+def classes(snapshot: Snapshot) -> dict[str, cr.Text]:
+    """Return the title of each class that is decided, by unit."""
+    policy = snapshot.rules.bloc.awards
+    if snapshot.round.kind != Round.Kind.FINAL or not policy or not policy.classes:
+        return {}
+    return {unit: policy.title(name) for unit, name in cr.conclude(standings(snapshot)).classes.items() if name}
+
+
+def summarise(results: cr.Standings) -> Iterator[dict[str, Any]]:
+    """Yield rank, total, class and awards of each unit as plain data, without any figure, note or reason."""
+    conclusions = cr.conclude(results)
+    decided = conclusions.classes
+    awards = defaultdict(list)
+    for award in conclusions.awards:
+        awards[award.unit].append(both_languages(conclusions.policy.title(award.name)))
+    for result in results:
+        name = decided.get(result.unit)
+        yield {
+            "unit": result.unit,
+            "title": both_languages(result.title),
+            "bloc": result.card.bloc,
+            "rank": result.rank,
+            "total": None if result.total is None else str(result.total),
+            "class_title": both_languages(conclusions.policy.title(name)) if name else None,
+            "awards": awards[result.unit],
+            "illustrative": results.bloc.illustrative,
+        }
+
+
+def latest_publication(year: Year, kind: str | None = None) -> Publication | None:
+    """Return the result in force of the furthest round of a year, or of its round of one kind."""
+    publications = Publication.objects.filter(round__year=year).exclude(audience=Audience.WITHDRAWN)
+    if kind:
+        publications = publications.filter(round__kind=kind)
+    return publications.defer("record", "page", "minutes").order_by("round__position", "pk").last()
+
+
+def summary_of(publication: Publication) -> list[dict[str, Any]]:
+    """Return the summary of a publication."""
+    if publication.summary is None:
+        return list(summarise(recorded_standings(bytes(publication.record))))
+    return list(publication.summary)
+
+
+def scorable(bloc: cr.Bloc, stage: str) -> cr.Bloc:
+    """Return a bloc-year that can be scored at a stage: without reports where nobody has spoken yet."""
+    return bloc if stage in bloc.stages else evolve(bloc, reports=(), illustrative=bloc.links.illustrative)
+
+
+@cached(MAX_UNITS)
+def _scorecard(rules: Rules, period: str, group: tuple[Answers, ...], stage: str) -> cr.Scorecard:
+    bloc = evolve(bloc_of_period(rules, period), reports=stored_reports(rules, group).reports)
+    return cr.score_unit(scorable(bloc, stage), group[0].unit, stage=stage)
+
+
+@cached(MAX_YEARS)
+def _all_reports(snapshot: Snapshot) -> cr.Bloc:
+    if snapshot.round.kind == Round.Kind.TARGETS:
+        return snapshot.rules.bloc
+    return read_all(snapshot.rules, snapshot.answers)
+
+
+@cached(16)
+def _standings_at(snapshot: Snapshot, stage: str) -> cr.Standings:
+    return cr.score(scorable(_all_reports(snapshot), stage), stage=stage, period=snapshot.round.period or None)

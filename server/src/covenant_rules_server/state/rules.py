@@ -1,0 +1,153 @@
+"""The rules of a year as the library reads them, without any figure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from copy import deepcopy
+from functools import cached_property
+from typing import Any
+
+import covenant_rules as cr
+from attrs import evolve, frozen
+
+from covenant_rules_server.models import Round, Sheet, Texts, Votes
+from covenant_rules_server.state.caching import MAX_YEARS, cached
+from covenant_rules_server.wording import both_languages
+
+PARTS = ("covenant", "registrations", "awards", "links")
+HALF_YEAR = "half-year"  # the library's name for the stage of a mid-year review
+
+
+@frozen(eq=False)
+class Rules:
+    """A covenant with its units and awards. It is compared by identity, so that it is a cheap key of caches."""
+
+    bloc: cr.Bloc
+    sources: Mapping[str, str]
+
+    @cached_property
+    def titles(self) -> dict[str, cr.Text]:
+        """The names of all that report: the units, and those that were merged into them."""
+        titles = {registration.unit: registration.title for registration in self.bloc.registrations}
+        for registration in self.bloc.registrations:
+            for former in registration.merged_from:
+                titles.setdefault(former, registration.former_names.get(former, cr.Text.same(former)))
+        return titles
+
+    @cached_property
+    def registrations(self) -> dict[str, cr.Registration]:
+        """For each that reports, the registration under which it is scored."""
+        registered = self.bloc.registrations
+        successors = {former: registration for registration in registered for former in registration.merged_from}
+        return successors | {registration.unit: registration for registration in registered}
+
+    @cached_property
+    def compares_units(self) -> bool:
+        """Whether the points or tie-breakers of a unit may depend on the figures of others."""
+        covenant = self.bloc.covenant
+        fillings = (filling for registration in self.bloc.registrations for filling in registration.slots.values())
+        lines = (*covenant.lines, *(line for filling in fillings for line in filling.lines))
+        if any(breaker.node in covenant.computed for breaker in covenant.ranking.tie_breakers):
+            return True
+        return any(role == "bloc" for line in lines for role, _ in line.roles)
+
+    @cached_property
+    def texts(self) -> dict[str, str]:
+        """The texts, by the names of the fields that keep them."""
+        return {part: self.bloc.texts.get(f"{part}.yaml", "") for part in PARTS}
+
+    @cached_property
+    def _definition(self) -> dict[str, Any]:
+        return cr.definition(self.bloc)
+
+    def definition(self, part: str) -> dict[str, Any]:
+        """Return one of `PARTS` as values that the caller may change."""
+        return deepcopy(self._definition.get(part)) or {}
+
+    def facts(self) -> dict[str, Any]:
+        """Return the ballots, violations and other facts of the year, by section."""
+        return self.definition("awards").get("facts") or {}
+
+    def registrations_with(self, units: Iterable[str] = ()) -> dict[str, Any]:
+        """Return the registrations to change, with an entry also for those of *units* that come from a link."""
+        registrations = self.definition("registrations") or {"covenant": self.bloc.covenant.id, "units": []}
+        written = {entry["unit"] for entry in registrations["units"]}
+        for unit in units:
+            if unit not in written:
+                registrations["units"].append({"unit": unit, "title": both_languages(self.titles[unit])})
+        return registrations
+
+    def scored_together(self, unit: str) -> tuple[str, ...]:
+        """Return the units whose figures make one result with those of *unit*, itself among them."""
+        registration = self.registrations[unit]
+        return (registration.unit, *registration.merged_from)
+
+    def replace(self, **parts: str | Mapping[str, Any]) -> Rules:
+        """Return the rules with other parts, each a text or its values."""
+        return load_rules({**self.texts, **parts}, self.sources)
+
+    def with_facts(self, sections: Mapping[str, Any]) -> Rules:
+        """Return the rules with these sections of facts in place of their own."""
+        if not sections or not self.bloc.awards:
+            return self
+        return self.replace(awards={**self.definition("awards"), "facts": {**self.facts(), **sections}})
+
+
+def load_rules(parts: Mapping[str, Any], sources: Mapping[str, str]) -> Rules:
+    """Load texts or values. Text goes in as bytes, since a `str` would name a file of this machine."""
+    given: dict[str, Any] = {
+        name: part.encode() if isinstance(part, str) else part for name, part in parts.items() if part
+    }
+    standings = {name: recorded_standings(record.encode()) for name, record in sources.items()}
+    bloc = cr.load(given.pop("covenant", b""), **given, sources=standings)
+    return Rules(bloc, {name: sources[name] for name in bloc.sources})
+
+
+@cached(32)
+def recorded_standings(record: bytes) -> cr.Standings:
+    """Return the results that a record holds."""
+    return cr.verify(record).standings
+
+
+def rules_in(texts: Texts) -> Rules:
+    """Load stored texts."""
+    return load_rules({part: getattr(texts, part) for part in PARTS}, texts.sources)
+
+
+@cached(2 * MAX_YEARS)
+def stored_rules(cache_key: str, sheet: int, votes: int) -> Rules:
+    """Return the rules of an edition, with the facts of an act if *votes* names one."""
+    if votes:
+        return stored_rules(cache_key, sheet, 0).with_facts(Votes.objects.get(pk=votes).facts)
+    return rules_in(Sheet.objects.get(pk=sheet))
+
+
+@cached(4 * MAX_YEARS)
+def rules_of_round(rules: Rules, kind: str) -> Rules:
+    """Return the rules under which the forms of a round are read: at mid-year, with the linked figures of then."""
+    links = rules.bloc.links
+    if kind != Round.Kind.MIDYEAR or not links.figures:
+        return rules
+    figures = {
+        unit: {measure: evolve(figure, stages=()) for measure, figure in links.figures_of(unit, HALF_YEAR).items()}
+        for unit in links.figures
+    }
+    return Rules(evolve(rules.bloc, links=evolve(links, figures=figures)), rules.sources)
+
+
+@cached(MAX_YEARS)
+def without_awards(rules: Rules) -> Rules:
+    """Return the rules of a round that gives no awards."""
+    links = rules.definition("links")
+    if links.pop("groups", None):
+        return rules.replace(awards="", links=links)
+    return rules.replace(awards="") if rules.bloc.awards else rules
+
+
+@cached(2 * MAX_YEARS)
+def bloc_of_period(rules: Rules, period: str) -> cr.Bloc:
+    """Return the bloc that scores one period alone, or the whole year."""
+    if not period:
+        return rules.bloc
+    without_units = evolve(rules.bloc, registrations=())
+    return evolve(rules.bloc, covenant=cr.score(without_units, period=period).covenant, awards=None)

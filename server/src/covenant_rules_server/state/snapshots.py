@@ -1,0 +1,140 @@
+"""A round at one moment: its rules and the figures of its units."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import cached_property
+from typing import NamedTuple
+
+from attrs import frozen
+from django.db.models import Max, QuerySet
+
+from covenant_rules_server.models import Act, Figure, Round, Sheet, Votes
+from covenant_rules_server.state.caching import MAX_UNITS, MAX_YEARS, cached
+from covenant_rules_server.state.rules import Rules, rules_of_round, stored_rules
+
+SELF = Figure.Stage.SELF.value
+FINAL = Figure.Stage.FINAL.value
+RETIRED = "~"  # begins the id of a unit or measure that a later edition no longer has
+CHECKPOINT = 256  # the latest figure of each unit is searched anew only among so many figures
+
+
+class Version(NamedTuple):
+    """The ids of the latest acts. A form sends back the version that it showed."""
+
+    sheet: int
+    votes: int
+    figure: int
+
+    def __str__(self) -> str:
+        return f"{self.sheet}.{self.votes}.{self.figure}"
+
+
+class Answer(NamedTuple):
+    """What a figure says; *pk* is 0 until it is saved."""
+
+    value: str = ""
+    note: str = ""
+    pk: int = 0
+
+
+@frozen(eq=False)
+class Answers:
+    """The latest figures of a unit, by key: its *own*, and what the appraiser *decided* over them."""
+
+    unit: str
+    own: Mapping[str, Answer]
+    decided: Mapping[str, Answer]
+
+    def at(self, stage: str) -> Mapping[str, Answer]:
+        """Return what counts at a stage."""
+        return self.own if stage == SELF else {**self.own, **self.decided}
+
+    def shown(self, stage: str, key: str) -> Answer:
+        """Return what a form starts with; a decision starts with the value that it is about."""
+        own = self.own.get(key, Answer())
+        return own if stage == SELF else self.decided.get(key, Answer(own.value))
+
+    def latest(self, key: str) -> int:
+        """Return the id of the last figure under *key*, or 0."""
+        return max(self.own.get(key, Answer()).pk, self.decided.get(key, Answer()).pk)
+
+    def updated(self, stage: str, changes: Mapping[str, Answer]) -> Answers:
+        """Return the answers with *changes* made at a stage."""
+        if stage == SELF:
+            return Answers(self.unit, {**self.own, **changes}, self.decided)
+        return Answers(self.unit, self.own, {**self.decided, **changes})
+
+
+@frozen
+class Snapshot:
+    """A round as the acts up to *version* left it."""
+
+    round: Round
+    version: Version
+    cache_key: str
+
+    @classmethod
+    def of(cls, round_: Round) -> Snapshot:
+        """Return the round as it is now."""
+        version = Version(
+            last_id(Sheet.objects.filter(year=round_.year_id)),
+            last_id(Votes.objects.filter(year=round_.year_id)),
+            last_id(Figure.objects.filter(round=round_.holder_id)),
+        )
+        return cls(round_, version, round_.year.cache_key)
+
+    @cached_property
+    def rules(self) -> Rules:
+        """The rules as the texts give them, which is all that points need."""
+        return rules_of_round(stored_rules(self.cache_key, self.version.sheet, 0), self.round.kind)
+
+    @property
+    def rules_with_facts(self) -> Rules:
+        """The rules with the ballots and violations that were entered, for classes and awards."""
+        return stored_rules(self.cache_key, self.version.sheet, self.version.votes)
+
+    @cached_property
+    def _last_figures(self) -> Mapping[str, int]:
+        return _last_figures(self.rules, self.round.holder_id, self.version.figure)
+
+    def answers(self, unit: str) -> Answers:
+        """Return the figures of *unit*; in the round of a period, none of other periods."""
+        last = self._last_figures.get(unit, 0)
+        return _answers(self.rules, self.round.holder_id, self.round.period, unit, last)
+
+    def as_seen(self, seen: Version) -> Snapshot:
+        """Return the round with only the figures that a form showed."""
+        version = self.version._replace(figure=min(seen.figure, self.version.figure))
+        return Snapshot(self.round, version, self.cache_key)
+
+
+def last_id(acts: QuerySet[Act]) -> int:
+    """Return the id of the latest of *acts*, or 0."""
+    return acts.values_list("pk", flat=True).last() or 0
+
+
+def period_of(key: str) -> str:
+    """Return the period that a key is of, or nothing."""
+    return key.partition("@")[2]
+
+
+@cached(4 * MAX_YEARS)
+def _last_figures(rules: Rules, holder: int, until: int) -> Mapping[str, int]:
+    figures = Figure.objects.filter(round=holder, pk__lte=until)
+    checkpoint = until - until % CHECKPOINT
+    if until == checkpoint:
+        return dict(figures.order_by().values_list("unit").annotate(Max("pk")))
+    recent = figures.filter(pk__gt=checkpoint).values_list("unit", "pk")
+    return {**_last_figures(rules, holder, checkpoint), **dict(recent)}
+
+
+@cached(MAX_UNITS)
+def _answers(rules: Rules, holder: int, period: str, unit: str, until: int) -> Answers:
+    """Read the figures of a unit; *rules* is in the key since a new edition may rename them."""
+    figures = Figure.objects.filter(round=holder, unit=unit, pk__lte=until)
+    stages: dict[str, dict[str, Answer]] = {SELF: {}, FINAL: {}}
+    for stage, key, value, note, pk in figures.values_list("stage", "measure", "value", "note", "pk"):
+        if not key.startswith(RETIRED) and (not period or period_of(key) in ("", period)):
+            stages[stage][key] = Answer(value, note, pk)
+    return Answers(unit, stages[SELF], stages[FINAL])

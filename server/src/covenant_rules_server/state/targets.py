@@ -1,0 +1,115 @@
+"""Targets are figures of their own round. Once approved, they become part of the registrations."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from datetime import date
+from typing import Any
+
+import covenant_rules as cr
+from attrs import frozen
+from django.utils.translation import gettext_lazy as _
+
+from covenant_rules_server.errors import RefusedError
+from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.state.snapshots import FINAL, Snapshot
+from covenant_rules_server.wording import spoken
+
+SLOT_PARTS = ("title", "target", "way", "bonus")
+WAYS = {
+    "proportional": _("Theo tỷ lệ hoàn thành"),
+    "higher": _("Đủ điểm khi đạt từ mức đăng ký trở lên"),
+    "lower": _("Đủ điểm khi không quá mức đăng ký"),
+}
+AMOUNT_FIELDS: dict[str, Any] = {"unit": "number", "low": 0, "high": 10**15, "decimals": 2}  # a budget in đồng fits
+AMOUNT = cr.Quantity(**AMOUNT_FIELDS)
+
+
+@frozen
+class Target:
+    """A setting of a line that each unit registers."""
+
+    line: str
+    setting: str
+    title: cr.Text
+    quantity: cr.Quantity
+
+    @property
+    def key(self) -> str:
+        """The key of its figure, which is also how a scorecard names it while it is missing."""
+        return f"target:{self.line}:{self.setting}"
+
+
+def slot_key(criterion: str, part: str) -> str:
+    """Return the key of one part of what a unit registers for a slot."""
+    return f"slot:{criterion}:{part}"
+
+
+def lines_of(covenant: cr.Covenant, registration: cr.Registration) -> Iterator[Any]:
+    """Yield the lines of the covenant as a unit signed it."""
+    yield from covenant.lines
+    for filling in registration.slots.values():
+        yield from filling.lines
+
+
+def open_targets(covenant: cr.Covenant, registration: cr.Registration) -> Iterator[Target]:
+    """Yield the settings that the covenant leaves to a unit."""
+    for line in lines_of(covenant, registration):
+        for parameter in line.rule.settings:
+            if ("target", (line.id, parameter.name)) in line.roles:
+                source = line.sources.get(parameter.like)
+                yield Target(line.id, parameter.name, line.title, (source or parameter).quantity)
+
+
+def asks_for_targets(covenant: cr.Covenant) -> bool:
+    """Say whether units have anything to register."""
+    has_slots = any(criterion.slot for criterion in covenant.criteria)
+    return has_slots or any(role == "target" for line in covenant.lines for role, _key in line.roles)
+
+
+def with_targets(snapshot: Snapshot, signed: Mapping[str, date]) -> Rules:
+    """Return the rules with the targets of the units that *signed* them on these days."""
+    rules = snapshot.rules
+    covenant = rules.bloc.covenant
+    definition = rules.registrations_with(signed)
+    for entry in definition["units"]:
+        unit = entry["unit"]
+        if unit not in signed:
+            continue
+        values = {key: answer.value for key, answer in snapshot.answers(unit).at(FINAL).items() if answer.value}
+        if values:
+            entry["signed"] = entry.get("signed") or signed[unit]
+        for target in open_targets(covenant, rules.registrations[unit]):
+            if target.key in values:
+                _branch(_branch(entry, "targets"), target.line)[target.setting] = values[target.key]
+        for criterion in covenant.criteria:
+            parts = {part: values.get(slot_key(criterion.id, part), "") for part in SLOT_PARTS}
+            if not any(parts.values()):
+                continue
+            if not (parts["title"] and parts["target"] and parts["way"]):
+                message = _("{}, tiêu chí {}: ghi đủ tên chỉ tiêu, mức đăng ký và cách tính điểm.")
+                raise RefusedError(message.format(spoken(rules.titles[unit]), criterion.id))
+            measure = f"ket-qua-{criterion.id}"
+            title = {"vi": f"Kết quả thực hiện chỉ tiêu {criterion.id}", "en": f"Result for target {criterion.id}"}
+            _branch(definition, "measures").setdefault(measure, {"title": title, **AMOUNT_FIELDS})
+            _branch(entry, "slots")[criterion.id] = _filling(parts, measure, has_bonus=bool(criterion.limits.bonus))
+    return rules if definition == rules.definition("registrations") else rules.replace(registrations=definition)
+
+
+def _branch(values: dict[str, Any], key: str) -> dict[str, Any]:
+    branch = values.get(key) or {}
+    values[key] = branch
+    return branch
+
+
+def _filling(parts: Mapping[str, str], measure: str, *, has_bonus: bool) -> dict[str, Any]:
+    target = parts["target"]
+    better = "lower" if parts["way"] == "lower" else "higher"
+    if parts["way"] == "proportional":
+        lines = [{"award": "core.proportional", "with": {"target": target, "exceed": "stop"}}]
+    else:
+        lines = [{"award": "core.target_met", "with": {"target": target, "better": better}}]
+    if has_bonus and parts["bonus"]:
+        settings = {"target": target, "per": "1", "each": parts["bonus"], "better": better, "steps_of": "part"}
+        lines.append({"bonus": "core.exceed_points", "with": settings})
+    return {"title": parts["title"], "lines": [{**line, "from": {"actual": measure}} for line in lines]}

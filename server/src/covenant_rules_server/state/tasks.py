@@ -1,0 +1,57 @@
+"""A list of tasks is one figure, under the key `tasks:LIST@PERIOD`, whose value is its rows as JSON."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable, Mapping
+
+from django.utils.translation import gettext_lazy as _
+
+from covenant_rules_server.state.targets import WAYS
+from covenant_rules_server.wording import written
+
+PREFIX = "tasks:"
+COLUMNS = {
+    "task": _("Nhiệm vụ"),
+    "coefficient": _("Hệ số"),
+    "assigned": _("Được giao"),
+    "done": _("Đã xong"),
+    "defects": _("Lần sai sót"),
+    "late": _("Lần trễ hạn"),
+}
+
+
+def task_key(task_list: str, period: str | None) -> str:
+    """Return the key of a list in a period."""
+    return f"{PREFIX}{task_list}@{period}" if period else f"{PREFIX}{task_list}"
+
+
+def dump_tasks(tasks: Iterable[Mapping[str, str]]) -> str:
+    """Return rows as the value of a figure."""
+    rows = [{column: task[column] for column in COLUMNS} for task in tasks]
+    return json.dumps(rows, ensure_ascii=False) if rows else ""
+
+
+def load_tasks(value: str) -> list[dict[str, str]]:
+    """Return the rows in the value of a figure."""
+    return json.loads(value) if value else []
+
+
+def task_rows(unit: str, key: str, value: str) -> list[dict[str, str]]:
+    """Return the rows of a figure as the library takes them."""
+    task_list, _at, period = key.removeprefix(PREFIX).partition("@")
+    return [{"unit": unit, "list": task_list, "period": period, **task} for task in load_tasks(value)]
+
+
+def value_text(key: str, value: str) -> str:
+    """Return the value of any figure for a reader."""
+    if key.startswith("slot:") and key.endswith(":way"):
+        return str(WAYS.get(value, value))
+    if not key.startswith(PREFIX):
+        return written(value)
+    lines = []
+    for task in load_tasks(value):
+        name = task.pop("task")
+        numbers = "; ".join(f"{COLUMNS[column].lower()} {written(number)}" for column, number in task.items())
+        lines.append(f"{name} ({numbers})")
+    return "\n".join(lines)

@@ -1,0 +1,59 @@
+"""Open the database: check it, back it up if it is of an earlier version, and upgrade it."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from django.conf import settings
+from django.contrib.sessions.backends.db import SessionStore
+from django.db import connection
+from django.db.migrations.executor import MigrationExecutor
+
+from covenant_rules_server.errors import RefusedError
+from covenant_rules_server.storage import backups, sqlite_files
+
+
+def open_database() -> list[str]:
+    """Make the database ready to serve, and return what its operator should know."""
+    if is_damaged():
+        command = f'covenant-rules-server restore FILE --data "{settings.DATA}"'
+        raise RefusedError(
+            f"{settings.DATABASE_FILE} bị hỏng, hoặc được chép thiếu tệp -wal. Khôi phục một bản sao lưu:\n"
+            f"{settings.DATABASE_FILE} is damaged, or was copied without its -wal file. Restore a backup:\n"
+            f"  {command}"
+        )
+    notices = []
+    executor = MigrationExecutor(connection)
+    targets = executor.loader.graph.leaf_nodes()
+    is_new = not backups.applied_migrations(executor)
+    if is_new:
+        notices.append("Bắt đầu với dữ liệu trống / starting with an empty database.")
+    if executor.migration_plan(targets):
+        if not is_new:
+            backup = backups.back_up(backups.new_backup_path("before-upgrade"))
+            notices.append(f"Sao lưu trước khi nâng cấp / backup before the upgrade: {backup}")
+        executor.migrate(targets)
+    if connection.vendor == "sqlite":
+        with connection.cursor() as cursor:  # with a write-ahead log, the one file would not hold everything
+            cursor.execute("PRAGMA journal_mode = DELETE")
+    SessionStore.clear_expired()
+    return notices
+
+
+def is_damaged() -> bool:
+    """Say whether the SQLite file exists and cannot be trusted."""
+    path = settings.DATABASE_FILE
+    if connection.vendor != "sqlite" or not path.exists():
+        return False
+    return not sqlite_files.is_sound(path) and path.stat().st_size > 0
+
+
+def set_aside() -> Path:
+    """Move a damaged SQLite file out of the way, and return where it is."""
+    connection.close()
+    target = backups.new_backup_path("damaged").with_suffix(".damaged")
+    for suffix in (*sqlite_files.SIDE_FILES, ""):
+        path = Path(f"{settings.DATABASE_FILE}{suffix}")
+        if path.exists():
+            path.replace(f"{target}{suffix}")
+    return target

@@ -1,0 +1,31 @@
+"""Count attempts within a span of time, in the memory of this process."""
+
+from hashlib import sha256
+
+from attrs import frozen
+from django.core.cache import cache
+
+
+@frozen
+class Throttle:
+    """At most *limit* attempts of one subject within *seconds* of the first."""
+
+    name: str
+    limit: int
+    seconds: int
+
+    def allows(self, subject: object) -> bool:
+        """Count an attempt, and say whether it is within the limit."""
+        key = self._key(subject)
+        cache.add(key, 0, self.seconds)
+        try:
+            return cache.incr(key) <= self.limit
+        except ValueError:  # the span has just ended
+            return True
+
+    def reset(self, subject: object) -> None:
+        """Forget the attempts of *subject*."""
+        cache.delete(self._key(subject))
+
+    def _key(self, subject: object) -> str:
+        return f"{self.name}:{sha256(repr(subject).encode()).hexdigest()}"

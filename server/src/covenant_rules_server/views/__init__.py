@@ -1,0 +1,1 @@
+"""The pages: each checks access, validates a form and calls a service."""

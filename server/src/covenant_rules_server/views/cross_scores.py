@@ -1,0 +1,75 @@
+"""The marks that one unit gives all others. It sees its own marks only."""
+
+from __future__ import annotations
+
+from django.contrib import messages
+from django.http import HttpResponse
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+
+from covenant_rules_server.forms.figures import FiguresForm
+from covenant_rules_server.services.figures import save_figures
+from covenant_rules_server.state.permissions import FormRights
+from covenant_rules_server.state.progress import participants, progress_of_all
+from covenant_rules_server.state.questions import Question, questionnaire
+from covenant_rules_server.state.snapshots import SELF, Answer, Snapshot
+from covenant_rules_server.views.form_rows import FormRow
+from covenant_rules_server.views.guards import Request, actor, in_round
+from covenant_rules_server.views.units import report_saved, seen_snapshot
+
+Refused = dict[tuple[str, str], tuple[Answer, str]]  # what was typed and why it is not saved, by unit and key
+
+
+@in_round(lambda access: bool(access.units))
+def cross_scores(request: Request) -> HttpResponse:
+    """Show or save the marks."""
+    refused: Refused = {}
+    if request.method == "POST":
+        saved, refused = _save(request, seen_snapshot(request, Snapshot.of(request.round)))
+        if not refused:
+            report_saved(request, saved)
+            return redirect("cross_scores", request.round.pk)
+        messages.error(request, _("{} mục chưa lưu được, xem chỗ đánh dấu đỏ.").format(len(refused)))
+    snapshot = Snapshot.of(request.round)
+    groups = []
+    for unit, progress in progress_of_all(snapshot).items():
+        rows = []
+        for juror in request.access.units:
+            rights = FormRights(request.round, progress, SELF, juror)
+            for key, question in _marks(snapshot, unit, juror).items():
+                stored = snapshot.answers(unit).shown(SELF, key)
+                answer, problem = refused.get((unit, key), (stored, ""))
+                if not rights.is_elsewhere(key):
+                    rows.append(
+                        FormRow(
+                            question,
+                            answer,
+                            stored.value,
+                            editable=not rights.lock,
+                            unsaved=bool(problem),
+                            problem=problem,
+                        )
+                    )
+        if rows:
+            groups.append((f"{unit}/", snapshot.rules.titles[unit], rows))
+    return render(request, "cross_scores.html", {"groups": groups, "version": snapshot.version})
+
+
+def _marks(snapshot: Snapshot, unit: str, juror: str) -> dict[str, Question]:
+    if unit == juror or juror not in snapshot.rules.bloc.covenant.jurors.values():
+        return {}
+    return {key: question for key, question in questionnaire(snapshot, unit).by_key.items() if question.juror == juror}
+
+
+def _save(request: Request, seen: Snapshot) -> tuple[int, Refused]:
+    saved = 0
+    refused: Refused = {}
+    for juror in request.access.units:
+        for unit in participants(seen):
+            form = FiguresForm(request.POST, _marks(seen, unit, juror), seen.answers(unit), SELF, prefix=f"{unit}/")
+            if form.typed:
+                outcome = save_figures(actor(request), seen, unit, SELF, form.changes(), {}, juror)
+                saved += outcome.saved
+                for key, problem in (form.problems() | outcome.problems).items():
+                    refused[unit, key] = (form.typed[key], problem)
+    return saved, refused

@@ -1,0 +1,84 @@
+"""The papers of a round, and its folder."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import datetime
+from io import BytesIO
+
+import covenant_rules as cr
+from django.core.exceptions import BadRequest
+from django.http import FileResponse, Http404
+from django.http.response import HttpResponseBase
+from django.shortcuts import render
+from django.utils import timezone
+from django.utils.translation import gettext_lazy as _
+
+from covenant_rules_server.models import Round
+from covenant_rules_server.state import results
+from covenant_rules_server.state.export import export_round
+from covenant_rules_server.state.permissions import Access
+from covenant_rules_server.state.rules import recorded_standings
+from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.views.guards import Request, for_members, for_overseers
+from covenant_rules_server.wording import language, spoken
+
+COVENANT = "giao-uoc.docx"
+TITLES = {
+    COVENANT: _("Bản giao ước để ký"),
+    "bao-cao-so-ket.docx": _("Báo cáo sơ kết"),
+    "bao-cao-tong-ket.docx": _("Báo cáo tổng kết"),
+    "bien-ban.docx": _("Biên bản"),
+    "to-trinh.docx": _("Tờ trình khen thưởng"),
+    "xep-hang.xlsx": _("Bảng xếp hạng"),
+}
+PERSONAL_FORMS = ("01", "02")
+
+
+@for_members
+def papers(request: Request) -> HttpResponseBase:
+    """List the papers, or give the one that is named. A person gets only their own forms."""
+    snapshot = Snapshot.of(request.round)
+    access = request.access
+    units = snapshot.rules.titles
+    titles: dict[str, object] = {
+        f"mau-{number}-{unit}.docx": _("Mẫu số {}: {}").format(number, spoken(units[unit]))
+        for unit in (units if access.oversees else access.units)
+        for number in PERSONAL_FORMS
+    }
+    made = _papers(request, snapshot) if units else {}
+    if access.oversees:
+        titles = {name: titles.get(name) or TITLES.get(name, name) for name in made}
+    wanted = [COVENANT] if request.round.kind == Round.Kind.TARGETS else made
+    offered = {name: titles[name] for name in wanted if name in titles}
+    name = request.GET.get("name")
+    if name is None:
+        return render(request, "papers.html", {"papers": offered})
+    if name not in offered:
+        raise Http404
+    return FileResponse(BytesIO(made[name]), as_attachment=True, filename=name)
+
+
+@for_overseers
+def export(request: Request) -> HttpResponseBase:
+    """Give the folder of the round as it is, or was `at` a moment."""
+    try:
+        at = request.GET.get("at")
+        moment = datetime.fromisoformat(at).astimezone() if at else timezone.now()
+    except (ValueError, OverflowError):
+        raise BadRequest from None
+    packed = export_round(request.round, moment, with_sources=request.access.is_head)  # a source may rate persons
+    if packed is None:
+        raise Http404
+    return FileResponse(packed, as_attachment=True, filename="year.zip")
+
+
+def _papers(request: Request, snapshot: Snapshot) -> Mapping[str, bytes]:
+    """Return the papers. They compare with last year's figures for whoever may read those."""
+    round_ = snapshot.round
+    earlier = results.latest_publication(round_.year.previous, round_.kind) if round_.year.previous else None
+    previous = None
+    if earlier and not round_.period and Access.of(request.user, round_.year.previous).reads_details(earlier):
+        previous = recorded_standings(bytes(earlier.record))
+    office = round_.year.office or None
+    return cr.papers(results.standings(snapshot), office=office, previous=previous, language=language())

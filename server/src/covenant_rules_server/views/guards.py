@@ -1,0 +1,102 @@
+"""Decorators that find the round of a request and refuse who has no business there."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from functools import wraps
+from typing import Any
+
+from django.core.exceptions import BadRequest, PermissionDenied
+from django.http import HttpRequest
+from django.http.response import HttpResponseBase
+from django.shortcuts import get_object_or_404
+
+from covenant_rules_server.models import Member, Round
+from covenant_rules_server.services.accounts import actor_of
+from covenant_rules_server.services.acts import Actor
+from covenant_rules_server.state.permissions import Access
+from covenant_rules_server.state.snapshots import Version
+
+PERSON = "person"  # in the session: who uses a shared link
+View = Callable[..., HttpResponseBase]
+
+
+class Request(HttpRequest):
+    """A request that a guard has let in."""
+
+    user: Member
+    access: Access
+    round: Round
+
+
+def in_round(allowed: Callable[[Access], bool]) -> Callable[[View], View]:
+    """Open a page of a round. Without a round in its address, it is the year-end of the member's first year."""
+
+    def decorate(view: View) -> View:
+        @wraps(view)
+        def guarded(request: Request, round_id: int | None = None, **arguments: Any) -> HttpResponseBase:
+            rounds = Round.objects.select_related("year")
+            if round_id is None:
+                round_ = rounds.filter(kind=Round.Kind.FINAL, year__memberships__member=request.user).first()
+            else:
+                round_ = get_object_or_404(rounds, pk=round_id)
+            if round_ is None or not allowed(access := Access.of(request.user, round_.year)):
+                raise PermissionDenied
+            request.round = round_
+            request.access = access
+            return view(request, **arguments)
+
+        return guarded
+
+    return decorate
+
+
+def in_installation(allowed: Callable[[Access], bool]) -> Callable[[View], View]:
+    """Open a page that is of no year."""
+
+    def decorate(view: View) -> View:
+        @wraps(view)
+        def guarded(request: Request, **arguments: Any) -> HttpResponseBase:
+            request.access = Access.of(request.user, None)
+            if not allowed(request.access):
+                raise PermissionDenied
+            return view(request, **arguments)
+
+        return guarded
+
+    return decorate
+
+
+for_members = in_round(lambda access: access.takes_part)
+for_overseers = in_round(lambda access: access.oversees)
+for_office = in_round(lambda access: access.is_office)
+for_head = in_round(lambda access: access.is_head)
+for_managers = in_round(lambda access: access.manages_people)
+for_board = in_installation(lambda access: access.sees_all_blocs)
+for_admin = in_installation(lambda access: access.is_admin)
+
+
+def actor(request: Request) -> Actor:
+    """Return who acts."""
+    return Actor(request.user, request.session[PERSON]) if request.user.key else actor_of(request.user)
+
+
+def posted(request: HttpRequest) -> Any:
+    """Return what a form is bound to: the fields of a POST, else None."""
+    return request.POST if request.method == "POST" else None
+
+
+def posted_id(request: HttpRequest, name: str) -> int:
+    """Return the id that a button sends."""
+    if not re.fullmatch("[0-9]{1,18}", request.POST.get(name, "")):
+        raise BadRequest
+    return int(request.POST[name])
+
+
+def seen_version(request: HttpRequest) -> Version:
+    """Return the version that was on the screen when a form was filled in."""
+    seen = re.fullmatch(r"([0-9]{1,18})\.([0-9]{1,18})\.([0-9]{1,18})", request.POST.get("seen", ""))
+    if not seen:
+        raise BadRequest
+    return Version(*map(int, seen.groups()))

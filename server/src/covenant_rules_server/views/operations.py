@@ -1,0 +1,72 @@
+"""For whoever runs the server: its health, and backups by button."""
+
+from __future__ import annotations
+
+from http import HTTPStatus
+
+from django.contrib import messages
+from django.contrib.auth import logout
+from django.contrib.auth.decorators import login_not_required
+from django.core.files.storage import FileSystemStorage
+from django.db import DatabaseError
+from django.http import FileResponse, Http404, HttpRequest, HttpResponse, JsonResponse
+from django.http.response import HttpResponseBase
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_POST
+
+from covenant_rules_server.errors import RefusedError
+from covenant_rules_server.models import Event, Year
+from covenant_rules_server.services.acts import Actor
+from covenant_rules_server.storage import backups
+from covenant_rules_server.views.guards import Request, actor, for_admin
+
+
+@login_not_required
+def health(request: HttpRequest) -> HttpResponse:
+    """Say whether the database answers, and who asks: a page checks both before it sends what was typed."""
+    try:
+        Year.objects.exists()
+    except DatabaseError:
+        return JsonResponse({"status": "unavailable"}, status=HTTPStatus.SERVICE_UNAVAILABLE)
+    return JsonResponse({"status": "ok", "member": request.user.get_username()})
+
+
+@for_admin
+def backup(request: Request) -> HttpResponseBase:
+    """List the backups, give one, make one, or take one that was made elsewhere."""
+    stored = backups.stored_backups()
+    if request.method == "POST":
+        path = backups.new_backup_path("uploaded" if request.FILES else "backup")
+        if upload := request.FILES.get("backup"):
+            FileSystemStorage(path.parent, file_permissions_mode=0o600).save(path.name, upload)
+            try:
+                backups.check_backup(path)
+            except RefusedError:
+                path.unlink()
+                raise
+        else:
+            backups.back_up(path)
+        actor(request).log(None, Event.Kind.BACKUP, path.name)
+        messages.success(request, _("Đã có bản sao lưu. Hãy tải về và cất ở máy khác."))
+        return redirect("backups")
+    if name := request.GET.get("name"):
+        if name not in stored:
+            raise Http404
+        return FileResponse(stored[name].open("rb"), as_attachment=True)
+    return render(request, "backups.html", {"sizes": {name: path.stat().st_size for name, path in stored.items()}})
+
+
+@for_admin
+@require_POST
+def restore(request: Request) -> HttpResponse:
+    """Restore a backup, after which everybody signs in again."""
+    path = backups.stored_backups().get(request.POST.get("name", ""))
+    if path is None:
+        raise Http404
+    restorer = Actor(None, actor(request).person)  # the backup may not have this account
+    backups.restore(path)
+    restorer.log(None, Event.Kind.RESTORE, path.name)
+    logout(request)
+    messages.success(request, _("Đã khôi phục. Dữ liệu ngay trước đó được giữ thành một bản sao lưu."))
+    return redirect("welcome")

@@ -1,0 +1,111 @@
+"""The page of a round: how far each unit is, and what its figures give."""
+
+from __future__ import annotations
+
+from collections import Counter
+
+import covenant_rules as cr
+from attrs import evolve, frozen
+from django.contrib import messages
+from django.core.paginator import Paginator
+from django.http import HttpResponse
+from django.http.response import HttpResponseBase
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.views.decorators.http import require_POST
+
+from covenant_rules_server.models import Audience, Proposal, Publication, Round
+from covenant_rules_server.services import workflow
+from covenant_rules_server.state import results
+from covenant_rules_server.state.progress import Progress, Status, progress_of_all
+from covenant_rules_server.state.snapshots import SELF, Snapshot
+from covenant_rules_server.views.guards import Request, actor, for_head, for_members, seen_version
+from covenant_rules_server.wording import points, spoken
+
+UNITS_PER_PAGE = 20
+
+
+@frozen
+class UnitRow:
+    """A unit with as much as the reader may see of it."""
+
+    unit: str
+    title: str
+    progress: Progress
+    url: str = ""
+    card: cr.Scorecard | None = None
+    self_score: str = ""
+    final_score: str = ""
+    rank: str = ""
+    class_title: str = ""
+
+
+def start(request: Request) -> HttpResponseBase:
+    """Show a shared link its year, and a person all of theirs."""
+    return home(request) if request.user.key else redirect("years")
+
+
+@for_members
+def home(request: Request) -> HttpResponse:
+    """Show the units of a round, one's own first, or in the order of their ranks."""
+    access = request.access
+    round_ = request.round
+    snapshot = Snapshot.of(round_)
+    progress = {unit: state for unit, state in progress_of_all(snapshot).items() if access.lists(unit)}
+    has_points = round_.kind != Round.Kind.TARGETS
+    positions = results.positions(snapshot) if has_points and access.oversees else {}
+    ranks = {unit: position.rank for unit, position in positions.items() if position.rank}
+    units = [unit for unit, state in progress.items() if request.GET.get("status", "") in ("", state.status)]
+    units.sort(key=lambda unit: (ranks.get(unit, len(positions) + 1), unit not in access.units))
+    page = Paginator(units, UNITS_PER_PAGE, orphans=5).get_page(request.GET.get("page"))
+    counts = Counter(state.status for state in progress.values())
+    published = Publication.objects.filter(round=round_).exclude(audience=Audience.WITHDRAWN)
+    context = {
+        "version": snapshot.version,
+        "rounds": round_.year.rounds.all(),
+        "page": page,
+        "rows": [_row(request, snapshot, unit, progress[unit]) for unit in page],
+        "counts": [(status, counts[status]) for status in Status if counts[status]],
+        "has_points": has_points,
+        "has_ranks": bool(positions),
+        "is_head": access.is_head,
+        "is_overdue": round_.is_overdue,
+        "is_juror": has_points and not set(access.units).isdisjoint(snapshot.rules.bloc.covenant.jurors.values()),
+        "is_ready": bool(progress) and all(state.is_settled for state in progress.values()),
+        "is_pending": any(position.best and not position.rank for position in positions.values()),
+        "has_proposal": access.is_head and Proposal.objects.filter(year=round_.year).exists(),
+        "published_at": published.values_list("at", flat=True).last(),
+    }
+    return render(request, "home.html", context)
+
+
+@for_head
+@require_POST
+def approve(request: Request) -> HttpResponse:
+    """Approve the chosen units, or all that are appraised."""
+    units = set(request.POST.getlist("unit"))
+    if "appraised" in request.POST:
+        progress = progress_of_all(Snapshot.of(request.round))
+        units |= {unit for unit, state in progress.items() if state.status == Status.APPRAISED}
+    for problem in workflow.approve(actor(request), request.round, units, seen_version(request)):
+        messages.error(request, problem)
+    return redirect("home", request.round.pk)
+
+
+def _row(request: Request, snapshot: Snapshot, unit: str, progress: Progress) -> UnitRow:
+    row = UnitRow(unit, spoken(snapshot.rules.titles[unit]), progress)
+    if not request.access.reads(unit, progress):
+        return row
+    row = evolve(row, url=reverse("unit", args=[snapshot.round.pk, unit]))
+    if snapshot.round.kind == Round.Kind.TARGETS or snapshot.rules.registrations[unit].unit != unit:
+        return row
+    card = results.scorecard(snapshot, unit)
+    row = evolve(row, card=card)
+    if card.is_classified:
+        row = evolve(row, self_score=points(results.scorecard(snapshot, unit, SELF).total))
+        if progress.is_appraised or snapshot.answers(unit).decided:
+            row = evolve(row, final_score=points(card.total))
+    if request.access.oversees:
+        class_title = spoken(results.classes(snapshot).get(unit, ""))
+        row = evolve(row, rank=results.positions(snapshot)[unit].shown, class_title=class_title)
+    return row

@@ -1,0 +1,112 @@
+"""Who has which role, in a year or in the installation."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+import covenant_rules as cr
+from django.contrib import messages
+from django.contrib.auth import update_session_auth_hash
+from django.core.exceptions import BadRequest
+from django.db import transaction
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.cache import never_cache
+
+from covenant_rules_server.forms.accounts import EVERY_UNIT, InvitationForm, TokenForm
+from covenant_rules_server.models import Invitation, Member, Membership, Role, Token, Year
+from covenant_rules_server.services import accounts
+from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.views.guards import Request, actor, for_admin, for_managers, posted_id
+from covenant_rules_server.wording import spoken
+
+Secrets = list[tuple[str, str]]  # new links or tokens with what each is for; they are shown once
+
+
+@for_managers
+def members(request: Request) -> HttpResponse:
+    """Manage the people of a year."""
+    return _people(request, request.round.year, Snapshot.of(request.round).rules.titles)
+
+
+@for_admin
+def administrators(request: Request) -> HttpResponse:
+    """Manage the board and the administrators, and help with forgotten passwords."""
+    return _people(request, None, {})
+
+
+@never_cache
+def _people(request: Request, year: Year | None, units: Mapping[str, cr.Text]) -> HttpResponse:
+    invitation_form = InvitationForm(request.POST if "role" in request.POST else None, units if year else None)
+    token_form = TokenForm(request.POST if "program" in request.POST else None)
+    persons = Member.objects.exclude(password="").order_by("name")
+    secrets: Secrets = []
+    if invitation_form.is_valid():
+        secrets = _invite(request, year, units, invitation_form.cleaned_data["role"])
+    elif token_form.is_valid():
+        program = token_form.cleaned_data["program"]
+        secrets = [(program, accounts.make_token(actor(request), year, program))]
+    elif "account" in request.POST and year is None:
+        account = get_object_or_404(persons, pk=posted_id(request, "account"))
+        secrets = [(account.full_name, _url(request, accounts.invite(actor(request), None, account=account)))]
+    elif request.method == "POST" and not (invitation_form.is_bound or token_form.is_bound):
+        _end_access(request, year)
+        messages.success(request, _("Đã lưu."))
+        return redirect(request.path)
+    context = {
+        "year": year,
+        "units": units,
+        "secrets": secrets,
+        "invitation_form": invitation_form,
+        "token_form": token_form,
+        "memberships": Membership.objects.filter(year=year, member__in=persons).select_related("member"),
+        "links": accounts.links_of(year) if year and request.access.is_head else (),
+        "invitations": accounts.open_invitations().filter(year=year).select_related("account"),
+        "tokens": Token.objects.filter(year=year),
+        "accounts": () if year else persons,
+    }
+    return render(request, "members.html", context)
+
+
+@transaction.atomic
+def _invite(request: Request, year: Year | None, units: Mapping[str, cr.Text], choice: str) -> Secrets:
+    role, _colon, chosen = choice.partition(":")
+    wanted = [chosen]
+    if choice == EVERY_UNIT:
+        role = Role.UNIT
+        staffed = Membership.objects.filter(year=year).exclude(member__password="").values_list("unit", flat=True)
+        served = {*staffed, *accounts.open_invitations().filter(year=year).values_list("unit", flat=True)}
+        wanted = [unit for unit in units if unit not in served]
+    secrets = []
+    for unit in wanted:
+        key = accounts.invite(actor(request), year, role, unit)
+        secrets.append((spoken(units[unit]) if unit else str(Role(role).label), _url(request, key)))
+    if not secrets:
+        messages.info(request, _("Không có gì thay đổi."))
+    return secrets
+
+
+def _url(request: Request, key: str) -> str:
+    return request.build_absolute_uri(reverse("invitation", args=[key]))
+
+
+def _end_access(request: Request, year: Year | None) -> None:
+    """End the role, invitation, token or link that a button names."""
+    acting = actor(request)
+    if "membership" in request.POST:
+        accounts.dismiss(acting, get_object_or_404(Membership, year=year, pk=posted_id(request, "membership")))
+    elif "invitation" in request.POST:
+        accounts.cancel_invitation(
+            acting, get_object_or_404(Invitation, year=year, pk=posted_id(request, "invitation"))
+        )
+    elif "token" in request.POST:
+        accounts.end_token(acting, get_object_or_404(Token, year=year, pk=posted_id(request, "token")))
+    elif year and "name" in request.POST:
+        link = get_object_or_404(accounts.links_of(year), member__name=request.POST["name"])
+        accounts.change_link(acting, link, enabled="off" not in request.POST)
+        if link.member == request.user and link.member.key:  # the head goes on, and sees its new link
+            update_session_auth_hash(request, link.member)
+    else:
+        raise BadRequest

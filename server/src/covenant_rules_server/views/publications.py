@@ -1,0 +1,116 @@
+"""Publishing, and what each reader sees of a publication."""
+
+from __future__ import annotations
+
+from io import BytesIO
+
+import covenant_rules as cr
+from django.contrib.auth.decorators import login_not_required
+from django.core.exceptions import BadRequest, PermissionDenied
+from django.core.paginator import Paginator
+from django.db.models import QuerySet
+from django.http import FileResponse, HttpRequest, HttpResponse
+from django.http.response import HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect, render
+from django.views.decorators.gzip import gzip_page
+from django.views.decorators.http import require_POST
+
+from covenant_rules_server.models import Act, Audience, Figure, Publication, Round, Sheet, Votes, Year
+from covenant_rules_server.services import publishing
+from covenant_rules_server.state import results
+from covenant_rules_server.state.permissions import Access
+from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.views.errors import shown_as_message
+from covenant_rules_server.views.guards import Request, actor, for_head, for_overseers, seen_version
+
+PER_PAGE = 30
+FILE_NAMES = {"minutes": "bien-ban.docx", "record": "record.json"}
+
+
+@gzip_page
+@for_overseers
+def preview(request: Request) -> HttpResponse:
+    """Show the page that would be published now."""
+    return HttpResponse(cr.render(results.standings(Snapshot.of(request.round)), "html"))
+
+
+@for_head
+@require_POST
+def publish(request: Request) -> HttpResponse:
+    """Publish the results, once every unit is approved and nothing is undecided."""
+    seen = seen_version(request) if "seen" in request.POST else None  # the form of version 0.1 had none
+    with shown_as_message(request):
+        return redirect("summary", publishing.publish(actor(request), request.round, seen).pk)
+    return redirect("home", request.round.pk)
+
+
+@login_not_required
+def listing(request: HttpRequest) -> HttpResponse:
+    """List the publications that the reader may see, the latest first."""
+    access = {year.pk: Access.of(request.user, year) for year in Year.objects.all()}
+    publications = _publications().defer("summary").order_by("-pk")
+    visible = [published for published in publications if access[published.round.year_id].reads_summary(published)]
+    page = Paginator(visible, PER_PAGE).get_page(request.GET.get("page"))
+    rows = [
+        (published, access[published.round.year_id].reads_details(published), _age(published)) for published in page
+    ]
+    return render(request, "results.html", {"page": page, "rows": rows})
+
+
+@login_not_required
+def summary(request: Request, number: int) -> HttpResponse:
+    """Show ranks and awards, without any figure or note; the head chooses here who sees them."""
+    publication = get_object_or_404(_publications(), pk=number)
+    year = publication.round.year
+    access = Access.of(request.user, year)
+    if not access.reads_summary(publication) or (request.method == "POST" and not access.is_head):
+        raise PermissionDenied
+    audiences = [*publishing.audiences(year), Audience.WITHDRAWN]
+    if request.method == "POST":
+        if request.POST.get("audience") not in audiences:
+            raise BadRequest
+        publishing.set_audience(actor(request), publication, Audience(request.POST["audience"]))
+        return redirect("summary", number)
+    if access.takes_part:  # for the links of the year
+        request.round = publication.round
+        request.access = access
+    context = {
+        "publication": publication,
+        "units": [row for row in results.summary_of(publication) if access.lists(row["unit"])],
+        "has_details": access.reads_details(publication),
+        "audiences": audiences if access.is_head else (),
+        "age": _age(publication),
+    }
+    return render(request, "summary.html", context)
+
+
+@login_not_required
+@gzip_page
+def details(request: HttpRequest, number: int, part: str) -> HttpResponseBase:
+    """Give the page, the minutes or the record of a publication, as they were made."""
+    publication = get_object_or_404(_publications(), pk=number)
+    if not Access.of(request.user, publication.round.year).reads_details(publication):
+        raise PermissionDenied
+    content = bytes(getattr(publication, part))
+    if part == "page":
+        return HttpResponse(content)
+    return FileResponse(BytesIO(content), as_attachment=True, filename=FILE_NAMES[part])
+
+
+def _publications() -> QuerySet[Publication]:
+    return Publication.objects.select_related("round__year").defer("record", "page", "minutes")
+
+
+def _age(publication: Publication) -> str:
+    """Return `replaced` if there is a later one, `outdated` if what it rests on has changed, else nothing."""
+    round_ = publication.round
+    if Publication.objects.filter(round=round_, pk__gt=publication.pk).exclude(audience=Audience.WITHDRAWN).exists():
+        return "replaced"
+    figures = Figure.objects.filter(round=round_.holder_id)
+    if round_.period:
+        figures = figures.filter(measure__endswith=f"@{round_.period}")
+    tables: list[QuerySet[Act]] = [figures, Sheet.objects.filter(year=round_.year)]
+    if round_.kind == Round.Kind.FINAL:
+        tables.append(Votes.objects.filter(year=round_.year))
+    moments = (acts.values_list("at", flat=True).last() for acts in tables)
+    return "outdated" if any(moment and moment > publication.at for moment in moments) else ""

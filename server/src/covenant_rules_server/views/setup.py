@@ -1,0 +1,127 @@
+"""Setting a year up: its criteria, units, awards, rounds, and the review of changes."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+import covenant_rules as cr
+from attrs import evolve
+from django.contrib import messages
+from django.http import HttpResponse
+from django.http.response import HttpResponseBase
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+
+from covenant_rules_server.forms.criteria import outline
+from covenant_rules_server.forms.drafts import DraftForm, RenamesForm
+from covenant_rules_server.forms.links import LinksForm
+from covenant_rules_server.forms.years import RoundForm, YearForm, changes_of
+from covenant_rules_server.models import Audience, Publication, Round
+from covenant_rules_server.services import editions, years
+from covenant_rules_server.services.rounds import possible_rounds
+from covenant_rules_server.state.differences import differences
+from covenant_rules_server.state.permissions import Access
+from covenant_rules_server.state.renames import doubts
+from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.views.errors import shown_as_message
+from covenant_rules_server.views.guards import Request, actor, for_head, posted
+from covenant_rules_server.wording import explain, language, spoken
+
+SHOWN_ELSEWHERE = ("W306", "W410")  # no units yet; targets that are not registered yet
+
+
+@for_head
+def setup(request: Request) -> HttpResponse:
+    """Show what is still open, and the form as units will see it."""
+    draft = editions.draft_of(request.round.year)
+    bloc = draft.rules.bloc
+    nodes = [node for node, _siblings in outline(draft.rules.definition("covenant")["contents"])]
+    sample = evolve(bloc, registrations=(cr.Registration("sample", cr.Text.same("sample")),))
+    context = {
+        "draft": draft,
+        "bloc": bloc,
+        "total": sum(content.points for content in bloc.covenant.contents),
+        "open_rows": [
+            (row, [node["id"] for node in nodes if spoken(node["title"]) == row["title"]]) for row in draft.open_rows
+        ],
+        "warnings": explain(warning for warning in bloc.warnings if warning.code not in SHOWN_ELSEWHERE),
+        "rows": [row for page in cr.questions(sample, "sample", language=language())[:-1] for row in page.rows[1:]],
+    }
+    return render(request, "setup.html", context)
+
+
+@for_head
+def edit(request: Request, form_class: Callable[..., DraftForm], **subject: object) -> HttpResponse:
+    """Change the draft with one of the forms for that."""
+    year = request.round.year
+    form = form_class(posted(request), request.FILES or None, editions.draft_of(year), **subject)
+    if form.is_valid():
+        with shown_as_message(request):
+            if not editions.propose(actor(request), year, form.edited):
+                messages.success(request, _("Đã lưu bản sửa; chưa áp dụng."))
+                return redirect("changes", request.round.pk)
+            messages.success(request, _("Đã lưu."))
+            return redirect("setup", request.round.pk)
+    return render(request, "form_page.html", {"title": form.title, "intro": form.intro, "form": form})
+
+
+@for_head
+def links(request: Request) -> HttpResponseBase:
+    """Link the year to publications whose details the head may read."""
+    others = Publication.objects.exclude(round__year=request.round.year).exclude(audience=Audience.WITHDRAWN)
+    whole_years = others.filter(round__period="").select_related("round__year").defer("record", "page", "minutes")
+    readable = [
+        publication
+        for publication in whole_years.order_by("-pk")
+        if Access.of(request.user, publication.round.year).reads_details(publication)
+    ]
+    return edit(request, request.round.pk, form_class=LinksForm, publications=readable)
+
+
+@for_head
+def changes(request: Request) -> HttpResponse:
+    """Show how the proposal differs and what it would do, ask what was renamed, and put it into force."""
+    year = request.round.year
+    if "discard" in request.POST:
+        editions.discard(actor(request), year)
+    draft = editions.draft_of(year)
+    if not draft.proposal:
+        return redirect("setup", request.round.pk)
+    current = Snapshot.of(request.round).rules_with_facts
+    form = RenamesForm(posted(request), draft, doubts(year, current, draft.rules))
+    context: dict[str, Any] = {"form": form, "titles": draft.rules.titles}
+    context["differences"] = differences(Snapshot.of(request.round).rules, draft.rules)
+    if form.is_valid():
+        with shown_as_message(request):
+            review = editions.review(year, draft, form.renames())
+            if request.POST.get("reviewed") == review.digest:
+                editions.enact_proposal(actor(request), year, review)
+                messages.success(request, _("Đã áp dụng bản sửa."))
+                return redirect("setup", request.round.pk)
+            if request.method == "POST":
+                messages.info(request, _("Chưa áp dụng: xin xem tác động bên dưới rồi bấm Áp dụng."))
+            context["review"] = review
+            context["differences"] = differences(current, draft.rules.with_facts(review.facts))
+    return render(request, "changes.html", context)
+
+
+@for_head
+def settings(request: Request) -> HttpResponse:
+    """Change who sees what, the rounds with their dates, and the office."""
+    year = request.round.year
+    rounds = list(year.rounds.all())
+    present = {round_.kind for round_ in rounds}
+    missing = [kind for kind in possible_rounds(Snapshot.of(request.round).rules) if kind not in present]
+    form = YearForm(posted(request), year, missing)
+    dates = [RoundForm(posted(request), instance=round_, prefix=str(round_.pk)) for round_ in rounds]
+    if not all(part.is_valid() for part in (form, *dates)):
+        return render(request, "settings.html", {"form": form, "dates": dates})
+    changed = [part for part in dates if part.has_changed()]
+    summary = "\n".join([changes_of(form), *(f"{part.instance}: {changes_of(part)}" for part in changed)]).strip()
+    if summary:
+        moved: list[Round] = [part.instance for part in changed]
+        removed = [part.instance for part in changed if part.cleaned_data.get("remove")]
+        years.save_settings(actor(request), form.changed_year(), moved, removed, form.new_rounds(), summary)
+    messages.success(request, _("Đã lưu."))
+    return redirect("settings", year.current_round().pk)

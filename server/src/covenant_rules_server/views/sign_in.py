@@ -1,0 +1,96 @@
+"""The ways in: a password, an invitation, or a shared link."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from django.contrib import messages
+from django.contrib.auth import login, update_session_auth_hash
+from django.contrib.auth.decorators import login_not_required
+from django.contrib.auth.forms import PasswordChangeForm, SetPasswordForm
+from django.contrib.auth.views import LoginView
+from django.core.exceptions import PermissionDenied
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils.translation import gettext as _
+
+from covenant_rules_server.forms.accounts import AccountForm, JoinForm, SignInForm, explain_passwords
+from covenant_rules_server.models import Event, Invitation, Member, Membership
+from covenant_rules_server.services import accounts
+from covenant_rules_server.services.acts import Actor
+from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.views.guards import PERSON, Request, actor, posted
+from covenant_rules_server.wording import spoken
+
+
+class SignInView(LoginView):
+    """The door."""
+
+    form_class = SignInForm
+    template_name = "welcome.html"
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        """Add whether the installation is still empty."""
+        return super().get_context_data(is_first_run=not Member.objects.exists(), **kwargs)
+
+    def form_valid(self, form: Any) -> HttpResponse:
+        """Log the sign-in."""
+        accounts.actor_of(form.get_user()).log(None, Event.Kind.SIGN_IN)
+        return super().form_valid(form)
+
+
+@login_not_required
+def join(request: HttpRequest, key: str) -> HttpResponse:
+    """Let in whoever has a shared link, and ask for the name under which their acts are kept."""
+    link = Membership.objects.filter(member__key=key).last()
+    if link is None or link.year is None:
+        raise Http404
+    form = JoinForm(posted(request))
+    title = _role_title(link)
+    if not form.is_valid():
+        return render(request, "form_page.html", {"title": title, "form": form, "button": _("Vào")})
+    if request.user != link.member:  # whoever opens the link again may go on in the page that is still open
+        login(request, link.member)
+    request.session[PERSON] = f"{form.cleaned_data['person'][:80]}, {title}"
+    Actor(link.member, request.session[PERSON]).log(link.year, Event.Kind.SIGN_IN, unit=link.unit)
+    return redirect("home", link.year.current_round().pk)
+
+
+@login_not_required
+def invitation(request: HttpRequest, key: str) -> HttpResponse:
+    """Give the role of an invitation to a new account or the one that is signed in, or set a new password."""
+    invited = get_object_or_404(accounts.open_invitations(), digest=accounts.digest_of(key))
+    form: Any = None
+    if invited.account:
+        form = SetPasswordForm(invited.account, posted(request))
+    elif not isinstance(request.user, Member) or request.user.key:
+        form = AccountForm(posted(request))
+    if form:
+        explain_passwords(form)
+    if request.method != "POST" or (form and not form.is_valid()):
+        return render(request, "invitation.html", {"invitation": invited, "role": _role_title(invited), "form": form})
+    member = form.save(commit=False) if form else Member.objects.get(name=request.user.get_username())
+    accounts.accept(invited, member)
+    if form:
+        login(request, member)
+    return redirect("home", invited.year.current_round().pk) if invited.year else redirect("years")
+
+
+def password(request: Request) -> HttpResponse:
+    """Change one's password, which ends one's other sessions."""
+    if request.user.key:
+        raise PermissionDenied
+    form = PasswordChangeForm(request.user, posted(request))
+    explain_passwords(form)
+    if not form.is_valid():
+        return render(request, "form_page.html", {"title": _("Đổi mật khẩu"), "form": form})
+    update_session_auth_hash(request, form.save())
+    actor(request).log(None, Event.Kind.PASSWORD)
+    messages.success(request, _("Đã lưu."))
+    return redirect("years")
+
+
+def _role_title(holder: Membership | Invitation) -> str:
+    if holder.year and holder.unit:
+        return spoken(Snapshot.of(holder.year.final_round()).rules.titles.get(holder.unit, holder.unit))
+    return holder.get_role_display()

@@ -1,0 +1,174 @@
+"""The form of one unit: figures for the unit and the appraiser, opinions for its peers."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from django.contrib import messages
+from django.core.exceptions import PermissionDenied
+from django.http import Http404, HttpResponse, JsonResponse
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_POST
+
+from covenant_rules_server.errors import RefusedError
+from covenant_rules_server.forms.figures import FiguresForm, OpinionsForm, ReasonForm, RowsForm
+from covenant_rules_server.models import Round, Sheet
+from covenant_rules_server.services import figures, workflow
+from covenant_rules_server.state import results
+from covenant_rules_server.state.permissions import FormRights
+from covenant_rules_server.state.progress import Step, progress_of
+from covenant_rules_server.state.questions import questionnaire
+from covenant_rules_server.state.reports import try_changes
+from covenant_rules_server.state.snapshots import FINAL, SELF, Answer, Snapshot, period_of
+from covenant_rules_server.state.targets import open_targets
+from covenant_rules_server.state.tasks import task_key
+from covenant_rules_server.views.errors import shown_as_message
+from covenant_rules_server.views.form_rows import form_sections
+from covenant_rules_server.views.guards import Request, actor, for_members, for_office, seen_version
+from covenant_rules_server.wording import points
+
+STAGE_OF_STEP: dict[str, str] = {Step.SUBMIT: SELF, Step.APPRAISE: FINAL}
+
+
+@for_members
+def unit_page(request: Request, unit: str, step: str = "") -> HttpResponse:
+    """Show or save a form; whoever takes a *step* with it saves it first."""
+    snapshot = readable_snapshot(request, unit)
+    if request.method != "POST":
+        return render_form(request, snapshot, unit, {}, {})
+    stage = request.access.stage_for(unit)
+    if step and stage != STAGE_OF_STEP[step]:
+        raise PermissionDenied
+    form, outcome = _save(request, seen_snapshot(request, snapshot), unit, stage)
+    if problems := form.problems() | outcome.problems:
+        messages.error(request, _("{} mục chưa lưu được, xem chỗ đánh dấu đỏ.").format(len(problems)))
+        unsaved = {key: answer for key, answer in form.typed.items() if key in problems}
+        return render_form(request, Snapshot.of(request.round), unit, unsaved, problems)
+    if outcome.saved or not step:
+        report_saved(request, outcome.saved)
+    with shown_as_message(request):
+        if step == Step.SUBMIT:
+            workflow.submit(actor(request), request.round, unit)
+            messages.success(request, _("Đã nộp phiếu."))
+        elif step == Step.APPRAISE:
+            workflow.appraise(actor(request), request.round, unit, seen_version(request))
+            messages.success(request, _("Đã thẩm định xong phiếu này."))
+    return redirect("unit", request.round.pk, unit)
+
+
+@for_members
+@require_POST
+def points_while_typing(request: Request, unit: str) -> HttpResponse:
+    """Answer what the figures of a form would give; nothing is kept."""
+    stage = request.access.stage_for(unit)
+    snapshot = Snapshot.of(request.round)
+    if stage is None or unit not in snapshot.rules.titles:
+        raise PermissionDenied
+    form = FiguresForm(request.POST, questionnaire(snapshot, unit).by_key, snapshot.answers(unit), stage)
+    answer: dict[str, Any] = {"member": request.user.name, "total": "", "nodes": {}, "wrong": form.problems()}
+    if request.round.kind != Round.Kind.TARGETS:
+        reports, refused = try_changes(snapshot.rules, results.group_of(snapshot, unit), unit, stage, form.changes())
+        card = results.trial_scorecard(snapshot, unit, stage, reports)
+        answer["wrong"] |= refused
+        answer["total"] = points(card.total) if card.is_classified else "—"
+        answer["nodes"] = results.node_points(card)
+    return JsonResponse(answer)
+
+
+@for_office
+@require_POST
+def send_back(request: Request, unit: str) -> HttpResponse:
+    """Send a form back to its unit, or revoke its approval, with a reason."""
+    readable_snapshot(request, unit)
+    form = ReasonForm(request.POST)
+    if not form.is_valid():
+        raise RefusedError(_("Xin ghi lý do, không quá 4.000 ký tự."))
+    step = Step.REVOKE if "revoke" in request.POST else Step.SEND_BACK
+    reason = form.cleaned_data["reason"]
+    workflow.take_back(actor(request), request.round, unit, step, reason, as_head=request.access.is_head)
+    return redirect("unit", request.round.pk, unit)
+
+
+def readable_snapshot(request: Request, unit: str) -> Snapshot:
+    """Return the round as it is now, for somebody who may read *unit*."""
+    snapshot = Snapshot.of(request.round)
+    if not request.access.reads(unit, progress_of(snapshot, unit)):
+        raise PermissionDenied
+    if unit not in snapshot.rules.titles:
+        raise Http404
+    return snapshot
+
+
+def seen_snapshot(request: Request, now: Snapshot) -> Snapshot:
+    """Return the figures that a form showed; refuse it if its fields may mean something else by now."""
+    seen = seen_version(request)
+    if seen.sheet < now.version.sheet:
+        editions = Sheet.objects.filter(year=request.round.year, pk__gte=seen.sheet)
+        first, *later = editions.values_list("covenant", "renames")
+        if any(renames or covenant != first[0] for covenant, renames in later):
+            raise RefusedError(_("Giao ước vừa được sửa. Xin mở lại trang."))
+    return now.as_seen(seen)
+
+
+def report_saved(request: Request, saved: int) -> None:
+    """Say how much was saved."""
+    messages.success(request, _("Đã lưu {} mục.").format(saved) if saved else _("Không có gì thay đổi."))
+
+
+def render_form(
+    request: Request, snapshot: Snapshot, unit: str, unsaved: Mapping[str, Answer], problems: Mapping[str, str]
+) -> HttpResponse:
+    """Return the page of a unit, with what is typed and not saved."""
+    progress = progress_of(snapshot, unit)
+    rights = FormRights(request.round, progress, request.access.stage_for(unit))
+    due = {*progress.undecided, *progress.changed}
+    context: dict[str, Any] = {}
+    if request.round.kind != Round.Kind.TARGETS:
+        counted = results.scorecard(snapshot, unit)
+        card = results.scorecard(snapshot, unit, rights.stage or FINAL)
+        due |= {*counted.missing, *(task_key(key.rpartition(".")[0], period_of(key)) for key in counted.missing)}
+        context = {
+            "card": card,
+            "counted": counted,
+            "nodes": results.node_points(card),
+            "lacks_targets": _lacks_targets(snapshot, unit),
+            "periods": [(part, counted.periods.get(part.period)) for part in request.round.parts.all()],
+        }
+    sections = form_sections(snapshot, unit, rights, unsaved, problems, due)
+    context |= {
+        "unit": unit,
+        "titles": snapshot.rules.titles,
+        "version": snapshot.version,
+        "progress": progress,
+        "rights": rights,
+        "note_label": _("Lý do") if rights.needs_reason else _("Minh chứng, ghi chú"),
+        "sections": sections,
+        "due": [row.question for section in sections for row in section.rows if row.due],
+        "may_write": bool(rights.stage) and not rights.lock,
+        "may_comment": not rights.stage and request.access.comments(progress) and not rights.lock,
+        "reads_evidence": request.access.reads_evidence(unit, progress),
+    }
+    return render(request, "unit.html", context)
+
+
+def _lacks_targets(snapshot: Snapshot, unit: str) -> bool:
+    covenant = snapshot.rules.bloc.covenant
+    registration = snapshot.rules.registrations[unit]
+    if any(criterion.slot and criterion.id not in registration.slots for criterion in covenant.criteria):
+        return True
+    targets = open_targets(covenant, registration)
+    return any((target.line, target.setting) not in registration.targets for target in targets)
+
+
+def _save(request: Request, seen: Snapshot, unit: str, stage: str | None) -> tuple[RowsForm, figures.Outcome]:
+    questions = questionnaire(seen, unit).by_key
+    if stage:
+        form = FiguresForm(request.POST, questions, seen.answers(unit), stage)
+        files = {key: request.FILES.getlist(f"file:{key}") for key in questions if f"file:{key}" in request.FILES}
+        return form, figures.save_figures(actor(request), seen, unit, stage, form.changes(), files)
+    if not request.access.comments(progress_of(seen, unit)):
+        raise PermissionDenied
+    opinions = OpinionsForm(request.POST, questions)
+    return opinions, figures.save_opinions(actor(request), seen, unit, request.access.units[0], opinions.changes())

@@ -1,0 +1,110 @@
+"""The years of a member, the board's view of all blocs, and opening a year."""
+
+from __future__ import annotations
+
+from io import BytesIO
+from typing import Any
+
+import covenant_rules as cr
+from attrs import field, frozen
+from django.contrib import messages
+from django.http import FileResponse, Http404, HttpResponse
+from django.http.response import HttpResponseBase
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_POST
+
+from covenant_rules_server.forms.uploads import NewYearForm
+from covenant_rules_server.models import Publication, Round, Year
+from covenant_rules_server.services import years as year_services
+from covenant_rules_server.state import results
+from covenant_rules_server.state.permissions import Access
+from covenant_rules_server.state.progress import Status, progress_of_all
+from covenant_rules_server.state.rules import recorded_standings
+from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.views.guards import Request, actor, for_board, for_head, in_installation, posted
+from covenant_rules_server.wording import explain_error, language, spoken
+
+OVERVIEW = "tong-hop.docx"
+
+
+@frozen
+class BlocRow:
+    """How far a bloc is. *late* has each overdue round with how many are late, and their names if they are shown."""
+
+    round: Round
+    access: Access
+    counts: list[tuple[Status, int]] = field(factory=list)
+    late: list[tuple[Round, int, list[str]]] = field(factory=list)
+    publication: Publication | None = None
+    leaders: list[dict[str, Any]] = field(factory=list)
+    problem: str = ""
+
+
+@in_installation(lambda _access: True)
+def own_years(request: Request) -> HttpResponse:
+    """List the years in which one has a role."""
+    years = Year.objects.filter(memberships__member=request.user).distinct()
+    return render(request, "years.html", {"rounds": [year.current_round() for year in years]})
+
+
+@for_board
+def board(request: Request) -> HttpResponseBase:
+    """Show all blocs of one year: how far they are, who is late, and who leads. Or give that as a paper."""
+    editions = list(dict.fromkeys(Year.objects.values_list("edition", flat=True)))
+    edition = request.GET.get("edition") or next(iter(editions), "")
+    rows = [_bloc_row(Access.of(request.user, year), year) for year in Year.objects.filter(edition=edition)]
+    final = [row.publication for row in rows if row.publication and row.publication.round.kind == Round.Kind.FINAL]
+    if "paper" not in request.GET:
+        return render(request, "board.html", {"rows": rows, "edition": edition, "editions": editions, "final": final})
+    if not final:
+        raise Http404
+    standings = [recorded_standings(bytes(publication.record)) for publication in final]
+    return FileResponse(
+        BytesIO(cr.papers(standings, language=language())[OVERVIEW]), as_attachment=True, filename=OVERVIEW
+    )
+
+
+@for_board
+def new_year(request: Request) -> HttpResponse:
+    """Open a bloc from its scoring table."""
+    form = NewYearForm(posted(request), request.FILES or None)
+    if not form.is_valid():
+        context = {"title": _("Mở khối mới"), "form": form, "button": _("Đọc bảng điểm")}
+        return render(request, "form_page.html", context)
+    names = {name: form.cleaned_data[name] for name in ("title", "edition")}
+    year = year_services.set_up_year(actor(request), form.draft, **names)
+    return redirect("setup", year.current_round().pk)
+
+
+@for_head
+@require_POST
+def next_year(request: Request) -> HttpResponse:
+    """Copy a year to the next."""
+    successor = year_services.copy_to_next_year(actor(request), request.round.year)
+    if unlinked := Snapshot.of(request.round).rules.sources.keys() - {year_services.LAST_YEAR}:
+        message = _("Khi có kết quả của năm mới, nối lại ở “Kết quả lấy từ nơi khác”: {}.")
+        messages.warning(request, message.format(", ".join(sorted(unlinked))))
+    return redirect("setup", successor.current_round().pk)
+
+
+def _bloc_row(access: Access, year: Year) -> BlocRow:
+    current = year.current_round()
+    try:
+        statuses = [state.status for state in progress_of_all(Snapshot.of(current)).values()]
+    except cr.CovenantError as error:  # such as a missing plugin, which must not hide the other blocs
+        return BlocRow(current, access, problem=explain_error(error))
+    late = []
+    for round_ in year.rounds.all():
+        if round_.is_overdue:
+            snapshot = Snapshot.of(round_)
+            units = [unit for unit, state in progress_of_all(snapshot).items() if state.status == Status.DRAFT]
+            names = [spoken(snapshot.rules.titles[unit]) for unit in units if access.lists(unit)]
+            if units:
+                late.append((round_, len(units), names))
+    publication = None if year.rates_persons else results.latest_publication(year)
+    summary = results.summary_of(publication) if publication else []
+    counts = [(status, statuses.count(status)) for status in Status if status in statuses]
+    return BlocRow(
+        current, access, counts, late, publication, [row for row in summary if row["rank"] == 1 or row["awards"]]
+    )

@@ -1,0 +1,93 @@
+"""`/api/v1`, and that both versions answer as their descriptions say."""
+
+import json
+import subprocess
+import sys
+
+import covenant_rules as cr
+import pytest
+from django.test import Client, override_settings
+
+from covenant_rules_server.models import Token
+
+from .conftest import SMALL
+from .people import UNITS, Bloc, account, edit
+from .processes import Remote
+
+PARTS = {part: (SMALL / f"{part}.yaml").read_text("utf-8") for part in ("covenant", "registrations", "awards")}
+TABLES = ["unit,rate\nxa-a,50\nxa-b,80", "unit;trees;plan\nxa-a;5;có"]
+YEAR = PARTS | {"covenant": PARTS["covenant"].replace("target: 100", "target: 75"), "reports": TABLES}
+
+
+def post(name, body):
+    return Client().post(f"/api/v1/{name}", body, content_type="application/json")
+
+
+def test_several_tables_are_scored_explained_recorded_and_verified():
+    scored = post("score", YEAR).json()
+    first, second, _ = scored["units"]
+    assert first["criteria"][0]["points"]["value"] == {"exact": "100/3", "decimal": "33.333333"}
+    assert (first["total"]["value"]["decimal"], second["total"]["value"], second["total"]["low"]["exact"]) == ("53.330000", None, "60")
+    entries = post("explain", YEAR | {"unit": "xa-a"}).json()["entries"]
+    assert [entry["points"]["value"]["exact"] for entry in entries] == ["100/3", "10", "10", "-1/300"]
+    assert post("verify", post("record", YEAR).json()).json() == scored | {"corrections": [], "warnings": []}
+    assert "reports[1]" in [problem["file"] for problem in post("check", YEAR | {"reports": [TABLES[0], "unit,trees\nxa-a,x"]}).json()]
+
+
+@pytest.mark.parametrize(("body", "words"), [("{", "not valid JSON"), (YEAR | {"at": "2026-02-30"}, "a real day"), (YEAR | {"reports": "x"}, "an array"), ({"covenant": {}}, "a string")])
+def test_a_mistake_in_a_request_is_named(body, words):
+    (problem,) = post("record", body).json()
+    assert words in problem["message"]["en"]
+
+
+def test_each_field_has_one_type():
+    for schema in Client().get("/api/v1/openapi.json").json()["components"]["schemas"].values():
+        for field in schema["properties"].values():
+            (kind,) = (choice for choice in field.get("anyOf", [field]) if choice != {"type": "null"})
+            assert "$ref" in kind or kind["type"] != "object"
+
+
+def test_the_open_routes_can_be_switched_off():
+    with override_settings(OPEN_API=False):
+        assert [post(name, YEAR).json() for name in ("score", "nothing")] == [{"detail": "Not Found"}] * 2
+
+
+def test_a_token_reads_what_its_year_published(bloc, folder):
+    def read(token, path="results"):
+        return Client().get(f"/api/v1/{path}", headers={"Authorization": f"Bearer {token}"})
+
+    edit(folder / "covenant.yaml", 'edition: "2026"', 'edition: "2027"')
+    head = bloc.enter("@head")
+    own, foreign = (person.post("members", {"program": "x"}).secrets()["x"] for person in (head, Bloc.from_folder(folder).enter("@head")))
+    general = account("quan-tri", (None, "admin", "")).post("/admin/people", {"program": "x"}).secrets()["x"]
+    head.approve(*UNITS)
+    path = head.publish().url[1:]
+    assert [unit["total"]["exact"] for unit in read(own, path).json()["units"]] == ["95", "90", "45"]
+    assert [read(token, path).status_code for token in (general, foreign, "guessed")] == [200, 404, 401]
+    bloc.set(rates_persons="on")
+    assert [len(read(token).json()) for token in (own, general)] == [1, 0]
+    head.post(f"/{path}", {"audience": "withdrawn"})
+    assert read(own).json() == []
+    head.post("members", {"token": Token.objects.get(year=bloc.year).pk})
+    assert read(own).status_code == 401
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("prefix", ["", "/api/v1"])
+def test_schemathesis_finds_nothing(any_database, installation, tmp_path, prefix):
+    """Generated text is never a covenant, so a real year is added as an example, and a refusal is no finding."""
+    server = installation().start(SMALL)
+    head = server.enter("@head")
+    head.approve(*UNITS)
+    head.publish()
+    token = head.submit("members", {"program": "x"}, having="program").secrets()["x"]
+    description = json.loads(Remote(server.url).get(f"{prefix}/openapi.json").content)
+    year = YEAR if prefix else YEAR | {"reports": TABLES[0]}
+    examples = {"explain": year | {"unit": "xa-a"}, "verify": {"record": cr.record(cr.load(SMALL)).decode()}}
+    for name in ("check", "score", "explain", "record", "verify"):
+        description["paths"][f"{prefix}/{name}"]["post"]["requestBody"]["content"]["application/json"]["example"] = examples.get(name, year)
+    (tmp_path / "openapi.json").write_text(json.dumps(description))
+    options = "--phases examples,fuzzing --max-examples 20 --generation-deterministic --checks all --exclude-checks positive_data_acceptance --suppress-health-check all --request-timeout 300"
+    command = [sys.executable, "-c", "from schemathesis.cli import schemathesis; schemathesis()", "run", "openapi.json", "--url", server.url]
+    run = subprocess.run([*command, "-H", f"Authorization: Bearer {token}", *options.split()], cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert run.returncode == 0, run.stdout + run.stderr

@@ -1,0 +1,167 @@
+"""What the page for operators says, done to real processes: upgrade, back up, restore, stop, and run behind nginx."""
+
+import re
+import shlex
+import shutil
+import sqlite3
+import ssl
+import subprocess
+import sys
+from contextlib import closing, suppress
+from time import sleep
+from urllib.request import HTTPSHandler
+
+import covenant_rules as cr
+import pytest
+from django.core.management import call_command
+
+from .conftest import ROOT, SMALL
+from .processes import Remote, free_port, program
+
+RELEASED = ROOT / "tests/released/dc4eef3/server"
+DEPLOY = ROOT / "server/deploy"
+UNCHANGED = {
+    "member": "id, name, key",
+    "sheet": "id, covenant, registrations, awards, person, at",
+    "figure": "id, unit, stage, measure, value, note, by_id, person, at",
+    "opinion": "id, figure_id, agrees, reason, by_id, person, at",
+    "evidence": "id, unit, measure, name, data, by_id, person, at",
+    "signature": "id, unit, figure, sheet_id, by_id, person, at",
+    "votes": "id, by_id, person, at",
+    "publication": "id, record, page, minutes, by_id, person, at",
+}
+
+
+def test_the_migrations_match_the_models(database):
+    call_command("makemigrations", "--check", "--dry-run")
+
+
+def lay_out_release(server):
+    """Give an installation the data that release dc4eef3e stored, in the tables of its migration."""
+    server.data.mkdir()
+    (server.data / "secret.key").write_text("x" * 60)
+    file = shutil.copyfile(RELEASED / "data/year.sqlite3", server.data / "year.sqlite3")
+    with closing(sqlite3.connect(file)) as stored:
+        stored.execute("PRAGMA journal_mode = WAL")
+        stored.execute("UPDATE covenant_rules_server_member SET key = 'old-link-' || id")
+        stored.commit()
+        if not server.postgresql:
+            return
+        subprocess.run([sys.executable, "-m", "django", "migrate", "covenant_rules_server", "0001"], env=server.environment, check=True)
+        with server.connect() as database:
+            for table in (f"covenant_rules_server_{name}" for name in UNCHANGED):
+                rows = stored.execute(f"SELECT * FROM {table}")
+                with database.cursor().copy(f"COPY {table} ({', '.join(column[0] for column in rows.description)}) FROM STDIN") as copy:
+                    for row in rows:
+                        copy.write_row(row)
+                database.execute(f"SELECT setval('{table}_id_seq', max(id)) FROM {table}")
+            database.commit()
+    file.unlink()
+
+
+@pytest.mark.slow
+def test_the_data_of_the_last_release_migrate_whole(installation):
+    server = installation()
+    lay_out_release(server)
+
+    def stored():
+        return {table: server.rows(table, columns) for table, columns in UNCHANGED.items()}
+
+    before = stored()
+    assert all(before.values())
+    server.start(RELEASED / "folder")
+    assert stored() == before
+    assert server.links == {name: f"{server.url}/join/{key}" for _, name, key in before["member"]}
+    public = Remote(server.url)
+    published = tuple(public.get(f"results/1/{part}").content for part in ("record", "page", "minutes"))
+    assert published == before["publication"][0][1:4]
+    assert "Xã B 91,5 Xuất sắc Cờ thi đua" in public.get("results/1").text
+    server.enter("xa-c").fill("xa-c", {"models": "2"}, "bổ sung")
+    head = server.enter("@head")
+    head.approve("xa-c")
+    head.publish()
+    assert cr.verify(public.get("results/2/record").content, previous=published[0]).standings["xa-c"].total == 70
+
+    (backup,) = server.data.glob("backups/*-before-upgrade.sqlite3")
+    server.run("restore", backup).check_returncode()
+    assert stored() == before
+    assert server.enter("@head").verified()["xa-c"].total == 68
+
+
+@pytest.mark.slow
+def test_backup_and_restore_by_button_and_a_clean_stop(installation):
+    server = installation().start(SMALL)
+    admin = Remote(server.url)
+    admin.sign_up(server.first_run_link(), "quan-tri")
+    (link,) = admin.submit("admin/backups").main.xpath(".//tbody//a/@href")
+    assert admin.get(f"admin/backups{link}").content.startswith(b"SQLite format 3")
+    assert admin.get("admin/backups?name=../secret.key").status == 404
+    assert "Tổng 80" in server.enter("xa-a").fill("xa-a", {"rate": "60"}).text
+    assert "Đã khôi phục" in admin.submit("admin/backups", {"name": link.removeprefix("?name=")}, having="restore").text
+    assert "Tổng 65" in server.enter("xa-a").fill("xa-a", {"trees": "5"}).text
+    admin.sign_in("quan-tri")
+    assert "before-restore" in admin.get("admin/backups").text
+    assert link.removeprefix("?name=") in admin.get("admin/history?kind=restore").text
+    server.process.terminate()
+    assert server.process.wait() == 0
+    assert {path.name for path in server.data.iterdir()} <= {"backups", "secret.key", "year.sqlite3"}
+
+
+@pytest.mark.slow
+def test_a_damaged_database_is_refused_and_restored(any_database, installation, tmp_path):
+    server = installation()
+    lay_out_release(server)
+    backup = server.run("backup", tmp_path).stdout.strip()
+    file = server.data / "year.sqlite3"
+    content = file.read_bytes()
+    file.write_bytes(content[:20_000] + b"x" * 30_000 + content[50_000:])
+    for arguments, advice in ((server.address, "Restore a backup"), (["restore", file], "choose another")):
+        refusal = server.run(*arguments)
+        assert (refusal.returncode, advice in refusal.stderr, "Traceback" in refusal.stderr) == (1, True, False)
+    assert ".damaged" in server.run("restore", backup).stdout
+    assert len(server.rows("publication", "id")) == 1
+
+    ask = "from covenant_rules_server.wsgi import application; from wsgiref.util import setup_testing_defaults as fill; request = {'PATH_INFO': '/health'}; fill(request); application(request, print)"
+    assert subprocess.check_output([sys.executable, "-c", ask], env=server.environment).startswith(b"200 OK")
+
+
+@pytest.mark.external
+def test_the_documented_service_behind_nginx(any_database, installation, tmp_path):
+    nginx = program("COVENANT_RULES_NGINX", "nginx", "/usr/sbin/nginx")
+    port = free_port()
+    public = f"https://127.0.0.1:{port}/thi-dua"
+    server = installation()
+    service = (DEPLOY / "covenant-rules-server.service").read_text("utf-8")
+    service = service.replace("https://example.org/thi-dua", public).replace("/var/lib/thi-dua", str(server.data))
+    server.environment |= dict(re.findall(r"Environment=(\w+)=(.*)", service))
+    server.start(*shlex.split(re.search("ExecStart=(.*)", service)[1])[1:])
+    site = (DEPLOY / "nginx.conf").read_text("utf-8").replace("/etc/ssl/thi-dua", str(tmp_path))
+    site = site.replace("listen 443", f"listen 127.0.0.1:{port}").replace(":8000", f":{server.port}")
+    folders = "".join(f"{kind}_temp_path {kind};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
+    whole = f"daemon off; master_process off; pid pid; events {{}} http {{ access_log access.log; {folders}\n{site} }}"
+    (tmp_path / "nginx.conf").write_text(whole, "utf-8")
+    certify = "openssl req -x509 -newkey ed25519 -nodes -keyout key.pem -out certificate.pem -subj /CN=test -addext subjectAltName=IP:127.0.0.1"
+    subprocess.run(certify.split(), cwd=tmp_path, check=True, capture_output=True)
+    person = Remote(public, HTTPSHandler(context=ssl.create_default_context(cafile=tmp_path / "certificate.pem")))
+    link = server.first_run_link()
+    with subprocess.Popen([nginx, "-p", tmp_path, "-c", "nginx.conf", "-e", "stderr"]) as proxy:
+        try:
+            while proxy.poll() is None:
+                with suppress(OSError):
+                    assert person.get("health").status == 200
+                    break
+                sleep(0.05)
+            assert person.get().url == f"{public}/welcome?next=/thi-dua/"
+            page = person.sign_up(link, "quan-tri")
+            assert page.url == f"{public}/years"
+            for path in page.main.xpath("//a[not(@class)]/@href | //script/@src | //link[@rel='stylesheet']/@href"):
+                assert (path.startswith("/thi-dua/"), person.get(path).status) == (True, 200)
+            (invitation,) = person.submit("admin/people", having="role").secrets().values()
+            assert invitation.startswith(f"{public}/invitations/")
+            assert b'"/thi-dua/api/v1/score"' in person.get("api/v1/openapi.json").content
+        finally:
+            proxy.terminate()
+    assert {(cookie.secure, cookie.path) for cookie in person.cookies.cookiejar} == {(True, "/thi-dua/")}
+    logs = server.log.read_text("utf-8") + (tmp_path / "access.log").read_text("utf-8") + "".join(server.links)
+    assert "POST /thi-dua/invitations/*** 302" in logs
+    assert link.rpartition("/")[2] not in logs

@@ -1,0 +1,166 @@
+"""From a Word table to a year, and on to the next, in the browser alone."""
+
+import subprocess
+import sys
+
+import covenant_rules as cr
+import pytest
+
+from covenant_rules_server.models import Figure, Year
+from covenant_rules_server.state.snapshots import Snapshot
+
+from .conftest import SMALL
+from .people import UNITS, Bloc, account, edit, upload, word_table
+
+SCORES = {"1.1": "35,5", "1.2": "30", "2.1": "15", "2.2": "9,5"}
+
+
+@pytest.fixture
+def secretary(database):
+    person = account("thu-ky", (None, "admin", ""))
+    person.submit("/years/new", {"title": "Cụm 1", "edition": "2026", "covenant": upload("Bảng điểm.docx", word_table())})
+    person.bloc = Bloc(Year.objects.get())
+    person.at(person.bloc.round).submit("setup/units", {"names": "1.\tXã Tân Thạnh\r\n\r\n2) Xã Tân Thành\r\n\uf02d Phường 3"})
+    return person
+
+
+def hand_in_table(secretary, unit, scores):
+    page = secretary.post(f"units/{unit}/upload", {"report": upload("Tự chấm (1).docx", word_table(scores))})
+    secretary.fill(unit, page=page)
+
+
+def test_pasted_units_are_scored_from_their_filled_tables(secretary):
+    titles = Snapshot.of(secretary.bloc.round).rules.titles
+    assert {unit: title.vi for unit, title in titles.items()} == {"xa-tan-thanh": "Xã Tân Thạnh", "xa-tan-thanh-2": "Xã Tân Thành", "phuong-3": "Phường 3"}
+    assert "có hai lần" in secretary.submit("setup/units", {"names": "phường 3"}).text
+    hand_in_table(secretary, "phuong-3", SCORES)
+    secretary.submit(secretary.submit("setup/units/phuong-3", {"name": "Phường Ba", "because": "mới lập", "first": "2026-03-01"}))
+    result = secretary.verified()["phuong-3"]
+    assert (result.title.vi, result.total, result.status) == ("Phường Ba", 90, "excluded")
+
+
+@pytest.mark.parametrize(
+    ("typed", "answer", "points"),
+    [
+        ({"way": "entered"}, "7,25", "7,25"),
+        ({"way": "yes_no", "points": "12"}, "có", "12"),
+        ({"way": "percent"}, "85", "8,5"),
+        ({"way": "declining", "each": "1,5"}, "2", "7"),
+        ({"way": "bonus", "each": "2", "at_most": "5", "points": "0"}, "3", "5"),
+        ({"way": "penalty", "each": "2"}, "3", "4"),
+    ],
+)
+def test_ways_to_settle_a_criterion(secretary, typed, answer, points):
+    assert "Đã lưu" in secretary.submit("setup/criteria/2.2", typed).text
+    (line,) = Snapshot.of(secretary.bloc.round).rules.bloc.covenant.nodes["2.2"].items[-1:]
+    assert f"Chế độ báo cáo {points} /" in secretary.fill("phuong-3", {line.measures[0]: answer}, "theo sổ").text
+
+
+def test_an_edit_over_an_unseen_one_is_refused(secretary):
+    stale = secretary.get("setup/criteria/2.1")
+    assert "Chế độ báo cáo" not in secretary.submit("setup/criteria/2.2", {"way": "removed"}).text
+    assert "vừa được sửa" in secretary.submit(stale, {"points": "30"}).text
+
+
+def test_a_renumbered_table_moves_figures_by_their_titles(secretary):
+    hand_in_table(secretary, "phuong-3", SCORES | {"1.1": "25"})
+    page = secretary.submit("setup/upload", {"covenant": upload("moi.docx", word_table(first=[("Giảm nghèo", 10)]))})
+    secretary.submit(page)
+    criteria = secretary.verified()["phuong-3"].card.criteria
+    assert [criteria[name].points.exact for name in ("1.1", "1.2", "1.3")] == [None, 25, 30]
+
+
+def test_open_rows_stay_until_they_are_settled(secretary):
+    table = "TT;Nội dung;Điểm\n1;Dự họp;4\n2;Gửi báo cáo;6\n;Tổng cộng;12"
+    assert "Còn 0 dòng" not in secretary.submit("setup/upload", {"covenant": upload("bang.csv", table)}).text
+    page = secretary.submit("setup/open-rows", {"scale": "10", "row-0": "on", "row-1": "on"})
+    assert "Tổng điểm chuẩn: 10. Còn 0 dòng" in page.text
+
+
+def test_awards_go_down_the_ranks(secretary):
+    secretary.submit("setup/awards", {"name": "Cờ", "passes": ">= 2/3", "clean_record": "on"})
+    secretary.submit("setup/awards", {"name": "Bằng khen", "places": "2", "least": "80,5"})
+    for unit, points in (("phuong-3", "40"), ("xa-tan-thanh", "26"), ("xa-tan-thanh-2", "25")):
+        hand_in_table(secretary, unit, SCORES | {"1.1": points})
+    secretary.submit("votes", {"@present:phieu-co": "3", "phuong-3:phieu-co": "2"})
+    assert secretary.bloc.awards() == {"phuong-3": "co", "xa-tan-thanh": "bang-khen"}
+    secretary.submit(secretary.submit("setup/awards/remove", {"award": "co"}))
+    assert secretary.bloc.awards() == {"phuong-3": "bang-khen", "xa-tan-thanh": "bang-khen"}
+
+
+@pytest.mark.parametrize(("name", "content"), [("a.docx", "PK?"), ("a.xlsx", "x"), ("a.pdf", "%PDF-1.4"), ("a.yaml", str(SMALL))])
+def test_a_file_that_is_no_table_opens_no_year(database, name, content):
+    page = account("thu-ky", (None, "admin", "")).submit("/years/new", {"title": "Cụm 1", "covenant": upload(name, content)})
+    assert page.main.find_class("error")
+    assert (page.form()[1]["title"], Year.objects.count()) == ("Cụm 1", 0)
+
+
+@pytest.mark.slow
+def test_the_workbook_of_a_year_is_taken(database, tmp_path):
+    (tmp_path / "bang.docx").write_bytes(word_table())
+    subprocess.run([sys.executable, "-m", "covenant_rules", "import", "bang.docx", "--out", "."], cwd=tmp_path, check=True)
+    workbook = upload("cua khoi.xlsx", (tmp_path / "covenant.xlsx").read_bytes())
+    page = account("thu-ky", (None, "admin", "")).submit("/years/new", {"title": "Cụm 1", "covenant": workbook})
+    assert "Cộng các nội dung: 100" in page.text
+    assert Snapshot.of(Year.objects.get().final_round()).rules.bloc.covenant.id == "bang"
+
+
+def test_next_year_has_the_people_and_dates_and_no_figure(bloc):
+    clerk = account("can-bo", (bloc.year, "unit", "xa-a"))
+    bloc.set(**{f"{bloc.round.pk}-due": "2028-02-29", "peers": "evidence"})
+    head = bloc.enter("@head")
+    head.approve(*UNITS)
+    head.publish()
+    assert [head.post("next-year").status for _ in range(2)] == [200, 409]
+    successor = Bloc(Year.objects.get(edition="2027"))
+    rules = Snapshot.of(successor.round).rules_with_facts.bloc
+    assert (str(successor.round.due), successor.year.peers, rules.covenant.year.first.year) == ("2029-02-28", "evidence", 2027)
+    assert not rules.awards.year.ballots
+    assert not Figure.objects.filter(round__year=successor.year).exists()
+    clerk.at(successor.round).fill("xa-a", {"rate": "60", "trees": "1", "plan": "có"})
+    assert (bloc.total("xa-a"), head.at(successor.round).verified()["xa-a"].total) == (95, 50)
+    assert head.get("papers?name=bao-cao-tong-ket.docx").status == 200
+
+
+def test_last_year_is_the_baseline_of_the_year_end_only(database, folder):
+    edit(folder / "covenant.yaml", "  plan:", "  trees_before: {title: Số cây năm trước, unit: count, low: 0, high: 10000000}\n  plan:")
+    edit(folder / "covenant.yaml", "value: trees", "value: trees_before")
+    head = Bloc.from_folder(folder).enter("@head")
+    head.post("next-year")
+    bloc = Bloc(Year.objects.get(edition="2027"))
+    bloc.enter("xa-a").fill("xa-a", {"rate": "60", "plan": "có"})
+    assert bloc.total("xa-a") == 30 + 40 + 10
+    bloc.round = bloc.year.rounds.get(kind="midyear")
+    bloc.enter("xa-a").fill("xa-a", {"rate": "60", "plan": "có", "trees_before": "700"})
+    assert (bloc.total("xa-a"), head.at(bloc.round).verified()["xa-a"].total) == (50, 50)
+
+
+PROVINCE = """covenant: tinh
+edition: "2026"
+title: Toàn tỉnh
+rounding: {decimals: 2, mode: half_up, at: total}
+ranking: {method: competition, precision: rounded, ties: shared}
+when_missing: pending
+contents: [{id: "1", title: Kết quả, points: 100, criteria: [{id: diem, title: Điểm ở khối, points: 100, graded: 0.01}]}]
+"""
+
+
+def test_a_province_draws_on_published_results(bloc, tmp_path):
+    head = bloc.enter("@head")
+    head.approve(*UNITS)
+    number = head.publish().url.rpartition("/")[2]
+    board = account("ban", (None, "board", ""))
+    board.submit("/years/new", {"title": "Toàn tỉnh", "edition": "2026", "covenant": upload("covenant.yaml", PROVINCE)})
+    province = Bloc(Year.objects.get(title="Toàn tỉnh"))
+    links = {"links": f"sources: {{khoi: {{path: {SMALL}}}}}\nunits: khoi\nfigures: {{diem: {{from: khoi, take: points}}}}"}
+    outsider = account("ngoai", (province.year, "head", "")).at(province.round)
+    assert outsider.submit("setup/links", links | {"source:khoi": number}).main.find_class("problem")
+    page = board.at(province.round).submit("setup/links", links)
+    assert province.statuses() == []
+    board.submit(page, {"source:khoi": number})
+    board.approve(*UNITS)
+    board.publish()
+    assert board.get("/board").text.count("1. Xã A (95)") == 2
+    board.export().extractall(tmp_path / "export")
+    assert cr.score(cr.load(tmp_path / "export"))["xa-b"].total == 90
+    assert "nối lại" in board.post("next-year").text
