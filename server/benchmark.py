@@ -25,7 +25,7 @@ import lxml.html
 
 CRITERIA = 80
 SIZES = (6, 170)
-REPEATS = 9
+REPEATS = 5
 START = "from covenant_rules_server.command import main; main()"
 
 

@@ -52,6 +52,7 @@ class AccountForm(BaseUserCreationForm):  # type: ignore[type-arg]
         label=_("Tên đăng nhập"),
         max_length=80,
         strip=True,
+        widget=forms.TextInput({"autocomplete": "username", "autocapitalize": "none"}),
         error_messages={"unique": _("Tên này đã có người dùng.")},
         help_text=_("Chữ không dấu và số, viết liền; hoặc địa chỉ thư điện tử."),
     )
