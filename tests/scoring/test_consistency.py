@@ -4,7 +4,19 @@ import pytest
 
 import covenant_rules as cr
 
-from .years import COUNT, PERCENT, TWO_MONTHS, covenant, criterion, merging, parts, score, share, with_jury, with_posts
+from .years import (
+    COUNT,
+    PERCENT,
+    TWO_MONTHS,
+    covenant,
+    criterion,
+    merging,
+    parts,
+    score,
+    share,
+    with_jury,
+    with_posts,
+)
 
 MERGED = {"a": {"merged_from": ["x", "y"]}}
 MONEY = {"title": "Thu", "unit": "money", "low": 0, "high": 9000, "decimals": 3}

@@ -1,13 +1,13 @@
 """The ranges that scoring remembers between units are those that the plain folds give for each unit alone."""
 
 import pytest
+from tests.support.years import year_of
 
 from covenant_rules.formula.direction import tight_ranges
 from covenant_rules.formula.ranges import ranges
 from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.scoring.evaluation import Evaluation
 from covenant_rules.scoring.evidence import evidence_of, known_values
-from tests.support.years import year_of
 
 
 @pytest.mark.parametrize("seed", range(20))
