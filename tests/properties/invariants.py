@@ -93,13 +93,14 @@ def ranges_hold(run, tape):
     withheld = withhold(tape, run.year)
     assert_within(run, Run(withheld))
     if tape.chance(3):
-        linked_ranges_hold(run.year, withheld, tape)
+        linked_ranges_hold(run, withheld, tape)
 
 
 def linked_ranges_hold(complete, withheld, tape):
     """1 and 2 for a year that draws on another: open as far as its source is, and no longer."""
-    final = Run(draw_linked_year(tape, complete))
-    assert all(result.total is not None for result in final.standings), "linked total stays open"
+    final = Run(draw_linked_year(tape, complete.year))
+    if "open" not in complete.decisions.values():  # a policy may leave ties and classes to the body
+        assert all(result.total is not None for result in final.standings), "linked total stays open"
     early = Run(evolve(final.year, sources={"source": withheld}))
     # A report that is still out may say that a unit has no such result at all.
     if units_with_results(early) == units_with_results(final):

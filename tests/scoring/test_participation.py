@@ -206,6 +206,20 @@ def test_the_range_of_an_empty_slot_holds_a_filling_and_the_penalty_that_it_lift
     assert (standings["b"].card.total, standings["b"].card.open_vetoes) == (Interval.of(88, 103), ())
 
 
+@pytest.mark.parametrize("mark", ["agreed:1.1", "agreed:1"])
+def test_agreed_points_do_not_rule_out_the_veto_of_a_later_filling(mark):
+    standings = score(covenant(criterion(registered={"unfilled": "pending"})), {"a": {mark: 80}})
+    assert (standings["a"].total, standings["a"].card.open_vetoes) == (80, ("1.1",))
+
+
+def test_no_award_waits_for_the_mark_of_an_absent_juror():
+    flag = {"id": "co", "title": "Cờ", "when": [{"measure": {"of": "m0", "is": ">= 50"}}], "quota": {"at_most": "none"}}
+    figures = {"a": {"m0": 70, "m1": 60}, "b": {"not_applicable:m0": "có", "m1": 60}}
+    awards = {"covenant": "cum", "compare": "rounded", "awards": [flag]}
+    conclusions = cr.conclude(cr.score(cr.load(with_jury("mean", True, True), awards=awards, **parts(figures))))
+    assert [conclusions.verdict("co", unit).state for unit in "ab"] == ["given", "refused"]
+
+
 def test_an_empty_slot_without_bounds_may_give_anything():
     standings = score(covenant(criterion(registered={"unfilled": "pending"})), {"a": {}})
     card = standings["a"].card

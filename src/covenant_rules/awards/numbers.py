@@ -211,14 +211,18 @@ def _applying_nodes(participation: Participation) -> set[str]:
 
 
 def _figure(name: str, evidence: UnitEvidence) -> Interval | None:
-    """Return a measure of one period or over the year; None where the unit was not there then."""
+    """Return a measure of one period or over the year; None where the unit or its juror was not there."""
     measure, _, over = name.partition(OVER_THE_YEAR)
     if not over:
-        is_idle = name.endswith(evidence.idle) and name.partition("@")[0] not in FACTS
+        measure, _, period = name.partition("@")
+        if evidence.is_excused(measure, period or None):
+            return None
+        is_idle = name.endswith(evidence.idle) and measure not in FACTS
         if is_idle and not undone("conditions-skip-exemptions"):
             return None
         return value_of(name, evidence)
-    periods = evidence.participation.counting
+    counting = evidence.participation.counting
+    periods = [period for period in counting if not evidence.is_excused(measure, period)]
     values = [value_of(at_period(measure, period), evidence) for period in periods]
     if not values:
         return None

@@ -58,7 +58,7 @@ def slots_that_may_veto(evidence: UnitEvidence) -> list[str]:
     """Return the slots whose filling is awaited and may bring a veto."""
     return [
         criterion.id
-        for criterion in evidence.participation.open_slots
+        for criterion in evidence.participation.unfilled_slots
         if criterion.slot
         and criterion.slot.unfilled is Unknown.PENDING
         and not criterion.slot.bounded

@@ -164,6 +164,17 @@ class Participation:
         return tuple(slots.values())
 
     @cached_property
+    def unfilled_slots(self) -> tuple[Criterion, ...]:
+        """The open slots, and those under stated or agreed points: such points lift no veto."""
+        slots = {
+            criterion.id: criterion
+            for period in self.counting
+            for criterion in self.applying[period]
+            if criterion.slot and not criterion.items and not self.is_exempt(criterion.id, period)
+        }
+        return tuple(slots.values())
+
+    @cached_property
     def exempt_throughout(self) -> frozenset[str]:
         """The contents and criteria that are marked exempt in every period that counts."""
         periods = self.counting or self.covenant.period_ids
