@@ -13,4 +13,7 @@ MAX_CELLS = 10_000_000
 MAX_TEXT_BYTES = 150_000_000
 MAX_ZIP_BYTES = 100_000_000
 MAX_UNPACKED_BYTES = 500_000_000
+# Beyond this size a file may unpack only to a multiple of its own, so that a small one cannot fill the memory.
+ALWAYS_UNPACKED_BYTES = 100_000_000
+MAX_COMPRESSION_RATIO = 100
 MEGABYTE = 1_000_000

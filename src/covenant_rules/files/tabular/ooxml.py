@@ -18,7 +18,9 @@ from zipfile import BadZipFile, ZipFile
 from attrs import define
 
 from covenant_rules.files.tabular.limits import (
+    ALWAYS_UNPACKED_BYTES,
     MAX_CELLS,
+    MAX_COMPRESSION_RATIO,
     MAX_ROWS,
     MAX_UNPACKED_BYTES,
     MAX_ZIP_BYTES,
@@ -115,7 +117,7 @@ def read_package(data: bytes, shown: str, read: Callable[[Package], T]) -> T:
         raise ReportError(diagnostic("E902", whole))
     try:
         with ZipFile(BytesIO(data)) as archive:
-            _check(archive, whole)
+            _check(archive, len(data), whole)
             return read(Package(archive, whole))
     except ReportError:
         raise
@@ -125,10 +127,12 @@ def read_package(data: bytes, shown: str, read: Callable[[Package], T]) -> T:
         raise ReportError(diagnostic("E901", whole)) from error
 
 
-def _check(archive: ZipFile, whole: Span) -> None:
+def _check(archive: ZipFile, packed_bytes: int, whole: Span) -> None:
     """Refuse what would take too long, and what two programs may read in two ways."""
     parts = archive.infolist()
-    if sum(part.file_size for part in parts) > MAX_UNPACKED_BYTES:
-        raise ReportError(diagnostic("E903", whole, limit=MAX_UNPACKED_BYTES // MEGABYTE))
+    plausible_bytes = max(ALWAYS_UNPACKED_BYTES, MAX_COMPRESSION_RATIO * packed_bytes)
+    limit = min(plausible_bytes, MAX_UNPACKED_BYTES)
+    if sum(part.file_size for part in parts) > limit:
+        raise ReportError(diagnostic("E903", whole, limit=limit // MEGABYTE))
     if len(parts) > len(set(archive.namelist())):
         raise BadZipFile("a part stands there twice")
