@@ -57,7 +57,7 @@ def test_many_rows_without_llvm_name_the_extra(monkeypatch):
     monkeypatch.delattr("covenant_rules.columns.kernel", raising=False)
     monkeypatch.setitem(sys.modules, "llvmlite", None)
     a = Symbol("a", Quantity("count", low=0, high=10))
-    with pytest.raises(MissingPackageError, match=r"covenant-rules\[columns\]"):
+    with pytest.raises(MissingPackageError, match="pip install llvmlite"):
         run(True, tree.multiply(a, a), a=[1, 2])
 
 
