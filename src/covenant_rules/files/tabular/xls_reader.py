@@ -18,6 +18,7 @@ PROTECTED_OR_OLD = "E902"
 
 with from_extra("report"):
     import xlrd
+    from xlrd import compdoc
 
 
 def read_old_workbook(data: bytes, shown: str) -> tuple[Grid, ...]:
@@ -27,6 +28,7 @@ def read_old_workbook(data: bytes, shown: str) -> tuple[Grid, ...]:
         ReportError: it has a password, is damaged, or is another kind of old Office file.
     """
     try:
+        _check_short_streams(data)
         book = xlrd.open_workbook(
             file_contents=data,
             formatting_info=True,
@@ -39,6 +41,23 @@ def read_old_workbook(data: bytes, shown: str) -> tuple[Grid, ...]:
         raise
     except Exception as error:  # a damaged record may end in any error
         raise ReportError(diagnostic(PROTECTED_OR_OLD, Span(shown, 1, 1))) from error
+
+
+def _check_short_streams(data: bytes) -> None:
+    """Refuse a chain of short sectors that loops: xlrd would follow it until memory runs out."""
+    document = compdoc.CompDoc(data, logfile=StringIO())
+    next_sectors = document.SSAT
+    visited = set()
+    for entry in document.dirlist:
+        is_short = entry.tot_size < document.min_size_std_stream
+        if not is_short or entry.name.lower() not in ("workbook", "book"):
+            continue
+        sector = entry.first_SID
+        while 0 <= sector < len(next_sectors):
+            if sector in visited:
+                raise compdoc.CompDocError("a sector is used twice")
+            visited.add(sector)
+            sector = next_sectors[sector]
 
 
 def _grids(book: Any, shown: str) -> Iterator[Grid]:
