@@ -152,7 +152,8 @@ def hostile_zip(seeds: Sequence[bytes], draw: Random) -> bytes:
         members = {name: old.read(name) for name in old.namelist()}
     name, what = draw.choice(sorted(members)), draw.randrange(12)
     if what < 7:
-        members[name] = hostile_text([members[name]], draw)
+        change = hostile_bytes if name.endswith((".png", ".jpeg")) else hostile_text
+        members[name] = change([members[name]], draw)
     elif what == 7:
         members[name] = b"<a>" * 200_000
     elif what == 8:
