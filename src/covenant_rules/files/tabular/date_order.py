@@ -9,7 +9,6 @@ from covenant_rules.files.tabular.cells import Cell
 from covenant_rules.files.tabular.grid import BadCell, cell_text
 from covenant_rules.files.tabular.tables import Table
 from covenant_rules.files.tabular.vocabulary import Vocabulary
-from covenant_rules.text.semantics import undone
 
 UNCLEAR_DATE = "E624"
 
@@ -22,8 +21,6 @@ _EITHER = re.compile(rf"{_MONTH}[-/.]{_MONTH}[-/.][0-9]{{4}}")
 
 def shows_month_first(tables: Iterable[Table]) -> bool:
     """Say whether some date has the month first and none the day. Names and notes prove nothing."""
-    if undone("month-may-be-first"):
-        return False
     is_month_first = False
     for table in tables:
         for column in (*table.layout.figures, *table.layout.skipped):
