@@ -85,6 +85,7 @@ def test_places_are_shared_by_more_and_more_units(small):
     assert ranks == [[1, 2, 2], [1, 1, 2], [1, 1, 1]]
 
 
+@pytest.mark.slow
 def test_the_page_shows_a_case_that_is_written(golden):
     """The excerpt of the page is a part of one case of the command above it."""
     (shown,) = (json.loads(block.text) for block in blocks(DOCS / "golden.md") if block.language == "json")

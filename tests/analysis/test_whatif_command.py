@@ -38,6 +38,7 @@ def asked(folder: Path, text: str = SCENARIOS) -> str:
     return str(file)
 
 
+@pytest.mark.slow
 def test_the_command_says_what_the_library_finds(tmp_path, capsys):
     """The JSON holds the shares of what_if with the same assumptions and seed, and the file every scenario and unit."""
     out = tmp_path / "all.parquet"
@@ -53,6 +54,7 @@ def test_the_command_says_what_the_library_finds(tmp_path, capsys):
     assert pl.read_parquet(out).equals(same.table())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("page", ["what-if.md", "vi/gia-dinh.md"])
 def test_the_file_that_the_manual_shows_works(tmp_path, capsys, page):
     """Every assumption that stands in the manual, in either language, is one that the demonstration takes."""

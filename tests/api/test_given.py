@@ -70,6 +70,7 @@ WRAPPED = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("wrap", WRAPPED.values(), ids=WRAPPED)
 def test_text_in_hand_is_the_file(wrap):
     """An upload or a column of a database gives the bloc-year of the folder."""

@@ -128,6 +128,7 @@ def test_what_is_decided_stays_so_whatever_arrives(
     }
 
 
+@pytest.mark.slow
 @few
 @for_all(blocs)
 def test_awards_rest_on_facts_and_refusals_on_blockers(units: dict[str, str]) -> None:

@@ -613,6 +613,7 @@ def test_a_closed_pipe(arguments, unbuffered, folder):
     assert "Exception" not in done.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="there is no full disk to write to")
 def test_a_full_disk(folder):
     """When stdout cannot be written the program says why, once, with exit code 1."""

@@ -125,6 +125,7 @@ def test_a_missing_extra_is_named(tmp_path, capsys, without_jinja):
     assert list(tmp_path.iterdir()) == []
 
 
+@pytest.mark.slow
 def test_the_demo_goes_on_without_the_extra(capsys, without_jinja):
     """The demonstration still shows its standings, and says how to get the page."""
     assert run(["demo", "--lang", "en"]) == 0

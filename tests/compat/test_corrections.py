@@ -63,6 +63,7 @@ def test_verify_shows_the_correction_and_both_results(capsys):
     assert re.search(r"xa-a: rank 1, 103.13 points.*\n +today: rank 1, 102.5 points", output)
 
 
+@pytest.mark.slow
 def test_a_replay_leaves_nothing_behind():
     """What was computed the old way must not be served from a cache afterwards."""
     old = cr.verify(RECORDS["rescale-keeps-bonus"].read_bytes())

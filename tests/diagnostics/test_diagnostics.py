@@ -132,6 +132,7 @@ def expected(folder: Path) -> list[str]:
     return (folder / "expected.txt").read_text(encoding="utf-8").splitlines()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("folder", FOLDERS, ids=lambda folder: folder.name)
 def test_a_folder_gives_exactly_its_diagnostics(folder: Path) -> None:
     """Each fault is found once, at the very word that is wrong, and nothing else is found.

@@ -219,6 +219,7 @@ def test_a_landscape_table_with_merged_heads(tmp_path, capsys):
     )
 
 
+@pytest.mark.slow
 def test_a_worksheet_with_sections(tmp_path, capsys):
     folder = imported(tables.sections(tmp_path / "bang.xlsx"), tmp_path / "khoi")
 
@@ -228,6 +229,7 @@ def test_a_worksheet_with_sections(tmp_path, capsys):
     assert total(folder, answers) == 20 + 5 + 27 + 36 + Fraction("9.5") + 2 + 3
 
 
+@pytest.mark.slow
 def test_a_sheet_that_is_there_is_left_alone(tmp_path, capsys):
     table, folder = tables.sections(tmp_path / "bang.xlsx"), tmp_path / "khoi"
     imported(table, folder)
@@ -257,6 +259,7 @@ ROW = "<tr>{}</tr>".format(
 )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("document", "code"),
     [
@@ -288,6 +291,7 @@ def test_a_hostile_document_is_refused(tmp_path, capsys, document, code):
     assert code in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_numbers_that_jump_nest_no_deeper_than_people_do(tmp_path):
     line = "<tr><tc><p><r><t>{}</t></r></p></tc><tc><p><r><t>xy</t></r></p></tc><tc><p><r><t>1</t></r></p></tc></tr>"
     rows = "".join(line.format(number) for _ in range(400) for number in (3, 1))

@@ -146,6 +146,7 @@ KINDS = {
 }  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
 def test_a_kind_of_table_gives_its_outline(kind):
     drawing, outline = KINDS[kind]

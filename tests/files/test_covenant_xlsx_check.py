@@ -73,6 +73,7 @@ def edited(folder, **cells):
     return [(one.code, one.span.within) for one in found if one.code.startswith("E")]
 
 
+@pytest.mark.slow
 def test_a_sheet_that_excel_saved_is_still_right(folder):
     """Saving alone changes nothing; new points and a band are read."""
     assert edited(folder) == []
@@ -200,6 +201,7 @@ def test_names_alone_make_units_and_awards(folder):
     assert bloc.awards.year.ballots["suy-ton"].votes == {"xa-tan-hoa": 4, "xa-an-binh": 1}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("page", "classes"), [("vi/nhap-bang-diem.md", {"Hoàn thành xuất sắc": "Tốt"}), ("import.md", {"Excellent": "Tốt", "Nomination": "Suy tôn"})]
 )

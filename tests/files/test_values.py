@@ -70,6 +70,7 @@ def test_the_title_says_in_what_money_is_counted(title, expected):
     assert read("3 tỷ", MONEY, title=title) == expected
 
 
+@pytest.mark.slow
 @given(st.from_regex(r"[0-9]{1,4}(\.[0-9]{1,3})?", fullmatch=True), st.sampled_from([COUNT, PERCENT, FINE, DATE]))
 def test_the_quick_parser_agrees_with_the_whole_one(text, quantity):
     assert plain_number_parser(quantity)(text) in (None, read(text, quantity))

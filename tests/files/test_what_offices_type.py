@@ -124,6 +124,7 @@ def test_a_measure_of_three_decimals_has_a_decimal_point(folder, door):
     assert answer(folder, wide({"fine": "2.125"}), door) == 145.13
 
 
+@pytest.mark.slow
 @every_door
 @pytest.mark.parametrize(
     ("text", "wanted"),

@@ -110,6 +110,7 @@ def test_what_a_person_fills_in_comes_back(data, bloc, language):
     assert read_back(bloc, person.saved(book)) == {unit: expected}
 
 
+@pytest.mark.slow
 @SOME
 @given(st.data(), some.blocs(complete=False))
 def test_reports_written_as_csv_are_the_same_reports(data, bloc):

@@ -73,6 +73,7 @@ def test_a_root_is_the_nearest_number_of_its_decimals(
     assert max(found - half, Fraction(0)) ** degree <= value < (found + half) ** degree
 
 
+@pytest.mark.slow
 @given(value=POSITIVE, decimals=DECIMALS)
 @example(value=LEAST, decimals=15)
 @example(value=MOST, decimals=15)
@@ -87,6 +88,7 @@ def test_a_logarithm_is_the_nearest_number_of_its_decimals(value: Fraction, deci
     assert not surely_below(found + half, value)
 
 
+@pytest.mark.slow
 @given(value=POSITIVE.filter(lambda value: value != 1), digits=st.integers(2, 25))
 @example(value=1 + LEAST, digits=13)
 @example(value=Fraction(2), digits=5)

@@ -37,6 +37,7 @@ def diff(capsys, *arguments) -> tuple[int, str]:
     return code, capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_three_differences_of_the_demo_are_named_and_carry_every_moved_point(edited, capsys):
     """The cap, the band and the target are the changes, and their moves sum to each unit's difference."""
     code, out = diff(capsys, DEMO, edited, "--format", "json")

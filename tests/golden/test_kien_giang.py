@@ -69,6 +69,7 @@ def bonus_line(folder: str, unit: str, criterion: str) -> F | None:
 # The sheets
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("folder", FOLDERS)
 def test_check_finds_no_error_and_names_the_missing_ten_points(folder):
     """A scale of 1000 over contents of 950, or 990 with the bonus, is a warning and never an error."""

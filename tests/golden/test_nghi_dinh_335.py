@@ -62,6 +62,7 @@ def test_a_year_is_the_mean_of_the_months_worked(who: str, months: list[int]) ->
     assert card.unrounded.exact == sum(month_of(who, month) for month in months) / len(months)
 
 
+@pytest.mark.slow
 def test_a_head_is_rated_no_better_than_the_body() -> None:
     """Over 90 points, but the commune is rated good beside it: Article 20.6."""
     bodies = cr.conclude(cr.score(cr.load(YEAR / "to-chuc"))).classes
@@ -141,6 +142,7 @@ def test_the_slip_of_the_year_is_ready_to_sign(tmp_path: Path) -> None:
     assert run(["explain", str(YEAR / "cong-chuc"), "ong-hung", "--out", str(tmp_path / "phieu.pdf")]) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("page", ["decree-335.md", "vi/nghi-dinh-335.md"])
 def test_what_the_page_shows_is_what_is_printed(page: str, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> None:
     """Each command of the page, in either language, prints what stands under it."""
@@ -177,6 +179,7 @@ def test_the_examples_that_a_province_prints() -> None:
     assert quality.exact == 70 * F("9.65") / F("12.8")
 
 
+@pytest.mark.slow
 def test_the_account_cites_article_document_and_edition() -> None:
     """Who asks for a review sees what each part rests on (Article 22), month by month of those worked."""
     account = cr.score(cr.load(YEAR / "cong-chuc"))["co-thu"].ledger.text("vi", "2.1")

@@ -94,6 +94,7 @@ def test_no_row_of_a_document_is_left_out(source: str) -> None:
     assert listed | {*FRAME[source]} == {*range(1, LAST[source] + 1)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("row", ROWS, ids=[f"{r['source']}-{r['row']}-{r['indicator']}" for r in ROWS])
 def test_an_indicator_has_its_line_and_its_case(row: dict[str, str]) -> None:
     """The line gives the unit points or none, never an interval; the case is of the document and the line's rule."""

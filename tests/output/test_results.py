@@ -60,6 +60,7 @@ def test_a_content_has_a_row_for_every_unit_of_a_large_bloc(tmp_path):
     assert dict(zip(head[2:], rows[100][2:], strict=True)) == {"2.1": "0–6", "2.2": "0–4", "Cộng nội dung": "0–10"}
 
 
+@pytest.mark.slow
 def test_open_totals_are_text_and_no_number(printed):
     """Of a unit whose evidence is missing the workbook gives both ends, never one number."""
     _, *rows = table(workbook(printed, "en"), "Standings")
@@ -149,6 +150,7 @@ def test_no_text_becomes_a_formula_or_a_link(two_stages, words):
     assert words in {row[1] for row in rows}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["vi", "en"])
 def test_every_sheet_prints_on_a4(completed, language):
     """Each sheet is A4, as wide as the page, with its head frozen and repeated, and a print area."""

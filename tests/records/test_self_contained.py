@@ -44,6 +44,7 @@ def refusal_codes(record, registry=BARE, **options):
     return {problem.code for problem in caught.value.diagnostics}
 
 
+@pytest.mark.slow
 def test_the_bloc_of_2017_verifies_without_any_sector(signed, keys):
     """981.25 is the total that the source prints for the police."""
     verification = cr.verify(signed, key=keys[1], registry=BARE)

@@ -67,6 +67,7 @@ def test_the_package_alone_loads_none_of_its_modules():
     } == set()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", MODULES, ids=name_of)
 def test_modules_are_documented(path):
     """A module says what it is for."""

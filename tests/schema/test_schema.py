@@ -206,6 +206,7 @@ def test_a_generated_policy_is_accepted(value) -> None:
     assert not codes & SHAPE
 
 
+@pytest.mark.slow
 @MANY
 @given(policies.policies, st.data())
 def test_schema_and_loader_judge_a_changed_policy_alike(value, data) -> None:
@@ -271,6 +272,7 @@ def test_schema_and_loader_judge_every_change_of_a_policy_alike(section) -> None
     assert count > 20
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_a_schema_is_one(name: str) -> None:
     """The schema keeps the rules of its own dialect, and refers to nothing outside itself."""

@@ -130,6 +130,7 @@ def trimmed(marks):
     return mean(sorted(marks)[1:-1] or marks)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [2, 3, 5, 6, 11])
 @pytest.mark.parametrize(
     ("verdict", "expected"),
