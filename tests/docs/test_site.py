@@ -78,8 +78,8 @@ def test_pages_of_names_speak_both_languages(site, kind, name, vi, en):
         elif page.stem != "index":
             told = re.findall(r"<(?:p|pre)>(.*?)</(?:p|pre)>", page.read_text("utf-8"), re.DOTALL)
             own = [re.sub(r"`[^`]*`", "", one) for one in told]  # what is quoted may be in the other
-            if kind == "rules":  # below its summary, a rule cites its sources in Vietnamese
-                own = [re.split(r"\n\n|Source:", block)[0] for block in own]
+            if kind == "rules":  # below its title, a rule cites its sources in Vietnamese
+                own = [block.partition("\n")[0] for block in own]
             assert {True, False} <= {bool(VIETNAMESE.search(one)) for one in own}, page
 
 
