@@ -13,8 +13,6 @@ from ninja import NinjaAPI, Router
 from ninja.errors import AuthenticationError, HttpError, ValidationError
 from pydantic import BeforeValidator, WithJsonSchema
 
-from covenant_rules_server.api.documents import Diagnostic, Failure
-
 WRONG_KIND = "E201"
 CODES = {"missing": "E202", "extra_forbidden": "E203"}
 DESCRIBED = cr.Text(vi="nội dung như mô tả ở `/docs`", en="what `/docs` describes")
@@ -34,8 +32,6 @@ WANTED = {  # by the kind of error that pydantic reports
 # Text arrives as bytes, since the library takes a `str` for the name of a file.
 FileText = Annotated[bytes, WithJsonSchema({"type": "string"})]
 Day = Annotated[date, BeforeValidator(lambda given: date.fromisoformat(str(given)))]  # no timestamp
-
-FAILURES: dict[int, Any] = {400: Failure, 404: Failure, 422: list[Diagnostic], 429: Failure}
 
 
 def make_api(**options: Any) -> NinjaAPI:

@@ -9,7 +9,7 @@ import covenant_rules as cr
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from ninja import Field, Schema
 
-from covenant_rules_server.api.common import FAILURES, Day, FileText, make_api, remarks_of
+from covenant_rules_server.api.common import Day, FileText, make_api, remarks_of
 from covenant_rules_server.api.documents import Account, Diagnostic, Standings
 
 Found = TypeVar("Found")
@@ -56,6 +56,9 @@ class Proof(Schema, extra="forbid"):
 # What is answered
 
 api = make_api(description="Exact: numbers are text, `986.25` or `25/3`.")
+
+# As released: generated clients take every declared error for a list, and stop compiling if one is not.
+FAILURES: dict[int, Any] = {422: list[Diagnostic]}
 
 
 @api.post("/check", operation_id="check", response={200: list[Diagnostic], **FAILURES})

@@ -15,7 +15,7 @@ from django.shortcuts import get_object_or_404
 from ninja.security import HttpBearer
 
 from covenant_rules_server.api import v1_documents as documents
-from covenant_rules_server.api.common import FAILURES, make_api, remarks_of
+from covenant_rules_server.api.common import make_api, remarks_of
 from covenant_rules_server.api.documents import Diagnostic, Failure
 from covenant_rules_server.models import Audience, Publication, Token
 from covenant_rules_server.services.accounts import digest_of
@@ -24,6 +24,7 @@ from covenant_rules_server.wording import both_languages
 
 Json = dict[str, Any]
 DECIMALS = 6
+FAILURES: dict[int, Any] = {400: Failure, 404: Failure, 422: list[Diagnostic], 429: Failure}
 WITH_TOKEN = {**FAILURES, 401: Failure}
 
 api = make_api(version="1", urls_namespace="v1")
