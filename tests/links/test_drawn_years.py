@@ -15,7 +15,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.parametrize("seed", range(5))]
 def test_ranges_hold_and_nothing_stays_open(seed):
     source = year_of(seed, without=["forfeits"])
     tape = seeded_tape(seed)
-    linked_ranges_hold(source, withhold(tape, source), tape)
+    linked_ranges_hold(Run(source), withhold(tape, source), tape)
 
 
 def test_memory_folders_and_records_agree(seed, tmp_path):
