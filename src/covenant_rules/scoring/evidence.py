@@ -231,8 +231,6 @@ class UnitEvidence:
         name, _, period = measure.partition("@")
         if not self.participation.counting or measure.endswith(self.idle):
             return False
-        if self.is_excused(name, period or None):
-            return False
         lines = self.participation.lines_using(name, period or None)
         if lines is None:
             return True

@@ -146,7 +146,10 @@ def _figures(standings: Standings, key: str, source: str) -> ResultColumn:
     _require(key, measures, source)
     evidence = evidence_of(standings.bloc, standings.stage)
     values = {}
+    name, _, period = key.partition("@")
     for result in standings:
+        if evidence.of(result.unit).is_excused(name, period or None):
+            continue
         value = value_of(key, evidence.of(result.unit))
         # Nobody waits for a figure that does not apply to the unit.
         if value.exact is not None or evidence.of(result.unit).is_compared(key):
