@@ -161,7 +161,7 @@ def test_the_page_runs_with_plugin_measures_and_registrations(session, tmp_path)
     table = frame_of(bloc)
     assert any("." in name for name in table.column_names)
     parquet.write_table(table, tmp_path / "reports")
-    code = Path("docs/spark.md").read_text(encoding="utf-8").split("```python")[1].split("```")[0]
+    code = "".join(part.split("```")[0] for part in Path("docs/spark.md").read_text(encoding="utf-8").split("```python")[1:])
     exec(code.replace("hdfs:///", f"{tmp_path.as_posix()}/").replace("/2026", ""), {"session": session})
     same(session.read.parquet(str(tmp_path / "scores")), cr.score(bloc, table))
 

@@ -3,45 +3,72 @@
 A fenced block whose info string names a file is that file, or a piece of it: of a Python file it replaces
 the definitions of the same names. A Python block without a file runs in the namespace of the page, by doctest where
 it has prompts. A console block runs its commands; what they print must be what the page shows.
+The commands of a bash block must succeed.
 """
 
 import ast
+import contextlib
 import doctest
 import importlib
 import os
 import re
 import shlex
+import shutil
 import subprocess
 import sys
 import zipfile
 from pathlib import Path
 
 from attrs import frozen
+from markdown_it import MarkdownIt
+
+from covenant_rules.cli import run
 
 ROOT = Path(__file__).parents[2]
 DOCS = ROOT / "docs"
 FENCE = re.compile(r"^```(?P<info>[^\n`]*)\n(?P<text>.*?)^```$", re.MULTILINE | re.DOTALL)
+NOTE = re.compile(r"<!-- ((?:not run|tested by|from): .+?) -->")
+NOT_OURS = {"build", "dist", "generated", "node_modules", "site-packages", "666de8e", "dc4eef3"}
 
 
 @frozen
 class Block:
-    """A fenced block: its language, the file or mark after it, its text and where it stands."""
+    """A code block: its language, the file or mark after it, its text, its place and the comment above it."""
 
     language: str
     mark: str
     text: str
     place: str
+    note: str = ""
+
+    @property
+    def kind(self):
+        return "file" if self.mark else self.language
+
+
+def markdown_files():
+    """Return every Markdown file of the project, leaving out built, installed and frozen ones."""
+    pages = []
+    for folder, subfolders, names in os.walk(ROOT):
+        subfolders[:] = [name for name in subfolders if name not in NOT_OURS and not name.startswith(".")]
+        pages.extend(Path(folder, name) for name in names if name.endswith(".md"))
+    return sorted(pages)
 
 
 def blocks(page):
-    """Return the fenced blocks of *page* in order."""
-    text = page.read_text(encoding="utf-8")
-    found = []
-    for match in FENCE.finditer(text):
-        language, _, mark = match["info"].strip().partition(" ")
-        line = text.count("\n", 0, match.start()) + 1
-        found.append(Block(language, mark, match["text"], f"{page.name}:{line}"))
-    return found
+    """Return the code blocks of *page* in order, be they fenced or indented."""
+    parser = MarkdownIt().disable("inline")
+    code_blocks = []
+    note = ""
+    for token in parser.parse(page.read_text(encoding="utf-8")):
+        if token.type in ("fence", "code_block"):
+            language, _, mark = token.info.strip().partition(" ")
+            code_blocks.append(Block(language, mark, token.content, f"{page.name}:{token.map[0] + 1}", note))
+        if token.type != "html_block":
+            note = ""
+        elif comment := NOTE.match(token.content.strip()):
+            note = comment[1]
+    return code_blocks
 
 
 @frozen
@@ -63,8 +90,12 @@ class Reader:
 
     def follow(self, block):
         """Do what *block* says; an AssertionError names its place."""
+        if block.note:
+            return
         if block.language == "console":
             self._console(block)
+        elif block.language == "bash":
+            self._commands(block)
         elif block.mark:
             path = self.cwd / block.mark
             path.parent.mkdir(parents=True, exist_ok=True)
@@ -75,6 +106,21 @@ class Reader:
             self._examples(block)
         elif block.language == "python":
             exec(compile(block.text, block.place, "exec"), self.namespace)
+
+    def _commands(self, block):
+        for line in block.text.replace("\\\n", " ").splitlines():
+            with contextlib.chdir(self.cwd):
+                match shlex.split(line.partition(" > ")[0], comments=True):
+                    case []:
+                        pass
+                    case ["mkdir", name]:
+                        Path(name).mkdir()
+                    case ["cp", "-r", source, target]:
+                        shutil.copytree(source, target)
+                    case ["covenant-rules", *arguments]:
+                        assert run(arguments) == 0, f"{block.place}: {line}"
+                    case _:
+                        raise AssertionError(f"{block.place}: cannot run `{line}`; see CONTRIBUTING.md")
 
     def _examples(self, block):
         importlib.invalidate_caches()

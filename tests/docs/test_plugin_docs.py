@@ -3,16 +3,18 @@
 import inspect
 import re
 import sys
+import tomllib
 from fractions import Fraction
 
 import pytest
 
-from covenant_rules import Registry, load, plugin
+from covenant_rules import Registry, load, plugin, score
 from covenant_rules.cli import app
 from covenant_rules.formula.algebra import WORDS
 from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.output import formats
 from covenant_rules.plugin import Sector
-from covenant_rules.rules.loading import PluginStatus
+from covenant_rules.rules.loading import GROUP, PluginStatus
 from covenant_rules.testing.checks import CHECKS
 from covenant_rules.text.diagnostics import CovenantError, catalogue
 
@@ -145,7 +147,25 @@ def test_the_tables_of_the_guide_load(tmp_path, name):
         assert load(tmp_path).covenant.lines
 
 
+@SHEETS
+def test_the_tasks_of_the_guide_are_scored(name):
+    declaration, rows = (block.text for block in blocks(DOCS / name) if "tasks_of_the_guide" in block.note)
+    sheet = LINE_SHEET.replace("RULE", "core.proportional").replace("FROM", "{actual: work.quality}")
+    sheet += "        with: {target: 100, exceed: stop}\n"
+    (result,) = score(load((sheet + declaration).encode(), reports=rows.encode()))
+
+    # Of 6 weighted tasks, one defect takes a quarter of one: 10 * 5.75 / 6.
+    assert result.total == Fraction("9.58")
+
+
 # The reference names what exists
+
+
+def test_the_entry_points_of_the_reference_are_in_the_groups_that_are_read():
+    snippets = [block.text for block in blocks(DOCS / "plugin-reference.md") if block.language == "toml"]
+    groups = tomllib.loads("".join(snippets))["project"]["entry-points"]
+
+    assert set(groups) == {GROUP, formats.GROUP}
 
 
 def section(title):

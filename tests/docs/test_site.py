@@ -13,7 +13,7 @@ from covenant_rules.formula.algebra import WORDS
 from covenant_rules.rules.sector import HOOK
 from covenant_rules.text.diagnostics import catalogue
 
-from .pages import DOCS, Reader, blocks
+from .pages import DOCS
 
 pytestmark = pytest.mark.slow
 
@@ -95,14 +95,3 @@ def test_both_languages_begin_at_the_front(site):
     text = (site / "index.html").read_text(encoding="utf-8")
     assert 'href="vi/index.html"' in text
     assert 'href="install.html"' in text
-
-
-@pytest.mark.parametrize("name", ["first-bloc.md", "vi/muoi-lam-phut.md"])
-def test_the_first_bloc_is_true(name, tmp_path):
-    """Whoever writes the files of the page and types its commands sees what the page shows."""
-    reader = Reader.in_(tmp_path, tmp_path / "site")
-    (tmp_path / "site").mkdir()
-    found = blocks(DOCS / name)
-    assert sum(block.language == "console" for block in found) == 5
-    for block in found:
-        reader.follow(block)

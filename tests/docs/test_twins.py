@@ -10,6 +10,7 @@ ALONE = {  # pages of one text, and why
     "diagnostics": "written from the catalogue, both languages side by side",
     "architecture": "for those who build the library",
     "api": "a technical reference",
+    "http-api": "a technical reference",
     "json-output": "a technical reference",
     "limits": "a technical reference",
     "vi/index": "the front page of its language",
