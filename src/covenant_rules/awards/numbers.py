@@ -23,7 +23,7 @@ from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.standing import Position, Standings
 from covenant_rules.sheet.bloc import FACTS
 from covenant_rules.sheet.conditions import OVER_THE_YEAR
-from covenant_rules.sheet.covenant import Method, NotApplicable
+from covenant_rules.sheet.covenant import Method
 from covenant_rules.sheet.policy import ALL, Below, Policy
 from covenant_rules.sheet.switches import at_period
 from covenant_rules.text.language import Text
@@ -190,8 +190,6 @@ def _standard_points(participation: Participation, name: str) -> Fraction:
     if not name:
         return sum((content.points for content in covenant.contents), Fraction(0))
     node = covenant.nodes[name]
-    if node.not_applicable in (None, NotApplicable.FULL, NotApplicable.ZERO):
-        return node.points
     # The periods in which it does not apply gave it no points, and ask for none.
     return node.points * (participation.share(name) or 1)
 

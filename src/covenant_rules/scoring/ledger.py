@@ -200,15 +200,18 @@ def _steps(covenant: Covenant, stated: frozenset[str], silent: frozenset[str]) -
 
 
 def _silent_lines(evidence: UnitEvidence) -> frozenset[str]:
-    """Return the lines, as `LINE@PERIOD`, of criteria that are derived from evidence in other periods only."""
+    """Return the lines and criteria that count in other periods only, as `whole` names them."""
     derived = {
         period: {line.id for criterion in criteria for line in criterion.lines}
         for period, criteria in evidence.participation.derived.items()
     }
     ever = set[str]().union(*derived.values())
-    return frozenset(
-        at_period(line, period) for period in derived for line in ever - derived[period]
-    )
+    silent = {at_period(line, period) for period in derived for line in ever - derived[period]}
+    for criterion in evidence.covenant.criteria:
+        for period in evidence.participation.overridden.get(criterion.id, ()):
+            silent.add(at_period(f"node:{criterion.id}", period))
+            silent.update(at_period(line.id, period) for line in criterion.lines)
+    return frozenset(silent)
 
 
 class _Steps:

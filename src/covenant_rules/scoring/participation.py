@@ -11,6 +11,7 @@ from functools import cached_property
 
 from attrs import frozen
 
+from covenant_rules.scoring.parts import STAYS
 from covenant_rules.sheet.bloc import Registration, Report
 from covenant_rules.sheet.covenant import ALWAYS, Covenant, Criterion, Dates, Effect, Line
 from covenant_rules.sheet.switches import Role, at_period
@@ -201,14 +202,31 @@ class Participation:
                 return True
         return False
 
+    @cached_property
+    def overridden(self) -> Mapping[str, list[str | None]]:
+        """By criterion, the periods in which its content is exempt or stated, unless those are all that count."""
+        if undone("criteria-follow-their-content"):
+            return {}
+        given = self.exempt | self.stated
+        overridden = {}
+        for content in self.covenant.contents:
+            periods = [period for period in self.counting if is_marked(given, content.id, period)]
+            if 0 < len(periods) < len(self.counting):
+                overridden |= {criterion.id: periods for criterion in content.criteria}
+        return overridden
+
     def share(self, node: str) -> Fraction:
-        """Return the part of the year, by weight, in which a content or criterion is not exempt."""
+        """Return the part of the year, by weight, in which a content or criterion has its standard points."""
+        leaves = self.covenant.nodes[node].not_applicable not in STAYS
         weights = {period.id: period.weight for period in self.covenant.periods}
         counting = {period: weight for period, weight in weights.items() if period in self.counting}
         if not counting:
-            return Fraction(not self.is_exempt(node, None))
+            return Fraction(not (leaves and self.is_exempt(node, None)))
         applying = (
-            weight for period, weight in counting.items() if not self.is_exempt(node, period)
+            weight
+            for period, weight in counting.items()
+            if not (leaves and self.is_exempt(node, period))
+            and period not in self.overridden.get(node, ())
         )
         return sum(applying, Fraction(0)) / sum(counting.values())
 

@@ -17,6 +17,7 @@ from covenant_rules.scoring.compiled import Compiled, compile_covenant
 from covenant_rules.scoring.evaluation import Evaluation, Formulas, values_of
 from covenant_rules.scoring.evidence import BlocEvidence, UnitEvidence, evidence_of, known_values
 from covenant_rules.scoring.gaps import missing_evidence, slots_that_may_veto, why_unclassified
+from covenant_rules.scoring.parts import mean
 from covenant_rules.scoring.periods import terms_of
 from covenant_rules.scoring.text import AccountRow, points_text, table
 from covenant_rules.scoring.whole import step_symbols, whole
@@ -249,8 +250,9 @@ def _derived_points(covenant: Covenant, mark: str) -> Formulas:
     """Return the points that evidence gives a node, in the year or, as `NODE@PERIOD`, in one period."""
     node, _, period = mark.partition("@")
     formula = _with_usual_slots(covenant).formula
-    nodes = formula.periods[period].nodes if period else formula.nodes
-    return Formulas([nodes[node].points])
+    periods = [formula.periods[period]] if period else formula.periods.values()
+    points = [part.nodes[node].points for part in periods]
+    return Formulas([mean(points, [part.weight for part in periods])])
 
 
 @lru_cache(MAX_SHARED_POINTS)

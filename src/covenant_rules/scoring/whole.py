@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from fractions import Fraction
 from functools import partial
+from itertools import repeat
 
 from attrs import evolve, field, frozen
 
@@ -18,6 +19,7 @@ from covenant_rules.formula.quantity import POINTS, STATED_POINTS
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.formula.tree import ONE, ZERO, Node, Op, Symbol, symbols
+from covenant_rules.scoring.counted_periods import counts_inside
 from covenant_rules.scoring.participation import is_marked
 from covenant_rules.scoring.parts import (
     NOTHING,
@@ -116,7 +118,8 @@ def whole(
 
     For the contents and criteria in *stated* a report gives the points themselves. What a scenario
     weighs otherwise is multiplied by its factor, after its own caps and before those above it.
-    Lines in *silent*, as `LINE@PERIOD`, give nothing: an account leaves out what does not count anyway.
+    What is *silent*, as `LINE@PERIOD` or `node:CRITERION@PERIOD`, gives nothing: an account leaves out what does
+    not count anyway.
     With *usual_slots* an unfilled slot keeps to its standard points and stated limits, as lints assume.
     """
     periods = [period for period in covenant.periods if period.weight]
@@ -134,7 +137,7 @@ def whole(
     steps = {key: _mean_steps([b.steps[key] for b in built], weights) for key in built[0].steps}
     if rounding.at is Stage.TOTAL:
         steps[SHEET] = (*steps[SHEET], Step("rounding", total))
-    nodes = {key: mean_of([b.nodes[key] for b in built], weights) for key in built[0].nodes}
+    nodes, lines = _yearly_means(covenant, built, counts, weights)
     around = {
         c.id: nodes[content.id].applies for content in covenant.contents for c in content.criteria
     }
@@ -165,11 +168,36 @@ def whole(
         total,
         sheet,
         FrozenDict(nodes),
-        FrozenDict({k: mean([b.lines[k] for b in built], weights) for k in built[0].lines}),
+        FrozenDict(lines),
         FrozenDict(vetoes),
         tuple(ties),
         FrozenDict(steps),
         FrozenDict(by_period),
+    )
+
+
+def _yearly_means(
+    covenant: Covenant, built: Sequence[_Builder], counts: Sequence[Node], weights: Sequence[Node]
+) -> tuple[dict[str, Parts], dict[str, Node]]:
+    """Return the parts of each node and the points of each line over all periods."""
+    first = built[0]
+    if len(built) == 1:
+        return first.nodes, first.lines
+    nodes = {key: [builder.nodes[key] for builder in built] for key in first.nodes}
+    lines = {key: [builder.lines[key] for builder in built] for key in first.lines}
+    if not undone("criteria-follow-their-content"):
+        periods = dict(zip((builder.period for builder in built), counts, strict=True))
+        for content in covenant.contents:
+            in_content = counts_inside([content], first.stated, periods)
+            for criterion in content.criteria:
+                parts = map(chosen, in_content, nodes[criterion.id], repeat(NOTHING))
+                nodes[criterion.id] = list(parts)
+                in_criterion = counts_inside([content, criterion], first.stated, periods)
+                for line in lines.keys() & {line.id for line in criterion.lines}:
+                    lines[line] = list(map(tree.when, in_criterion, lines[line], repeat(ZERO)))
+    return (
+        {key: mean_of(parts, weights) for key, parts in nodes.items()},
+        {key: mean(points, weights) for key, points in lines.items()},
     )
 
 
@@ -359,6 +387,9 @@ class _Builder:
         if node.id in self.factors:
             parts = scaled(parts, self.factors[node.id])
             self._note(key, "factor", parts.points)
+        if f"node:{in_this_period}" in self.silent:
+            self.steps[key] = [evolve(step, points=ZERO) for step in self.steps[key]]
+            parts = evolve(NOTHING, applies=parts.applies)
         self.nodes[node.id] = parts
         return parts
 

@@ -15,7 +15,7 @@ from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.scoring.statement.numbers import format_points, printed_points
 from covenant_rules.scoring.statement.phrases import upper_first
-from covenant_rules.scoring.statement.rows import RowKind, applies, as_counted, printed_subtotal
+from covenant_rules.scoring.statement.rows import RowKind, applies, printed_subtotal
 from covenant_rules.scoring.statement.sums import (
     ROUNDING,
     STEP_ORDER,
@@ -191,7 +191,7 @@ def _details(
     (chapter,) = ledger.chapters(content.id)
     if not chapter.parts:
         return None, {}
-    card = as_counted(ledger)
+    card = ledger.card
     parts = [card.criteria[criterion.id].points for criterion in content.criteria]
     steps = {entry.kind: entry.points for entry in chapter.entries}
     return card, balance(parts, steps, earned.points, card.filled.rounding)

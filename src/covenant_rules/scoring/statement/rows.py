@@ -9,7 +9,7 @@ from functools import reduce
 from operator import add
 from typing import TYPE_CHECKING
 
-from attrs import evolve, frozen
+from attrs import frozen
 
 from covenant_rules.formula.interval import Interval
 from covenant_rules.scoring.evidence import evidence_of
@@ -17,7 +17,7 @@ from covenant_rules.scoring.periods import terms_of
 from covenant_rules.scoring.statement.numbers import format_points, printed_points
 from covenant_rules.scoring.statement.phrases import upper_first
 from covenant_rules.scoring.statement.sentences import Sentences
-from covenant_rules.scoring.statement.sums import balance, exact_sum
+from covenant_rules.scoring.statement.sums import balance
 from covenant_rules.sheet.covenant import Content, Covenant, Heading
 from covenant_rules.text.language import Language, say
 
@@ -62,7 +62,7 @@ class StatementRow:
 
 def statement(ledger: Ledger, language: Language, named: str | None = None) -> list[StatementRow]:
     """Return the rows of the whole account, or of the content or criterion that is *named*."""
-    card = as_counted(ledger)
+    card = ledger.card
     evidence = None if ledger.bloc is None else evidence_of(ledger.bloc, card.stage).of(card.unit)
     sentences = Sentences(card, evidence, language)
     if evidence is not None and (
@@ -80,25 +80,6 @@ def statement(ledger: Ledger, language: Language, named: str | None = None) -> l
             rows += _step_rows(sentences, card.filled, parts, ledger.rest, card.total)
         rows.append(_total(card, language))
     return rows
-
-
-def as_counted(ledger: Ledger) -> Scorecard:
-    """Return the card with the points that its ledger gives each criterion.
-
-    On the card itself a criterion keeps the periods in which its whole content is exempt or stated.
-    """
-    card = ledger.card
-    if not card.filled.periods:
-        return card
-    criteria = dict(card.criteria)
-    for chapter in ledger.chapters():
-        for part in chapter.parts:
-            points = exact_sum(entry.points for entry in part.entries)
-            if points is not None:
-                criteria[part.account.id] = evolve(
-                    criteria[part.account.id], points=Interval.point(points)
-                )
-    return evolve(card, criteria=criteria)
 
 
 def applies(card: Scorecard, node: str) -> bool:
