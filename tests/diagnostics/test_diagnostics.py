@@ -260,7 +260,7 @@ def test_a_policy_of_too_many_conditions() -> None:
         ("covenant.yaml", "contents: [" + "x, " * 5_000 + "x]\n", "E201", "1:297 x"),  # 95 of the list: five missing keys come before
         ("covenant.yaml", "contents: [" + "&a x, " * 5_000 + "x]\n", "E111", "1:612 &a x"),
         ("covenant.yaml", "".join(f"k{n:04}: 1\n" for n in range(3_000)), "E203", "95:1 k0094"),
-        ("registrations.yaml", "covenant: thu\nunits:\n" + "".join(f"  - {{unit: don-vi-{n}, title: {{vi: Đ, en: D}}, profile: x}}\n" for n in range(3_000)), "E406", "103:56 x"),
+        ("registrations.yaml", "covenant: thu\nunits:\n" + "".join(f"  - {{unit: don-vi-{n}, title: {{vi: Đ, en: D}}, profile: x{n}}}\n" for n in range(3_000)), "E406", "103:56 x100"),
         ("reports.csv", "unit,measure,value\n" + "nobody,n,1\n" * 3_000, "E510", "102:1 nobody"),
         ("reports.csv", "unit,measure,value\n" + "don-vi,n\n" * 3_000, "E504", "102:1 don-vi"),
     ],

@@ -190,23 +190,19 @@ def test_printed_targets_are_scored_by_the_sector_of_their_agency():
 @pytest.mark.parametrize("folder", [BLOC, CLUSTER])
 @pytest.mark.parametrize("missing", ["disabled", "not installed"])
 def test_without_its_sectors_a_folder_says_which_are_missing(folder, missing, monkeypatch):
-    """A sector that is not installed is named once, a disabled one at each of its lines, and nothing is scored."""
+    """A missing or disabled sector is named once, no other error follows from it, and nothing is scored."""
     expected = lines_by_sector(folder)
     del expected["core"]
     # No sector has this name, so all are switched off; a registry of `core` alone stands for none installed.
     monkeypatch.setenv(ALLOWED, "khong-co")
     registry = Registry.discover() if missing == "disabled" else Registry.of()
     found = [d for d in check(SPECS / folder, registry=registry) if d.code.startswith("E")]
-    sectors = sorted(d.values["sector"].vi for d in found if d.code != "E205")
-    plugins = Counter(d.values["plugin"].vi.removeprefix("covenant-rules-") for d in found if d.code == "E205")
+    sectors = sorted(d.values["sector"].vi for d in found)
     # Lines of `core` that take measures of a sector miss those.
     of_measures = {BLOC: set(), CLUSTER: {"districts", "oversight"}}[folder]
-    if missing == "disabled":
-        assert plugins == expected
-        assert sectors == sorted(of_measures)
-    else:
-        assert not plugins
-        assert sectors == sorted({*expected, *of_measures})
+    assert sectors == sorted({*expected, *of_measures})
+    advice = ALLOWED if missing == "disabled" else "pip install ./plugins/"
+    assert all(advice in problem.help("en") for problem in found)
     with pytest.raises(SpecError):
         cr.load(SPECS / folder, registry=registry)
 
@@ -499,3 +495,9 @@ def test_a_record_of_an_older_engine_is_recomputed(name, capsys):
     record = Path(__file__).parent / "records" / f"{name}.json"
     assert run(["verify", str(record), "--lang", "en"]) == 0
     assert "SAME" in capsys.readouterr().out
+
+
+def test_the_profile_of_a_missing_sector_is_reported_once():
+    problems = check(SPECS.parent / "an-giang/cap-xa/2026-illustration", registry=Registry.of())
+
+    assert [problem.code for problem in problems] == ["E207", "E406"]

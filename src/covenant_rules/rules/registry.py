@@ -16,7 +16,13 @@ from covenant_rules.formula.quantity import Measure
 from covenant_rules.rules.loading import Claim, Plugin, PluginStatus, find_claims
 from covenant_rules.rules.rule import Origin, Rule
 from covenant_rules.rules.sector import IDENTIFIER, LoadedSector, Sector, load_sector
-from covenant_rules.text.diagnostics import PluginError, UnknownRuleError, diagnostic, did_you_mean
+from covenant_rules.text.diagnostics import (
+    PluginError,
+    UnknownRuleError,
+    catalogue,
+    diagnostic,
+    did_you_mean,
+)
 from covenant_rules.text.former import Arguments, Keywords, also_accepts
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text
@@ -161,9 +167,19 @@ class Registry:
         for plugin in self.plugins:
             if plugin.sector == sector and self.sector(sector) is None:
                 reason = Text.joined("; ", [Text.each(why.message) for why in plugin.reasons])
+                fixes = [Text.each(why.help) for why in plugin.reasons]
+                remedy = fixes[0] if fixes else catalogue()["P143"].help
                 package, status = plugin.origin.package, plugin.status
                 return UnknownRuleError(
-                    diagnostic("E205", rule=rule_id, plugin=package, status=status, reason=reason)
+                    diagnostic(
+                        "E205",
+                        sector=sector,
+                        rule=rule_id,
+                        plugin=package,
+                        status=status,
+                        reason=reason,
+                        remedy=remedy,
+                    )
                 )
         if self.sector_missing(rule_id):
             # A rule that merely sounds alike (`courts.resolution`, `core.reduction`) is no misspelling.

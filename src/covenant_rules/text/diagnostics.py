@@ -295,17 +295,25 @@ def in_file_order(diagnostics: Iterable[Diagnostic]) -> tuple[Diagnostic, ...]:
     return tuple(_once_per_missing_sector(sorted(unique, key=place)))
 
 
-def _once_per_missing_sector(diagnostics: Iterable[Diagnostic]) -> Iterator[Diagnostic]:
-    """Keep the first use of a missing sector in each folder: one install fixes all of them."""
+def _once_per_missing_sector(diagnostics: list[Diagnostic]) -> Iterator[Diagnostic]:
+    """Keep one use of a missing or unusable sector in each folder: one fix serves all of them."""
+    # Only E205 knows that the plugin is installed, and why it did not load.
+    unusable = {problem.values.get("sector") for problem in diagnostics if problem.code == "E205"}
     reported: set[tuple[PurePath, Text]] = set()
     for problem in diagnostics:
-        if problem.code in ("E207", "E208") and "sector" in problem.values:
-            folder = PurePath(problem.span.file if problem.span else "").parent
-            key = (folder, problem.values["sector"])
-            if key in reported:
+        if problem.code == "E408" and any(_folder(problem) == folder for folder, _ in reported):
+            continue  # a target for a line that was lost with its rule
+        if problem.code in ("E205", "E207", "E208") and "sector" in problem.values:
+            sector = problem.values["sector"]
+            folder = _folder(problem)
+            if (folder, sector) in reported or (sector in unusable and problem.code != "E205"):
                 continue
-            reported.add(key)
+            reported.add((folder, sector))
         yield problem
+
+
+def _folder(problem: Diagnostic) -> PurePath:
+    return PurePath(problem.span.file if problem.span else "").parent
 
 
 def render(found: Diagnostic, language: Language) -> str:

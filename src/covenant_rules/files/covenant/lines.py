@@ -98,8 +98,9 @@ class LineScope:
         if found is None:
             known = [*self.measures, *self.computed, *self.registry.measures, *FACTS]
             meant = did_you_mean(name, known)
-            sector = None if meant else self.registry.sector_missing(name)
-            if sector is not None:
+            sector = self.registry.sector_missing(name)
+            # A misspelt prefix leaves the rest of the name as it is.
+            if sector is not None and not (meant and name.endswith("." + meant.split(".")[-1])):
                 self.problems.add("E208", path, measure=name, sector=sector)
             else:
                 self.problems.add("E230", path, measure=name, suggestion=meant)

@@ -241,7 +241,10 @@ def _profile(
     named = {name: p for name, p in every.items() if shape.profile in (name, p.id)}
     if len(named) != 1:  # where two sectors use one name, the unit says whose it means
         known = named or {one.id for one in every.values()}
-        scope.problems.unknown("E406", path, profile=shape.profile, profiles=sorted(known))
+        # All units of a bloc may name the profile of one sector that is not installed.
+        reported = (problem.values.get("profile") for problem in scope.problems.found)
+        if Text.same(shape.profile) not in reported:
+            scope.problems.unknown("E406", path, profile=shape.profile, profiles=sorted(known))
         return ()
     (found,) = named.values()
     given = found.slots
@@ -267,6 +270,8 @@ def _targets(
     found: dict[tuple[str, str], Fraction] = {}
     for line, settings in (shape.targets or {}).items():
         here, opened = (*path, "targets", line), asked.get(line)
+        if not opened and any(problem.code == "E406" for problem in problems.found):
+            continue  # the line may be one of the unknown profile
         if not opened:
             lines = [name for name, targets in asked.items() if targets]
             problems.unknown("E408", here, key=True, line=line, lines=lines)
