@@ -53,7 +53,7 @@ def test_other_candidates_are_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
     (told,) = error.value.diagnostics
     assert told.code == "E869"
     assert "“Flag”" in told.message("en")
-    assert "by the conditions they are a, b" in told.message("en")
+    assert "the conditions give a, b" in told.message("en")
 
 
 def test_without_it_the_same_is_concluded(

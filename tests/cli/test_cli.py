@@ -568,7 +568,7 @@ def test_an_unexpected_exception(folder, monkeypatch, capsys):
     monkeypatch.setattr(check, "check", fails)
     assert run(["check", str(folder), "--lang", "en"]) == 1
     err = capsys.readouterr().err
-    assert "error[E599]: an error inside the program: RuntimeError: what nobody thought of" in err
+    assert "error[E599]: internal error: RuntimeError: what nobody thought of" in err
     assert "Traceback" not in err
     monkeypatch.setenv("COVENANT_RULES_DEBUG", "1")
     with pytest.raises(RuntimeError):

@@ -259,7 +259,7 @@ def test_a_reordered_link_is_named(folder, said):
     assert "`3.json` continues `2.json`, not `1.json`" in err
     assert "`2.json` continues `1.json`, not `3.json`" in err
     code, _, err = said("verify", "2.json", "1.json")
-    assert (code, "`1.json` begins a chain, yet `2.json` stands before it" in err) == (1, True)
+    assert (code, "`1.json` begins a chain, but is listed after `2.json`" in err) == (1, True)
 
 
 def test_a_replaced_link_breaks_the_chain(folder, said):

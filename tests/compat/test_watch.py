@@ -246,7 +246,7 @@ NOT_TAKEN = {
     ),
     "a value in a report": (
         lambda w: w.report(Report("a", "final", {"c1": Fraction(61)})),
-        ["61 is outside 0..60 points", "check the figure; where the covenant says otherwise its author changes `low` and `high`"],
+        ["61 is outside 0..60 points", "check the figure; if it is right, the covenant's author must widen `low` and `high`"],
         ["61 nằm ngoài khoảng 0..60 điểm", "kiểm tra lại số liệu; nếu giao ước ghi khoảng khác thì người soạn sửa `low` và `high`"],
     ),
     "another stage": (

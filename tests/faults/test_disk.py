@@ -76,7 +76,7 @@ def test_a_full_disk(command, place):
     done = as_program(LIMITED, COMMANDS[command], place, TMPDIR=str(private))
     assert done.returncode == 1
     assert "error[E560]" in done.stderr
-    assert "the file is beyond the limit of the machine" in done.stderr
+    assert "the file is too large for this system" in done.stderr
     assert "Traceback" not in done.stderr
     assert names_in(place / "out") == ["file.json"]
     assert (place / "out" / "file.json").read_text() == "old"
@@ -96,7 +96,7 @@ def test_a_folder_that_is_read_only(command, place):
         pytest.skip("this user may write everywhere, and cannot give that up")
     assert done.returncode == 1
     assert "error[E560]" in done.stderr
-    assert "it may not be written" in done.stderr
+    assert "permission is denied" in done.stderr
     assert (place / "out" / "file.json").read_text() == "old"
 
 

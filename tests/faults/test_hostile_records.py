@@ -110,7 +110,7 @@ def test_who_made_a_record_is_said_in_a_few_words(part, record, tmp_path, capsys
     (tmp_path / "R.json").write_bytes(write(forged(record, **part)))
     assert run(["verify", str(tmp_path / "R.json"), "--lang", "en"]) == 1
     printed = capsys.readouterr()
-    assert f"part `{next(iter(part))}` does not have its form" in printed.err
+    assert f"part `{next(iter(part))}` is malformed" in printed.err
     assert len(printed.out + printed.err) < 1_000
 
 

@@ -515,9 +515,9 @@ def test_what_is_no_record_says_why(record):
             parts={k: v for k, v in parts.items() if k != "results"}
         ): "part `results` is missing",
         other(parts={**parts, "more": parts["engine"]}): "part `more` is not known",
-        other(parts={**parts, "engine": "x"}): "part `engine` does not have its form",
+        other(parts={**parts, "engine": "x"}): "part `engine` is malformed",
         other(parts={**parts, "engine": {"sha256": None, "value": "x"}}): "part `engine` does not",
-        other(signature="x"): "part `signature` does not have its form",
+        other(signature="x"): "part `signature` is malformed",
     }
     for data, reason in cases.items():
         found = refusal(data)

@@ -234,7 +234,7 @@ def test_another_api_is_incompatible(install):
     found = plugin("wards")
     assert found.status is PluginStatus.INCOMPATIBLE
     assert found.reasons[0].code == "P145"
-    assert "speaks API 99, this engine speaks 1" in found.reasons[0].message("en")
+    assert "uses API 99, but this engine uses 1" in found.reasons[0].message("en")
 
 
 def test_two_packages_that_claim_one_sector(install):
