@@ -85,19 +85,24 @@ def told(value: Any, key: str, language: Language, *, awards: bool = False) -> A
 
 def meant(value: Any, key: str, *, awards: bool = False) -> Any:
     """Return *value* with the ids for its words, of either language."""
-    known = _known(key, awards=awards)
-    ids = {name_key(text): one for one, said in known for text in (said.vi, said.en)}
+    known = [*_known(key, awards=awards, prefix="former."), *_known(key, awards=awards)]
+    ids = {
+        name_key(text): one
+        for one, said in known
+        for text in (said.vi, said.en)
+        if text != one or not awards  # `Any` may be somebody's id
+    }
     bands = awards or key == "with.table"
     return renamed(
         value, lambda text: ids.get(name_key(text)) or (band(text) if bands else text), key
     )
 
 
-def _known(key: str, *, awards: bool) -> list[tuple[str, Text]]:
+def _known(key: str, *, awards: bool, prefix: str = "") -> list[tuple[str, Text]]:
     """Return ids and words, those of the key itself last."""
     if key in OWN_WORDS:
         return []
-    return [*(choices("awards").items() if awards else ()), *choices(key).items()]
+    return [*(choices(prefix + "awards").items() if awards else ()), *choices(prefix + key).items()]
 
 
 def renamed(value: Any, name_of: Callable[[str], str], key: str = "") -> Any:

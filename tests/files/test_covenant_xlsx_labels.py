@@ -1,0 +1,27 @@
+"""Labels of `covenant.xlsx` may be reworded, but a stored workbook keeps its meaning."""
+
+import pytest
+
+from covenant_rules.files.covenant_xlsx.cell_syntax import meant, told
+
+
+@pytest.mark.parametrize(
+    ("key", "stored", "meaning"),
+    [
+        ("when", {"it is not that": {"has a violation": "any of"}}, {"not": {"violation": "any"}}),
+        ("more", {"votes in writing": "is not so", "the manner": "in secret"}, {"written": "false", "manner": "secret"}),
+        ("with", {"above the target": "stop there"}, {"exceed": "stop"}),
+        ("when_missing", "wait for it", "pending"),
+    ],
+)
+def test_a_former_label_is_read_but_not_written(key, stored, meaning):
+    awards = key in ("when", "more")
+    written = told(meaning, key, "en", awards=awards)
+
+    assert meant(stored, key, awards=awards) == meaning
+    assert meant(written, key, awards=awards) == meaning
+    assert written != stored
+
+
+def test_an_id_that_resembles_a_keyword_is_kept():
+    assert meant({"in group": "IS"}, "when", awards=True) == {"group": "IS"}
