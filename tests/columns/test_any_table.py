@@ -1,6 +1,5 @@
 """`batch` and frames read what a folder reads, tell what it tells, and refuse only the unit that is wrong."""
 
-import multiprocessing
 import unicodedata
 from decimal import Decimal
 from fractions import Fraction
@@ -12,6 +11,7 @@ import polars as pl
 import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
+from tests.links.years import links_to, year
 
 import covenant_rules as cr
 from covenant_rules.cli import run
@@ -247,18 +247,18 @@ def test_a_covenant_is_lowered_once_and_gaps_are_not_folded(monkeypatch):
     assert cr.score(bloc, frame).table.select("low", "high").rows()[:3] == [(Decimal("0.05"), 100), (0, 50), (25, 25)]
 
 
-@pytest.mark.skipif("fork" not in multiprocessing.get_all_start_methods(), reason="no fork here")
-@pytest.mark.filterwarnings("ignore:.*fork")
-def test_a_forked_worker_is_told_instead_of_hanging():
-    bloc = load()
-    frame = {"unit": ["a"], "rate": [9]}
-    cr.score(bloc, frame)
+@pytest.mark.parametrize("text", ["unit,rate\nb,80", "Đơn vị,Tỷ lệ giải quyết\nb,80", "unit,stage,rate\na,self,9\nb,final,80"])
+def test_a_unit_without_a_row_is_ranked_on_request(run_batch, text):
+    assert run_batch(load(), text)[0] == [("b", 80, 1)]
+    scores, done = run_batch(load(), text, all_registered=True)
+    assert scores == [("b", 80, None), ("a", None, None)]
+    assert "W770" not in codes(done.warnings)
+    forfeiting = load(text=COVENANT.replace("pending", "zero"))
+    assert run_batch(forfeiting, text, all_registered=True)[0] == [("b", 80, 1), ("a", 0, 2)]
 
-    def work():
-        with pytest.raises(cr.CovenantError, match="E774"):
-            cr.score(bloc, frame)
 
-    worker = multiprocessing.get_context("fork").Process(target=work, daemon=True)
-    worker.start()
-    worker.join(60)
-    assert worker.exitcode == 0
+def test_linked_figures_count_beside_reported_ones(run_batch):
+    bloc = year({"b": None, "new": None}, links=links_to(), sources={"s": year({"b": 70})})
+    both = [("new", 60, 2), ("b", 70, 1)]
+    assert standings(cr.score(bloc, {"unit": ["new"], "x": [60]}).table) == both
+    assert run_batch(bloc, "unit,x\nnew,60\nb,")[0] == both

@@ -14,6 +14,8 @@ import pyarrow as pa
 import pytest
 from pyarrow import parquet
 from tests.columns.frames import frame_of
+from tests.links.years import links_to, year
+from tests.scoring import years
 
 import covenant_rules as cr
 from covenant_rules import spark
@@ -176,15 +178,34 @@ def test_spellings_medians_and_mergers_are_as_on_one_machine(session, tmp_path):
     same(spark.score(session.createDataFrame(former), covenant, registrations=signed), cr.score(covenant, former, registrations=signed))
 
 
-def test_a_frame_that_cannot_be_scored_is_refused_before_anything_runs(session, tmp_path):
-    """Stages and the long form are refused on the driver, with what to do instead."""
-    covenant = covenant_of(tmp_path, "competition")
-    staged = session.createDataFrame([("u", "final", 1)], "unit string, stage string, done int")
-    long = session.createDataFrame([("u", "done", "1")], "unit string, measure string, value string")
-    for frame, code in ((staged, "E827"), (long, "E828")):
-        with pytest.raises(ReportError) as caught:
-            spark.score(frame, covenant)
-        assert [found.code for found in caught.value.diagnostics] == [code]
+def test_long_form_and_stages_are_as_on_one_machine(session, tmp_path):
+    """Only one bloc states points, and one has no final report."""
+    covenant = covenant_of(tmp_path, "competition", "pending")
+    rows = [
+        {"unit": row["unit"], "bloc": f"k{number % 4}", "stage": stage, "measure": name, "value": str(row[name])}
+        for number, row in enumerate(evidence(12).to_pylist())
+        for stage in (["self"], ["Final ", "self"], ["final"], [None])[number % 4]
+        for name in ("done", "planned", "cases", "share")
+    ]
+    table = pa.Table.from_pylist([*rows, rows[-1] | {"unit": "new", "measure": "points:a1.1", "value": "25/3"}])
+    frame = session.createDataFrame(table)
+    for stage in (None, "self"):
+        same(spark.score(frame, covenant, stage=stage), cr.score(covenant, table, stage=stage))
+    with pytest.raises(ReportError, match="E541"):
+        spark.score(frame, covenant, stage="q1")
+
+
+def test_targets_of_one_bloc_decide_the_types_of_all(session):
+    line = {"id": "plan", "award": "core.proportional", "with": {"target": "registered", "exceed": "stop"}, "from": {"actual": "rate"}}
+    covenant = cr.load(years.covenant(years.criterion(lines=[line]))).covenant
+    table = pa.table({"unit": list("aabcd"), "bloc": list("11234"), "measure": ["target:plan.target"] + ["rate"] * 4, "value": [90, 30, 40, 50, 60]})
+    same(spark.score(session.createDataFrame(table), covenant), cr.score(covenant, table))
+
+
+def test_linked_figures_count(session):
+    bloc = year({"b": None, "new": None}, links=links_to(), sources={"s": year({"b": 70})})
+    scores = spark.score(session.createDataFrame(pa.table({"unit": ["new"], "x": [60]})), bloc)
+    assert {row.unit: row.total for row in scores.collect()} == {"b": 70, "new": 60}
 
 
 def test_importing_the_module_needs_no_spark():

@@ -9,11 +9,13 @@ from random import Random
 import polars as pl
 import pytest
 from attrs import evolve
-from tests.columns.frames import expected, got
-from tests.support.years import year_of
+from tests.columns.frames import expected, got, same
+from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
 from covenant_rules.columns import plan
+from covenant_rules.testing.years.links import draw_linked_year
+from covenant_rules.testing.years.strategy import seeded_tape
 
 pytestmark = pytest.mark.slow
 
@@ -26,6 +28,8 @@ def rows_of(year, bloc, seed):
     rows = [row for row in year.reports if dice.random() >= share]
     if seed % 4:
         rows = [row for row in rows if row["unit"] in units and not row["measure"].startswith(("agreed:", "self_score:"))]
+    if seed % 5 == 0:
+        return [row for row in rows if row["unit"] != units[-1]] or rows
     blank = dict.fromkeys(year.reports[0], "") | {"measure": year.reports[0]["measure"]}
     reporting = {row["unit"] for row in rows}
     return rows + [blank | {"unit": unit} for unit in units if unit not in reporting]
@@ -41,7 +45,7 @@ def compare(seed):
         folder = cr.with_frame(signed, rows)
     except cr.CovenantError:  # a row that others need was dropped
         return
-    scores = cr.score(signed, pl.DataFrame(rows), ledger=True)
+    scores = cr.score(signed, pl.DataFrame(rows), ledger=True, all_registered=True)
     assert scores.bad == ()
     table = got(scores)
     for unit, row in expected(folder).items():
@@ -53,6 +57,12 @@ def compare(seed):
 def test_a_table_gets_what_the_folder_gets(seed, monkeypatch):
     monkeypatch.setattr(plan, "FEW", 0)
     compare(seed)
+
+
+@pytest.mark.parametrize("seed", range(8))
+def test_a_table_gets_the_linked_figures_of_the_folder(seed):
+    bloc = load_without_lints(draw_linked_year(seeded_tape(seed), year_of(seed)))
+    assert same(expected(bloc), got(cr.score(bloc, {"unit": ["body"]}, ledger=True)))
 
 
 if __name__ == "__main__":

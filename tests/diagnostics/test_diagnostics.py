@@ -67,7 +67,7 @@ ELSEWHERE = {
     "E561": "speaks of the file to write",
     **dict.fromkeys(("E562", "E563", "E564", "E565", "E566", "E567", "E568"), "speaks of papers and their wording: made in tests/output"),
     **dict.fromkeys(
-        ("W770", "W771", "W772", "E773", "E774", "E801", "E802", "E804", "E805", "E806", "E808"),
+        ("W770", "W771", "W772", "E773", "E774", "W774", "E801", "E802", "E804", "E805", "E806", "E808"),
         "speaks of a data frame or a file of columns: made in the tests of columns",
     ),
     **dict.fromkeys(
@@ -97,7 +97,6 @@ ELSEWHERE = {
         (*(f"E{n}" for n in (*range(601, 611), 829, 839, 845, *range(848, 869), 871, 896)), "W853"),
         "speaks of audits, thresholds, limits of weights, inference or a Watch: made in the tests of compat",
     ),
-    **dict.fromkeys(("E827", "E828"), "speaks of a frame of Spark: made in the tests of Spark"),
     **dict.fromkeys(
         ("E825", "E826", *(f"E{n}" for n in (830, 831, 833, 834, 835, 837, 840, 841, 842, 844, 846, 847))),
         "speaks of the assumptions of scenarios: made in the tests of what-if",

@@ -175,11 +175,9 @@ def test_a_body_takes_the_points_of_people_who_take_its_class(tmp_path):
     assert not cr.verify(cr.record(body), sources={"s": cr.record(body.sources["s"].bloc)}).warnings
 
 
-def test_forms_do_not_ask_and_columns_refuse(source):
+def test_forms_do_not_ask(source):
     bloc = year({"b": None, "new": None}, links=links_to(), sources={"s": source})
     assert [unit for unit in ("b", "new") for row in cr.questions(bloc, unit)[0].rows if row.key == "x"] == ["new"]
-    with pytest.raises(cr.ReportError, match="E470"):
-        cr.score(bloc, {"unit": ["b"]})
 
 
 def test_verify_holds_a_record_against_its_sources(source):

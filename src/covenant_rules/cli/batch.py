@@ -30,6 +30,7 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
     stage: str | None = None,
     period: str | None = None,
     registrations: Registrations = None,
+    all_registered: bool = False,
     progress: Annotated[bool | None, Parameter(negative="--no-progress")] = None,
     lang: Lang = None,
 ) -> int:
@@ -55,6 +56,8 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
         The stage to score, where the evidence has a column for it.
     period
         A part of the year to score alone: a period, q1 to q4, h1, h2, or FIRST..LAST.
+    all_registered
+        Also score and rank registered units that have no row, as score does.
     progress
         Show the progress although there is no terminal, or not although there is one.
     """
@@ -74,6 +77,7 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
         task = bar.add_task(say("commands.step_score", language), total=None)
         done = batch(
             bloc, in_, out, stage=stage, period=period, ledger=ledger, strict=strict, bad=bad, language=language,
+            all_registered=all_registered,
             watch=lambda read, rows: bar.update(task, completed=read, total=rows),
         )  # fmt: skip
     if done.warnings:

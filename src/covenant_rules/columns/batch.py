@@ -7,25 +7,25 @@ result gets its name when it is whole.
 
 from __future__ import annotations
 
-import os
 import re
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from functools import cache
+from functools import partial
 from pathlib import Path
 from shutil import move
 from tempfile import TemporaryDirectory
 
 import polars as pl
+import pyarrow as pa
 from attrs import evolve, frozen
 
 from covenant_rules.columns.by_unit import score_by_unit
 from covenant_rules.columns.cells import BadCell
+from covenant_rules.columns.forks import in_new_process, polars_hangs
 from covenant_rules.columns.layout import STATUS
 from covenant_rules.columns.names import NotPlainError
-from covenant_rules.columns.outcome import Outcome, Request
+from covenant_rules.columns.outcome import UNITS_WITHOUT_ROW, Outcome, Request
 from covenant_rules.columns.progress import Watch, as_watch
-from covenant_rules.columns.roll import roll_of
 from covenant_rules.columns.scorer import Scorer
 from covenant_rules.columns.sources import (
     ROW,
@@ -42,9 +42,6 @@ from covenant_rules.files.documents.in_memory import Given
 from covenant_rules.files.tabular.cells import STAGE
 from covenant_rules.files.tabular.formats import SUFFIXES
 from covenant_rules.files.tabular.limits import MAX_CELLS
-from covenant_rules.scoring.periods import for_period
-from covenant_rules.sheet.bloc import Registration
-from covenant_rules.sheet.covenant import Covenant
 from covenant_rules.text.diagnostics import (
     CovenantError,
     Diagnostic,
@@ -58,7 +55,7 @@ MOST_TOLD = 20
 MAX_CELLS_HELD = 2**24  # of scores; further ones wait on the disk
 # Columns know only the ids of present units. Where a folder knows the name, its error is the real one.
 NAMES_IN_FOLDERS = frozenset({"E510", "E804"})
-AFTER_FORK = "E774"
+AFTER_FORK = "W774"
 UNKNOWN_TARGET = "E802"
 # What is wrong with a figure is as wrong in a folder, so reading it again would save no row.
 WRONG_FIGURES = ("E151", "E153", "E154", "E155", "E156", "E157", "E158", "E159", "E521")
@@ -95,33 +92,19 @@ class ScoredFrame:
         return self.table.__arrow_c_stream__(requested_schema)
 
 
-def request_for(
-    covenant: Covenant,
-    registrations: Sequence[Registration],
-    *,
-    stage: str | None,
-    period: str | None,
-    lines: bool,
-) -> Request:
-    """Return what is to be scored.
-
-    Raises:
-        CovenantError: this process was forked after a table was scored.
-    """
-    # The threads of polars do not survive a fork, and the child would wait for them for ever.
-    if _first_process() != os.getpid():
-        raise CovenantError(diagnostic(AFTER_FORK))
-    scored = covenant if period is None else for_period(covenant, period)
-    return Request(covenant, roll_of(scored, registrations), stage, lines)
-
-
-@cache
-def _first_process() -> int:
-    return os.getpid()
-
-
 def score_frame(request: Request, frame: object) -> ScoredFrame:
     """Score every row of *frame* and rank the units of each bloc; see `covenant_rules.score`."""
+    if polars_hangs():
+        # A stream cannot be pickled. pandas can, and may hold mixed columns that Arrow refuses.
+        is_stream = hasattr(frame, "__arrow_c_stream__") and not hasattr(frame, "iloc")
+        scores = in_new_process(
+            partial(_score_frame, request, pa.table(frame) if is_stream else frame)
+        )
+        return evolve(scores, warnings=(*scores.warnings, diagnostic(AFTER_FORK)))
+    return _score_frame(request, frame)
+
+
+def _score_frame(request: Request, frame: object) -> ScoredFrame:
     rows = as_frame(frame)
     original = Given("frame", frame if isinstance(frame, list | tuple) else rows)
     outcome = _score(request, Source.of(rows), original, as_watch(None), None)
@@ -132,7 +115,8 @@ def _score(
     request: Request, source: Source, original: Path | Given, watch: Watch, folder: Path | None
 ) -> Outcome:
     """Score *source* as columns, or its *original* unit by unit where that reads more of it."""
-    if request.year.corrects and STAGE in source.rows.collect_schema():
+    has_corrections = request.year.corrects and STAGE in source.rows.collect_schema()
+    if has_corrections or request.signed.links.figures:
         return score_by_unit(request, original)
     try:
         table = table_of(source, request.roll, request.stage)
@@ -176,6 +160,8 @@ def _score_columns(request: Request, table: Table, watch: Watch, folder: Path | 
         if done < total:
             watch(done, total)
     warnings = tuple(scorer.warnings())
+    if request.all_registered and any(warning.code == UNITS_WITHOUT_ROW for warning in warnings):
+        raise NotPlainError
     return Outcome(pl.concat(parts), scorer.layout, table.has_blocs, tuple(scorer.bad), warnings)
 
 
@@ -204,16 +190,28 @@ class Batch:
 
 
 def score_file(
+    request: Request, source: Path, target: Path, *, side: Path, language: Language, watch: Watch
+) -> Batch:
+    """Score the file *source* into *target*, its refused cells into *side*; see `covenant_rules.batch`."""
+    work = partial(_score_file, request, source, target, side=side, language=language)
+    if not polars_hangs():
+        return work(watcher=watch)
+    summary = in_new_process(work)
+    count = summary.scored + summary.refused
+    watch(count, count)
+    return summary
+
+
+def _score_file(
     request: Request,
     source: Path,
     target: Path,
     *,
-    strict: bool,
     side: Path,
     language: Language,
-    watch: Watch,
+    watcher: Watch | None = None,
 ) -> Batch:
-    """Score the file *source* into *target*, its refused cells into *side*; see `covenant_rules.batch`."""
+    watch = as_watch(watcher)
     target_kind = kind_of(target)
     side_kind = kind_of(side)
     with _reading(source):
@@ -229,8 +227,8 @@ def score_file(
         state = _state(source)
     with _place(target) as folder:
         with _reading(source):
-            outcome = _score_path(evolve(request, strict=strict), source, watch, folder)
-        if strict and outcome.bad:
+            outcome = _score_path(request, source, watch, folder)
+        if request.strict and outcome.bad:
             raise ReportError([cell.found for cell in outcome.bad[:MOST_TOLD]])
         count, refused = outcome.rows.select(pl.len(), pl.col(STATUS).null_count()).collect().row(0)
         watch(count, count)

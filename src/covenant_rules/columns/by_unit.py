@@ -59,7 +59,7 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
         ReportError: with the errors that are of the whole file, or of one of its columns.
     """
     problems: list[Diagnostic] = []
-    signed = Bloc(request.year, request.roll.bloc.registrations)
+    signed = request.signed
     cells = list(read_reports(source, signed, problems, {}))
     units = _units_named(signed, cells)
     members = _members(signed, units)
@@ -76,6 +76,8 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
                 members[unit] = _sign(members[unit], signing[cell.measure], cell, problems)
     # A table is ranked among the units that it has.
     reporting = {unit for named in units.values() for unit in named}
+    if request.scores_absent_units:
+        reporting.update(members)
     kept = tuple(member for unit, member in members.items() if unit in reporting)
     bloc = take_reports(
         evolve(signed, registrations=kept or signed.registrations),
@@ -85,11 +87,15 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
     errors = [
         pair for pair in _cells_at_fault(problems, cells) if stage_key(pair[0].stage) in stages
     ]
-    first_cells: dict[str, Cell] = {}
+    named_blocs: dict[str, str | None] = {}
     for cell in at_stage:
         for unit in units[cell.unit]:
-            first_cells.setdefault(unit, cell)
-    present = tuple(members[unit] for unit in first_cells if unit in members)
+            named_blocs.setdefault(unit, cell.bloc)
+    if request.scores_absent_units:
+        named_blocs |= {
+            member.unit: None for member in signed.registrations if member.unit not in named_blocs
+        }
+    present = tuple(members[unit] for unit in named_blocs if unit in members)
     bloc = evolve(bloc, covenant=request.roll.bloc.covenant, registrations=present)
     stage = next((name for name in bloc.stages if stage_key(name) == stage_key(stage)), stage)
     refused = {unit for cell, _ in errors for unit in units[cell.unit]}
@@ -101,11 +107,11 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
         request.roll, {}, lines=request.lines, fractions=request.fractions or has_stated
     )
     layout, scores = _scores(layout, cards)
-    heads = _heads(bloc, stage, first_cells, members)
+    heads = _heads(bloc, stage, named_blocs, members)
     rows = heads.join(scores, on=UNIT, how="left", maintain_order="left")
     rows = rows.with_columns(pl.coalesce(RANKED, SIGNED)).drop(SIGNED)
     warnings = [problem for problem in problems if problem.severity is Severity.WARNING]
-    warnings += warn_of_absent_units(request.roll, first_cells, str(source))
+    warnings += warn_of_absent_units(request.roll, named_blocs, str(source))
     bad = tuple(_bad_cell(cell, error) for cell, error in errors)
     return Outcome(rows.lazy(), layout, rows[BLOC].count() > 0, bad, tuple(warnings))
 
@@ -198,13 +204,16 @@ def _bad_cell(cell: Cell, error: Diagnostic) -> BadCell:
 
 
 def _heads(
-    bloc: Bloc, stage: str, first_cells: Mapping[str, Cell], members: Mapping[str, Registration]
+    bloc: Bloc,
+    stage: str,
+    named_blocs: Mapping[str, str | None],
+    members: Mapping[str, Registration],
 ) -> pl.DataFrame:
     """Return each unit with its bloc, and whether it would be ranked."""
     every = evidence_of(bloc, stage)
     rows = []
-    for unit, cell in first_cells.items():
-        member = members.get(unit) or Registration(unit, Text.same(unit), bloc=cell.bloc)
+    for unit, bloc_name in named_blocs.items():
+        member = members.get(unit) or Registration(unit, Text.same(unit), bloc=bloc_name)
         rows.append((unit, every.bloc_of(member), member.ranked))
     heads = pl.DataFrame(rows, {UNIT: pl.String, BLOC: pl.String, SIGNED: pl.Boolean}, orient="row")
     return heads.with_columns(pl.Series(GROUP, BlocNumbers().of(heads[BLOC])))

@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
+from functools import cached_property
 
 import polars as pl
-from attrs import frozen
+from attrs import evolve, frozen
 
 from covenant_rules.columns.cells import BadCell
 from covenant_rules.columns.layout import STATUS, Layout
 from covenant_rules.columns.ranking import ranks
-from covenant_rules.columns.roll import Roll
+from covenant_rules.columns.roll import Roll, roll_of
 from covenant_rules.files.tabular.cells import BLOC, UNIT
+from covenant_rules.scoring.periods import for_period
+from covenant_rules.sheet.bloc import Bloc, Registration
 from covenant_rules.sheet.covenant import Covenant
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 
@@ -24,18 +27,49 @@ class Request:
     """What to score.
 
     Attributes:
-        year: the covenant that reports are held against; that of *roll* may score a part of the year.
+        signed: the covenant, registrations and links, without reports.
+        period: the part of the year that is scored alone.
         lines: whether the points of every line are wanted.
+        all_registered: whether registered units without a row are scored and ranked too.
         fractions: whether results are text even where the covenant gives only decimals.
+        names_elsewhere: what other parts of a long table report, so that all parts get the same types.
         strict: whether one refused cell ends the run.
     """
 
-    year: Covenant
-    roll: Roll
-    stage: str | None
-    lines: bool
+    signed: Bloc
+    stage: str | None = None
+    period: str | None = None
+    lines: bool = False
+    all_registered: bool = False
     fractions: bool = False
+    names_elsewhere: frozenset[str] = frozenset()
     strict: bool = False
+
+    @property
+    def year(self) -> Covenant:
+        """The covenant that reports are held against; that of `roll` may score a part of the year."""
+        return self.signed.covenant
+
+    @cached_property
+    def roll(self) -> Roll:
+        """Who signed what."""
+        scored = self.year if self.period is None else for_period(self.year, self.period)
+        return roll_of(scored, self.signed.registrations)
+
+    @property
+    def scores_absent_units(self) -> bool:
+        """Whether a unit needs no row; one with linked figures may have nothing left to report."""
+        return self.all_registered or bool(self.signed.links.figures)
+
+
+def signed_bloc(covenant: Bloc | Covenant, registrations: Sequence[Registration]) -> Bloc:
+    """Return as much of a bloc as the scoring of a table needs."""
+    if not isinstance(covenant, Bloc):
+        return Bloc(covenant, tuple(registrations))
+    registrations = tuple(registrations) or covenant.registrations
+    if covenant.links.figures:
+        return evolve(covenant, registrations=registrations, reports=())
+    return Bloc(covenant.covenant, registrations)
 
 
 @frozen(eq=False)

@@ -46,8 +46,10 @@ class Scorer:
     def __init__(self, request: Request, table: Table) -> None:
         self.roll = request.roll
         self.table = table
+        known = self.roll.known.words
+        words = {name: known[name] for name in request.names_elsewhere & known.keys()}
         self.layout = layout_of(
-            self.roll, table.words, lines=request.lines, fractions=request.fractions
+            self.roll, {**words, **table.words}, lines=request.lines, fractions=request.fractions
         )
         self.bad: list[BadCell] = []
         registrations = self.roll.bloc.registrations

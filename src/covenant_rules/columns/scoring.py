@@ -14,13 +14,11 @@ from covenant_rules.scoring import standing
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.sheet.bloc import Bloc, Registration
 from covenant_rules.sheet.covenant import Covenant
-from covenant_rules.text.diagnostics import ReportError, diagnostic, from_extra
+from covenant_rules.text.diagnostics import from_extra
 from covenant_rules.text.language import Language
 
 if TYPE_CHECKING:
     from covenant_rules.columns.batch import Batch, ScoredFrame
-
-LINKED_FIGURES = "E470"
 
 
 @overload
@@ -36,11 +34,12 @@ def score(
     period: str | None = None,
     registrations: Sequence[Registration] = (),
     ledger: bool = False,
+    all_registered: bool = False,
     executor: str = "auto",
 ) -> ScoredFrame: ...
 
 
-def score(
+def score(  # noqa: PLR0913  (each is a decision of the caller)
     covenant: Bloc | Covenant,
     frame: object | None = None,
     *,
@@ -48,6 +47,7 @@ def score(
     period: str | None = None,
     registrations: Sequence[Registration] = (),
     ledger: bool = False,
+    all_registered: bool = False,
     executor: str = "auto",  # noqa: ARG001
 ) -> Standings | ScoredFrame:
     """Score the units of a bloc, or every row of a data frame; exact and pure.
@@ -61,6 +61,7 @@ def score(
         period: a part of the year to score alone, such as `q1`, `t3` or `t1..t5`.
         registrations: what the units of a frame signed; those of a bloc are taken by themselves.
         ledger: whether a frame's result has the points of every line too.
+        all_registered: whether registered units without a row are scored and ranked too, as in a folder.
         executor: has no effect; the number of rows decides what runs them.
 
     Returns:
@@ -81,10 +82,16 @@ def score(
                 "score(covenant) needs a frame; score(bloc) takes the reports of the bloc"
             )
         return standing.score(covenant, stage=stage, period=period)
-    sheet, signed = _sheet(covenant, registrations)
     with from_extra("columns"):
-        from covenant_rules.columns.batch import request_for, score_frame  # noqa: PLC0415  (polars is heavy)
-    request = request_for(sheet, signed, stage=stage, period=period, lines=ledger)
+        from covenant_rules.columns.batch import score_frame  # noqa: PLC0415  (polars is heavy)
+        from covenant_rules.columns.outcome import Request, signed_bloc  # noqa: PLC0415
+    request = Request(
+        signed_bloc(covenant, registrations),
+        stage,
+        period,
+        lines=ledger,
+        all_registered=all_registered,
+    )
     return score_frame(request, frame)
 
 
@@ -101,6 +108,7 @@ def batch(  # noqa: PLR0913  (each is a decision of the caller)
     bad: str | Path | None = None,
     language: Language = "vi",
     watch: Watch | Callable[[Progress], None] | None = None,
+    all_registered: bool = False,
     executor: str = "auto",  # noqa: ARG001
 ) -> Batch:
     """Score a file of evidence into a file of scores: Parquet, CSV or Arrow, of any size.
@@ -118,6 +126,7 @@ def batch(  # noqa: PLR0913  (each is a decision of the caller)
         language: the language of the reasons in it.
         watch: called now and then with the number of rows that were scored, and of all. A function of
             one argument gets them as its `done` and `total`.
+        all_registered: whether registered units without a row are scored and ranked too, as in a folder.
         executor: has no effect; the number of rows decides what runs them.
 
     Raises:
@@ -134,27 +143,18 @@ def batch(  # noqa: PLR0913  (each is a decision of the caller)
     ...     len(scores.read_bytes().splitlines())  # a header and seven units
     8
     """
-    sheet, signed = _sheet(covenant, registrations)
     with from_extra("columns"):
-        from covenant_rules.columns.batch import request_for, score_file  # noqa: PLC0415  (polars is heavy)
+        from covenant_rules.columns.batch import score_file  # noqa: PLC0415  (polars is heavy)
+        from covenant_rules.columns.outcome import Request, signed_bloc  # noqa: PLC0415
     side = Path(target).with_suffix(".bad.csv") if bad is None else Path(bad)
-    request = request_for(sheet, signed, stage=stage, period=period, lines=ledger)
-    return score_file(
-        request,
-        Path(source),
-        Path(target),
+    request = Request(
+        signed_bloc(covenant, registrations),
+        stage,
+        period,
+        lines=ledger,
+        all_registered=all_registered,
         strict=strict,
-        side=side,
-        language=language,
-        watch=as_watch(watch),
     )
-
-
-def _sheet(
-    covenant: Bloc | Covenant, registrations: Sequence[Registration]
-) -> tuple[Covenant, Sequence[Registration]]:
-    if isinstance(covenant, Bloc):
-        if covenant.links.figures:
-            raise ReportError(diagnostic(LINKED_FIGURES))
-        return covenant.covenant, registrations or covenant.registrations
-    return covenant, registrations
+    return score_file(
+        request, Path(source), Path(target), side=side, language=language, watch=as_watch(watch)
+    )

@@ -12,40 +12,58 @@ from typing import TYPE_CHECKING
 import pyarrow as pa
 from attrs import evolve
 
-from covenant_rules.columns.batch import ScoredFrame, as_table, request_for, score_frame
-from covenant_rules.files.tabular.cells import AGREED, BLOC, MEASURE, STAGE, STATED, UNIT
+from covenant_rules.columns.batch import ScoredFrame, as_table, score_frame
+from covenant_rules.columns.outcome import Request, signed_bloc
+from covenant_rules.columns.tables import pick_stage
+from covenant_rules.files.tabular.cells import (
+    AGREED,
+    BLOC,
+    DEFAULT_STAGE,
+    MEASURE,
+    STAGE,
+    STATED,
+    UNIT,
+    VALUE,
+)
 from covenant_rules.files.tabular.labels import column_role
 from covenant_rules.sheet.bloc import Bloc, Registration
 from covenant_rules.sheet.covenant import Covenant
-from covenant_rules.text.diagnostics import ReportError, diagnostic
-from covenant_rules.text.language import Language
+from covenant_rules.text.diagnostics import ReportError
+from covenant_rules.text.language import Language, normalise
+from covenant_rules.text.stages import stage_key
 
 if TYPE_CHECKING:
-    from pyspark.sql import DataFrame
+    from pyspark.sql import Column, DataFrame
 
 ORDER = "#order"
 # What is left of a name without these is the same in all its spellings.
 NOT_CONSONANT_OR_DIGIT = "[^bcfghjklmnpqrstvwxz0-9]"
 
 
-def score(
+def score(  # noqa: PLR0913  (each is a decision of the caller)
     df: DataFrame,
     covenant: Bloc | Covenant,
     *,
     registrations: Sequence[Registration] = (),
     lines: bool = False,
     strict: bool = True,
+    stage: str | None = None,
+    period: str | None = None,
+    all_registered: bool = False,
     executor: str = "auto",  # noqa: ARG001
 ) -> DataFrame:
     """Return the scores of *df*, a row for each unit, with its rank in its bloc.
 
     Args:
-        df: evidence in wide form, of one stage; without a column `bloc` all units are one bloc.
+        df: evidence in wide or long form; without a column `bloc` all units are one bloc.
         covenant: the sheet, or a bloc for its sheet and what its units signed.
         registrations: what the units signed; without them no unit has filled a slot.
         lines: whether the points of every line are given too.
         strict: whether a refused cell stops the job; else its unit has the status `refused`, and
             `refused` names the cell.
+        stage: the stage to score; by default the only one, or `final`.
+        period: a part of the year to score alone, such as `q1`, `t3` or `t1..t5`.
+        all_registered: whether registered units without a row are scored and ranked too, as in a folder.
         executor: has no effect; the number of rows decides what runs them.
 
     Raises:
@@ -57,7 +75,14 @@ def score(
             raise ReportError([cell.found for cell in scores.bad])
         return pa.table(scores)
 
-    return _mapped(df, covenant, registrations, found, lines=lines)
+    request = Request(
+        signed_bloc(covenant, registrations),
+        stage,
+        period,
+        lines=lines,
+        all_registered=all_registered,
+    )
+    return _mapped(df, request, found)
 
 
 def refused(
@@ -66,6 +91,7 @@ def refused(
     *,
     language: Language,
     registrations: Sequence[Registration] = (),
+    stage: str | None = None,
 ) -> DataFrame:
     """Return the refused cells of *df*: unit, column, value, code, and the reason in *language*."""
 
@@ -78,44 +104,48 @@ def refused(
         )
         return table.set_column(0, UNIT, units)  # the rows of a part are nobody's
 
-    return _mapped(df, covenant, registrations, found, lines=False)
+    return _mapped(df, Request(signed_bloc(covenant, registrations), stage), found)
 
 
 def _mapped(
-    df: DataFrame,
-    covenant: Bloc | Covenant,
-    registrations: Sequence[Registration],
-    found: Callable[[pa.Table, ScoredFrame], pa.Table],
-    *,
-    lines: bool,
+    df: DataFrame, request: Request, found: Callable[[pa.Table, ScoredFrame], pa.Table]
 ) -> DataFrame:
     """Return what *found* makes of the scores of every partition, in which blocs are whole."""
     from pyspark.sql import functions as F  # noqa: N812, PLC0415
     from pyspark.sql.pandas.types import from_arrow_schema, to_arrow_schema  # noqa: PLC0415
 
-    if isinstance(covenant, Bloc):
-        registrations = registrations or covenant.registrations
-    sheet = covenant.covenant if isinstance(covenant, Bloc) else covenant
+    registrations = request.signed.registrations
     names = df.columns
-    heads = [name for name in names if name not in sheet.measures]
-    if stage := _column_of(STAGE, heads):
-        raise ReportError(diagnostic("E827", column=stage))
-    if _column_of(MEASURE, heads):  # what its parts hold would decide the columns of each
-        raise ReportError(diagnostic("E828"))
+    heads = [name for name in names if name not in request.year.measures]
     bloc = _column_of(BLOC, heads)
-    fractions = any(name.startswith((f"{STATED}:", f"{AGREED}:")) for name in names)
+    stage = _column_of(STAGE, heads)
+    # Spark takes a dot in the name of a column for a path into a struct.
+    together = df.toDF(*(f"c{number}" for number, _ in enumerate(names)))
 
     def scored(table: pa.Table) -> pa.Table:
-        request = request_for(sheet, registrations, stage=None, period=None, lines=lines)
-        table = found(table, score_frame(evolve(request, fractions=fractions), table))
+        table = found(table, score_frame(request, table))
         kinds = {
             f.name: pa.string() if f.type == pa.string_view() else f.type for f in table.schema
         }
         return table.cast(pa.schema(kinds))
 
-    if any(member.merged_from for member in registrations):
-        # Merged figures decide the types of the scores. All that is registered fits on the driver.
+    has_corrections = stage and request.year.corrects
+    if (
+        has_corrections
+        or request.scores_absent_units
+        or any(member.merged_from for member in registrations)
+    ):
+        # These are scored unit by unit, within the limits of a folder, and their figures decide the types.
         return df.sparkSession.createDataFrame(scored(df.toArrow()))
+    if stage:
+        together, chosen = _at_stage(together, names.index(stage), request.stage)
+        request = evolve(request, stage=chosen)
+    reported = frozenset(names)
+    if (measure := _column_of(MEASURE, heads)) and (value := _column_of(VALUE, heads)):
+        filled = together.where(_text(names.index(value)) != "")
+        reported = frozenset(map(normalise, _distinct(filled, names.index(measure))))
+    fractions = any(name.startswith((f"{STATED}:", f"{AGREED}:")) for name in reported)
+    request = evolve(request, fractions=fractions, names_elsewhere=reported)
     schema = scored(to_arrow_schema(df.schema).empty_table()).schema
     has_blocs = bloc or any(member.bloc for member in registrations)
     if has_blocs and "status" in schema.names and BLOC not in schema.names:
@@ -127,8 +157,6 @@ def _mapped(
                 scored(pa.Table.from_batches(held).rename_columns(names)).cast(schema).to_batches()
             )
 
-    # Spark takes a dot in the name of a column for a path into a struct.
-    together = df.toDF(*(f"c{number}" for number, _ in enumerate(names)))
     together = together.withColumn(ORDER, F.monotonically_increasing_id())
     if bloc is None or registrations:  # a registered unit has one row, whichever bloc that names
         together = together.repartition(1)
@@ -140,6 +168,28 @@ def _mapped(
         .drop(ORDER)
         .mapInArrow(change, from_arrow_schema(schema))
     )
+
+
+def _at_stage(rows: DataFrame, position: int, wanted: str | None) -> tuple[DataFrame, str]:
+    """Return the rows of one stage, and its name. A partition could not choose: it may lack that stage."""
+    stages = {spelling: spelling or DEFAULT_STAGE for spelling in _distinct(rows, position)}
+    chosen = pick_stage(list(stages.values()), wanted)
+    spellings = [
+        spelling for spelling, stage in stages.items() if stage_key(stage) == stage_key(chosen)
+    ]
+    return rows.where(_text(position).isin(spellings)), chosen
+
+
+def _distinct(rows: DataFrame, position: int) -> list[str]:
+    return sorted(row[0] for row in rows.select(_text(position)).distinct().collect())
+
+
+def _text(position: int) -> Column:
+    """Return a column as text without blanks around it; null is empty."""
+    from pyspark.sql import functions as F  # noqa: N812, PLC0415
+
+    text = F.coalesce(F.col(f"c{position}").cast("string"), F.lit(""))
+    return F.regexp_replace(text, r"(?U)^\s+|\s+$", "")
 
 
 def _column_of(role: str, names: Sequence[str]) -> str | None:
