@@ -17,20 +17,40 @@ INTRODUCTION = Text(
 Tiếng Việt: [Các khóa trong tệp](vi/cac-khoa.md).
 
 Every key of the three main YAML files. [Links](links.md) and [papers](papers.md) describe their own.
-[Covenants](sheet.md) and [awards](awards.md) explain them, with examples and defaults.
-A key without a tick may still be needed beside another key; `covenant-rules check` says so.
+[Covenants](sheet.md) and [awards](awards.md) explain them, with examples.
+A dash means no default: without the key, its feature is off.
+Another key may make it required, and `covenant-rules check` then says so.
 """,
     vi="""# Các khóa trong tệp
 
 English: [Keys of the files](../keys.md).
 
 Mọi khóa của ba tệp YAML chính.
-Ví dụ và giá trị mặc định có ở trang [bảng điểm](bang-diem.md) và [khen thưởng](khen-thuong.md).
-Khóa không đánh dấu vẫn có thể cần khi đi cùng khóa khác; `covenant-rules check` sẽ báo.
+Ví dụ có ở trang [bảng điểm](bang-diem.md) và [khen thưởng](khen-thuong.md).
+Dấu gạch nghĩa là không có giá trị mặc định: không ghi khóa thì không dùng tính năng đó.
+Khóa ấy vẫn có thể bắt buộc khi đi cùng khóa khác; `covenant-rules check` sẽ báo.
 """,
 )
 NOTICE = "<!-- Written by `just golden` from text/catalogue/keys.toml. -->\n"
-HEADER = Text(en="| key | type | required | meaning |", vi="| khóa | kiểu | bắt buộc | ý nghĩa |")
+HEADER = Text(en="| key | type | default | meaning |", vi="| khóa | kiểu | mặc định | ý nghĩa |")
+REQUIRED = Text(en="**required**", vi="**bắt buộc**")
+INHERITED = Text(en="inherited", vi="theo cấp trên")
+# Defaults that the loader applies, because it must tell a key that is written from one that is not.
+LOADER_DEFAULTS = {
+    "sheet.combine": Text.same("`sum`"),
+    "content.combine": Text.same("`sum`"),
+    "content.weight": Text.same("`1`"),
+    "content.when_missing": INHERITED,
+    "criterion.weight": Text.same("`1`"),
+    "criterion.when_missing": INHERITED,
+    "line.id": Text(en="`CRITERION/1`, …", vi="`TIÊU_CHÍ/1`, …"),
+    "line.points": INHERITED,
+    "line.weight": Text.same("`1`"),
+    "line.when_missing": INHERITED,
+    "line.when_invalid": INHERITED,
+    "filling.when_missing": INHERITED,
+    "measure.decimals": Text.same("`0`"),
+}
 TYPE_NAMES = {
     "array": Text(en="list of", vi="danh sách"),
     "object": Text(en="mapping to", vi="ánh xạ tới"),
@@ -57,7 +77,7 @@ def page(language: Language) -> str:
                 continue
             written.append(mappings[name])
             parts.append(f"## {file}.yaml\n" if name == root else f"### {name}\n")
-            parts.append(_table(mappings[name], mappings, language))
+            parts.append(_table(name, mappings, language))
             targets = _references(mappings[name]["properties"])
             names.extend(target for target in targets if target in mappings)
     return "\n".join(parts)
@@ -75,12 +95,21 @@ def _references(schema: object) -> list[str]:
     return [_target(schema)] if "$ref" in schema else _references(list(schema.values()))
 
 
-def _table(mapping: Schema, mappings: Schema, language: Language) -> str:
+def _default(name: str, key: str, mapping: Schema) -> Text:
+    if key in mapping.get("required", ()):
+        return REQUIRED
+    if "default" in mapping["properties"][key]:
+        return Text.same(f"`{mapping['properties'][key]['default']}`".lower())
+    return LOADER_DEFAULTS.get(f"{name}.{key}", Text.same("—"))
+
+
+def _table(name: str, mappings: Schema, language: Language) -> str:
+    mapping = mappings[name]
     rows = [HEADER.in_(language), "|---|---|---|---|"]
     for key, schema in mapping["properties"].items():
-        required = "✓" if key in mapping.get("required", ()) else ""
+        default = _default(name, key, mapping).in_(language)
         meaning = schema["description"].replace("|", r"\|")
-        rows.append(f"| `{key}` | {_type(schema, mappings, language)} | {required} | {meaning} |")
+        rows.append(f"| `{key}` | {_type(schema, mappings, language)} | {default} | {meaning} |")
     return "\n".join(rows) + "\n"
 
 
@@ -89,7 +118,7 @@ def _type(schema: Schema, mappings: Schema, language: Language) -> str:
         name = _target(schema)
         return f"[{name}](#{name})" if name in mappings else name
     if "enum" in schema:
-        return ", ".join(f"`{word}`" for word in schema["enum"])
+        return ", ".join(dict.fromkeys(f"`{word}`".lower() for word in schema["enum"]))
     if "anyOf" in schema:
         choices = (_type(choice, mappings, language) for choice in schema["anyOf"])
         return " / ".join(dict.fromkeys(choices))

@@ -225,14 +225,15 @@ def test_the_conditions_that_a_page_shows_are_read(folder, page, classes):
     )
 
 
-def test_a_word_stands_for_one_thing_and_never_is_an_id():
+def test_a_word_stands_for_one_thing_and_never_is_another_id():
     """Else a cell could say two things."""
     keys = {name.rpartition(".")[0] for name in words("choices")}
     for key in keys:
         for language in ("vi", "en"):
             said = [one.in_(language).casefold() for one in choices(key).values()]
             assert len({*said}) == len(said), key
-            assert not [text for text in said if IDENTIFIER.fullmatch(text)], key
+            labels = [text for name, text in zip(choices(key), said, strict=True) if text != name]
+            assert not [text for text in labels if IDENTIFIER.fullmatch(text)], key
 
 
 def test_what_two_files_say_is_told_with_both_names(folder, capsys):
