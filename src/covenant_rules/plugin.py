@@ -1,22 +1,18 @@
 """Everything that an author of criterion plugins needs: this module is API 1.
 
-```python
-from typing import Annotated
-
-from covenant_rules.plugin import Number, Points, Quantity, Sector, clamp, hookimpl
-
-police = Sector("police", vi="Công an", en="Police", api=1)
-Minutes = Annotated[Number, Quantity("min", low=0, high=240, decimals=1)]
-Goal = Annotated[Number, Quantity("min", low=1, high=120, decimals=1)]
-
-@police.rule(vi="Thời gian phản ứng", en="Response time", better="lower")
-def response_time(actual: Minutes, /, *, target: Goal, points: Points) -> Points:
-    return points * clamp((2 * target - actual) / target, 0, 1)
-
-@hookimpl
-def covenant_rules_sector() -> Sector:
-    return police
-```
+>>> from typing import Annotated
+>>> from covenant_rules.plugin import Number, Points, Quantity, Sector, clamp, hookimpl
+>>> police = Sector("police", vi="Công an", en="Police", api=1)
+>>> Minutes = Annotated[Number, Quantity("min", low=0, high=240, decimals=1)]
+>>> Goal = Annotated[Number, Quantity("min", low=1, high=120, decimals=1)]
+>>> @police.rule(vi="Thời gian phản ứng", en="Response time", better="lower")
+... def response_time(actual: Minutes, /, *, target: Goal, points: Points) -> Points:
+...     return points * clamp((2 * target - actual) / target, 0, 1)
+>>> @hookimpl
+... def covenant_rules_sector() -> Sector:
+...     return police
+>>> response_time(Number(18), target=Number(15), points=Number(10))
+Fraction(8, 1)
 """
 
 from __future__ import annotations

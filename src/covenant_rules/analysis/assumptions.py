@@ -67,13 +67,17 @@ def _exact(given: Iterable[Exact]) -> tuple[Fraction, ...]:
 
 @frozen
 class Assumption:
-    """One number that scenarios change, with the values that it may take.
+    """A number that scenarios vary, with the values that it may take.
 
     Attributes:
         where: the id of the line, content, criterion or measure.
         name: which setting, target or cap; empty where *where* says it all.
         at: for a band a value that it holds, for a threshold its present value.
         unit: whose evidence or target; None for the target of every unit that has it.
+
+    >>> import covenant_rules as cr
+    >>> cr.Assumption("weight", "1", ["0.9", 1]).values
+    (Fraction(9, 10), Fraction(1, 1))
     """
 
     kind: Assumed = field(converter=Assumed)
@@ -102,9 +106,13 @@ class Assumption:
 
 @frozen
 class Draws:
-    """So many scenarios, every assumption drawn anew for each: all its values are equally likely.
+    """Random scenarios: in each of *count*, every assumption takes one of its values at random.
 
-    The draws come from `random.Random(seed)` and nothing else, so a seed names its scenarios.
+    The draws come from `random.Random(seed)` and nothing else, so a seed always gives the same ones.
+
+    >>> import covenant_rules as cr
+    >>> cr.Draws(1000, seed=2026)
+    Draws(count=1000, seed=2026)
     """
 
     count: int

@@ -77,7 +77,7 @@ class AwardsChange:
 
 @frozen
 class Impact:
-    """Two editions at one stage, and the steps from the old one to the new one."""
+    """The result of `compare_editions`: both editions, and the changes from one to the other."""
 
     old: Standings
     new: Standings
@@ -121,7 +121,7 @@ def outcomes(found: Impact) -> Mapping[str, AwardsChange]:
 
 
 def impact(old: Bloc, new: Bloc, *, stage: str | None = None) -> Impact:
-    """Return what changed from *old* to *new*, and whom each change moved.
+    """Return what changed from *old* to *new*, and which units each change affects.
 
     Raises:
         ReportError: the stage has no reports in one of them, or is not clear.

@@ -1,13 +1,5 @@
 """What if: the places of a bloc under every combination of assumptions, or under drawn ones.
 
-```python
-from covenant_rules.analysis.whatif import Assumption, Draws, steps, what_if
-
-found = what_if(bloc, [Assumption("setting", "1.1", steps(10, 20), "target")])
-found.shares("ban-a")       # the share of the scenarios at each rank
-polars.DataFrame(found)     # one row for each scenario and unit
-```
-
 A number of the sheet that scenarios change stands in its formula as a symbol. What no scenario changes
 is computed once, so that a scenario only costs what is left.
 """
@@ -59,7 +51,7 @@ Pick = tuple[int, ...]  # for each assumption, which of its values a scenario ha
 
 @frozen(eq=False)
 class Scenarios:
-    """A bloc under many scenarios.
+    """The result of `what_if`: the totals and ranks of a bloc in each scenario.
 
     Any data frame takes it as a table, through the Arrow PyCapsule interface.
 
@@ -104,7 +96,7 @@ class Scenarios:
         return [standing.rank for standing in self._of(unit, self.standings)]
 
     def total(self, unit: str, scenario: int) -> Interval:
-        """Return the total of a unit in one scenario, as the sheet rounds it."""
+        """Return the total of a unit in one scenario, as the covenant rounds it."""
         return self._of(unit, self.cards)[scenario].total
 
     def shares(self, unit: str) -> Mapping[int | None, Fraction]:
@@ -205,10 +197,10 @@ def what_if(
     """Score and rank *bloc* under scenarios. Exact and pure; a seed gives the same draws anywhere.
 
     Args:
-        bloc: the sheet with its registrations and reports.
+        bloc: the covenant with its registrations and reports.
         assumptions: the numbers that scenarios change.
         draws: how many scenarios are drawn, from which seed; None for every combination of values.
-        stage: which reports to take; see `standing.choose_stage`.
+        stage: which reports to take; as in `score`.
         executor: accepted for earlier programs; it never changed a result.
 
     Raises:

@@ -50,12 +50,17 @@ class Conflict:
 
 @frozen
 class Conclusions(AddedFields):
-    """What follows for a bloc-year: every decision about every unit and person, with its reasons.
+    """The classes and awards of a bloc-year, with the reasons for every decision.
 
     Attributes:
         verdicts: in the order of the decisions, then of the standings.
-        engines: who named the candidates.
+        engines: the engines that found the candidates.
         alone: always None; programs for the first release read it.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> cr.conclude(cr.score(bloc)).of("don-vi-a", with_class=True)
+    ('xuat-sac', 'cong-nhan-xuat-sac')
     """
 
     policy: Policy
@@ -134,13 +139,13 @@ class Conclusions(AddedFields):
 
 
 def conclude(standings: Standings, policy: Policy | None = None) -> Conclusions:
-    """Return what follows from *standings* under *policy*, by default the policy of the bloc.
+    """Decide classes and awards from *standings* under *policy*, by default that of the bloc.
 
     What is not known yet leaves decisions open. Where the extra `durable` is installed, durable-rules names
     the candidates too.
 
     Raises:
-        InferenceError: durable-rules names others, so nothing is concluded.
+        InferenceError: durable-rules finds other candidates.
 
     >>> import covenant_rules as cr
     >>> bloc = cr.load("specs/nghe-an/du-thao/2025")

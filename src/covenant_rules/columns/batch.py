@@ -68,7 +68,13 @@ class ScoredFrame:
     Attributes:
         table: unit, bloc, status, total, low, high, ranks, bonus, penalty and points of contents.
         bad: the cells that were refused; the units of their rows have the status `refused`, and nothing else.
-        warnings: what is doubtful in the others, such as a per cent held as a fraction.
+        warnings: suspect values, such as a percentage written as a fraction.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> figures = {"unit": ["a"], "c1": [40], "c2": [30], "c3": [20], "c4": [5]}
+    >>> int(cr.score(bloc.covenant, figures).table["total"][0])
+    95
     """
 
     table: pl.DataFrame
@@ -180,7 +186,7 @@ def _score_path(request: Request, path: Path, watch: Watch, folder: Path) -> Out
 
 @frozen
 class Batch:
-    """What a run did: how many units were scored, how many refused, where they are, and what is doubtful."""
+    """The outcome of `batch`: how many units were scored and refused, the files, and any warnings."""
 
     scored: int
     refused: int

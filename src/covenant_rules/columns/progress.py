@@ -13,7 +13,7 @@ Watch = Callable[[int, int], None]  # gets how many rows were scored, and how ma
 
 @frozen
 class Progress:
-    """What a watcher of one argument gets: *done* of *total* rows were scored in *seconds*."""
+    """The progress of `batch`: *done* of *total* rows were scored in *seconds*."""
 
     step: str
     done: int

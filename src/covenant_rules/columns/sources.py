@@ -109,7 +109,7 @@ def _of_one_kind(cells: Any) -> Any:
 
 
 class FileError(CovenantError, OSError):
-    """A file of columns cannot be read or written."""
+    """An input or output file of `batch` cannot be read or written."""
 
 
 def kind_of(path: Path) -> str:

@@ -105,7 +105,7 @@ class Watch:
         """Take the report of a unit at this stage; it replaces an earlier one of the unit.
 
         Raises:
-            ReportError: no such unit, another stage, or a measure that the sheet does not have.
+            ReportError: no such unit, another stage, or a measure that the covenant does not have.
         """
         self._known(report.unit)
         if report.stage != self.stage:

@@ -170,81 +170,141 @@ def _count(value: object, least: int) -> int:
 
 
 def ratio(part: Number | int, whole: Number | int, *, if_zero: Number | int) -> Number:
-    """Return *part* / *whole*, or *if_zero* where *whole* is zero."""
+    """Return *part* / *whole*, or *if_zero* where *whole* is zero.
+
+    >>> ratio(3, 4, if_zero=1), ratio(3, 0, if_zero=1)
+    (Fraction(3, 4), Fraction(1, 1))
+    """
     return _word(Op.RATIO, part, whole, if_zero)
 
 
 def minimum(*values: Number | int) -> Number:
-    """Return the smallest value."""
+    """Return the smallest value.
+
+    >>> minimum(3, 7, 5)
+    Fraction(3, 1)
+    """
     return _word(Op.MINIMUM, *values)
 
 
 def maximum(*values: Number | int) -> Number:
-    """Return the greatest value."""
+    """Return the greatest value.
+
+    >>> maximum(3, 7, 5)
+    Fraction(7, 1)
+    """
     return _word(Op.MAXIMUM, *values)
 
 
 def clamp(value: Number | int, low: Number | int, high: Number | int) -> Number:
-    """Return *value*, but at least *low* and at most *high*."""
+    """Return *value*, but at least *low* and at most *high*.
+
+    >>> clamp(12, 0, 10)
+    Fraction(10, 1)
+    """
     return minimum(maximum(value, low), high)
 
 
 def equals(a: Number | int, b: Number | int) -> bool:
-    """Say whether two numbers are equal."""
+    """Say whether two numbers are equal.
+
+    >>> bool(equals(mean(1, 3), 2))
+    True
+    """
     return cast("bool", _word(Op.EQUAL, a, b))
 
 
 def all_of(*conditions: bool) -> bool:
-    """Say whether every condition holds."""
+    """Say whether every condition holds.
+
+    >>> bool(all_of(3 > 1, 3 > 5))
+    False
+    """
     return cast("bool", _word(Op.ALL, *conditions))
 
 
 def any_of(*conditions: bool) -> bool:
-    """Say whether at least one condition holds."""
+    """Say whether at least one condition holds.
+
+    >>> bool(any_of(3 > 1, 3 > 5))
+    True
+    """
     return cast("bool", _word(Op.ANY, *conditions))
 
 
 def none_of(*conditions: bool) -> bool:
-    """Say whether no condition holds."""
+    """Say whether no condition holds.
+
+    >>> bool(none_of(3 > 4, 3 > 5))
+    True
+    """
     return cast("bool", _word(Op.NOT, any_of(*conditions)))
 
 
 def when(condition: bool, then: Number | int, otherwise: Number | int) -> Number:  # noqa: FBT001
-    """Return *then* where the condition holds, else *otherwise*."""
+    """Return *then* where the condition holds, else *otherwise*.
+
+    >>> when(95 >= 90, 10, 0)
+    Fraction(10, 1)
+    """
     return _word(Op.WHEN, condition, then, otherwise)
 
 
 def steps(value: Number | int, over: Number | int, step: Number | int) -> Number:
-    """Return how many whole *step*s *value* lies above *over*; zero at or below it."""
+    """Return how many whole *step*s *value* lies above *over*; zero at or below it.
+
+    >>> steps(94, 80, 5)
+    Fraction(2, 1)
+    """
     return _word(Op.STEPS, value, over, step)
 
 
 def mean(*values: Number | int) -> Number:
-    """Return the arithmetic mean."""
+    """Return the arithmetic mean.
+
+    >>> mean(100, 50, 100)
+    Fraction(250, 3)
+    """
     return _word(Op.DIVIDE, _word(Op.ADD, *values), len(values))
 
 
 def rounded(value: Number | int, decimals: int, mode: str) -> Number:
-    """Return *value* rounded by a named mode, where the rule itself rounds."""
+    """Return *value* rounded by a named mode, where the rule itself rounds.
+
+    >>> rounded(Number("2.125"), 2, "half_up")
+    Fraction(213, 100)
+    """
     if mode not in set(RoundingMode):
         raise _lesson("P131", repr(mode), ", ".join(RoundingMode))
     return _word(Op.ROUND, value, data=(_count(decimals, 0), RoundingMode(mode)))
 
 
 def root(value: Number | int, degree: int, *, decimals: int) -> Number:
-    """Return the root, half up to *decimals*; its value has no exact form, so it is declared."""
+    """Return the root of *value*, rounded half up to *decimals*.
+
+    >>> root(2, 2, decimals=2)
+    Fraction(141, 100)
+    """
     return _word(Op.ROOT, value, data=(_count(degree, 1), _count(decimals, 0)))
 
 
 def logarithm(value: Number | int, *, decimals: int) -> Number:
-    """Return the natural logarithm, half up to *decimals*."""
+    """Return the natural logarithm, half up to *decimals*.
+
+    >>> logarithm(10, decimals=3)
+    Fraction(2303, 1000)
+    """
     return _word(Op.LOGARITHM, value, data=_count(decimals, 0))
 
 
 def label(
     name: str, value: Number | int, *, vi: str | None = None, en: str | None = None
 ) -> Number:
-    """Return *value*, named as a step of the explanation; *vi* or *en* say the name in that language."""
+    """Return *value*, named as a step of the explanation; *vi* or *en* say the name in that language.
+
+    >>> label("days late", 3, vi="số ngày chậm")
+    Fraction(3, 1)
+    """
     both = vi is not None or en is not None
     called = Text(vi=name if vi is None else vi, en=name if en is None else en) if both else name
     return _word(Op.LABEL, value, data=called)
@@ -253,7 +313,10 @@ def label(
 def bands(value: Number | int, table: Table | Mapping[Any, Number | int]) -> Number:
     """Return the points of the band that holds *value*.
 
-    *table* is a setting, or what the rule itself fixes, written like the table of a sheet.
+    *table* is a setting, or what the rule itself fixes, written like the table of a covenant.
+
+    >>> bands(85, {">= 90": 5, "80 ..< 90": 4, "otherwise": 0})
+    Fraction(4, 1)
     """
     return _word(Op.TABLE, value, data=_own_table(table) if isinstance(table, Mapping) else table)
 
@@ -275,12 +338,26 @@ def _own_table(written: Mapping[Any, Number | int]) -> Table:
 
 
 def grid(row: Number | int, column: Number | int, table: Table) -> Number:
-    """Return the points of the cell of a two-dimensional table."""
+    """Return the points of the cell of a two-dimensional table.
+
+    >>> from covenant_rules.plugin import Band, Number, Row, Table
+    >>> high = Band(low=Number(90))
+    >>> table = Table(("a", "b"), (Row((high, high), Number(2)),), otherwise=Number(1))
+    >>> grid(95, 92, table)
+    Fraction(2, 1)
+    """
     return _word(Op.TABLE, row, column, data=table)
 
 
 def decide(table: Table, *values: Number | int) -> Number:
-    """Return the points of the first row of a decision table that holds for *values*."""
+    """Return the points of the first row of a decision table that holds for *values*.
+
+    >>> from covenant_rules.plugin import Band, Number, Row, Table
+    >>> high = Band(low=Number(90))
+    >>> table = Table(("a", "b"), (Row((high, high), Number(2)),), otherwise=Number(1))
+    >>> decide(table, 95, 80)
+    Fraction(1, 1)
+    """
     return _word(Op.TABLE, *values, data=table)
 
 

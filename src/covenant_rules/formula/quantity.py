@@ -38,7 +38,7 @@ from covenant_rules.text.semantics import undone
 
 
 class Unit(StrEnum):
-    """What one unit of a number means. `any` is for rules that take whatever the sheet gives."""
+    """What one unit of a number means. `any` is for rules that take whatever the covenant gives."""
 
     ANY = "any"
     NUMBER = "number"
@@ -427,7 +427,10 @@ class Measure:
 
     Attributes:
         merge: how the reports of units that were merged are put together (`sum`, `mean`,
-            `maximum`, `minimum`); None where the sheet does not say.
+            `maximum`, `minimum`); None where the covenant does not say.
+
+    >>> Measure("visits", Text.same("Visits"), Quantity("count", low=0)).quantity.parse("12")
+    Fraction(12, 1)
     """
 
     id: str

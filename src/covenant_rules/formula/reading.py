@@ -32,21 +32,31 @@ class Yield(StrEnum):
 
 @frozen
 class Like:
-    """The quantity of a setting is that of a piece of evidence, whatever the sheet measures."""
+    """Gives a setting the same quantity as the evidence parameter named *evidence*.
+
+    >>> from typing import Annotated
+    >>> from covenant_rules.plugin import Like, Number
+    >>> Target = Annotated[Number, Like("actual")]
+    """
 
     evidence: str
 
 
 @frozen
 class Within:
-    """The values of a piece of evidence are limited by settings: 0 to *high*, in steps of *step*."""
+    """Limits evidence by two settings: from 0 to *high*, in steps of *step*.
+
+    >>> from typing import Annotated
+    >>> from covenant_rules.plugin import Number, Within
+    >>> Grade = Annotated[Number, Within("points", "step")]
+    """
 
     high: str
     step: str
 
 
 class Shape(StrEnum):
-    """How a sheet writes a table."""
+    """How a covenant writes a table."""
 
     BANDS = "bands"
     GRID = "grid"
@@ -56,7 +66,12 @@ class Shape(StrEnum):
 
 @frozen
 class TableOver:
-    """The setting is a table of *shape* over pieces of evidence; none named means all of them."""
+    """Declares a setting as a table of *shape* over the named evidence, by default all of it.
+
+    >>> from typing import Annotated
+    >>> from covenant_rules.plugin import Table
+    >>> Bands = Annotated[Table, TableOver(Shape.BANDS, ("rate",))]
+    """
 
     shape: Shape
     evidence: tuple[str, ...] = ()

@@ -169,7 +169,11 @@ def _split_region(region: Bands, row: Bands) -> tuple[Bands | None, list[Bands]]
 
 @frozen
 class Row:
-    """One line of a table: a band for each column, and the points it gives."""
+    """One line of a table: a band for each column, and the points it gives.
+
+    >>> Row((Band(low=Fraction(90)),), Fraction(5)).points
+    Fraction(5, 1)
+    """
 
     bands: tuple[Band, ...]
     points: Fraction
@@ -232,8 +236,13 @@ class Table:
 
     Attributes:
         columns: the names of the columns, in the order of the bands of a row.
-        rows: the rows, in the order of the sheet.
-        otherwise: points where no row holds; None where the sheet does not say.
+        rows: the rows, in the order of the covenant.
+        otherwise: points where no row holds; None where the covenant does not say.
+
+    >>> from covenant_rules.plugin import bands
+    >>> top = Row((Band(low=Fraction(90)),), Fraction(5))
+    >>> bands(95, Table(("rate",), (top,), otherwise=Fraction(0)))
+    Fraction(5, 1)
     """
 
     columns: tuple[str, ...]

@@ -22,7 +22,7 @@ MOST_NEW = 20  # folders in each other that are made for one name; nobody means 
 
 
 class WriteError(CovenantError, OSError):
-    """A result could not be written; the file that was there is as it was."""
+    """An output file could not be written; an existing file is unchanged."""
 
     @classmethod
     def of(cls, path: object, error: OSError) -> WriteError:

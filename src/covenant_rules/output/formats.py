@@ -31,7 +31,7 @@ GROUP = "covenant_rules.formats"
 
 @frozen
 class Format:
-    """A way to write the results of a bloc.
+    """An output format for standings.
 
     Attributes:
         write: a function that takes `Standings` and a language (`vi` or `en`) and returns a text or the
@@ -40,7 +40,13 @@ class Format:
         filed: whether `--out` writes it, into files whose names end in that of the format.
         official: whether it is a paper of Vietnamese offices, which is Vietnamese on every machine unless
             English is asked for.
-        concludes: whether it shows awards and doubts about the sheet, which are read for it.
+        concludes: whether it needs the awards and the warnings of `check`.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> count = cr.Format(lambda standings, language: f"{len(standings)} units")
+    >>> count.file(cr.score(bloc), "en")
+    b'7 units'
     """
 
     write: str | Writer

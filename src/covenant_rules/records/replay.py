@@ -70,7 +70,7 @@ def record(
         registry: the rules that *bloc* was loaded with, if they are not those of the installed sectors.
 
     Raises:
-        CovenantError: the stage is not clear; *previous* is no record; or the sheet was changed by a program
+        CovenantError: the stage is not clear; *previous* is not a record; or the covenant was changed by a program
             after it was loaded, so that no text says what was decided on.
         TypeError: *at* is text or has a time: which day a moment belongs to depends on the place.
 
@@ -161,11 +161,11 @@ def _faithful_texts(bloc: Bloc, registry: Registry) -> tuple[dict[str, Json], Bl
 
 @frozen
 class Verification(AddedFields):
-    """A decision that was computed again and came out the same.
+    """The result of `verify`: a record that was recomputed with the same results.
 
     Attributes:
         record: what was decided, with its hash.
-        standings: what came out again.
+        standings: the recomputed results.
         rules: how many rules were applied.
         recorded_with, recomputed_with: the versions of the engine and of the plugins, then and now.
         corrections: the names of later corrections by which the same files give another result today. Then
@@ -205,7 +205,7 @@ def verify(
         sources: the years that the decision drew on, as `load` takes them. Each that is left out gets a warning.
 
     Raises:
-        RecordError: with everything that is not as it was.
+        RecordError: with every difference that was found.
 
     >>> import covenant_rules as cr
     >>> kept = cr.record(cr.load("specs/kien-giang/khoi-1/2017-illustration"))

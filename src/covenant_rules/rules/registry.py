@@ -48,7 +48,12 @@ def _former_registry(args: Arguments, keywords: Keywords) -> Arguments:
 @also_accepts(_former_registry)
 @frozen
 class Registry:
-    """The rules, measures and profiles of *plugins*. A value: nothing is global."""
+    """The rules, measures and profiles that a covenant may use. There is no global registry.
+
+    >>> import covenant_rules as cr
+    >>> "core.banded" in cr.Registry.of().rules
+    True
+    """
 
     plugins: tuple[Plugin, ...]
 
@@ -58,7 +63,7 @@ class Registry:
 
     @classmethod
     def of(cls, *sectors: Sector) -> Registry:
-        """Return a registry of `core` and the given sectors, as tests and programs want it.
+        """Return a registry of `core` and the given sectors, ignoring installed plugins.
 
         Raises:
             CovenantError: a sector is wrong.
@@ -112,7 +117,7 @@ class Registry:
         return {m_id: m for sector in self.sectors.values() for m_id, m in sector.measures.items()}
 
     def measure(self, name: str) -> Measure | None:
-        """Return the measure that a sheet calls `sector.name`, or None where no loaded sector has it."""
+        """Return the measure that a covenant calls `sector.name`, or None where no loaded sector has it."""
         sector = self.sector(name.partition(".")[0]) if "." in name else None
         return None if sector is None else sector.measures.get(name)
 

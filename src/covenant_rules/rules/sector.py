@@ -36,7 +36,12 @@ F = TypeVar("F", bound=Callable[..., object])
 def hookimpl(function: F) -> F:
     """Mark *function* as the implementation of the hook `covenant_rules_sector`.
 
-    This is what the marker of pluggy does; by hand, a rule is written and tested without importing pluggy.
+    It does what pluggy's marker does, without importing pluggy.
+
+    >>> tourism = Sector("tourism", vi="Du lịch", en="Tourism", api=1)
+    >>> @hookimpl
+    ... def covenant_rules_sector():
+    ...     return tourism
     """
     off = ("wrapper", "hookwrapper", "optionalhook", "tryfirst", "trylast")
     setattr(function, f"{PROJECT}_impl", {**dict.fromkeys(off, False), "specname": None})
@@ -45,12 +50,17 @@ def hookimpl(function: F) -> F:
 
 @frozen
 class Profile:
-    """Ready registrations of a sector, in the order of the slots that they fill.
+    """A sector's predefined fillings of the slots, in order.
 
     Each slot is written like the slot of a `registrations.yaml`: `title` and `lines`.
 
     Attributes:
         until: the last day of the bodies that it is for; None while they exist.
+
+    >>> tourism = Sector("tourism", vi="Du lịch", en="Tourism", api=1)
+    >>> slot = {"title": "Khách", "lines": [{"award": "core.full"}]}
+    >>> tourism.profile("province", vi="Cấp tỉnh", en="Province", slots=[slot]).id
+    'province'
     """
 
     id: str
@@ -102,7 +112,7 @@ def _caller() -> str:
 
 @frozen(eq=False)
 class Sector:
-    """What an author fills: rules, measures and profiles under one id.
+    """The rules, measures and profiles of a plugin, under one id.
 
     Its functions may be declared again as rules of another sector. *until* is the last day of the bodies that
     it is for: the rules stay for the years in which they existed.
@@ -132,7 +142,7 @@ class Sector:
     ) -> Callable[[Callable[P, R]], Callable[P, R]]:
         """Declare a rule; the function itself stays an ordinary function on exact numbers.
 
-        A rule may be declared once for each edition: older ones stay for the sheets and the decision
+        A rule may be declared once for each edition: older ones stay for the covenants and the decision
         records that name them. *wording* says its figures in accounts and papers, such as
         `{"vi": "khám phá {solved}/{received} vụ", "en": "{solved} of {received} cases solved"}`.
 
@@ -163,7 +173,7 @@ class Sector:
     def measure(
         self, name: str, quantity: Quantity, *, vi: str, en: str, merge: str | None = None
     ) -> Measure:
-        """Declare a measure, which sheets know as `sector.name`."""
+        """Declare a measure, which covenants know as `sector.name`."""
         self._check_owner(_caller())
         found = Measure(f"{self.id}.{name}", Text(vi=vi, en=en), quantity, merge)
         self.measures.append(found)

@@ -95,7 +95,13 @@ NO_TEXT = Text.same("")
 
 @frozen
 class Ledger(AddedFields):
-    """The account of one unit; its entries sum to the exact total, rounding included."""
+    """The account of one unit; its entries sum to the exact total, rounding included.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> cr.score(bloc)["don-vi-a"].ledger.text("en").splitlines()[-1]
+    'Total: 90'
+    """
 
     card: Scorecard
     title: Text
@@ -109,7 +115,7 @@ class Ledger(AddedFields):
 
     @property
     def rest(self) -> tuple[Entry, ...]:
-        """The entries of the whole sheet, such as its rounding."""
+        """The entries of the whole covenant, such as its rounding."""
         return tuple(entry for entry in self.entries if not entry.of)
 
     def chapters(self, named: str | None = None) -> Iterator[Chapter]:

@@ -33,7 +33,7 @@ from covenant_rules.text.semantics import undone
 
 
 class Status(StrEnum):
-    """How far a result stands."""
+    """Whether a result is final, waits for figures, is not classified, or is not ranked."""
 
     FINAL = "final"
     PENDING = "pending"  # evidence is missing: the result is an interval
@@ -78,20 +78,25 @@ class _LazyDetails(AddedFields):
 @also_accepts(former_scorecard)
 @frozen
 class Scorecard(_LazyDetails):
-    """The result of one unit at one stage.
+    """The points of one unit at one stage; each is a range while figures are missing.
 
     Attributes:
-        total: the total as the sheet rounds it.
-        unrounded: the total before rounding, which decides ranks where the sheet says so.
+        total: the total as the covenant rounds it.
+        unrounded: the total before rounding, which decides ranks where the covenant says so.
         lines: the points of every line that counts, by id.
-        ties: what decides between equal totals, in the order of the sheet; more is better.
-        vetoes: lines whose veto strikes; *open_vetoes* those that still may.
+        ties: what decides between equal totals, in the order of the covenant; more is better.
+        vetoes: lines whose veto applies; *open_vetoes* those that still may.
         missing: measures, targets, slots and bloc aggregates that are not known.
         because: why the unit is excluded or not classified.
-        filled: the sheet as the unit signed it.
+        filled: the covenant as the unit signed it.
         bloc: the bloc within which it is ranked, where registrations or reports name one.
         periods: the total of each period, and of the quarters `q1` to `q4` and the half-years `h1` and `h2`
             that consist of periods; None where the unit is not assessed in it.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> cr.score_unit(bloc, "don-vi-a").total.exact
+    Fraction(90, 1)
     """
 
     unit: str
@@ -126,7 +131,7 @@ class Scorecard(_LazyDetails):
 
     @property
     def is_classified(self) -> bool:
-        """Whether the sheet lets the unit be classified, whatever evidence it lacks."""
+        """Whether the covenant lets the unit be classified, whatever evidence it lacks."""
         return self.status is not Status.NOT_CLASSIFIED
 
     @property
@@ -147,7 +152,7 @@ class Scorecard(_LazyDetails):
         """Return the score of a content or criterion.
 
         Raises:
-            KeyError: the sheet has no such node.
+            KeyError: the covenant has no such node.
         """
         return self.contents[node] if node in self.contents else self.criteria[node]
 

@@ -56,7 +56,13 @@ class Position:
         rank: the place, or None while it is not decided, or where the unit is not ranked.
         best, worst: the places that are still possible.
         tied: the units that share the rank, this one among them: the same tuple for all of them.
-        broken_by: the tie-breaker that parted the unit from another with the same total.
+        broken_by: the tie-breaker that separated the unit from another with the same total.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> position = cr.score(bloc)["don-vi-b"].position
+    >>> position.rank, position.best, position.worst
+    (1, 1, 1)
     """
 
     unit: str
@@ -93,7 +99,14 @@ class Receipt:
 
 @frozen
 class Result:
-    """What came of one unit: its place and its total, and behind them its scorecard and its account."""
+    """The rank and total of one unit, with its scorecard and its account.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> result = cr.score(bloc)["don-vi-a"]
+    >>> result.unit, result.total
+    ('don-vi-a', Fraction(90, 1))
+    """
 
     card: Scorecard
     position: Position
@@ -126,7 +139,7 @@ class Result:
 
     @property
     def total(self) -> Fraction | None:
-        """The total as the sheet rounds it, or None while evidence is missing; then `card.total` is its range.
+        """The total as the covenant rounds it, or None while evidence is missing; then `card.total` is its range.
 
         A unit that is not classified has none.
         """
@@ -134,7 +147,7 @@ class Result:
 
     @property
     def status(self) -> Status:
-        """How far the result stands."""
+        """Whether the result is final."""
         return self.card.status
 
     @property
@@ -147,7 +160,14 @@ class Result:
 
 @frozen
 class Standings:
-    """The results of a bloc at one stage, best first; units without a rank stand last."""
+    """The results of a bloc at one stage, best first; units without a rank come last.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> standings = cr.score(bloc)
+    >>> len(standings), standings["don-vi-b"].rank
+    (7, 1)
+    """
 
     bloc: Bloc
     stage: str
@@ -203,7 +223,7 @@ class Standings:
 
     @property
     def covenant(self) -> Covenant:
-        """The sheet of the bloc."""
+        """The covenant of the bloc."""
         return self.bloc.covenant
 
     def _repr_html_(self) -> str:
@@ -273,9 +293,9 @@ def score_unit(bloc: Bloc, unit: str, *, stage: str | None = None) -> Scorecard:
     """Score one unit of *bloc* alone, such as while its form is filled in: its points, without a rank.
 
     Args:
-        bloc: the sheet with its registrations and reports; others count where the sheet compares with them.
+        bloc: the covenant with its registrations and reports; others count where the covenant compares with them.
         unit: the id of the unit.
-        stage: which reports to take; see `choose_stage`.
+        stage: which reports to take; as in `score`.
 
     Raises:
         ReportError: as `score` does.

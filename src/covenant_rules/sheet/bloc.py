@@ -44,19 +44,24 @@ def _numbers(given: Mapping[str, Exact]) -> Mapping[str, Fraction]:
 
 @frozen
 class Report(AddedFields):
-    """The evidence of one unit at one stage.
+    """The figures of one unit at one stage.
 
     Attributes:
-        values: reported values by measure (`measure@period` where the sheet has periods).
+        values: reported values by measure (`measure@period` where the covenant has periods).
         invalid: measures whose reported evidence an appraisal rejected, with the reason.
         stated: points stated for a whole content or criterion, where its lines are not known.
         waivers: lifted penalties, by line.
         not_applicable: contents and criteria that do not apply to the unit, with the reason.
-        notes: remarks, by whatever they stand beside.
-        places: where each of these stands, as `file:line`, by the name in the column of the measure.
+        notes: remarks, by the measure or mark that they belong to.
+        places: the location of each of these, as `file:line`, by the name in the column of the measure.
         self_scores: the points that the unit gives itself, by criterion: no evidence, never counted.
-        agreed: which of the *stated* points a meeting agreed on beyond what the sheet gives, and who decided.
+        agreed: which of the *stated* points a meeting agreed on beyond what the covenant gives, and who decided.
         bloc: the bloc that the report names for its unit.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> bloc.at("final")["don-vi-a"].values["c1"]
+    Fraction(73, 2)
     """
 
     unit: str
@@ -127,10 +132,15 @@ class Registration(AddedFields):
         targets: its targets, by line and setting.
         active: the days on which the unit existed.
         merged_from: the units that were merged into it; *former_names* are their titles, where they are known.
-        places: where each target stands, as `file:line`.
+        places: the location of each target, as `file:line`.
         bloc: the bloc within which it is ranked, where several blocs share the covenant.
         posts: the post that it holds, by period; under None where the year has no periods.
         shares: the per cent that it took over of each former unit that was divided.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> bloc.registrations[0].unit, bloc.registrations[0].ranked
+    ('don-vi-a', True)
     """
 
     unit: str
@@ -272,14 +282,19 @@ def _reports(given: Iterable[Report]) -> tuple[Report, ...]:
 
 @frozen
 class Bloc(AddedFields):
-    """Everything that one folder holds.
+    """A loaded bloc-year: its covenant, registrations, reports and award policy.
 
     Attributes:
-        warnings: what loading found worth saying that does not stop scoring.
+        warnings: the warnings from loading.
         illustrative: whether the evidence is made up for a demonstration, as the folder says.
         awards: what `awards.yaml` says; None where there is none.
         texts: the text of every part that was read as text, by the name of its file, for decision records.
         links: what `links.yaml` takes from other bloc-years.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> len(bloc.registrations), bloc.stages
+    (7, ('final',))
     """
 
     covenant: Covenant

@@ -21,11 +21,11 @@ WAYS_OVER_THE_YEAR = ("sum", "mean", "minimum", "maximum")
 
 @frozen
 class Measured:
-    """A number of the subject lies in a band.
+    """A condition that a number of the unit lies in a band.
 
     *what* is `rank`, `points`, `percent` (of the standard points), `weakest` (the lowest per cent
     among all `contents` or `criteria`), `months` or `measure`; *node* a content, a criterion or a measure, or None
-    for the sheet.
+    for the covenant.
     """
 
     what: str
@@ -35,7 +35,7 @@ class Measured:
 
 @frozen
 class Marked:
-    """Something is on record of the subject.
+    """A condition on a recorded fact about a unit or person.
 
     *what* is `registered`, `violation`, `veto`, `reported`, `group`, `class`, `award`, `passed`,
     `leader` or `holds` (a named condition); *names* are alternatives, `any` stands for all.

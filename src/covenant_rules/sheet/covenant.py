@@ -56,7 +56,7 @@ class Effect(StrEnum):
 
 
 class Combine(StrEnum):
-    """How parts become one."""
+    """How the points of several parts are combined."""
 
     SUM = "sum"
     BEST_OF = "best_of"
@@ -64,7 +64,7 @@ class Combine(StrEnum):
 
 
 class NotApplicable(StrEnum):
-    """What becomes of a criterion or content that does not apply to a unit (rule-forms 1.3)."""
+    """What happens to a criterion or content that does not apply to a unit."""
 
     FULL = "full"  # the standard points are given
     ZERO = "zero"  # nothing is given
@@ -285,7 +285,7 @@ def lines_of(items: Iterable[Item]) -> Iterator[Line]:
 
 @frozen
 class TaskList:
-    """A list of tasks that each unit reports, of which the sheet takes sums and shares as measures.
+    """A list of tasks that each unit reports, of which the covenant takes sums and shares as measures.
 
     Attributes:
         each_fault: how much of one task each defect and each delay takes, in per cent.
@@ -406,20 +406,25 @@ class Period:
 @also_accepts(former_covenant)
 @frozen
 class Covenant(AddedFields):
-    """A whole sheet.
+    """A loaded covenant: the scoring rules of a bloc-year, with their formulas.
 
     Attributes:
-        scale: the total that the sheet prints, or None.
+        scale: the total that the covenant prints, or None.
         year: the days that it covers.
         registration_due: the day by which units register, or None.
         measures: everything that a report may give, by id.
-        computed: what the sheet computes from these, by id.
+        computed: what the covenant computes from these, by id.
         tasks: the lists of tasks, by id.
-        source: the document that the sheet is written from.
-        digest: the hash of the sheet's text.
+        source: the document that the covenant is written from.
+        digest: the hash of the covenant's text.
         posts: for each post, the contents and criteria that apply only to those who hold it.
         jurors: the measures that are marks of jurors, each with the unit that gives it, or empty for an outsider.
         corrects: for each stage that holds only corrections, the stage that it corrects.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> bloc.covenant.rounding.decimals
+    2
     """
 
     id: str
@@ -460,19 +465,19 @@ class Covenant(AddedFields):
 
     @property
     def criteria(self) -> Iterator[Criterion]:
-        """All criteria, in the order of the sheet."""
+        """All criteria, in the order of the covenant."""
         for content in self.contents:
             yield from content.criteria
 
     @property
     def lines(self) -> Iterator[Line]:
-        """All lines, in the order of the sheet."""
+        """All lines, in the order of the covenant."""
         for criterion in self.criteria:
             yield from criterion.lines
 
     @property
     def nodes(self) -> Mapping[str, Content | Criterion]:
-        """Contents and criteria by id, in the order of the sheet."""
+        """Contents and criteria by id, in the order of the covenant."""
         found: dict[str, Content | Criterion] = {}
         for content in self.contents:
             found[content.id] = content

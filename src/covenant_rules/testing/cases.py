@@ -1,16 +1,6 @@
 """Cases: worked examples of rules in YAML, read by the loader of sheets and run by pytest.
 
-```yaml
-rule: police.clearance_excess
-source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)
-cases:
-  - name: khám phá 796/867 vụ
-    says: điều tra khám phá 796/867 vụ … vượt 16,8% so chỉ tiêu đăng ký
-    evidence: {solved: 796, received: 867}
-    with: {target: 75, per: 1, each: 1}
-    gives: 14575/867
-    printed: {value: 16.8, decimals: 1, mode: half_up}
-```
+docs/plugin-tutorial.md shows a file of cases.
 
 `gives` is exact, a decimal or a fraction. `printed` is what a document prints, and how it rounds; with
 `agrees: false` the document does not follow from its own figures, and the case says so.

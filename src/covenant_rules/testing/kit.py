@@ -1,11 +1,4 @@
-"""The runner of the conformance kit: one line for an author, and a count of what ran.
-
-```python
-from covenant_rules.testing import conformance
-
-test_police = conformance("police")
-```
-"""
+"""The runner of the conformance kit: one line for an author, and a count of what ran."""
 
 from __future__ import annotations
 
@@ -132,6 +125,8 @@ def conformance(
 
     Raises:
         ConformanceFailure: the sector cannot be loaded.
+
+    >>> test_police = conformance("police")  # pytest collects and runs it
     """
     import pytest  # noqa: PLC0415  (the kit runs without pytest too)
 

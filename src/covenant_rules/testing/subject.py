@@ -26,7 +26,7 @@ FINGERPRINTS = "fingerprints.json"
 
 
 class ConformanceFailure(Exception):  # noqa: N818  (the name that authors meet in their tests)
-    """A plugin does not keep a law of the kit; the text says which, and how."""
+    """A plugin failed a check of the conformance kit; the message says which, and why."""
 
 
 @frozen

@@ -21,7 +21,7 @@ from covenant_rules.text.language import CATALOGUE, Language, Text, exact_text, 
 
 
 class Severity(StrEnum):
-    """How much a diagnostic weighs: an error stops scoring, a warning does not."""
+    """An error stops scoring; a warning does not."""
 
     ERROR = "error"
     WARNING = "warning"
@@ -127,10 +127,15 @@ def _messages() -> str:
 
 @frozen
 class Diagnostic:
-    """One thing that is wrong, with its place and its remedy.
+    """An error or warning, with its location and a fix.
 
-    The first letter of a code tells what it is about: `E` a sheet, registration or report,
+    The first letter of a code tells what it is about: `E` a covenant, registration or report,
     `W` the same but only a warning, `P` a plugin.
+
+    >>> import covenant_rules as cr
+    >>> problem = cr.check({})[0]
+    >>> problem.code, problem.message("en")
+    ('E202', '`covenant` is missing')
     """
 
     code: str
@@ -153,7 +158,7 @@ class Diagnostic:
         return self._filled(template_of(self.code).message, language)
 
     def help(self, language: Language) -> str:
-        """Return how to mend it, in *language*; a near name is suggested where one was found."""
+        """Return how to fix it, in *language*; a similar name is suggested where one was found."""
         template = template_of(self.code)
         in_cells = template.in_cells if self.span and self.span.sheet else None
         text = self._filled(in_cells or template.help, language)
@@ -408,10 +413,17 @@ def _width(text: str) -> int:
 
 
 class CovenantError(Exception):
-    """Something that a person can mend, told by one or more diagnostics.
+    """The base class of errors in the user's input; each carries one or more diagnostics.
 
     Attributes:
         diagnostics: everything that is wrong, in the order of the files.
+
+    >>> import covenant_rules as cr
+    >>> try:
+    ...     cr.load({})
+    ... except cr.CovenantError as error:
+    ...     print(error.diagnostics[0].code)
+    E202
     """
 
     def __init__(self, diagnostics: Sequence[Diagnostic] | Diagnostic) -> None:
@@ -429,12 +441,12 @@ class CovenantError(Exception):
         return self.text("en")
 
     def text(self, language: Language) -> str:
-        """Return all diagnostics with their places, as the command line tells them."""
+        """Return all diagnostics with their places, as the command line prints them."""
         return "\n\n".join(told(self.diagnostics, language))
 
 
 class SpecError(CovenantError, ValueError):
-    """A sheet, a registration or a file of a bloc-year is wrong."""
+    """A covenant, a registration or a file of a bloc-year is wrong."""
 
 
 class ReportError(CovenantError, ValueError):
@@ -466,7 +478,7 @@ class UnknownUnitError(CovenantError, KeyError):
 
 
 class InferenceError(CovenantError, ValueError):
-    """Two ways of concluding awards do not agree, so nothing is concluded."""
+    """The two engines for awards disagree, so nothing was decided."""
 
 
 class PluginError(CovenantError, ImportError):

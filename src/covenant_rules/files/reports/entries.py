@@ -41,7 +41,12 @@ class Entries:
     Attributes:
         figures: rows with `unit`, `stage`, `measure`, `value` and `note`, without the sums of *tasks*.
         tasks: rows with `unit`, `stage`, `list`, `period`, `task` and the five numbers of a task.
-        warnings: what reading found worth saying.
+        warnings: the warnings from reading.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> cr.read_entries(bloc).figures[0]["unit"]
+    'don-vi-a'
     """
 
     figures: tuple[dict[str, str], ...]
@@ -50,7 +55,7 @@ class Entries:
 
 
 def read_value(text: str, quantity: Quantity | None = None, *, title: str = "") -> str:
-    """Return what a person typed into one field, spelt so that it means the same in any file.
+    """Normalise a typed value, so that it means the same in any file.
 
     Args:
         text: a number, date, yes or no, or level; without a *quantity*, free text such as a note.
@@ -58,7 +63,7 @@ def read_value(text: str, quantity: Quantity | None = None, *, title: str = "") 
         title: the title of the measure, which may say that it is counted in millions.
 
     Raises:
-        CovenantError: it is no such value, or it can be read in two ways.
+        CovenantError: the value is invalid or ambiguous.
 
     >>> import covenant_rules as cr
     >>> cr.read_value("95,5%", cr.Quantity("percent", decimals=1))
@@ -91,7 +96,7 @@ def read_entries(
         name: what bytes are called in diagnostics. Like a file name, it may say whose table it is.
 
     Raises:
-        CovenantError: with every cell that cannot be taken.
+        CovenantError: with every invalid cell.
 
     >>> import covenant_rules as cr
     >>> bloc = cr.load("specs/kien-giang/khoi-1/2017-illustration")

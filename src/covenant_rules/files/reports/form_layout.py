@@ -121,7 +121,13 @@ class Row:
 
 @frozen
 class Page:
-    """One sheet of the workbook; *content* is None on the last, which is for what is seldom needed."""
+    """One page of a form. *content* is None on the last page, which holds the special cases.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> cr.questions(bloc, "don-vi-a")[0].content.id
+    'A'
+    """
 
     name: str
     content: Content | None
@@ -131,14 +137,14 @@ class Page:
 def questions(
     bloc: Bloc, unit: str, *, language: Language = "vi", complete: bool = False
 ) -> tuple[Page, ...]:
-    """Return what the sheet asks of a unit, for a form of your own: a page for each content, and one for seldom cases.
+    """Return a unit's form as data: a page for each content, and one for special cases.
 
     What is filled in beside the `key` of a row is the `value` of a report whose `measure` is that key.
 
     Args:
-        bloc: the sheet with its registrations.
+        bloc: the covenant with its registrations.
         unit: a registered unit, or one that was merged into it.
-        language: in which the rows speak.
+        language: the language of the rows.
         complete: whether the last page has an `extra` row for all else that a report can say: a period away, an
             absent juror, marks for one period, agreed points, and measures that nothing asks this unit for.
 

@@ -96,10 +96,10 @@ def write_form(
     language: Language = "vi",
     prefill: str | None = None,
 ) -> None:
-    """Write the form for one unit, or for all units, to *path*; see `form`.
+    """Write the Excel form for one unit, or for all units, to *path*.
 
     Raises:
-        WriteError: the file cannot be written; what was there stays as it was.
+        WriteError: the file cannot be written; an existing file is unchanged.
 
     >>> from tempfile import TemporaryDirectory
     >>> import covenant_rules as cr
