@@ -2,30 +2,73 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
+from typing import Any
 
 from covenant_rules.cli.progress import progress_bars
 from covenant_rules.cli.screen import asked_language
+from covenant_rules.text.frozen import FrozenDict
+
+# For each option its type, or its choices.
+Options = Mapping[str, Callable[[str], object] | tuple[str, ...]]
+LANGUAGES = ("vi", "en")
+CHECK_OPTIONS: Options = FrozenDict(lang=LANGUAGES, format=("text", "json"))
+SCORE_OPTIONS: Options = FrozenDict(
+    lang=LANGUAGES,
+    format=("table", "json", "csv"),
+    stage=str,
+    period=str,
+    reports=Path,
+    registrations=Path,
+    out=Path,
+)
 
 
 def dispatch(arguments: Sequence[str]) -> int:
     """Run the command that *arguments* name and return its exit code.
 
-    `score FOLDER` and `check FOLDER` are run after every edit and have nothing to parse. Loading the parser
-    would add a tenth to their time.
+    `score` and `check` are run after every edit, and loading the parser would add a tenth to their time. So it
+    gets their command lines only where these are unusual or wrong.
     """
     with progress_bars(asked_language(arguments)):
         match arguments:
-            case ["score", folder] if not folder.startswith("-"):
+            case ["score", *words] if parsed := parse_usual(words, SCORE_OPTIONS):
                 from covenant_rules.cli.score import score_command  # noqa: PLC0415
 
-                return score_command(Path(folder))
-            case ["check", folder] if not folder.startswith("-"):
+                folder, options = parsed
+                return score_command(folder, **options)
+            case ["check", *words] if parsed := parse_usual(words, CHECK_OPTIONS):
                 from covenant_rules.cli.check import check_command  # noqa: PLC0415
 
-                return check_command(Path(folder))
+                folder, options = parsed
+                return check_command(folder, **options)
             case _:
                 from covenant_rules.cli.app import call  # noqa: PLC0415
 
                 return call(arguments)
+
+
+def parse_usual(words: Sequence[str], known: Options) -> tuple[Path, dict[str, Any]] | None:
+    """Return the one path in *words* and their options; None unless each is known, valid and given once."""
+    paths = []
+    options: dict[str, Any] = {}
+    remaining = iter(words)
+    for word in remaining:
+        if not word.startswith("-"):
+            paths.append(Path(word))
+            continue
+        name, equals, value = word.removeprefix("--").partition("=")
+        if not equals:
+            value = next(remaining, "")
+        # The parser reads the last two as no value.
+        if name in options or value.startswith("-") or value.lower() in ("", "none", "null"):
+            return None
+        kind = known.get(name, ())
+        if callable(kind):
+            options[name] = kind(value)
+        elif value in kind:
+            options[name] = value
+        else:
+            return None
+    return (paths[0], options) if len(paths) == 1 else None
