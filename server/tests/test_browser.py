@@ -46,7 +46,7 @@ def enter(any_database, pytestconfig):
 
     expect.set_options(PATIENCE)
     with sync_playwright() as driver:
-        browser = driver.chromium.launch(executable_path=chromium, args=["--no-sandbox", "--disable-gpu"])
+        browser = driver.chromium.launch(executable_path=chromium, args=["--no-sandbox", "--disable-gpu", "--disable-background-networking"])
         yield enter
         browser.close()
     assert [line for line in noise if "ERR_INTERNET_DISCONNECTED" not in line] == []
