@@ -14,8 +14,12 @@ from typing import TYPE_CHECKING, Any
 
 __all__ = [
     "Assumption",
+    "AwardRule",
+    "Awards",
+    "Ballot",
     "Batch",
     "Bloc",
+    "ClassRule",
     "Conclusions",
     "Content",
     "Covenant",
@@ -24,6 +28,7 @@ __all__ = [
     "Diagnostic",
     "Draft",
     "Draws",
+    "Election",
     "Entries",
     "FileError",
     "Format",
@@ -39,6 +44,7 @@ __all__ = [
     "Position",
     "Progress",
     "Quantity",
+    "Quota",
     "RecordError",
     "Registration",
     "Registry",
@@ -84,16 +90,21 @@ __all__ = [
 
 _HOMES = {
     "Assumption": "analysis.assumptions",
+    "AwardRule": "sheet.policy",
+    "Awards": "files.policy.shapes",
+    "Ballot": "sheet.policy",
     "Batch": "columns.batch",
     "Bloc": "sheet.bloc",
+    "ClassRule": "sheet.policy",
     "Conclusions": "awards.conclude",
-    "Content": "files.covenant.shapes:ContentShape",
+    "Content": "files.covenant.shapes",
     "Covenant": "sheet.covenant",
     "CovenantError": "text.diagnostics",
-    "Criterion": "files.covenant.shapes:CriterionShape",
+    "Criterion": "files.covenant.shapes",
     "Diagnostic": "text.diagnostics",
     "Draft": "drafting.draft",
     "Draws": "analysis.assumptions",
+    "Election": "files.policy.shapes",
     "Entries": "files.reports.entries",
     "FileError": "columns.sources",
     "Format": "output.formats",
@@ -101,14 +112,15 @@ _HOMES = {
     "InferenceError": "text.diagnostics",
     "Interval": "formula.interval",
     "Ledger": "scoring.ledger",
-    "Line": "files.covenant.shapes:LineShape",
-    "Measure": "files.covenant.shapes:MeasureShape",
+    "Line": "files.covenant.shapes",
+    "Measure": "files.covenant.shapes",
     "MissingPackageError": "text.diagnostics",
     "Page": "files.reports.form_layout",
     "Policy": "sheet.policy",
     "Position": "scoring.standing",
     "Progress": "columns.progress",
     "Quantity": "formula.quantity",
+    "Quota": "sheet.policy",
     "RecordError": "records.record",
     "Registration": "sheet.bloc",
     "Registry": "rules.registry",
@@ -122,7 +134,7 @@ _HOMES = {
     "SpecError": "text.diagnostics",
     "Standings": "scoring.standing",
     "Status": "scoring.scorecard",
-    "TableColumns": "files.tabular.scoring_tables.columns:Choice",
+    "TableColumns": "files.tabular.scoring_tables.columns",
     "Text": "text.language",
     "UnknownUnitError": "text.diagnostics",
     "Verification": "records.replay",
@@ -167,16 +179,14 @@ if TYPE_CHECKING:
     from covenant_rules.compat.watch import Watch
     from covenant_rules.drafting.draft import Draft
     from covenant_rules.drafting.draft import draft as import_table
-    from covenant_rules.files.covenant.shapes import ContentShape as Content
-    from covenant_rules.files.covenant.shapes import CriterionShape as Criterion
-    from covenant_rules.files.covenant.shapes import LineShape as Line
-    from covenant_rules.files.covenant.shapes import MeasureShape as Measure
+    from covenant_rules.files.covenant.shapes import Content, Criterion, Line, Measure
     from covenant_rules.files.definition import definition
     from covenant_rules.files.loader import check, load, with_frame
     from covenant_rules.files.next_year import next_year
+    from covenant_rules.files.policy.shapes import Awards, Election
     from covenant_rules.files.reports.entries import Entries, read_entries, read_value
     from covenant_rules.files.reports.form_layout import Page, questions
-    from covenant_rules.files.tabular.scoring_tables.columns import Choice as TableColumns
+    from covenant_rules.files.tabular.scoring_tables.columns import TableColumns
     from covenant_rules.formula.interval import Interval
     from covenant_rules.formula.quantity import Quantity
     from covenant_rules.output.atomic_write import WriteError
@@ -191,7 +201,7 @@ if TYPE_CHECKING:
     from covenant_rules.scoring.standing import Position, Result, Standings, rank, score_unit
     from covenant_rules.sheet.bloc import Bloc, Registration, Report
     from covenant_rules.sheet.covenant import Covenant
-    from covenant_rules.sheet.policy import Policy
+    from covenant_rules.sheet.policy import AwardRule, Ballot, ClassRule, Policy, Quota
     from covenant_rules.text.diagnostics import (
         CovenantError,
         Diagnostic,
@@ -205,7 +215,7 @@ if TYPE_CHECKING:
     from covenant_rules.text.language import Text
 
 
-def __getattr__(name: str) -> Any:
+def _import_name(name: str) -> Any:
     """Import a public name when it is first used, so that importing the package stays light."""
     if name == "Standing":
         from covenant_rules.text.former import was_called  # noqa: PLC0415
@@ -217,6 +227,10 @@ def __getattr__(name: str) -> Any:
     value = getattr(import_module(f"{__name__}.{module}"), inner_name or name)
     globals()[name] = value  # the next use does not come here
     return value
+
+
+if not TYPE_CHECKING:  # a type checker would accept every misspelt name
+    __getattr__ = _import_name
 
 
 def __dir__() -> list[str]:

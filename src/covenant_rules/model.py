@@ -10,21 +10,21 @@ Fraction(4, 1)
 """
 
 from covenant_rules.files.conversion import read, to_dict, to_yaml
-from covenant_rules.files.covenant.shapes import ContentShape as Content
-from covenant_rules.files.covenant.shapes import CriterionShape as Criterion
-from covenant_rules.files.covenant.shapes import FillingShape as Filling
-from covenant_rules.files.covenant.shapes import LimitsShape as Limits
-from covenant_rules.files.covenant.shapes import LineShape as Line
-from covenant_rules.files.covenant.shapes import MeasureShape as Measure
-from covenant_rules.files.covenant.shapes import NetShape as Net
-from covenant_rules.files.covenant.shapes import RankingShape as Ranking
-from covenant_rules.files.covenant.shapes import RegistrationsShape as Registrations
-from covenant_rules.files.covenant.shapes import SheetShape as Covenant
-from covenant_rules.files.covenant.shapes import UnitShape as Registration
-from covenant_rules.files.links.shapes import Among, Link, Over, Source, Take
-from covenant_rules.files.links.shapes import LinksShape as Links
-from covenant_rules.files.policy.shapes import AwardsShape as Awards
-from covenant_rules.files.policy.shapes import ElectionShape as Election
+from covenant_rules.files.covenant.shapes import (
+    Content,
+    Covenant,
+    Criterion,
+    Filling,
+    Limits,
+    Line,
+    Measure,
+    Net,
+    Ranking,
+    Registration,
+    Registrations,
+)
+from covenant_rules.files.links.shapes import Among, Link, Links, Over, Source, Take
+from covenant_rules.files.policy.shapes import Awards, Election
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.sheet.conditions import AllOf, AnyOf, Held, Marked, Measured, Not, OfUnit
@@ -52,6 +52,7 @@ from covenant_rules.sheet.policy import (
     Denominator,
     Due,
     Earlier,
+    Facts,
     Floors,
     Gone,
     Manner,
@@ -68,7 +69,6 @@ from covenant_rules.sheet.policy import (
     Unclassified,
     Violation,
 )
-from covenant_rules.sheet.policy import Year as Facts
 
 __all__ = [
     "AllOf",

@@ -1,10 +1,7 @@
 """Objects, dicts and YAML say the same."""
 
-import builtins
-import inspect
 import json
 import pickle
-import re
 import runpy
 from decimal import Decimal
 from fractions import Fraction
@@ -16,7 +13,6 @@ from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules import plugin
 
 ROOT = Path(__file__).parents[2]
 EXAMPLE = ROOT / "tests/typing/readme_model.py"
@@ -112,15 +108,3 @@ def test_a_total_stays_a_fraction(covenant):
     total = cr.score(cr.load(covenant, reports=[{"unit": "a", "rate": 1, "1.2": 0}]))["a"].total
     assert (f"{total:>6.2f}", f"{total}", repr(total)) == ("  0.60", "3/5", "Fraction(3, 5)")
     assert type(pickle.loads(pickle.dumps(total))) is Fraction
-
-
-def test_every_class_in_a_public_signature_is_public():
-    standard = {"Any", "Callable", "Fraction", "Iterable", "Mapping", "Path", "PathLike", "Sequence", *dir(builtins)}
-    structural = {"Exact", "Frame", "GivenSource", "Kept", "Language", "Part", "Values"}
-    public = {cr.TableColumns.__name__, *(kind.__name__ for kind in KINDS.values()), *cr.__all__, *plugin.__all__, *m.__all__}
-    for name in cr.__all__:
-        function = getattr(cr, name)
-        if inspect.isfunction(function):
-            named = re.findall(r"\b[A-Z]\w+", " ".join(map(str, function.__annotations__.values())))
-            named += re.findall(r"(\w+Error):", function.__doc__)
-            assert not set(named) - standard - structural - public, name

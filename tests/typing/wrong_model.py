@@ -5,7 +5,10 @@ from covenant_rules import model as m
 
 criterion = cr.Criterion("1.1", "Dự họp", 4, graded=1, limits=m.Limits(bonus=1))
 m.AwardRule("co", "Cờ", [m.Measured("rank", 1), m.Not(m.Marked("violation", "any"))], None)
+cr.Awards("khoi", m.Compare.ROUNDED, classes=[cr.ClassRule("tot", "Tốt", ">= 70")])
+m.Links(sources={"s": m.Source()}, figures={"x": m.Link(from_="s", take=m.Take.RANK)})
 
+cr.Criterium("1.1", "Dự họp", 4)  # type: ignore[attr-defined]
 m.Criterion("1.1", "Dự họp", 4, grade=1)  # type: ignore[call-arg]
 m.Criterion("1.1", "Dự họp", 4.5)  # type: ignore[arg-type]
 m.Criterion("1.1", 4, 4)  # type: ignore[arg-type]

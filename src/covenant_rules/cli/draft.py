@@ -13,7 +13,7 @@ from covenant_rules.cli.screen import CLEAN, document_language, language_of, wri
 from covenant_rules.drafting.definition import Role
 from covenant_rules.drafting.draft import OPEN_ROW, TOTAL_DIFFERS, Draft, draft
 from covenant_rules.files.loader import AWARDS, COVENANT, REGISTRATIONS, WORKBOOK
-from covenant_rules.files.tabular.scoring_tables.columns import Choice
+from covenant_rules.files.tabular.scoring_tables.columns import TableColumns
 from covenant_rules.output.atomic_write import create_whole, make_folder
 from covenant_rules.text.diagnostics import CovenantError, diagnostic
 from covenant_rules.text.language import Language, number_text, say
@@ -59,7 +59,7 @@ def import_command(  # noqa: PLR0913  (one for each option)
     rules
         Turn the wording into rules; with --no-rules people enter the points.
     """
-    columns = Choice(_column(number_column), _column(text_column), _column(points_column))
+    columns = TableColumns(_column(number_column), _column(text_column), _column(points_column))
     result = draft(table, tables=_positions(tables), columns=columns, rules=rules)
     if yaml:
         target = out / COVENANT

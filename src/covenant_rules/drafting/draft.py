@@ -20,7 +20,7 @@ from covenant_rules.files.loader import load
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
 from covenant_rules.files.tabular.formats import SUFFIXES, read_grids
 from covenant_rules.files.tabular.grid import Grid
-from covenant_rules.files.tabular.scoring_tables.columns import Choice
+from covenant_rules.files.tabular.scoring_tables.columns import TableColumns
 from covenant_rules.files.tabular.scoring_tables.header import Hint
 from covenant_rules.files.tabular.scoring_tables.table import (
     NO_CHOICE,
@@ -118,7 +118,7 @@ def draft(
     *,
     name: str | None = None,
     tables: Sequence[int] = (),
-    columns: Choice = NO_CHOICE,
+    columns: TableColumns = NO_CHOICE,
     rules: bool = True,
 ) -> Draft:
     r"""Read the scoring table of a Word, Excel, ods or CSV file, given as a path or as its bytes.

@@ -11,13 +11,13 @@ from attrs import evolve
 
 from covenant_rules.files import loader
 from covenant_rules.files.covenant.converters import to_plain
-from covenant_rules.files.covenant.shapes import RegistrationsShape, SheetShape, structure
+from covenant_rules.files.covenant.shapes import Covenant, Registrations, structure
 from covenant_rules.files.documents.in_memory import written
 from covenant_rules.files.documents.problems import Problems
 from covenant_rules.files.documents.values import python_values
 from covenant_rules.files.documents.yaml_parser import parse_yaml
-from covenant_rules.files.links.shapes import LinksShape, links_hooks
-from covenant_rules.files.policy.shapes import AwardsShape
+from covenant_rules.files.links.shapes import Links, links_hooks
+from covenant_rules.files.policy.shapes import Awards
 from covenant_rules.files.unstructuring import unstructure
 from covenant_rules.sheet.bloc import Bloc
 from covenant_rules.text.diagnostics import SpecError, diagnostic, in_file_order
@@ -25,10 +25,10 @@ from covenant_rules.text.diagnostics import SpecError, diagnostic, in_file_order
 T = TypeVar("T")
 
 FILE_OF: Mapping[type, str] = {
-    SheetShape: loader.COVENANT,
-    RegistrationsShape: loader.REGISTRATIONS,
-    AwardsShape: loader.AWARDS,
-    LinksShape: loader.LINKS,
+    Covenant: loader.COVENANT,
+    Registrations: loader.REGISTRATIONS,
+    Awards: loader.AWARDS,
+    Links: loader.LINKS,
 }
 
 
@@ -46,7 +46,7 @@ def read(kind: type[T], source: Bloc | Mapping[str, object] | bytes | str | Path
     >>> int(model.read(model.Covenant, bloc).contents[0].points)
     650
     """
-    name = FILE_OF.get(kind, kind.__name__.removesuffix("Shape").lower())
+    name = FILE_OF.get(kind, kind.__name__.lower())
     if isinstance(source, Bloc):
         if kind not in FILE_OF:
             raise TypeError("of a bloc, `read` gives the Covenant, Registrations, Awards or Links")

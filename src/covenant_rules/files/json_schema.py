@@ -21,7 +21,7 @@ from attrs import frozen
 from covenant_rules.files.covenant import shapes
 from covenant_rules.files.covenant.lines import REGISTERED
 from covenant_rules.files.covenant.measures import MEASURE_ID
-from covenant_rules.files.policy.shapes import MEASURED, NAMED, AwardsShape
+from covenant_rules.files.policy.shapes import MEASURED, NAMED, Awards
 from covenant_rules.formula.quantity import ANSWERS, Quantity, Unit, like
 from covenant_rules.formula.reading import Parameter, ParameterKind, Shape
 from covenant_rules.formula.table import Band
@@ -29,7 +29,7 @@ from covenant_rules.scoring.evidence import AGGREGATES, MERGES
 from covenant_rules.sheet.caps import OF_MEASURES, TIE_BREAKERS
 from covenant_rules.sheet.conditions import Condition
 from covenant_rules.sheet.covenant import Effect, Id, Whole
-from covenant_rules.sheet.policy import AwardRule, Base, Places, Quota, Share
+from covenant_rules.sheet.policy import AwardRule, Base, Facts, Places, Quota, Share
 from covenant_rules.text.language import Language, Text, word, words
 
 if TYPE_CHECKING:
@@ -88,11 +88,9 @@ def document_schema(document: FileName, registry: Registry, language: Language) 
 
 # Shapes
 
-_WHOLE = {
-    "covenant": shapes.SheetShape,
-    "registrations": shapes.RegistrationsShape,
-    "awards": AwardsShape,
-}
+_WHOLE = {"covenant": shapes.Covenant, "registrations": shapes.Registrations, "awards": Awards}
+# The published schemas have these names for their definitions.
+_PUBLISHED_NAMES = {shapes.Covenant: "sheet", shapes.Registration: "unit", Facts: "year"}
 _TEXT: Schema = {**SCALAR, "minLength": 1, "pattern": r"\S"}
 _LEAVES: Mapping[Any, Schema] = {
     **dict.fromkeys((str, Share, Band, Base, Places), _TEXT),
@@ -145,7 +143,7 @@ class Writer:
             return {"type": "object", "additionalProperties": self.of(inner[1])}
         if issubclass(kind, Enum):
             return {"enum": [member.value for member in kind if member is not Unit.ANY]}
-        name = kind.__name__.removesuffix("Shape").removesuffix("Rule").lower()
+        name = _PUBLISHED_NAMES.get(kind) or kind.__name__.removesuffix("Rule").lower()
         if name not in self.definitions:
             self.definitions[name] = {}  # a shape may hold itself
             self.definitions[name].update(self._object(kind, name))
@@ -170,9 +168,9 @@ def one_of(*names: str) -> Schema:
 
 
 EXTRA: Mapping[type, Schema] = {
-    shapes.CriterionShape: one_of("rule", "lines", "registered", "graded", "like", "criteria"),
-    shapes.MeasureShape: one_of("unit", "from"),
-    shapes.LineShape: one_of(*map(str, Effect), "best_of", "mean", "sum"),
+    shapes.Criterion: one_of("rule", "lines", "registered", "graded", "like", "criteria"),
+    shapes.Measure: one_of("unit", "from"),
+    shapes.Line: one_of(*map(str, Effect), "best_of", "mean", "sum"),
     Quota: {
         "required": [],
         "if": {"properties": {"at_most": {"const": "none"}}, "required": ["at_most"]},
@@ -187,14 +185,14 @@ _PRECISION = [
 _MEASURES: Schema = {"propertyNames": {"pattern": f"^{MEASURE_ID}$"}}
 _TARGETS: Schema = {"type": "object", "additionalProperties": SCALAR}
 REFINED: Mapping[tuple[type, str], Schema] = {
-    (shapes.SheetShape, "measures"): _MEASURES,
-    (shapes.RegistrationsShape, "measures"): _MEASURES,
-    (shapes.MeasureShape, "merge"): {"enum": list(MERGES)},
-    (shapes.MeasureShape, "from"): _ref("source"),
-    (shapes.RankingShape, "precision"): {"anyOf": _PRECISION},
-    (shapes.RankingShape, "ties"): {"enum": ["shared", "listed"]},
-    (shapes.RankingShape, "tie_breakers"): {"items": _ref("tie_breaker")},
-    (shapes.UnitShape, "targets"): {"additionalProperties": _TARGETS},
+    (shapes.Covenant, "measures"): _MEASURES,
+    (shapes.Registrations, "measures"): _MEASURES,
+    (shapes.Measure, "merge"): {"enum": list(MERGES)},
+    (shapes.Measure, "from"): _ref("source"),
+    (shapes.Ranking, "precision"): {"anyOf": _PRECISION},
+    (shapes.Ranking, "ties"): {"enum": ["shared", "listed"]},
+    (shapes.Ranking, "tie_breakers"): {"items": _ref("tie_breaker")},
+    (shapes.Registration, "targets"): {"additionalProperties": _TARGETS},
     (AwardRule, "when"): {"items": {"anyOf": [_ref("condition"), _ref("person_condition")]}},
 }
 

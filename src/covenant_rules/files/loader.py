@@ -12,12 +12,12 @@ from typing import TYPE_CHECKING, Any, TypeAlias, TypeGuard, overload
 
 from attrs import evolve, field, frozen, has
 
-from covenant_rules.files.covenant import lints
+from covenant_rules.files.covenant import lints, shapes
 from covenant_rules.files.covenant.builder import sheet
 from covenant_rules.files.covenant.lines import LineScope
 from covenant_rules.files.covenant.measures import declare, declare_tasks
 from covenant_rules.files.covenant.registrations import registrations
-from covenant_rules.files.covenant.shapes import RegistrationsShape, SheetShape, structure
+from covenant_rules.files.covenant.shapes import Registrations, structure
 from covenant_rules.files.documents.in_memory import Frame, Given, Text, Values
 from covenant_rules.files.documents.problems import (
     LARGEST,
@@ -55,12 +55,12 @@ from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import word
 
 if TYPE_CHECKING:
-    from covenant_rules.files.links.shapes import LinksShape
+    from covenant_rules.files.links.shapes import Links
     from covenant_rules.files.links.sources import SourceFinder, Visited
-    from covenant_rules.files.policy.shapes import AwardsShape
+    from covenant_rules.files.policy.shapes import Awards
     from covenant_rules.sheet.covenant import Covenant
 
-    Shape: TypeAlias = SheetShape | RegistrationsShape | AwardsShape | LinksShape
+    Shape: TypeAlias = shapes.Covenant | Registrations | Awards | Links
 
 COVENANT, REGISTRATIONS, REPORTS = "covenant.yaml", "registrations.yaml", TABLE
 AWARDS = "awards.yaml"
@@ -226,13 +226,13 @@ GivenSource: TypeAlias = Bloc | Standings | bytes | memoryview | str | PathLike[
 
 
 def load(
-    path: Part | SheetShape,
+    path: Part | shapes.Covenant,
     *,
     registry: Registry | None = None,
-    registrations: Part | RegistrationsShape | None = None,
+    registrations: Part | Registrations | None = None,
     reports: Part | Iterable[Values] | Frame | None = None,
-    awards: Part | AwardsShape | None = None,
-    links: Part | LinksShape | None = None,
+    awards: Part | Awards | None = None,
+    links: Part | Links | None = None,
     sources: Mapping[str, GivenSource] | None = None,
 ) -> Bloc:
     """Load a bloc-year from a folder, or from in-memory data.
@@ -264,13 +264,13 @@ def load(
 
 
 def check(
-    path: Part | SheetShape,
+    path: Part | shapes.Covenant,
     *,
     registry: Registry | None = None,
-    registrations: Part | RegistrationsShape | None = None,
+    registrations: Part | Registrations | None = None,
     reports: Part | Iterable[Values] | Frame | None = None,
-    awards: Part | AwardsShape | None = None,
-    links: Part | LinksShape | None = None,
+    awards: Part | Awards | None = None,
+    links: Part | Links | None = None,
     sources: Mapping[str, GivenSource] | None = None,
 ) -> tuple[Diagnostic, ...]:
     """Return all that is wrong with a bloc-year, or worth saying; it takes what `load` takes.
@@ -294,10 +294,10 @@ def check(
 
 
 def _files(
-    path: Part | SheetShape,
-    registrations: Part | RegistrationsShape | None,
+    path: Part | shapes.Covenant,
+    registrations: Part | Registrations | None,
     reports: Part | Iterable[Values] | Frame | None,
-    awards: Part | AwardsShape | None,
+    awards: Part | Awards | None,
 ) -> Files:
     """Return the parts of a bloc-year, whichever way each is given."""
     signed, reported = _part("registrations", registrations), _part("reports", reports)
@@ -308,7 +308,7 @@ def _files(
 
 
 def _with_links(
-    files: Files, links: Part | LinksShape | None, sources: Mapping[str, GivenSource] | None
+    files: Files, links: Part | Links | None, sources: Mapping[str, GivenSource] | None
 ) -> Files:
     return evolve(files, links=_part("links", links) or files.links, sources=sources or {})
 
@@ -426,7 +426,7 @@ def read_sheet(
     document: Document, registry: Registry, problems: Problems
 ) -> tuple[Covenant, LineScope] | None:
     """Return the sheet that *document* writes, with the names that it declares; None where its shape is wrong."""
-    shape = structure(document, SheetShape, problems)
+    shape = structure(document, shapes.Covenant, problems)
     if shape is None:
         return None
     scope = LineScope(registry, problems, when_missing=shape.when_missing)
@@ -505,7 +505,7 @@ def _registrations(
     if document is None:
         return (), []
     problems = Problems(document.places, found)
-    shape = structure(document, RegistrationsShape, problems)
+    shape = structure(document, Registrations, problems)
     if shape is None or read is None:
         return (), [document.text]
     covenant, scope = read

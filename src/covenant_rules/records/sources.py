@@ -15,7 +15,7 @@ from covenant_rules.files.covenant.shapes import structure
 from covenant_rules.files.documents.problems import Problems
 from covenant_rules.files.documents.yaml_parser import parse_yaml
 from covenant_rules.files.links.checks import UNKNOWN_SOURCE
-from covenant_rules.files.links.shapes import LinksShape, links_hooks
+from covenant_rules.files.links.shapes import Links, links_hooks
 from covenant_rules.files.loader import LINKS, Files, GivenSource, source_finder
 from covenant_rules.records.record import Json, RecordError, cut, plain
 from covenant_rules.rules.registry import Registry
@@ -66,7 +66,7 @@ def compare_sources(
         return
     document = parse_yaml(bloc.texts[LINKS].removeprefix("\ufeff"), LINKS)
     problems = Problems(document.places, [])
-    shape = structure(document, LinksShape, problems, links_hooks)
+    shape = structure(document, Links, problems, links_hooks)
     assert shape is not None  # the year was loaded from it
     finder = source_finder(Files(None, sources=sources), registry)
     for name, expected in recorded.items():

@@ -462,7 +462,7 @@ class Raised:
 
 
 @frozen(field_transformer=freeze_items)
-class Year:
+class Facts(AddedFields):
     """The facts of the year. A section that is written is complete; None says nothing at all."""
 
     registered: Mapping[Annotated[str, "award"], tuple[Who, ...]] | None = None
@@ -478,6 +478,9 @@ class Year:
     disqualified: Items[Gone] = ()
     exceptions: Items[Raised] = ()
     illustrative: bool = False
+
+
+Year = Facts  # the name in pickles of earlier releases
 
 
 @frozen
@@ -503,7 +506,7 @@ class Policy(AddedFields):
     shares: tuple[ShareRule, ...] = ()
     withdrawal: Below | None = None
     disqualification: Below | None = None
-    year: Year = field(factory=Year)
+    year: Facts = field(factory=Facts)
     measures: Mapping[str, Measure] = field(factory=dict, hash=False)
     source: str | None = None
     digest: str = ""

@@ -41,7 +41,7 @@ OF_A_FILLING = ("with", "from", "round_to", "combine", "when_missing", "when_inv
 SCALED = (NotApplicable.RESCALE, NotApplicable.RESCALE_SHEET)
 
 
-def sheet(shape: shapes.SheetShape, scope: LineScope) -> Covenant | None:
+def sheet(shape: shapes.Covenant, scope: LineScope) -> Covenant | None:
     """Return the covenant that *shape* writes.
 
     What is wrong is added to the problems of *scope*, and what could be resolved is returned, so that the
@@ -91,7 +91,7 @@ def sheet(shape: shapes.SheetShape, scope: LineScope) -> Covenant | None:
     return covenant
 
 
-def _size(criterion: shapes.CriterionShape, sizes: dict[str, int]) -> int:
+def _size(criterion: shapes.Criterion, sizes: dict[str, int]) -> int:
     """Return how many lines a criterion has, those of groups included; *sizes* are those of the ones before it."""
     lines = criterion.lines or ()
     members = (getattr(line, name) or () for line in lines for name in map(str, Combine))
@@ -100,9 +100,7 @@ def _size(criterion: shapes.CriterionShape, sizes: dict[str, int]) -> int:
     return sizes[criterion.id]
 
 
-def _content(
-    shape: shapes.ContentShape, around: Combine, path: PathKey, scope: LineScope
-) -> Content:
+def _content(shape: shapes.Content, around: Combine, path: PathKey, scope: LineScope) -> Content:
     inner, combine = scope.inside(shape.when_missing), shape.combine or Combine.SUM
     scope.problems.places.nodes[shape.id] = path
     if around is not Combine.MEAN:
@@ -125,7 +123,7 @@ def _content(
     return shapes.made(Content, shape, criteria=tuple(criteria), limits=limits)
 
 
-def _criterion(shape: shapes.CriterionShape, path: PathKey, scope: LineScope) -> Criterion:
+def _criterion(shape: shapes.Criterion, path: PathKey, scope: LineScope) -> Criterion:
     problems = scope.problems
     problems.places.nodes[shape.id] = path
     if shape.like is not None:
@@ -162,8 +160,8 @@ def _criterion(shape: shapes.CriterionShape, path: PathKey, scope: LineScope) ->
 
 
 def _as(
-    known: shapes.CriterionShape, shape: shapes.CriterionShape, path: PathKey, problems: Problems
-) -> shapes.CriterionShape:
+    known: shapes.Criterion, shape: shapes.Criterion, path: PathKey, problems: Problems
+) -> shapes.Criterion:
     """Return *shape* with what it does not write itself as it is in *known*, measures taken for others."""
     others = {old: getattr(new, "text", "") for old, new in (shape.from_ or {}).items()}
     found: set[str] = set()
@@ -180,7 +178,7 @@ def _as(
             renamed["sum"] = {others.get(key, key): one for key, one in value["sum"].items()}
         return renamed
 
-    def line(one: shapes.LineShape) -> shapes.LineShape:
+    def line(one: shapes.Line) -> shapes.Line:
         groups: dict[str, Any] = {
             name: tuple(map(line, getattr(one, name) or ())) or None for name in map(str, Combine)
         }
@@ -195,15 +193,15 @@ def _as(
         problems.add("E230", (*path, "from", old), key=True, measure=old)
     written = {
         one.name: value
-        for one in fields(shapes.CriterionShape)
+        for one in fields(shapes.Criterion)
         if (value := getattr(shape, one.name)) != one.default and one.name not in ("like", "from_")
     }
     return evolve(taken, **written)
 
 
 def _graded(
-    shape: shapes.CriterionShape, step: Fraction, path: PathKey, scope: LineScope
-) -> shapes.CriterionShape:
+    shape: shapes.Criterion, step: Fraction, path: PathKey, scope: LineScope
+) -> shapes.Criterion:
     """Return the criterion of which somebody gives the points: they are reported under its id."""
     scope.problems.idle(shape, ("rule", "with", "from", "lines", "registered"), path, "idle_graded")
     if shape.id in scope.measures:
@@ -236,7 +234,7 @@ def _cap(shape: object, name: str) -> Fraction | None:
     return shape if isinstance(shape, Fraction) else None
 
 
-def _limits(shape: shapes.LimitsShape | None, path: PathKey, problems: Problems) -> Limits:
+def _limits(shape: shapes.Limits | None, path: PathKey, problems: Problems) -> Limits:
     if shape is None:
         return NO_LIMITS
     found = Limits(**{name: _cap(shape, name) for name in CAPS})
@@ -246,7 +244,7 @@ def _limits(shape: shapes.LimitsShape | None, path: PathKey, problems: Problems)
     return found
 
 
-def _check_ids(shape: shapes.SheetShape, contents: Sequence[Content], problems: Problems) -> None:
+def _check_ids(shape: shapes.Covenant, contents: Sequence[Content], problems: Problems) -> None:
     """Add every id that two nodes, or two lines, share."""
     seen: dict[str, PathKey] = {}
     lines: dict[str, PathKey] = {}  # the criterion around each
@@ -276,7 +274,7 @@ def _once(name: str, path: PathKey, seen: dict[str, PathKey], problems: Problems
     seen.setdefault(name, path)
 
 
-def _ranking(shape: shapes.RankingShape, contents: Sequence[Content], scope: LineScope) -> Ranking:
+def _ranking(shape: shapes.Ranking, contents: Sequence[Content], scope: LineScope) -> Ranking:
     problems = scope.problems
     nodes = {one.id for one in contents} | {c.id for one in contents for c in one.criteria}
     breakers = (

@@ -8,9 +8,10 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, field, frozen
 
+from covenant_rules.files.covenant import shapes
 from covenant_rules.files.covenant.band_tables import table
 from covenant_rules.files.covenant.measures import source
-from covenant_rules.files.covenant.shapes import LineShape, made
+from covenant_rules.files.covenant.shapes import made
 from covenant_rules.formula import tree
 from covenant_rules.formula.interval import NOTHING
 from covenant_rules.formula.quantity import IN_WORDS, Measure, Quantity, Unit, like
@@ -39,7 +40,6 @@ from covenant_rules.text.diagnostics import CovenantError, did_you_mean
 from covenant_rules.text.language import Text, word
 
 if TYPE_CHECKING:
-    from covenant_rules.files.covenant.shapes import CriterionShape, FillingShape
     from covenant_rules.files.documents.problems import PathKey, Problems
     from covenant_rules.files.documents.values import Plain
     from covenant_rules.rules.registry import Registry
@@ -80,7 +80,7 @@ class LineScope:
     computed: dict[str, Computed] = field(factory=dict)
     ratios: list[Source] = field(factory=list)
     jurors: dict[str, str] = field(factory=dict)
-    criteria: dict[str, CriterionShape] = field(factory=dict)
+    criteria: dict[str, shapes.Criterion] = field(factory=dict)
     used: set[str] = field(factory=set)
     when_missing: Unknown | None = None
     when_invalid: Unknown | None = None
@@ -111,7 +111,10 @@ class LineScope:
         return found
 
     def lines(
-        self, shape: CriterionShape | FillingShape, of: CriterionShape | Criterion, path: PathKey
+        self,
+        shape: shapes.Criterion | shapes.Filling,
+        of: shapes.Criterion | Criterion,
+        path: PathKey,
     ) -> tuple[Item, ...]:
         """Return the lines and groups that *shape* writes for the criterion *of*, in either spelling.
 
@@ -123,7 +126,7 @@ class LineScope:
             self.problems.add("E250", (*path, "lines"), key=True)
         elif shape.rule is not None:
             self.problems.idle(shape, ("combine",), path, "idle_combine")
-            flat = LineShape(
+            flat = shapes.Line(
                 award=shape.rule, with_=shape.with_, from_=shape.from_, round_to=shape.round_to
             )
             one = reader.line(flat, Effect.AWARD, of.id, path, alone=True)
@@ -155,7 +158,7 @@ def _check_together(
             problems.add("E225", gate, line=one.id, sibling=one.only_if)
 
 
-def _is_award(shape: LineShape) -> bool:
+def _is_award(shape: shapes.Line) -> bool:
     members = shape.best_of or shape.mean or shape.sum or ()
     return shape.award is not None or any(map(_is_award, members))
 
@@ -170,21 +173,21 @@ class _Lines:
     points: Fraction
 
     def items(
-        self, shapes: Sequence[LineShape], combine: Combine | None, path: PathKey
+        self, members: Sequence[shapes.Line], combine: Combine | None, path: PathKey
     ) -> tuple[Item, ...]:
         """Return the lines and groups of a list."""
-        awards = sum(map(_is_award, shapes))
+        awards = sum(map(_is_award, members))
         if awards > 1 and combine is None:
             self.scope.problems.add("E222", path, key=True)
         alone, found = awards <= 1 or combine is not Combine.SUM, []
-        for number, shape in enumerate(shapes):
+        for number, shape in enumerate(members):
             here, name = (*path, number), f"{self.criterion}/{number + 1}"
             if combine is not Combine.MEAN or not _is_award(shape):
                 self.scope.problems.idle(shape, ("weight",), here, "idle_weight")
             found.append(self.item(shape, name, here, alone=alone))
         return tuple(item for item in found if item is not None)
 
-    def item(self, shape: LineShape, name: str, path: PathKey, *, alone: bool) -> Item | None:
+    def item(self, shape: shapes.Line, name: str, path: PathKey, *, alone: bool) -> Item | None:
         """Return the line or group that *shape* writes; *name* is its id where it has none."""
         problems, name = self.scope.problems, shape.id or name
         kinds = [kind for kind in (*Effect, *_COMBINED) if getattr(shape, kind)]
@@ -201,7 +204,7 @@ class _Lines:
             problems.idle(shape, ("at_most", "round_to"), path, "idle_veto")
         return self.line(shape, Effect(kinds[0]), name, path, alone=alone)
 
-    def group(self, shape: LineShape, combine: Combine, name: str, path: PathKey) -> Group | None:
+    def group(self, shape: shapes.Line, combine: Combine, name: str, path: PathKey) -> Group | None:
         """Return the lines that *shape* combines."""
         problems, members = self.scope.problems, []
         problems.places.items[name] = path
@@ -226,7 +229,7 @@ class _Lines:
         return made(Group, shape, combine=combine, members=tuple(members), **own)
 
     def line(
-        self, shape: LineShape, effect: Effect, name: str, path: PathKey, *, alone: bool
+        self, shape: shapes.Line, effect: Effect, name: str, path: PathKey, *, alone: bool
     ) -> Line | None:
         """Return the line that *shape* writes, its limits proved, or None with the problems added."""
         scope, problems, places = self.scope, self.scope.problems, self.scope.problems.places
@@ -266,7 +269,7 @@ class _Lines:
             made_of=(rule, sources, fixed, settings, standard),
         )  # fmt: skip
 
-    def step(self, shape: LineShape, effect: Effect, path: PathKey) -> None:
+    def step(self, shape: shapes.Line, effect: Effect, path: PathKey) -> None:
         """Add where the step to which points are rounded would carry them beyond what limits them."""
         step, at = shape.round_to, (*path, "round_to")
         if step is None:

@@ -27,8 +27,8 @@ from covenant_rules.text.diagnostics import diagnostic
 from covenant_rules.text.language import Text, word
 
 if TYPE_CHECKING:
+    from covenant_rules.files.covenant import shapes
     from covenant_rules.files.covenant.lines import LineScope
-    from covenant_rules.files.covenant.shapes import MeasureShape
     from covenant_rules.files.documents.problems import PathKey, Problems
     from covenant_rules.files.documents.values import Plain
     from covenant_rules.formula.tree import Node
@@ -44,10 +44,10 @@ MOST_PERCENT = 100_000  # of what was assigned; tasks may be added later
 WITHOUT_LIMITS = {Unit.YES_NO: LIMITS, Unit.LEVEL: LIMITS, Unit.DATE: ("decimals",)}
 
 
-def declare(shapes: Mapping[str, MeasureShape] | None, scope: LineScope) -> None:
+def declare(measures: Mapping[str, shapes.Measure] | None, scope: LineScope) -> None:
     """Add the measures that a file declares to *scope*; those that are computed may name others above them."""
     problems = scope.problems
-    for name, shape in (shapes or {}).items():
+    for name, shape in (measures or {}).items():
         path = ("measures", name)
         if not re.fullmatch(MEASURE_ID, name):
             problems.add("E211", path, key=True, id=name)
@@ -102,7 +102,7 @@ def _share(part: Node, whole: Node, if_zero: Fraction) -> Node:
     return tree.multiply(tree.constant(100), share)
 
 
-def _quantity(shape: MeasureShape, unit: Unit, path: PathKey, problems: Problems) -> Quantity:
+def _quantity(shape: shapes.Measure, unit: Unit, path: PathKey, problems: Problems) -> Quantity:
     if unit is Unit.YES_NO:
         return Quantity(Unit.YES_NO, low=0, high=1)
     if unit is Unit.LEVEL:

@@ -25,13 +25,13 @@ WRONG_SUBTOTAL = "W302"
 class Nested:
     """A criterion or heading as written, with its path in the file and the headings above it."""
 
-    shape: shapes.CriterionShape
+    shape: shapes.Criterion
     path: PathKey
     headings: tuple[Heading, ...]
 
 
 def walk_criteria(
-    criteria: Sequence[shapes.CriterionShape], parent: PathKey, headings: tuple[Heading, ...] = ()
+    criteria: Sequence[shapes.Criterion], parent: PathKey, headings: tuple[Heading, ...] = ()
 ) -> Iterator[Nested]:
     """Yield headings and scored criteria in the order of the file."""
     for index, shape in enumerate(criteria):
@@ -42,14 +42,14 @@ def walk_criteria(
             yield from walk_criteria(shape.criteria, path, (*headings, heading))
 
 
-def scored_criteria(content: shapes.ContentShape, path: PathKey) -> list[Nested]:
+def scored_criteria(content: shapes.Content, path: PathKey) -> list[Nested]:
     """Return the criteria of *content* that hold no others."""
     return [node for node in walk_criteria(content.criteria, path) if node.shape.criteria is None]
 
 
-def check_headings(content: shapes.ContentShape, path: PathKey, problems: Problems) -> None:
+def check_headings(content: shapes.Content, path: PathKey, problems: Problems) -> None:
     """Report every heading that is anything but the sum of its criteria."""
-    scoring_keys = [key for key in shapes.keys(shapes.CriterionShape) if key not in HEADING_KEYS]
+    scoring_keys = [key for key in shapes.keys(shapes.Criterion) if key not in HEADING_KEYS]
     for node in walk_criteria(content.criteria, path):
         heading = node.shape
         if heading.criteria is None:

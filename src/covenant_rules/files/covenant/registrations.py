@@ -8,14 +8,9 @@ from typing import TYPE_CHECKING, Any
 
 from attrs import evolve
 
+from covenant_rules.files.covenant import shapes
 from covenant_rules.files.covenant.posts import read_posts
-from covenant_rules.files.covenant.shapes import (
-    FillingShape,
-    RegistrationsShape,
-    UnitShape,
-    made,
-    structure,
-)
+from covenant_rules.files.covenant.shapes import made, structure
 from covenant_rules.files.documents.problems import Document, PathKey, Problems
 from covenant_rules.files.documents.values import Plain, Scalar
 from covenant_rules.files.tabular.plausibility import held_as_fractions
@@ -50,7 +45,7 @@ UNBOUNDED_FILLING = "E439"
 
 
 def registrations(
-    shape: RegistrationsShape, covenant: Covenant, scope: LineScope
+    shape: shapes.Registrations, covenant: Covenant, scope: LineScope
 ) -> tuple[Registration, ...]:
     """Return the registrations that *shape* writes; what is wrong is added to the problems of *scope*."""
     problems = scope.problems
@@ -99,7 +94,7 @@ def _check_divisions(roster: Roster, numbers: Mapping[str, int], problems: Probl
 
 
 def _doubt_shares(
-    shape: RegistrationsShape, found: Sequence[Registration], asked: Targets, problems: Problems
+    shape: shapes.Registrations, found: Sequence[Registration], asked: Targets, problems: Problems
 ) -> None:
     """Name targets in per cent that are likely held as fractions: whoever signs 0.95 exceeds it a hundredfold."""
     targets = {(line, name): s.quantity for line in asked for name, s in asked[line].items()}
@@ -128,7 +123,7 @@ def _open_targets(lines: Iterable[Line]) -> Targets:
 
 
 def _registration(
-    shape: UnitShape, path: PathKey, covenant: Covenant, scope: LineScope, asked: Targets
+    shape: shapes.Registration, path: PathKey, covenant: Covenant, scope: LineScope, asked: Targets
 ) -> Registration:
     problems, places = scope.problems, scope.problems.places
     if not shape.ranked and shape.because is None:
@@ -163,7 +158,7 @@ def _registration(
     )
 
 
-def _former(shape: UnitShape, path: PathKey, problems: Problems) -> Mapping[str, Text]:
+def _former(shape: shapes.Registration, path: PathKey, problems: Problems) -> Mapping[str, Text]:
     """Return the titles of merged units; a name of none of them is a problem."""
     names = shape.former_names or {}
     for unit in names:
@@ -174,7 +169,7 @@ def _former(shape: UnitShape, path: PathKey, problems: Problems) -> Mapping[str,
 
 
 def _slots(
-    shape: UnitShape, path: PathKey, covenant: Covenant, scope: LineScope
+    shape: shapes.Registration, path: PathKey, covenant: Covenant, scope: LineScope
 ) -> dict[str, Filling]:
     """Return what fills the slots: the registrations of a sector's profile, in order, and the unit's own."""
     if not shape.slots and shape.profile is None:
@@ -188,7 +183,7 @@ def _slots(
     ):
         if slot.id not in given:
             inner = Problems(problems.places)
-            filling = structure(Document(plain(written), problems.places), FillingShape, inner)
+            filling = structure(Document(plain(written), problems.places), shapes.Filling, inner)
             if filling is not None:
                 items = evolve(scope, problems=inner).lines(filling, slot, here)
                 found[slot.id] = made(Filling, filling, items=items)
@@ -230,7 +225,7 @@ def _is_bounded(covenant: Covenant, slot: Criterion, filling: Filling) -> bool:
 
 
 def _profile(
-    shape: UnitShape, slots: int, path: PathKey, covenant: Covenant, scope: LineScope
+    shape: shapes.Registration, slots: int, path: PathKey, covenant: Covenant, scope: LineScope
 ) -> tuple[object, ...]:
     """Return the registrations of the profile that a unit names, none where it names none."""
     if shape.profile is None:
@@ -265,7 +260,7 @@ def plain(value: Any) -> Plain:
 
 
 def _targets(
-    shape: UnitShape, path: PathKey, asked: Targets, problems: Problems
+    shape: shapes.Registration, path: PathKey, asked: Targets, problems: Problems
 ) -> dict[tuple[str, str], Fraction]:
     found: dict[tuple[str, str], Fraction] = {}
     for line, settings in (shape.targets or {}).items():

@@ -87,7 +87,7 @@ RuleName = Annotated[str, "rule"]
 
 
 @frozen
-class RankingShape:
+class Ranking:
     """How ranks are taken: `precision` is `exact`, `rounded`, or a number of decimals."""
 
     method: Method
@@ -106,35 +106,35 @@ def caps_shape(name: str, caps: Mapping[str, Cap]) -> type:
         }
         kind: Any = caps_shape(key, inner) if inner else marks.get(caps[key].allowed, Fraction)
         fields[key] = attrs.field(default=None, type=kind | None, converter=to_optional_number)
-    return attrs.make_class(f"{name.title()}Shape", fields, frozen=True, kw_only=True)
+    return attrs.make_class(name.title(), fields, frozen=True, kw_only=True)
 
 
 if TYPE_CHECKING:
 
     @frozen(kw_only=True)
-    class NetShape:
+    class Net:
         """The limits of bonus less penalty."""
 
         high: Fraction | None = field(default=None, converter=to_optional_number)
         low: Fraction | None = field(default=None, converter=to_optional_number)
 
     @frozen(kw_only=True)
-    class LimitsShape:
+    class Limits:
         """The caps of a criterion, a content or the covenant; at run time it is made from `CAPS`."""
 
         bonus: Fraction | None = field(default=None, converter=to_optional_number)
         penalty: Fraction | None = field(default=None, converter=to_optional_number)
-        net: NetShape | None = None
+        net: Net | None = None
         ceiling: Fraction | None = field(default=None, converter=to_optional_number)
         floor: Fraction | None = field(default=None, converter=to_optional_number)
 
 else:
-    LimitsShape = caps_shape("limits", CAPS)
-    NetShape = get_args(attrs.fields(LimitsShape).net.type)[0]
+    Limits = caps_shape("limits", CAPS)
+    Net = get_args(attrs.fields(Limits).net.type)[0]
 
 
 @frozen(field_transformer=freeze_items)
-class MeasureShape:
+class Measure:
     """What units report under one id, or what is computed `from` such measures."""
 
     title: Text = field(converter=to_text)
@@ -149,16 +149,16 @@ class MeasureShape:
 
 
 @frozen(field_transformer=freeze_items)
-class LineShape:
+class Line:
     """A rule applied, or several lines combined (`best_of`, `mean`, `sum`)."""
 
     award: RuleName | None = field(default=None, converter=to_rule_name)
     bonus: RuleName | None = field(default=None, converter=to_rule_name)
     penalty: RuleName | None = field(default=None, converter=to_rule_name)
     veto: RuleName | None = field(default=None, converter=to_rule_name)
-    best_of: Some[LineShape] | None = None
-    mean: Some[LineShape] | None = None
-    sum: Some[LineShape] | None = None
+    best_of: Some[Line] | None = None
+    mean: Some[Line] | None = None
+    sum: Some[Line] | None = None
     id: Id | None = None
     title: Text | None = field(default=None, converter=to_optional_text)
     points: Fraction | None = field(default=None, converter=to_optional_number)
@@ -175,7 +175,7 @@ class LineShape:
 
 
 @frozen(field_transformer=freeze_items)
-class CriterionShape:
+class Criterion:
     """A scored item; one line may be written flat, as `rule`, `with` and `from`.
 
     Where somebody gives the points, *graded* says in which steps, and nothing else is written. One that is scored
@@ -193,60 +193,60 @@ class CriterionShape:
     with_: dict[str, Free] | None = field(default=None, converter=to_settings)
     from_: dict[str, Free] | None = field(default=None, converter=to_settings)
     round_to: Weight | None = field(default=None, converter=to_optional_number)
-    lines: Some[LineShape] | None = None
+    lines: Some[Line] | None = None
     combine: Combine | None = None
     weight: Weight | None = field(default=None, converter=to_optional_number)
-    limits: LimitsShape | None = None
+    limits: Limits | None = None
     not_applicable: NotApplicable | None = None
     when_missing: Unknown | None = None
     when_invalid: Unknown | None = None
     owner: str | None = None
     source: str | None = None
-    criteria: Some[CriterionShape] | None = None
+    criteria: Some[Criterion] | None = None
 
 
 @frozen(field_transformer=freeze_items)
-class ContentShape:
+class Content:
     """A top group of criteria."""
 
     id: Id
     title: Text = field(converter=to_text)
     points: Fraction = field(converter=to_number)
-    criteria: Some[CriterionShape]
+    criteria: Some[Criterion]
     combine: Combine | None = None
     weight: Weight | None = field(default=None, converter=to_optional_number)
-    limits: LimitsShape | None = None
+    limits: Limits | None = None
     not_applicable: NotApplicable | None = None
     when_missing: Unknown | None = None
     source: str | None = None
 
 
 @frozen(field_transformer=freeze_items)
-class SheetShape:
+class Covenant:
     """A whole `covenant.yaml`."""
 
     covenant: Id
     edition: str
     title: Text = field(converter=to_text)
     rounding: Rounding
-    ranking: RankingShape
-    contents: Some[ContentShape]
+    ranking: Ranking
+    contents: Some[Content]
     source: str | None = None
     scale: Fraction | None = field(default=None, converter=to_optional_number)
     year: Dates = ALWAYS
     registration_due: date | None = None
     combine: Combine | None = None
-    limits: LimitsShape | None = None
+    limits: Limits | None = None
     when_missing: Unknown | None = None
     periods: Items[Period] = ()
     tasks: dict[str, TaskList] | None = None
     corrects: dict[str, str] | None = None
     posts: dict[str, tuple[Id, ...]] | None = None
-    measures: dict[str, MeasureShape] | None = None
+    measures: dict[str, Measure] | None = None
 
 
 @frozen(field_transformer=freeze_items)
-class FillingShape:
+class Filling:
     """What a unit registered for one slot; a single line may be written flat."""
 
     title: Text | None = field(default=None, converter=to_optional_text)
@@ -254,14 +254,14 @@ class FillingShape:
     with_: dict[str, Free] | None = field(default=None, converter=to_settings)
     from_: dict[str, Free] | None = field(default=None, converter=to_settings)
     round_to: Weight | None = field(default=None, converter=to_optional_number)
-    lines: Some[LineShape] | None = None
+    lines: Some[Line] | None = None
     combine: Combine | None = None
     when_missing: Unknown | None = None
     when_invalid: Unknown | None = None
 
 
 @frozen(field_transformer=freeze_items)
-class UnitShape:
+class Registration:
     """One unit with what it signed."""
 
     unit: Id
@@ -270,7 +270,7 @@ class UnitShape:
     because: str | None = None
     signed: date | None = None
     profile: str | None = None
-    slots: dict[str, FillingShape] | None = None
+    slots: dict[str, Filling] | None = None
     targets: dict[str, dict[str, Free]] | None = field(default=None, converter=to_settings)
     active: Dates = ALWAYS
     merged_from: Items[Id] = ()
@@ -281,12 +281,12 @@ class UnitShape:
 
 
 @frozen(field_transformer=freeze_items)
-class RegistrationsShape:
+class Registrations:
     """A whole `registrations.yaml`; its measures are those that only slots need."""
 
     covenant: Id
-    units: Items[UnitShape]
-    measures: dict[str, MeasureShape] | None = None
+    units: Items[Registration]
+    measures: dict[str, Measure] | None = None
 
 
 S = TypeVar("S")

@@ -12,12 +12,12 @@ from covenant_rules.files.covenant.shapes import structure
 from covenant_rules.files.documents.in_memory import written
 from covenant_rules.files.documents.problems import Document, PathKey, Problems
 from covenant_rules.files.documents.values import python_values
+from covenant_rules.files.links import shapes
 from covenant_rules.files.links.checks import check_ratios, check_shape
 from covenant_rules.files.links.extraction import UNKNOWN_RESULT, unit_of_measure
 from covenant_rules.files.links.shapes import (
     ALL_UNITS,
     Link,
-    LinksShape,
     column_key,
     links_hooks,
     links_of,
@@ -52,7 +52,7 @@ def apply_links(
     bloc: Bloc, document: Document, finder: SourceFinder, problems: Problems, *, concludes: bool
 ) -> Bloc:
     """Return *bloc* with what *document* takes from its sources; what is wrong is added to *problems*."""
-    shape = structure(document, LinksShape, problems, links_hooks)
+    shape = structure(document, shapes.Links, problems, links_hooks)
     if shape is not None:
         check_shape(shape, problems)
     if shape is None or _has_errors(problems):
@@ -97,13 +97,13 @@ def _has_errors(problems: Problems) -> bool:
     return any(problem.severity is Severity.ERROR for problem in problems.found)
 
 
-def _renamed(shape: LinksShape, source: str) -> set[str]:
+def _renamed(shape: shapes.Links, source: str) -> set[str]:
     """Return the units of a source that one unit here stands for alone, so that their ids are free."""
     return {names[0] for names in shape.sources[source].match.values() if len(names) == 1}
 
 
 def _with_members(
-    bloc: Bloc, shape: LinksShape, extracts: Mapping[str, Extract], problems: Problems
+    bloc: Bloc, shape: shapes.Links, extracts: Mapping[str, Extract], problems: Problems
 ) -> Bloc:
     registrations = {registration.unit: registration for registration in bloc.registrations}
     homes: dict[str, str] = {}
@@ -119,7 +119,7 @@ def _with_members(
 
 
 def _check_names(
-    bloc: Bloc, shape: LinksShape, extracts: Mapping[str, Extract], problems: Problems
+    bloc: Bloc, shape: shapes.Links, extracts: Mapping[str, Extract], problems: Problems
 ) -> None:
     units = dict.fromkeys(registration.unit for registration in bloc.registrations)
     if extracts and not units:
@@ -143,7 +143,7 @@ def _check_names(
 @frozen
 class _Builder:
     bloc: Bloc
-    shape: LinksShape
+    shape: shapes.Links
     extracts: Mapping[str, Extract]
     problems: Problems
 

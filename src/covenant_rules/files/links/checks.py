@@ -6,7 +6,7 @@ from attrs import evolve
 
 from covenant_rules.files.documents.problems import PathKey, Problems
 from covenant_rules.files.links.extraction import DECISIONS
-from covenant_rules.files.links.shapes import Link, LinksShape, Over, Take, links_of, named_sources
+from covenant_rules.files.links.shapes import Link, Links, Over, Take, links_of, named_sources
 from covenant_rules.files.reports.computed_values import check_computed_values
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.sheet.bloc import Bloc
@@ -20,7 +20,7 @@ GROUP_IN_QUOTA = "E468"
 UNUSED_SOURCE = "W451"
 
 
-def check_shape(shape: LinksShape, problems: Problems) -> None:
+def check_shape(shape: Links, problems: Problems) -> None:
     """Report sources that are unknown or unused, and keys of a link that do not fit together."""
     used = set()
     for path, name in named_sources(shape):

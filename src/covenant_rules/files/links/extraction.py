@@ -12,7 +12,7 @@ from covenant_rules.awards.evaluate import State
 from covenant_rules.awards.facts import MAYBE, NO, YES
 from covenant_rules.awards.numbers import Numbers
 from covenant_rules.files.documents.problems import Problems
-from covenant_rules.files.links.shapes import Among, Link, LinksShape, Take, column_key, links_of
+from covenant_rules.files.links.shapes import Among, Link, Links, Take, column_key, links_of
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.scoring.evidence import evidence_of, value_of
@@ -32,7 +32,7 @@ WRONG_RECIPIENTS = "E457"
 DECISIONS = (Take.CLASS, Take.AWARD)
 
 
-def needs_decisions(shape: LinksShape, name: str) -> bool:
+def needs_decisions(shape: Links, name: str) -> bool:
     """Say whether classes or awards are asked of the source *name*, and not only its scores."""
     return name in shape.earlier or any(
         link.take in DECISIONS and name in link.from_ for _, link in links_of(shape)
@@ -44,9 +44,7 @@ def unit_of_measure(quantity: Quantity) -> str:
     return ", ".join([quantity.unit, *quantity.names])
 
 
-def extract_results(
-    standings: Standings, shape: LinksShape, name: str, problems: Problems
-) -> Extract:
+def extract_results(standings: Standings, shape: Links, name: str, problems: Problems) -> Extract:
     """Return what *shape* asks of the source *name*; what it does not have is added to *problems*."""
     covenant = standings.covenant
     conclusions = None

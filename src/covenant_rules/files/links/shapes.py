@@ -101,7 +101,7 @@ class Link:
 
 
 @frozen(kw_only=True)
-class LinksShape:
+class Links:
     """A whole `links.yaml`.
 
     Attributes:
@@ -118,14 +118,14 @@ class LinksShape:
     groups: Mapping[str, Link] = field(factory=dict)
 
 
-def links_of(shape: LinksShape) -> Iterator[tuple[PathKey, Link]]:
+def links_of(shape: Links) -> Iterator[tuple[PathKey, Link]]:
     """Yield every link with its path in the file."""
     for section, links in (("figures", shape.figures), ("groups", shape.groups)):
         for name, link in links.items():
             yield (section, name), link
 
 
-def named_sources(shape: LinksShape) -> Iterator[tuple[PathKey, str]]:
+def named_sources(shape: Links) -> Iterator[tuple[PathKey, str]]:
     """Yield every use of a source with its path in the file."""
     yield from ((("units",), name) for name in shape.units)
     yield from ((("earlier",), name) for name in shape.earlier)

@@ -10,7 +10,7 @@ from attrs import frozen
 
 from covenant_rules.files.documents.problems import Problems
 from covenant_rules.files.links.extraction import extract_results, needs_decisions
-from covenant_rules.files.links.shapes import LinksShape, Source
+from covenant_rules.files.links.shapes import Links, Source
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.standing import Standings, score
 from covenant_rules.sheet.bloc import Bloc
@@ -50,7 +50,7 @@ class SourceFinder:
     load_folder: Callable[[Path, bool], Bloc]
 
     def extract(
-        self, shape: LinksShape, name: str, problems: Problems
+        self, shape: Links, name: str, problems: Problems
     ) -> tuple[Extract | None, Standings | None]:
         """Return the extract of a source and the source itself, as far as they can be had."""
         path = ("sources", name)

@@ -17,7 +17,7 @@ from covenant_rules.awards.words import band_text, condition_text, said
 from covenant_rules.files.covenant.shapes import keys, made, structure
 from covenant_rules.files.policy import plausibility
 from covenant_rules.files.policy.class_coverage import gaps
-from covenant_rules.files.policy.shapes import KINDS, AwardsShape, ElectionShape, awards_hooks
+from covenant_rules.files.policy.shapes import KINDS, Awards, Election, awards_hooks
 from covenant_rules.files.tabular.plausibility import MOSTLY
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import ANY, IN_WORDS, Measure, Quantity, Unit
@@ -37,13 +37,13 @@ from covenant_rules.sheet.policy import (
     Base,
     ClassRule,
     Compare,
+    Facts,
     Named,
     Order,
     Policy,
     Quota,
     Share,
     To,
-    Year,
 )
 from covenant_rules.sheet.switches import at_period
 from covenant_rules.text.frozen import FrozenDict
@@ -55,7 +55,7 @@ if TYPE_CHECKING:
 
 MOST_CONDITIONS = 400  # of a policy; those of a decree are fourteen
 
-Rule = ClassRule | AwardRule | ElectionShape | Named
+Rule = ClassRule | AwardRule | Election | Named
 
 # What the rules of each section decide, and what else a file defines.
 DECIDED = {
@@ -78,7 +78,7 @@ ANSWERED = {
 def policy(document: Document, bloc: Bloc, problems: Problems) -> Policy | None:
     """Return the policy that *document* writes for *bloc*; None where something is wrong with it."""
     before = len(problems.found)
-    shape = structure(document, AwardsShape, problems, awards_hooks)
+    shape = structure(document, Awards, problems, awards_hooks)
     if shape is None or _asks_too_much(shape, problems):
         return None
     if shape.covenant != bloc.covenant.id:
@@ -94,7 +94,7 @@ def policy(document: Document, bloc: Bloc, problems: Problems) -> Policy | None:
     )
     if bloc.links.earlier is not None and found.year.earlier is None:
         found = evolve(found, year=evolve(found.year, earlier=()))
-    asked = tuple(_asked(evolve(shape, facts=None), AwardsShape, ()))
+    asked = tuple(_asked(evolve(shape, facts=None), Awards, ()))
     measures = _measures(bloc)
     named = [one.name for one in asked if one.sort == "measure"]
     found = evolve(found, measures=FrozenDict(dict(_asked_measures(named, measures, bloc))))
@@ -119,7 +119,7 @@ def policy(document: Document, bloc: Bloc, problems: Problems) -> Policy | None:
     return None if errors else evolve(found, digest=digest)
 
 
-def _asks_too_much(shape: AwardsShape, problems: Problems) -> bool:
+def _asks_too_much(shape: Awards, problems: Problems) -> bool:
     """Name the condition that is one too many: each is asked of every body."""
     places = (
         (section, number, "when", nth)
@@ -238,7 +238,7 @@ def _fits(condition: conditions.Condition, *, people: bool) -> bool:
 class _Checks:
     """Holds a policy against its bloc and itself; its rules ask for names, *asked*, and *measures* are there."""
 
-    shape: AwardsShape
+    shape: Awards
     policy: Policy
     bloc: Bloc
     problems: Problems
@@ -303,7 +303,7 @@ class _Checks:
         words = {sort: sorted(name for of, name in used if of == sort) for sort in ANSWERED}
         known["earlier"] = dict.fromkeys([*words["earlier"], *awards])
         seen = set()
-        for asked in _asked(self.shape.facts, Year, ("facts",)):
+        for asked in _asked(self.shape.facts, Facts, ("facts",)):
             if asked.sort in known:
                 self.known(asked.sort, asked.name, known[asked.sort], asked.path)
             listed = (asked.path[:-1], asked.name)
@@ -390,7 +390,7 @@ class _Checks:
     def quotas(self) -> None:
         """Say where a quota is no amount, or does not state what its amount needs."""
         for path, _, rule in self.rules:
-            if isinstance(rule, ElectionShape) and rule.seats == 0:
+            if isinstance(rule, Election) and rule.seats == 0:
                 self.problems.add("E881", (*path, "seats"), value=0)
             if isinstance(rule, ClassRule | AwardRule) and rule.quota is not None:
                 self._quota(rule.quota, (*path, "quota"))

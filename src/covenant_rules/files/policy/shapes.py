@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 
 @frozen(field_transformer=freeze_items)
-class ElectionShape:
+class Election:
     """An office that a ballot fills."""
 
     id: Id
@@ -51,7 +51,7 @@ class ElectionShape:
 
 
 @frozen(field_transformer=freeze_items)
-class AwardsShape:
+class Awards:
     """A whole `awards.yaml`."""
 
     covenant: Id
@@ -63,13 +63,13 @@ class AwardsShape:
     unclassified: Items[policy.Unclassified] = ()
     conditions: Items[policy.Named] = ()
     awards: Items[policy.AwardRule] = ()
-    elections: Items[ElectionShape] = ()
+    elections: Items[Election] = ()
     ballots: Items[policy.Ballot] = ()
     reports: Items[policy.Due] = ()
     shares: Items[policy.ShareRule] = ()
     withdrawal: policy.Below | None = None
     disqualification: policy.Below | None = None
-    facts: policy.Year | None = None
+    facts: policy.Facts | None = None
 
 
 def awards_hooks(converter: Converter) -> None:

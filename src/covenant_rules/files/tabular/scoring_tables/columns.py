@@ -28,7 +28,7 @@ _CODE = re.compile(r"[A-ZĐ]{1,5}[._-]?\d[\d.]{0,12}")
 
 
 @frozen
-class Choice:
+class TableColumns:
     """Columns that the user chose, counted from 1; 0 leaves the choice to the table."""
 
     number: int = 0
@@ -66,7 +66,7 @@ def is_wording(text: str) -> bool:
 
 
 def choose_columns(
-    body: Sequence[Cells], hints: Mapping[int, Hint], choice: Choice
+    body: Sequence[Cells], hints: Mapping[int, Hint], choice: TableColumns
 ) -> Columns | None:
     """Return the columns of a table, or None where it has no text with points beside it."""
     filled = Counter(column for cells in body for column in cells)

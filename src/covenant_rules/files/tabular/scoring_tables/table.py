@@ -9,7 +9,11 @@ from functools import cached_property
 from attrs import frozen
 
 from covenant_rules.files.tabular.grid import Grid
-from covenant_rules.files.tabular.scoring_tables.columns import Choice, Columns, choose_columns
+from covenant_rules.files.tabular.scoring_tables.columns import (
+    Columns,
+    TableColumns,
+    choose_columns,
+)
 from covenant_rules.files.tabular.scoring_tables.header import (
     Cells,
     Hint,
@@ -19,7 +23,7 @@ from covenant_rules.files.tabular.scoring_tables.header import (
 )
 from covenant_rules.files.tabular.scoring_tables.printed import match_points, seen_text
 
-NO_CHOICE = Choice()
+NO_CHOICE = TableColumns()
 Headers = Mapping[int, tuple[str, ...]]
 
 
@@ -67,7 +71,7 @@ class ScoringTable:
 
 
 def find_scoring_tables(
-    grids: Sequence[Grid], choice: Choice = NO_CHOICE
+    grids: Sequence[Grid], choice: TableColumns = NO_CHOICE
 ) -> Iterator[ScoringTable]:
     """Yield the grids that can be read as a scoring table."""
     previous = None
@@ -78,7 +82,7 @@ def find_scoring_tables(
 
 
 def _scoring_table(
-    grid: Grid, previous: ScoringTable | None, choice: Choice
+    grid: Grid, previous: ScoringTable | None, choice: TableColumns
 ) -> ScoringTable | None:
     rows: dict[int, Cells] = {}
     for number, values in grid.values.items():
