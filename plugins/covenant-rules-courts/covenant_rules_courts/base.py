@@ -12,6 +12,7 @@ courts = Sector(
     vi="Tòa án, Viện kiểm sát, Thi hành án dân sự",
     en="Courts, procuracies and civil enforcement",
     api=1,
+    lazy=True,
 )
 
 Count = Annotated[Number, Quantity("count", low=0)]

@@ -16,6 +16,7 @@ districts = Sector(
     vi="Kinh tế - xã hội cấp huyện",
     en="Districts",
     api=1,
+    lazy=True,
     until=date(2025, 6, 30),
 )
 

@@ -8,7 +8,7 @@ from typing import Annotated, Literal
 from covenant_rules.plugin import Number, Quantity, Sector, clamp, maximum, ratio, when
 
 military = Sector(
-    "military", vi="Quân sự, Biên phòng", en="Military command and border guard", api=1
+    "military", vi="Quân sự, Biên phòng", en="Military command and border guard", api=1, lazy=True
 )
 
 Count = Annotated[Number, Quantity("count", low=0)]

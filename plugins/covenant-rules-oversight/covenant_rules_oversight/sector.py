@@ -11,6 +11,7 @@ oversight = Sector(
     vi="Thanh tra, tư pháp và công tác thi đua",
     en="Inspectorate, justice and emulation work",
     api=1,
+    lazy=True,
 )
 
 Count = Annotated[Number, Quantity("count", low=0)]

@@ -7,7 +7,7 @@ from typing import Annotated, Literal
 
 from covenant_rules.plugin import Number, Quantity, Sector, clamp, maximum, ratio, when
 
-police = Sector("police", vi="Công an", en="Police", api=1)
+police = Sector("police", vi="Công an", en="Police", api=1, lazy=True)
 
 Count = Annotated[Number, Quantity("count", low=0)]
 CountTarget = Annotated[Number, Quantity("count", low=1)]

@@ -63,7 +63,7 @@ class Symbol:
     """
 
     name: str
-    quantity: Quantity = ANY
+    quantity: Quantity = field(default=ANY, hash=False)  # dear to hash, and names tell apart
 
 
 class _Compared:

@@ -284,7 +284,7 @@ def _load(claim: Claim) -> LoadedSector:
         raise IncompatibleError(diagnostic("P145", package=package, api=sector.api, engine=API))
     if sector.id != claim.name:
         raise CovenantError(diagnostic("P146", package=package, sector=sector.id, entry=claim.name))
-    return _proved(sector, claim.origin)
+    return _proved(sector, claim.origin, lazy=sector.lazy)
 
 
 _proved = lru_cache(maxsize=100)(load_sector)  # a process reads and proves each plugin once

@@ -1,7 +1,7 @@
 """The registry: the rules, measures and profiles of the installed sectors.
 
-Each sector is read when it is first needed, and then as a whole or not at all. A plugin that fails has a
-status and a reason; the others, and the engine, do not notice.
+Each sector is read when it is first needed, and then as a whole or not at all, unless it is `lazy`. A plugin that
+fails has a status and a reason; the others, and the engine, do not notice.
 """
 
 from __future__ import annotations
@@ -199,7 +199,7 @@ class Registry:
 def _core() -> LoadedSector:
     from covenant_rules.rules.core import core  # noqa: PLC0415  (read only when rules are needed)
 
-    return load_sector(core, Origin(PACKAGE, package_version()))
+    return load_sector(core, Origin(PACKAGE, package_version()), lazy=True)
 
 
 def _plugin(claim: Claim, claims: Iterable[Claim], allowed: set[str] | None) -> Plugin:

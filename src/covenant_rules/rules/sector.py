@@ -11,13 +11,14 @@ import sys
 from collections.abc import Callable, Mapping, Sequence
 from datetime import date
 from fractions import Fraction
-from functools import partial
+from functools import cache, partial
 from itertools import accumulate
 from typing import Any, ParamSpec, TypeVar
 
 from attrs import field, frozen
 
 from covenant_rules.formula.quantity import Measure, Quantity, Unit
+from covenant_rules.rules.lazy import LazyRules
 from covenant_rules.rules.rule import Better, Origin, Rule, build
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, RuleError, diagnostic
 from covenant_rules.text.frozen import FrozenDict
@@ -115,7 +116,8 @@ class Sector:
     """The rules, measures and profiles of a plugin, under one id.
 
     Its functions may be declared again as rules of another sector. *until* is the last day of the bodies that
-    it is for: the rules stay for the years in which they existed.
+    it is for: the rules stay for the years in which they existed. With *lazy* each rule is read and proved when it is
+    first used, not when the sector is loaded; it is for sectors whose own tests run the conformance kit.
 
     >>> tourism = Sector("tourism", vi="Du lịch", en="Tourism", api=1)
     """
@@ -125,6 +127,7 @@ class Sector:
     en: str = field(kw_only=True)
     api: int = field(kw_only=True)
     until: date | None = field(default=None, kw_only=True)
+    lazy: bool = field(default=False, kw_only=True)
     drafts: list[RuleDraft] = field(factory=list, init=False)
     measures: list[Measure] = field(factory=list, init=False)
     profiles: list[Profile] = field(factory=list, init=False)
@@ -202,7 +205,7 @@ class Sector:
 
 @frozen
 class LoadedSector:
-    """A sector that was read and proved, whole.
+    """A sector whose rules are read and proved before anybody gets them.
 
     Attributes:
         rules: every rule by its id, in its latest edition.
@@ -220,39 +223,41 @@ class LoadedSector:
     until: date | None = None
 
 
-def load_sector(sector: Sector, origin: Origin) -> LoadedSector:
-    """Read and prove everything that *sector* declares.
+def load_sector(sector: Sector, origin: Origin, *, lazy: bool = False) -> LoadedSector:
+    """Read and prove everything that *sector* declares; with *lazy*, each rule when it is first used.
 
     Raises:
         CovenantError: with one diagnostic for each thing that is wrong.
     """
     problems: list[Diagnostic] = []
     problems += _check_names(sector)
-    editions: dict[str, Rule] = {}
+    editions: dict[str, Callable[[], Rule]] = {}
+    latest: dict[str, int] = {}
     for draft in sector.drafts:
         rule_id = f"{sector.id}.{draft.name}"
         name = f"{rule_id}@{draft.edition}"
         if name in editions:
             problems.append(diagnostic("P102", name=rule_id))
             continue
+        editions[name] = cache(partial(draft.read, rule_id, origin=origin))
+        latest[rule_id] = max(draft.edition, latest.get(rule_id, draft.edition))
+        if lazy:
+            continue
         try:
-            editions[name] = draft.read(rule_id, origin=origin)
+            editions[name]()
         except CovenantError as error:
             problems += error.diagnostics
     if problems:
         raise RuleError(problems)
-    rules: dict[str, Rule] = {}
-    for rule in editions.values():
-        if rule.id not in rules or rules[rule.id].edition < rule.edition:
-            rules[rule.id] = rule
+    rules = {rule_id: editions[f"{rule_id}@{edition}"] for rule_id, edition in latest.items()}
     return LoadedSector(
         sector.id,
         _dated(Text(vi=sector.vi, en=sector.en), sector.until),
         origin,
-        FrozenDict(rules),
+        LazyRules(rules),
         FrozenDict({measure.id: measure for measure in sector.measures}),
         FrozenDict({profile.id: profile for profile in sector.profiles}),
-        FrozenDict(editions),
+        LazyRules(editions),
         sector.until,
     )
 
