@@ -67,6 +67,10 @@ def green_schools(green: Count, schools: Count, /, *, target: RateTarget, points
     vi="Phổ cập giáo dục tiểu học ở mọi xã",
     en="Universal primary education everywhere",
     better="higher",
+    wording={
+        "vi": "{reached}/{communes} xã, phường, thị trấn đạt chuẩn (yêu cầu tất cả đều đạt)",
+        "en": "{reached} of {communes} communes meet the standard (all must)",
+    },
 )
 def universal_primary(reached: Count, communes: Count, /, *, points: Points) -> Points:
     """Give the standard where every commune reached the standard, and nothing where one did not.

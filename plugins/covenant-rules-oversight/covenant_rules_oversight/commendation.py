@@ -126,7 +126,14 @@ def procedures(in_time: Count, received: Count, /, *, points: Points) -> Points:
     return points * minimum(share(in_time, received), 1)
 
 
-@oversight.rule(vi="Xếp hạng toàn quốc", en="Rank in the nation")
+@oversight.rule(
+    vi="Xếp hạng toàn quốc",
+    en="Rank in the nation",
+    wording={
+        "vi": "xếp thứ {rank} toàn quốc (tính điểm từ thứ {among} trở lên)",
+        "en": "place {rank} in the nation (points are given down to place {among})",
+    },
+)
 def national_rank(rank: Rank, /, *, first: Value, among: CountTarget, leading: Value) -> Amount:
     """Give *first* for the first rank, *leading* for a rank among the leading *among*, and else nothing.
 

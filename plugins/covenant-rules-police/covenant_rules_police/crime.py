@@ -96,8 +96,8 @@ def wanted_excess(
     en="Offences brought down against the year before",
     better="lower",
     wording={
-        "vi": "chỉ tiêu giảm từ {drop} trở lên; xảy ra {now} vụ",
-        "en": "the target is a fall of at least {drop}; {now} offences",
+        "vi": "xảy ra {now} vụ (chỉ tiêu giảm ít nhất {drop})",
+        "en": "{now} offences (the target is a fall of at least {drop})",
     },
 )
 def crime(now: Count, before: Count, /, *, drop: Share, points: Points) -> Points:

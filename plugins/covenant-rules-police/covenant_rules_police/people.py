@@ -31,6 +31,10 @@ def identity_cards(
     vi="Thứ hạng toàn quốc theo đánh giá của cấp trên",
     en="Place in a national list kept by others",
     better="lower",
+    wording={
+        "vi": "xếp thứ {place} toàn quốc (chỉ tiêu từ thứ {within} trở lên)",
+        "en": "place {place} in the nation (the target is place {within} or better)",
+    },
 )
 def national_rank(place: Place, /, *, within: Place, points: Points) -> Points:
     """Give the standard to a place in the national list not worse than *within*, else nothing.

@@ -103,6 +103,8 @@ class _Teller:
         return say(f"worth.{key}", self.language, *values)
 
     def number(self, value: Fraction) -> str:
+        if decimal_places(value) is None and (rounded := round(value, MOST_DECIMALS)):
+            return self.say("about", number_text(rounded, self.language))
         return number_text(value, self.language)
 
     def together(self, told: str, line: Line, combine: Combine, items: Sequence[Item]) -> str:
@@ -261,6 +263,8 @@ class _Teller:
     def value(self, value: Fraction, quantity: Quantity) -> str:
         """Return an answer with its unit."""
         shown = quantity.format(value, self.language)
+        if decimal_places(value) is None:
+            shown = self.number(value)
         return shown if quantity.unit in BARE else f"{shown} {quantity.name.in_(self.language)}"
 
     def band(self, band: Band, quantity: Quantity) -> str:
@@ -328,6 +332,7 @@ class _Teller:
             is_share = quantity.unit is Unit.PERCENT and self.effect is Effect.AWARD and not low
             if (
                 reached
+                and not low  # a proportion starts at zero
                 and high is not None
                 and most is not None
                 and (is_share or not _is_short(slope))
@@ -360,8 +365,13 @@ class _Teller:
         unit = self.unit(quantity)
         if not _is_short(points) and _is_short(1 / points):
             unit, points = f"{self.number(1 / points)} {unit}", Fraction(1)
+        elif quantity.unit in (Unit.PERCENT, Unit.PERCENTAGE_POINT):
+            unit = f"1 {unit}"
         ends = [] if limit is None or key == "each" else [self.value(limit, quantity)]
-        return self.say(key, unit, self.amount(points), *ends)
+        amount = self.amount(points)
+        if self.effect is Effect.AWARD and points > 0:
+            amount = self.say("earns", amount)
+        return self.say(key, unit, amount, *ends)
 
 
 def _is_short(value: Fraction) -> bool:

@@ -4,35 +4,26 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from fractions import Fraction
+from itertools import groupby
 
 from attrs import frozen
 
-from covenant_rules.formula.quantity import Unit
-from covenant_rules.formula.tree import Node, Symbol
+from covenant_rules.output.wording.bloc_sums import BlocSums
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.scoring.statement.indicators import Basis
-from covenant_rules.scoring.statement.numbers import (
-    format_number,
-    format_points,
-    format_share,
-    printed_points,
-)
+from covenant_rules.scoring.statement.numbers import format_points, printed_points
 from covenant_rules.scoring.statement.outcomes import Outcome, outcomes_of
-from covenant_rules.scoring.statement.phrases import (
-    Phrases,
-    figure_title,
-    format_change,
-    format_plan,
-)
+from covenant_rules.scoring.statement.phrases import Phrases
 from covenant_rules.scoring.statement.rows import applies
+from covenant_rules.scoring.statement.titles import without_full_stop
 from covenant_rules.sheet.covenant import Content, Criterion, Effect
 from covenant_rules.text.language import Language, say
 
 MAX_LISTED = 15  # units whose results are all named
 HIGHEST_LISTED = 5  # in a larger bloc
+MAX_PERIODS_LISTED = 4  # of more, a unit's line gives the mean
+ROUND_SHARES = (90, 75, 60, 50)  # per cent of the standard points
 
 
 @frozen
@@ -56,14 +47,16 @@ class Overview:
         if flawless and len(criteria) > 1:
             sentences.append(self._say("all_criteria", flawless, len(cards), len(criteria)))
         scored = [card for card in cards if card.contents[content.id].points.exact is not None]
-        points = [
-            f"{card.title.in_(self.language)} {self._points(card, content)}"
-            for card in _listed(scored, content)
-        ]
+        sentences += self._distribution(content, cards)
+        listed = _listed(scored, content)
+        points = []
+        for amount, equals in groupby(listed, lambda card: self._points(card, content)):
+            names = [card.title.in_(self.language) for card in equals]
+            key = "unit_points" if len(names) == 1 else "equal_points"
+            points.append(self._say(key, ", ".join(names), amount))
         if points:
-            sentences.append(
-                self._say("points" if len(points) == len(scored) else "highest", "; ".join(points))
-            )
+            key = "points" if len(listed) == len(scored) else "highest"
+            sentences.append(self._say(key, "; ".join(points)))
         return " ".join(sentences)
 
     def of_criterion(self, content: Content, criterion: Criterion) -> tuple[str, list[str]]:
@@ -76,14 +69,10 @@ class Overview:
             sentences += self._at_standard(criterion, cards)
         if len(cards) < len(taking_part):
             sentences.append(self._say("stated", len(taking_part) - len(cards)))
-        if criterion.slot is None:
-            sentences += self._sums(
-                {
-                    card.unit: outcomes[card.unit]
-                    for card in cards
-                    if card.status is not Status.EXCLUDED
-                }
-            )
+        sums = [] if criterion.slot is not None else list(self._sums(cards, criterion))
+        if not self.standings.covenant.periods:
+            sentences += sums
+            sums = []
         reporting = [
             card
             for card in cards
@@ -91,7 +80,7 @@ class Overview:
         ]
         if len(reporting) > MAX_LISTED:
             sentences.append(self._say("highest_follow", HIGHEST_LISTED))
-        return " ".join(sentences), self._results(_listed(reporting, criterion), criterion)
+        return " ".join(sentences), sums + self._results(_listed(reporting, criterion), criterion)
 
     def achievements(self, card: Scorecard) -> Iterator[str]:
         """Yield the criteria in which a unit met all its targets."""
@@ -99,7 +88,8 @@ class Overview:
             outcomes = self._outcomes(card, criterion)
             is_own = criterion.slot is not None and bool(outcomes) and not _goals(outcomes)
             if _verdict(outcomes) in (0, 1) or (is_own and _reaches(card, criterion)):
-                yield f"{criterion.title.in_(self.language)}: {self._result(card, criterion)}."
+                title = without_full_stop(criterion.title.in_(self.language))
+                yield f"{title}: {self._result(card, criterion)}."
 
     def _say(self, key: str, *values: object) -> str:
         return say(f"overview.{key}", self.language, *values)
@@ -137,10 +127,20 @@ class Overview:
 
     def _result(self, card: Scorecard, criterion: Criterion) -> str:
         periods = self._periods(card, criterion)
-        if len(periods) > 1:
+        if len(periods) > MAX_PERIODS_LISTED:
             return self._say("mean_points", self._points(card, criterion))
-        period, signed = periods.popitem()
-        return Phrases(self._evidence(card.unit), period, self.language).of(signed, brief=True)
+        evidence = self._evidence(card.unit)
+        results = {
+            period: Phrases(evidence, period, self.language).of(signed, brief=True)
+            for period, signed in periods.items()
+        }
+        if None in results:
+            return results[None]
+        return "; ".join(
+            f"{period.title.in_(self.language)}: {results[period.id]}"
+            for period in card.filled.periods
+            if period.id in results
+        )
 
     def _results(self, cards: Sequence[Scorecard], criterion: Criterion) -> list[str]:
         """Return a line for each different result, after the units that have it."""
@@ -154,7 +154,10 @@ class Overview:
         if len(units) == 1 and len(cards) == len(self.standings) > 1:
             return [self._say("all_alike", len(cards), *units)]
         mark = ":" if criterion.slot is None else "."
-        return [f"{', '.join(names)}{mark} {result}." for result, names in units.items()]
+        return [
+            f"{', '.join(names)}{mark} {result.removesuffix('.')}."
+            for result, names in units.items()
+        ]
 
     def _at_standard(self, node: Content | Criterion, cards: Sequence[Scorecard]) -> Iterator[str]:
         if not cards:
@@ -166,14 +169,20 @@ class Overview:
             missed = sum(earned.high is not None and earned.high < node.points for earned in points)
             undecided = len(cards) - reached - missed
             sentence = self._say(
-                "at_standard", reached, len(cards), format_points(node.points, self.language)
+                "at_standard" if reached else "none_at_standard",
+                reached,
+                len(cards),
+                format_points(node.points, self.language),
             )
         else:
             known = [earned.exact for earned in points if earned.exact is not None]
             undecided = len(cards) - len(known)
-            sentence = self._say(
-                "added", sum(value > 0 for value in known), sum(value < 0 for value in known)
-            )
+            counts = {
+                "gained": sum(value > 0 for value in known),
+                "lost": sum(value < 0 for value in known),
+            }
+            moved = [self._say(key, count, len(cards)) for key, count in counts.items() if count]
+            sentence = " ".join(moved) or self._say("unmoved")
         if undecided < len(cards):
             yield sentence
         if undecided:
@@ -186,98 +195,49 @@ class Overview:
         verdicts = [_verdict(outcomes) for outcomes in units]
         exceeded = verdicts.count(1)
         if verdicts.count(None) < len(units):
-            met = self._say("met", exceeded + verdicts.count(0), len(units))
-            yield self._say("exceeded", met, exceeded, len(units)) if exceeded else f"{met}."
+            met = exceeded + verdicts.count(0)
+            key = "met" if met else "none_met"
+            if exceeded:
+                key = "all_exceeded" if exceeded == met else "exceeded"
+            yield self._say(key, met, len(units), exceeded)
+            if sum(bool(period.weight) for period in self.standings.covenant.periods) > 1:
+                yield self._say("in_every_period")
         if None in verdicts:
             yield self._say("undecided", verdicts.count(None), len(units))
 
-    def _is_additive(self, node: Node | None) -> bool:
-        """Say whether figures of several units can be added; an index on a fixed base cannot."""
-        measure = (
-            self.standings.covenant.measures.get(node.name) if isinstance(node, Symbol) else None
-        )
-        if measure is None or measure.quantity.range.exact is not None:
-            return False
-        if measure.merge is not None:
-            return measure.merge == "sum"
-        return measure.quantity.unit in (Unit.COUNT, Unit.MONEY)
+    def _sums(self, cards: Sequence[Scorecard], criterion: Criterion) -> Iterator[str]:
+        """Yield the sums of the bloc, period by period."""
+        periods = defaultdict[str | None, dict[str, list[Outcome]]](dict)
+        for card in cards:
+            if card.status is not Status.EXCLUDED:
+                for period, signed in self._periods(card, criterion).items():
+                    periods[period][card.unit] = outcomes_of(
+                        signed, self._evidence(card.unit), period
+                    )
+        for period in self.standings.covenant.period_ids:
+            sums = BlocSums(self.standings, self.language, self.previous, period)
+            yield from sums.sentences(periods[period])
 
-    def _sums(self, units: dict[str, list[Outcome]]) -> Iterator[str]:
-        """Yield the sums of figures over the units that have both sides of a comparison."""
-        if self.standings.covenant.periods:
-            return  # a figure of each period may be a flow or a stock
-        pairs = defaultdict[
-            tuple[Symbol, Basis | None, Node | None], dict[str, tuple[Fraction, Fraction]]
-        ](dict)
-        for unit, outcomes in units.items():
-            for outcome in outcomes:
-                indicator = outcome.indicator
-                part, whole = indicator.share or (indicator.result, indicator.reference)
-                if not isinstance(part, Symbol) or not self._is_additive(part):
-                    continue
-                basis = None if indicator.share else indicator.basis
-                is_own_target = basis is Basis.TARGET and indicator.direction > 0
-                reference = (
-                    outcome.figures[indicator.share[1]] if indicator.share else outcome.reference
-                )
-                value = outcome.figures[part]
-                if (
-                    value is not None
-                    and reference is not None
-                    and (is_own_target or self._is_additive(whole))
-                ):
-                    pairs[part, basis, whole][unit] = (value, reference)
-        for (measure, basis, _), figures in pairs.items():
-            if len(figures) > 1:
-                yield self._sum(measure, basis, figures)
-                yield from self._change(
-                    measure, {unit: value for unit, (value, _) in figures.items()}
-                )
-
-    def _sum(
-        self, measure: Symbol, basis: Basis | None, figures: dict[str, tuple[Fraction, Fraction]]
-    ) -> str:
-        language = self.language
-        total = sum((value for value, _ in figures.values()), Fraction(0))
-        reference = sum((value for _, value in figures.values()), Fraction(0))
-        text = format_number(total, language)
-        if basis is Basis.BEFORE:
-            text += f", {format_change(total, reference, measure.quantity, language)}"
-        elif reference > 0 and basis is None:
-            counts = f"{text}/{format_number(reference, language)}"
-            text = say(
-                "sentences.equals", language, counts, format_share(total, reference, language)
-            )
-        elif reference > 0:
-            text += f", {format_plan(total, reference, language)}"
-        return self._say(
-            "sum", len(figures), figure_title(self.standings.covenant, measure.name, language), text
-        )
-
-    def _change(self, measure: Symbol, figures: dict[str, Fraction]) -> Iterator[str]:
-        """Yield the change of a sum from last year, over the unmerged units that have the figure in both years."""
-        previous = self.previous
-        declared = previous.covenant.measures.get(measure.name) if previous else None
-        if (
-            previous is None
-            or declared is None
-            or declared.quantity.unit is not measure.quantity.unit
-        ):
+    def _distribution(self, content: Content, cards: Sequence[Scorecard]) -> Iterator[str]:
+        """Yield how many units reached round shares of the standard; a share that adds nobody is left out."""
+        ranges = [card.contents[content.id].points for card in cards]
+        points = [earned.exact for earned in ranges if earned.exact is not None]
+        if len(points) < len(cards) or content.points <= 0:
             return
-        evidence = evidence_of(previous.bloc, previous.stage)
-        before = {
-            unit: evidence.of(unit).figures[measure.name]
-            for unit in figures
-            if unit in previous
-            and not self._evidence(unit).registration.merged_from
-            and measure.name in evidence.of(unit).figures
-        }
-        if before:
-            now = sum((figures[unit] for unit in before), Fraction(0))
-            change = format_change(
-                now, sum(before.values(), Fraction(0)), measure.quantity, self.language
-            )
-            yield self._say("last_year", len(before), format_number(now, self.language), change)
+        counts = []
+        counted = sum(value >= content.points for value in points)
+        for percent in ROUND_SHARES:
+            limit = content.points * percent / 100
+            reached = sum(value >= limit for value in points)
+            if reached > counted:
+                counts.append(
+                    self._say(
+                        "from_points", reached, len(cards), format_points(limit, self.language)
+                    )
+                )
+            counted = reached
+        if counts:
+            yield self._say("distribution", "; ".join(counts))
 
 
 def _reaches(card: Scorecard, node: Content | Criterion) -> bool:

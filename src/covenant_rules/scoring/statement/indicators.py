@@ -19,6 +19,8 @@ from covenant_rules.sheet.covenant import Effect, Line
 TARGET_NAMES = ("target", "goal", "plan", "ceiling")
 PLAN_NAMES = ("plan", "planned")
 BEFORE = "before"
+INDEX_BASES = (100, 1000, 10_000)
+MIN_PACE = Fraction(1, 12)
 PERCENT = Quantity(Unit.PERCENT, decimals=None)
 HUNDRED = tree.constant(100)
 _COMPARISONS = (Op.AT_LEAST, Op.MORE)
@@ -62,12 +64,33 @@ class Indicator:
                     return part, whole
         return None
 
+    @property
+    def paced(self) -> tuple[Node | None, Fraction]:
+        """The reference itself, and the share of it that is due: half a year may ask for half of a plan."""
+        match self.reference:
+            case Apply(Op.MULTIPLY, (Constant(value=pace), Symbol() as plan)):
+                # A smaller factor converts units, such as đồng to thousands.
+                if self.basis is Basis.PLAN and MIN_PACE <= pace < 1:
+                    return plan, pace
+        return self.reference, Fraction(1)
+
+    @property
+    def is_index(self) -> bool:
+        """Whether the result is given on a fixed base, so that only its per cent means something."""
+        base, _ = self.paced
+        is_pair = (
+            self.basis in (Basis.PLAN, Basis.BEFORE) and self.quantity.unit is not Unit.PERCENT
+        )
+        return is_pair and isinstance(base, Symbol) and base.quantity.range.exact in INDEX_BASES
+
 
 def indicators_of(line: Line) -> tuple[Indicator, ...]:
     """Return the indicators of *line*; each piece of its evidence is in at least one."""
     reader = _Reader(line)
     indicators = [*reader.pairs(), *reader.targets()]
     indicators += reader.shares()
+    indicators += reader.prohibitions()
+    indicators += reader.sums()
     for name, source in line.sources.items():
         if name not in reader.covered:
             indicators.append(Indicator(source.node, source.quantity))
@@ -81,6 +104,13 @@ def band_limits(line: Line) -> tuple[Fraction, ...]:
     return tuple({limit for row in rows for band in row.bands for limit in band.limits})
 
 
+def is_sum(node: Node) -> bool:
+    """Say whether *node* only adds figures."""
+    if not isinstance(node, Apply) or node.op is not Op.ADD:
+        return False
+    return all(isinstance(term, Symbol) or is_sum(term) for term in node.args)
+
+
 class _Reader:
     """Reads the formula of a rule, whose symbols are its parameters."""
 
@@ -88,6 +118,7 @@ class _Reader:
         choices = {name: value for name, value in line.bound.items() if isinstance(value, str)}
         formula = line.rule.reading.formula(choices)
         self.line = line
+        self.formula = formula
         self.evidence = {name: source.node for name, source in line.sources.items()}
         self.operations = [node for node in arrange([formula]) if isinstance(node, Apply)]
         gains = line.effect in (Effect.AWARD, Effect.BONUS)
@@ -172,6 +203,31 @@ class _Reader:
             if is_share and not names <= self.covered:
                 share = tree.multiply(HUNDRED, self._over_measures(operation))
                 yield Indicator(share, PERCENT, direction=self.directions[operation])
+
+    def prohibitions(self) -> Iterator[Indicator]:
+        """Yield the count of an award that is lost with the first case."""
+        match self.formula:
+            case Apply(
+                Op.WHEN, (Apply(Op.EQUAL, (Symbol() as count, limit)), Symbol("points"), rest)
+            ):
+                is_award = self.line.effect is Effect.AWARD
+                if is_award and limit == rest == ZERO and self._is_evidence(count):
+                    quantity = self.line.sources[count.name].quantity
+                    if quantity.unit is Unit.COUNT:
+                        yield Indicator(
+                            self._over_measures(count), quantity, Basis.THRESHOLD, ZERO, -1
+                        )
+
+    def sums(self) -> Iterator[Indicator]:
+        """Yield the sums of like figures that nothing else covers, the outermost first."""
+        for operation in reversed(self.operations):
+            if not is_sum(operation) or not self._is_evidence(operation):
+                continue
+            names = [symbol.name for symbol in symbols(operation)]
+            quantities = [self.line.sources[name].quantity for name in names]
+            units = {quantity.unit for quantity in quantities}
+            if self.covered.isdisjoint(names) and units in ({Unit.COUNT}, {Unit.MONEY}):
+                yield Indicator(self._over_measures(operation), quantities[0])
 
     def _is_evidence(self, node: Node) -> bool:
         names = {symbol.name for symbol in symbols(node)}

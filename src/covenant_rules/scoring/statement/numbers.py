@@ -8,7 +8,7 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import BARE, IN_WORDS, Quantity, Unit
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.sheet.covenant import Rounding
-from covenant_rules.text.language import Language, decimal_places, number_text, say
+from covenant_rules.text.language import Language, decimal_places, number_text, say, words
 
 MIN_DECIMALS = 2
 MAX_DECIMALS = 15
@@ -70,6 +70,14 @@ def format_number(value: Fraction, language: Language) -> str:
     return text.translate(str.maketrans(",.", ".,")) if language == "vi" else text
 
 
+def say_count(key: str, language: Language, number: str) -> str:
+    """Return a word about so many things; one that has a singular has it under `KEY_one`."""
+    subject, _, name = key.partition(".")
+    if number == "1" and f"{name}_one" in words(subject):
+        key += "_one"
+    return say(key, language, number)
+
+
 def format_figure(value: Fraction, quantity: Quantity, language: Language) -> str:
     """Return a figure with its unit; what a count counts is left to its title."""
     if quantity.unit in IN_WORDS and value.denominator == 1:
@@ -78,10 +86,13 @@ def format_figure(value: Fraction, quantity: Quantity, language: Language) -> st
     if quantity.unit is Unit.PERCENT:
         return say("sentences.percent", language, number)
     if quantity.unit is Unit.PERCENTAGE_POINT:
-        return say("sentences.percentage_points", language, number)
+        return say_count("sentences.percentage_points", language, number)
     if quantity.unit in (*BARE, Unit.COUNT):
         return number
-    return f"{number} {quantity.name.in_(language)}"
+    unit = quantity.name.in_(language)
+    if value == 1 and unit in ("points", "days"):
+        unit = unit.removesuffix("s")
+    return f"{number} {unit}"
 
 
 def format_share(part: Fraction, whole: Fraction, language: Language) -> str:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from fractions import Fraction
 
 from attrs import frozen
@@ -10,19 +11,22 @@ from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Node, Symbol
 from covenant_rules.scoring.evidence import UnitEvidence
-from covenant_rules.scoring.statement.indicators import HUNDRED, Basis
+from covenant_rules.scoring.statement.indicators import HUNDRED, PERCENT, Basis, is_sum
 from covenant_rules.scoring.statement.numbers import (
     as_decimal,
     format_figure,
     format_number,
     format_share,
     rounded_beside,
+    say_count,
 )
 from covenant_rules.scoring.statement.outcomes import Outcome, outcomes_of, value_at
-from covenant_rules.sheet.bloc import FACTS
+from covenant_rules.scoring.statement.titles import measure_title, without_full_stop
 from covenant_rules.sheet.covenant import Covenant, Criterion, Effect, Line, Source
 from covenant_rules.sheet.switches import Role, at_period, role_of
 from covenant_rules.text.language import Language, say
+
+GRADED = "core.graded"
 
 
 def lower_first(title: str) -> str:
@@ -40,8 +44,7 @@ def upper_first(text: str) -> str:
 def figure_title(covenant: Covenant, name: str, language: Language) -> str:
     """Return the title of a measure, or of an aggregate of the bloc, inside a sentence."""
     role, key = role_of(name)
-    measure = covenant.measures.get(key[-1]) or covenant.computed.get(key[-1]) or FACTS[key[-1]]
-    title = lower_first(measure.title.in_(language))
+    title = lower_first(without_full_stop(measure_title(covenant, key[-1]).in_(language)))
     if role is Role.BLOC:
         return say("ledger.of_bloc", language, say(f"ledger.{key[0]}", language), title)
     return title
@@ -60,36 +63,98 @@ def format_gap(
     if quantity.unit is Unit.DATE:
         return format_figure(gap, Quantity(Unit.DAY), language)
     if quantity.unit in IN_WORDS:
-        return say("sentences.levels", language, format_number(gap, language))
+        return say_count("sentences.levels", language, format_number(gap, language))
     text = format_figure(gap, quantity, language)
     if quantity.unit is Unit.PERCENT:
         if reference == HUNDRED.value:  # both readings are the same
             return text
-        text = say("sentences.percentage_points", language, format_number(gap, language))
+        text = say_count("sentences.percentage_points", language, format_number(gap, language))
         if not relative:
             return text
     return f"{text} ({format_share(gap, reference, language)})" if reference > 0 else text
 
 
-def format_change(now: Fraction, before: Fraction, quantity: Quantity, language: Language) -> str:
+def format_change(
+    now: Fraction,
+    before: Fraction,
+    quantity: Quantity,
+    language: Language,
+    *,
+    is_index: bool = False,
+) -> str:
     """Return how a figure changed from the period before."""
     if now == before:
         return say("sentences.unchanged", language)
-    gap = format_gap(now, before, quantity, language)
     key = "sentences.rose" if now > before else "sentences.fell"
-    return say(key, language, gap, format_figure(before, quantity, language))
+    if is_index:
+        return say(key, language, format_share(abs(now - before), before, language))
+    text = say(key, language, format_gap(now, before, quantity, language))
+    return f"{text} ({format_figure(before, quantity, language)})"
 
 
-def format_plan(result: Fraction, plan: Fraction, language: Language) -> str:
-    """Return how much of a plan above zero is done."""
-    done = rounded_beside(100 * result / plan, HUNDRED.value)
-    text = say(
-        "sentences.of_plan", language, format_number(done, language), format_number(plan, language)
-    )
-    if result == plan:
+def format_plan(
+    result: Fraction, due: Fraction, pace: Fraction, language: Language, *, is_index: bool = False
+) -> str:
+    """Return how much of a plan is done; *due* is above zero, and the share *pace* of the whole plan."""
+    plan = due / pace
+    required = 100 * pace
+    done = rounded_beside(100 * result / plan, required)
+    text = say("sentences.of_plan", language, format_number(done, language))
+    if not is_index:
+        text += f" ({format_number(plan, language)})"
+    if pace != 1:
+        name = say("sentences.pace", language)
+        goal = say("sentences.goal", language, name, format_figure(required, PERCENT, language))
+        if result == due:
+            return f"{text}, {say('sentences.met', language, goal)}"
+        key = "sentences.exceeded" if result > due else "sentences.short"
+        return f"{text}, {say(key, language, format_gap(done, required, PERCENT, language), goal)}"
+    if result == due:
         return text
-    key = "sentences.over_plan" if result > plan else "sentences.under_plan"
+    key = "sentences.over_plan" if result > due else "sentences.under_plan"
     return say(key, language, text, format_number(abs(done - 100), language))
+
+
+def _is_change_of(outcome: Outcome, pair: Outcome) -> bool:
+    """Say whether a result is just the rise or the fall that *pair* has already put into words."""
+    indicator = pair.indicator
+    if indicator.basis is not Basis.BEFORE or pair.result is None or not pair.reference:
+        return False
+    if set(outcome.figures) != {indicator.result, indicator.reference} or outcome.indicator.share:
+        return False
+    gap = abs(pair.result - pair.reference)
+    if (
+        outcome.indicator.quantity.unit is Unit.PERCENT
+        and indicator.quantity.unit is not Unit.PERCENT
+    ):
+        gap = 100 * gap / pair.reference
+    return outcome.result == gap
+
+
+def _is_one_index(outcomes: Sequence[Outcome]) -> bool:
+    """Say whether all is about one index, against its plan or the period before, which then needs no name."""
+    indicators = [
+        outcome.indicator
+        for outcome in outcomes
+        if not any(_is_change_of(outcome, pair) for pair in outcomes)
+    ]
+    if len({indicator.basis for indicator in indicators}) < len(indicators):
+        return False
+    return all(
+        indicator.is_index and (indicator.basis is Basis.BEFORE or indicator.direction > 0)
+        for indicator in indicators
+    )
+
+
+def _wording_names_threshold(outcome: Outcome) -> bool:
+    """Say whether the rule's own wording already states the threshold."""
+    wording = outcome.line.rule.wording
+    if wording is None or outcome.indicator.basis is not Basis.THRESHOLD:
+        return False
+    return any(
+        value == outcome.indicator.reference and f"{{{name}}}" in wording.vi
+        for name, value in outcome.line.bound.items()
+    )
 
 
 def _needs_no_title(outcome: Outcome) -> bool:
@@ -108,12 +173,18 @@ class Phrases:
     language: Language
 
     def of(self, criterion: Criterion, *, brief: bool = False) -> str:
-        """Return all results of *criterion*; *brief* leaves out the title of a single rate or mark."""
+        """Return all results of *criterion*; *brief* leaves out what a heading above them says."""
         outcomes = outcomes_of(criterion, self.evidence, self.period)
         titled = not brief or len({outcome.indicator.result for outcome in outcomes}) > 1
-        titled = titled or not all(map(_needs_no_title, outcomes))
+        # Tables of offices list dozens of things that would cost points, and mostly none happened.
+        idle = [outcome for outcome in outcomes if self._is_idle_penalty(outcome, criterion)]
+        if len(idle) == 1:
+            idle = []
+        outcomes = [outcome for outcome in outcomes if outcome not in idle]
+        is_one_index = _is_one_index(outcomes)
         clauses: dict[str, list[str]] = {}
         shown: set[Node | None] = set()
+        leads: list[tuple[Outcome, str]] = []
         for outcome in outcomes:
             if outcome.result is None:
                 clauses.setdefault(self._missing(outcome), [])
@@ -123,10 +194,50 @@ class Phrases:
                 references = [] if outcome.reference is None else [outcome.reference]
                 limits = (Fraction(0), HUNDRED.value, *outcome.limits, *references)
                 result = rounded_beside(outcome.result, *limits)
-            lead = self._lead(outcome, result, criterion, shown, titled=titled)
+            lead = next((text for pair, text in leads if _is_change_of(outcome, pair)), None)
+            if is_one_index:
+                lead = ""
+            elif lead is None:
+                lead = self._lead(outcome, result, criterion, shown, titled=titled)
+                if brief and not clauses:
+                    lead = lead.removeprefix(f"{self._say('result')}: ")
+            leads.append((outcome, lead))
             shown |= {outcome.indicator.result, outcome.indicator.reference}
-            clauses.setdefault(lead, []).append(self._comparison(outcome, result))
+            comparison = self._comparison(outcome, result)
+            if not brief and not comparison:
+                comparison = self._against_standard(outcome, criterion)
+            clauses.setdefault(lead, []).append(comparison)
+        penalties = (line for line in criterion.lines if line.effect is Effect.PENALTY)
+        if idle and all(map(self._gives_nothing, penalties)):
+            clauses[self._say("no_penalty")] = []
         return "; ".join(", ".join(filter(None, [lead, *rest])) for lead, rest in clauses.items())
+
+    def _gives_nothing(self, line: Line) -> bool:
+        return value_at(line.formula, self.evidence, self.period) == 0
+
+    def _is_idle_penalty(self, outcome: Outcome, criterion: Criterion) -> bool:
+        """Say whether an outcome is a case that only costs points, and did not happen."""
+        figure = outcome.indicator.result
+        if outcome.result != 0 or outcome.indicator.basis or not isinstance(figure, Symbol):
+            return False
+        if outcome.line.effect is not Effect.PENALTY or figure.quantity.unit is Unit.LEVEL:
+            return False
+        return all(
+            line.effect is Effect.PENALTY and self._gives_nothing(line)
+            for line in criterion.lines
+            if figure.name in line.measures
+        )
+
+    def _against_standard(self, outcome: Outcome, criterion: Criterion) -> str:
+        """Return how far the mark of a panel is from the standard points of its criterion."""
+        line = outcome.line
+        is_mark = line.rule.id == GRADED and line.effect is Effect.AWARD
+        if not is_mark or outcome.result is None or line.points != criterion.points:
+            return ""
+        gap = criterion.points - as_decimal(outcome.result)
+        if gap <= 0:
+            return self._say("full_marks")
+        return self._say("under_standard", format_number(gap, self.language))
 
     def _say(self, key: str, *values: object) -> str:
         return say(f"sentences.{key}", self.language, *values)
@@ -154,7 +265,7 @@ class Phrases:
 
     def _goal(self, outcome: Outcome, reference: Fraction) -> str:
         figure = format_figure(reference, outcome.indicator.quantity, self.language)
-        return f"{self._say(str(outcome.indicator.basis))} {figure}"
+        return self._say("goal", self._say(str(outcome.indicator.basis)), figure)
 
     def _lead(
         self,
@@ -171,7 +282,8 @@ class Phrases:
         own_wording = self._own_wording(outcome.line)
         if isinstance(indicator.result, Symbol):
             title = self._title(indicator.result)
-            if titled and title == lower_first(criterion.title.in_(self.language)):
+            titled = titled or not _needs_no_title(outcome)
+            if title == lower_first(without_full_stop(criterion.title.in_(self.language))):
                 title = self._say("result")
             return own_wording or (f"{title}: {figure}" if titled else figure)
         computed = self._computed_title(indicator.result)
@@ -184,9 +296,12 @@ class Phrases:
                 if titled:
                     title = computed or self._say("part_of", *map(self._title, indicator.share))
                     counts = f"{title}: {counts}"
+                elif not _needs_no_title(outcome):
+                    counts = f"{computed or self._title(indicator.share[0])}: {counts}"
                 key = "reaches" if indicator.direction > 0 else "equals"
                 return self._say(key if whole else "counts_as", own_wording or counts, figure)
-        text = f"{computed or self._say('result')}: {figure}"
+        title = computed or self._say("sum" if is_sum(indicator.result) else "result")
+        text = f"{title}: {figure}"
         if shown.issuperset(outcome.figures):
             return text
         return f"{text} ({own_wording or self._figures(outcome)})"
@@ -250,7 +365,9 @@ class Phrases:
             return self._say("no_reference", self._say(indicator.basis))
         reference = as_decimal(outcome.reference)
         if indicator.basis is Basis.BEFORE:
-            return format_change(result, reference, indicator.quantity, self.language)
+            return format_change(
+                result, reference, indicator.quantity, self.language, is_index=indicator.is_index
+            )
         is_amount = indicator.quantity.unit not in IN_WORDS
         if (
             indicator.basis is Basis.PLAN
@@ -258,7 +375,17 @@ class Phrases:
             and reference > 0
             and indicator.direction > 0
         ):
-            return format_plan(result, reference, self.language)
+            return format_plan(
+                result,
+                outcome.reference,
+                indicator.paced[1],
+                self.language,
+                is_index=indicator.is_index,
+            )
+        if _wording_names_threshold(outcome) and self._own_wording(outcome.line):
+            return ""
+        if indicator.quantity.unit is Unit.COUNT and reference == 0 and indicator.direction < 0:
+            return self._say("none_missed" if outcome.verdict == -1 else "none_met")
         goal = self._goal(outcome, reference)
         if outcome.result == outcome.reference:
             return self._say({0: "met", -1: "not_passed", None: "level"}[outcome.verdict], goal)

@@ -18,6 +18,7 @@ from covenant_rules.scoring.statement.numbers import format_points, printed_poin
 from covenant_rules.scoring.statement.phrases import upper_first
 from covenant_rules.scoring.statement.sentences import Sentences
 from covenant_rules.scoring.statement.sums import balance
+from covenant_rules.scoring.statement.titles import status_reason
 from covenant_rules.sheet.covenant import Content, Covenant, Heading
 from covenant_rules.text.language import Language, say
 
@@ -177,9 +178,10 @@ def _step_rows(
 def _total(card: Scorecard, language: Language) -> StatementRow:
     rounding = card.filled.rounding
     remarks = []
-    if card.because is not None:
+    reason = status_reason(card)
+    if reason is not None:
         status = upper_first(say(f"standings.status_{card.status}", language))
-        remarks.append(f"{status}: {card.because.in_(language)}.")
+        remarks.append(f"{status}: {reason.in_(language)}.")
     periods = [
         f"{term.title.in_(language)}: {format_points(printed_points(points, rounding), language)}"
         for name, term in terms_of(card.filled).items()

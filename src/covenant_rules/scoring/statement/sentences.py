@@ -13,7 +13,7 @@ from attrs import frozen
 
 from covenant_rules.formula.interval import Interval
 from covenant_rules.scoring.evidence import UnitEvidence
-from covenant_rules.scoring.statement.numbers import format_points, printed_points
+from covenant_rules.scoring.statement.numbers import format_points, printed_points, say_count
 from covenant_rules.scoring.statement.phrases import Phrases, upper_first
 from covenant_rules.scoring.statement.sums import ROUNDING, balance, step_title
 from covenant_rules.sheet.caps import CAPS
@@ -127,7 +127,7 @@ class Sentences:
             return
         if len(own) == len(entries):
             if total.exact or self.card.criteria[criterion.id].applies:
-                yield self._say("award", self._format(total))
+                yield say_count("sentences.award", self.language, self._format(total))
             return
         steps = {entry.kind: entry.points for entry in own}
         terms = list(self._terms(criterion, entries, steps))
@@ -168,7 +168,8 @@ class Sentences:
                 continue
             is_first = False
             points = printed_points(points, self.card.filled.rounding)
-            text = self._say(effect, self._format(-points if effect is Effect.PENALTY else points))
+            amount = self._format(-points if effect is Effect.PENALTY else points)
+            text = say_count(f"sentences.{effect}", self.language, amount)
             yield points, f"{text} ({'; '.join(dict.fromkeys(remarks))})" if remarks else text
 
     def _remark(self, entry: Entry, criterion: Criterion) -> str:

@@ -1,0 +1,152 @@
+"""The figures of a bloc's units added up, against their plan and against last year."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from fractions import Fraction
+
+from attrs import frozen
+
+from covenant_rules.formula.quantity import Unit
+from covenant_rules.formula.tree import Node, Symbol
+from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.standing import Standings
+from covenant_rules.scoring.statement.indicators import Basis
+from covenant_rules.scoring.statement.numbers import format_number, format_share
+from covenant_rules.scoring.statement.outcomes import Outcome
+from covenant_rules.scoring.statement.phrases import figure_title, format_change, format_plan
+from covenant_rules.sheet.covenant import Effect
+from covenant_rules.sheet.switches import at_period
+from covenant_rules.text.language import Language, say
+
+Figures = dict[str, tuple[Fraction, Fraction]]  # the result and the reference of each unit
+
+
+@frozen
+class _Comparison:
+    """What is added: a measure alone, as a share of *reference*, or against it on a *basis*."""
+
+    measure: Symbol
+    basis: Basis | None = None
+    reference: Node | None = None
+    pace: Fraction = Fraction(1)
+
+
+@frozen
+class BlocSums:
+    """Sums over units in one *period*. Periods are never added: a figure may be a flow or a stock."""
+
+    standings: Standings
+    language: Language
+    previous: Standings | None
+    period: str | None
+
+    def sentences(self, units: Mapping[str, Sequence[Outcome]]) -> Iterator[str]:
+        """Yield each sum over the units that have both sides of its comparison."""
+        comparisons = defaultdict[_Comparison, Figures](dict)
+        for unit, outcomes in units.items():
+            for outcome in outcomes:
+                for comparison, value, reference in self._addends(outcome):
+                    if value is not None and reference is not None:
+                        comparisons[comparison][unit] = (value, reference)
+        changes = []
+        for comparison, figures in comparisons.items():
+            is_empty = not any(value or reference for value, reference in figures.values())
+            if len(figures) > 1 and not is_empty:
+                yield self._sum(comparison, figures)
+                change = self._change(comparison.measure, figures)
+                if change and (comparison.measure, change) not in changes:
+                    changes.append((comparison.measure, change))
+                    yield change
+
+    def _addends(
+        self, outcome: Outcome
+    ) -> Iterator[tuple[_Comparison, Fraction | None, Fraction | None]]:
+        indicator = outcome.indicator
+        if indicator.share is not None:
+            part, whole = indicator.share
+            if self._is_additive(part) and self._is_additive(whole):
+                yield (
+                    _Comparison(part, None, whole),
+                    outcome.figures.get(part),
+                    outcome.figures.get(whole),
+                )
+            return
+        measure = indicator.result
+        if not isinstance(measure, Symbol) or not self._is_additive(measure):
+            return
+        reference, pace = indicator.paced
+        is_own_target = indicator.basis is Basis.TARGET and indicator.direction > 0
+        if is_own_target or self._is_additive(reference):
+            yield (
+                _Comparison(measure, indicator.basis, reference, pace),
+                outcome.result,
+                outcome.reference,
+            )
+        elif indicator.basis is None and outcome.line.effect is not Effect.PENALTY:
+            # Money may be a price, and a count that starts at one a rank.
+            counts_cases = measure.quantity.unit is Unit.COUNT and not measure.quantity.low
+            if counts_cases or self.standings.covenant.measures[measure.name].merge == "sum":
+                yield _Comparison(measure), outcome.result, Fraction(0)
+
+    def _is_additive(self, node: Node | None) -> bool:
+        """Say whether figures of several units can be added; an index on a fixed base cannot."""
+        if not isinstance(node, Symbol):
+            return False
+        measure = self.standings.covenant.measures.get(node.name)
+        if measure is None or measure.quantity.range.exact is not None:
+            return False
+        if measure.merge is not None:
+            return measure.merge == "sum"
+        return measure.quantity.unit in (Unit.COUNT, Unit.MONEY)
+
+    def _sum(self, comparison: _Comparison, figures: Figures) -> str:
+        language = self.language
+        total = sum((value for value, _ in figures.values()), Fraction(0))
+        reference = sum((value for _, value in figures.values()), Fraction(0))
+        text = format_number(total, language)
+        if comparison.basis is Basis.BEFORE:
+            text += f", {format_change(total, reference, comparison.measure.quantity, language)}"
+        elif reference > 0 and comparison.basis is None:
+            counts = f"{text}/{format_number(reference, language)}"
+            text = say(
+                "sentences.equals", language, counts, format_share(total, reference, language)
+            )
+        elif reference > 0:
+            text += f", {format_plan(total, reference, comparison.pace, language)}"
+        name = at_period(comparison.measure.name, self.period)
+        title = figure_title(self.standings.covenant, name, language)
+        return say("overview.sum", language, len(figures), title, text)
+
+    def _change(self, measure: Symbol, figures: Figures) -> str:
+        """Return the change from last year, over the unmerged units that have the figure in both years."""
+        previous = self.previous
+        if previous is None:
+            return ""
+        declared = previous.covenant.measures.get(measure.name)
+        if declared is None or declared.quantity.unit is not measure.quantity.unit:
+            return ""
+        name = at_period(measure.name, self.period)
+        registrations = evidence_of(self.standings.bloc, self.standings.stage).registrations
+        last_year = evidence_of(previous.bloc, previous.stage)
+        before = {
+            unit: last_year.of(unit).figures[name]
+            for unit in figures
+            if unit in previous
+            and not registrations[unit].merged_from
+            and name in last_year.of(unit).figures
+        }
+        if not before:
+            return ""
+        now = sum((figures[unit][0] for unit in before), Fraction(0))
+        change = format_change(
+            now, sum(before.values(), Fraction(0)), measure.quantity, self.language
+        )
+        return say(
+            "overview.last_year",
+            self.language,
+            len(before),
+            format_number(now, self.language),
+            change,
+        )

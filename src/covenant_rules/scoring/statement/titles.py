@@ -1,0 +1,112 @@
+"""What people call the things that files and results name by id."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from typing import TYPE_CHECKING
+
+from covenant_rules.sheet.bloc import FACTS
+from covenant_rules.sheet.covenant import Covenant
+from covenant_rules.text.language import Text, word
+
+if TYPE_CHECKING:
+    from covenant_rules.scoring.scorecard import Scorecard
+
+_ROMAN = re.compile(r"\b[ivx]+\b")
+_WORD = re.compile(r"[a-z]{3}|[a-z]{2}[-_][a-z]")
+
+
+def printed_number(node: str) -> str:
+    """Return an id that numbers its row; nothing for one that is a name in a file.
+
+    >>> [printed_number(node) for node in ("A.I.2.c", "iii", "muc-1", "y-te-xa")]
+    ['A.I.2.c', 'iii', '', '']
+    """
+    return "" if _WORD.search(_ROMAN.sub("", node)) else node
+
+
+def content_number(covenant: Covenant, content: str) -> str:
+    """Return the number of a content: its own, or else its position, unless another content has that."""
+    ids: list[str] = [other.id for other in covenant.contents]
+    position = str(ids.index(content) + 1)
+    return content if printed_number(content) or position in ids else position
+
+
+def without_full_stop(title: str) -> str:
+    """Return a title without the punctuation that ended its cell in an office's table."""
+    return title if title.endswith("...") else title.rstrip(" .:;,") or title
+
+
+def numbered(node: str, title: Text) -> Text:
+    """Return a title after its number, if it has one."""
+    number = printed_number(node)
+    prefix = f"{number}. " if number else ""
+    return Text.each(lambda language: prefix + without_full_stop(title.in_(language)))
+
+
+def measure_title(covenant: Covenant, name: str) -> Text:
+    """Return the title of a measure, with that of its period."""
+    key, _, period = name.partition("@")
+    measure = covenant.measures.get(key) or covenant.computed.get(key) or FACTS.get(key)
+    return with_period(covenant, Text.same(key) if measure is None else measure.title, period)
+
+
+def with_period(covenant: Covenant, title: Text, period: str) -> Text:
+    """Return *title*, followed by that of *period* where one is named."""
+    if not period:
+        return title
+    titles = {str(known.id): known.title for known in covenant.periods}
+    return Text.same("{} ({})").filled(title, titles.get(period, period))
+
+
+def item_title(covenants: Iterable[Covenant], name: str) -> Text:
+    """Return the title of a content, criterion, line or measure in the first of *covenants* that has it."""
+    key, _, period = name.partition("@")
+    for covenant in covenants:
+        title = _title_in(covenant, key)
+        if title is not None:
+            return with_period(covenant, title, period)
+    return Text.same(name)
+
+
+def _title_in(covenant: Covenant, key: str) -> Text | None:
+    if key in covenant.nodes:
+        return numbered(key, covenant.nodes[key].title)
+    for criterion in covenant.criteria:
+        if any(item.id == key for item in (*criterion.items, *criterion.lines)):
+            title = numbered(criterion.id, criterion.title)
+            return Text.same("{} ({})").filled(title, line_title(covenant, key))
+    if key in covenant.measures or key in covenant.computed:
+        return measure_title(covenant, key)
+    return next((period.title for period in covenant.periods if period.id == key), None)
+
+
+def line_title(covenant: Covenant, name: str) -> Text:
+    """Return what sets a line apart within its criterion: its own title, or its position and effect."""
+    for criterion in covenant.criteria:
+        for items in (criterion.lines, criterion.items):
+            for position, item in enumerate(items, 1):
+                if item.id != name:
+                    continue
+                if item.title != criterion.title:
+                    return item.title
+                return word(f"sentences.line_{item.effect}").filled(position)
+    return Text.same(name)
+
+
+def status_reason(card: Scorecard) -> Text | None:
+    """Return `card.because` with titles; records hold that text, so it keeps its ids."""
+    if card.because is None or card.is_classified:
+        return card.because
+    wording = word("standings.unclassified")
+    before, _, after = wording.en.partition("{}")
+    if not card.because.en.startswith(before):
+        return card.because
+    blockers = set(card.because.en.removeprefix(before).removesuffix(after).split(", "))
+    titles = (
+        Text.same("“{}”").filled(numbered(criterion.id, criterion.title))
+        for criterion in card.filled.criteria
+        if blockers & {criterion.id, *(line.id for line in criterion.lines)}
+    )
+    return wording.filled(Text.joined(", ", titles))
