@@ -205,6 +205,12 @@ def _compare(views: Sequence[View]) -> Review:
         _unit(registration, [of_view[place] for of_view in cards], reports)
         for place, registration in enumerate(bloc.registrations)
     )
+    return review_of(views, units)
+
+
+def review_of(views: Sequence[View], units: tuple[UnitReview, ...]) -> Review:
+    """Return the review that holds *units*, with the inflation that their points give."""
+    bloc = views[0].bloc
     names = [view.name for view in views]
     found: tuple[Inflation, ...] = ()
     if SELF in names[:-1]:

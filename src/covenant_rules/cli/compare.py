@@ -14,7 +14,7 @@ from covenant_rules.cli import options, screen
 from covenant_rules.cli.blocs import installed_rules, opened
 from covenant_rules.files.loader import Files, inspect, is_workbook
 from covenant_rules.output.atomic_write import write_whole
-from covenant_rules.sheet.bloc import unknown_unit
+from covenant_rules.sheet.bloc import called, unknown_unit
 from covenant_rules.text.diagnostics import ReportError, diagnostic, did_you_mean
 from covenant_rules.text.language import say
 
@@ -110,6 +110,7 @@ def review_command(
     with ExitStack() as files:
         bloc = files.enter_context(opened(Files.of(path)))
         units = {registration.unit: registration.title for registration in bloc.registrations}
+        unit = None if unit is None else called(unit, units)
         if unit is not None and unit not in units:
             raise ReportError(unknown_unit(unit, units))
         if against is None:

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from covenant_rules.output.docx.tables import Row, table
+from covenant_rules.output.docx.tables import Row, number_width, table
 from covenant_rules.output.docx.year import Year
 from covenant_rules.scoring.statement.numbers import format_points
 from covenant_rules.scoring.statement.rows import RowKind, statement
+from covenant_rules.scoring.statement.titles import printed_number
 from covenant_rules.text.language import say
 
 
@@ -16,7 +17,7 @@ def write_account(year: Year, unit: str) -> bytes:
     for row in statement(year.standings[unit].ledger, language):
         standard = "" if row.standard is None else format_points(row.standard, language)
         points = row.amount(language, year.standings.covenant.rounding.decimals)
-        cells = [row.id, "\n".join([row.title, *row.sentences]), standard, points]
+        cells = [printed_number(row.id), "\n".join([row.title, *row.sentences]), standard, points]
         rows.append(
             Row(cells, bold=row.depth == 0, heading=row.kind in (RowKind.CONTENT, RowKind.SUBTOTAL))
         )
@@ -28,7 +29,7 @@ def write_account(year: Year, unit: str) -> bytes:
     return year.write(
         "giai-trinh",
         name=year.names[unit],
-        account=table(heads, rows, [13, 0, 16, 20], "clrr", together=False),
+        account=table(heads, rows, [number_width(rows), 0, 16, 20], "clrr", together=False),
         rating=policy.title(given).in_(language) if policy and given else "",
         reasons=year.class_reasons(unit),
     )

@@ -2,21 +2,30 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from fractions import Fraction
 
-from covenant_rules.output.docx.tables import Row, table
+from covenant_rules.output.docx.tables import Row, number_width, table
 from covenant_rules.output.docx.year import Year
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.statement.indicators import Basis
 from covenant_rules.scoring.statement.numbers import format_figure, format_points
 from covenant_rules.scoring.statement.outcomes import outcomes_of
 from covenant_rules.scoring.statement.phrases import upper_first
+from covenant_rules.scoring.statement.titles import (
+    content_number,
+    printed_number,
+    without_full_stop,
+)
 from covenant_rules.sheet.bloc import Registration
 from covenant_rules.sheet.covenant import Combine, Content, Covenant, Criterion
 from covenant_rules.sheet.switches import Role
 from covenant_rules.sheet.worth import line_text
 from covenant_rules.text.language import Text, say
+
+# The heading of the paper already says what it is.
+_KIND = re.compile(r"^(giao ước thi đua|emulation covenant( of)?)[ ,:]+", re.IGNORECASE)
 
 
 def write_covenant(year: Year) -> bytes:
@@ -30,7 +39,7 @@ def write_covenant(year: Year) -> bytes:
     contents = [
         Row(
             [
-                content.id,
+                content_number(year.standings.covenant, content.id),
                 content.title.in_(language),
                 format_points(content.points, language),
                 _terms(year, content),
@@ -47,18 +56,26 @@ def write_covenant(year: Year) -> bytes:
     for registration in year.registrations:
         rows = list(_target_rows(year, evidence.of(registration.unit)))
         if rows:
-            own = table([number, title, target, how], rows, [13, 48, 24, 0], "clcl", together=False)
+            own = table(
+                [number, title, target, how],
+                rows,
+                [number_width(rows), 48, 24, 0],
+                "clcl",
+                together=False,
+            )
             targets.append({"name": year.names[registration.unit], "table": own})
+    criteria = list(_criterion_rows(year))
     return year.write(
         "giao-uoc",
+        subject=upper_first(_KIND.sub("", covenant.title.in_(language))),
         members="; ".join(year.names[registration.unit] for registration in year.registrations),
         contents=table(
             [number, title, points, year.say("note")], contents, [13, 0, 18, 50], "clrl"
         ),
         criteria=table(
             [number, title, points, how],
-            list(_criterion_rows(year)),
-            [13, 58, 16, 0],
+            criteria,
+            [number_width(criteria), _title_width(criteria), 16, 0],
             "clrl",
             together=False,
         ),
@@ -77,6 +94,13 @@ def write_covenant(year: Year) -> bytes:
         receipt=year.say("covenant_digest", covenant.edition, covenant.digest[7:19]),
         **year.signatures(),
     )
+
+
+def _title_width(rows: list[Row]) -> int:
+    """Return the width of the titles: some tables say everything there, others in the method."""
+    titles = sum(len(row.cells[1]) for row in rows)
+    methods = sum(len(row.cells[3]) for row in rows)
+    return min(max(130 * titles // (titles + methods + 1), 48), 88)
 
 
 def _terms(year: Year, node: Covenant | Content | Criterion) -> str:
@@ -109,10 +133,11 @@ def _method(year: Year, criterion: Criterion, registration: Registration) -> str
         # The words of a line over one figure do not name it: on a form they stand beside it.
         measure = measures.get(line.measures[0]) if len(line.measures) == 1 else None
         if measure is not None and measure.title != criterion.title:
-            title = measure.title.in_(year.language)
+            title = without_full_stop(measure.title.in_(year.language))
             text = text if title in text else f"{title}: {text}"
         lines.append(upper_first(text))
-    return "\n".join(lines)
+    method = "\n".join(f"- {line}" if len(lines) > 1 else line for line in lines)
+    return re.sub(r"(?<=\d) %", "%" if year.language == "vi" else "\N{NO-BREAK SPACE}%", method)
 
 
 def _is_registered(criterion: Criterion) -> bool:
@@ -127,7 +152,7 @@ def _criterion_rows(year: Year) -> Iterator[Row]:
     for content in year.standings.covenant.contents:
         yield Row(
             [
-                content.id,
+                content_number(year.standings.covenant, content.id),
                 content.title.in_(language),
                 format_points(content.points, language),
                 _terms(year, content),
@@ -138,7 +163,7 @@ def _criterion_rows(year: Year) -> Iterator[Row]:
             for heading in headings:
                 yield Row(
                     [
-                        heading.id,
+                        printed_number(heading.id),
                         heading.title.in_(language),
                         format_points(heading.points, language),
                         "",
@@ -153,7 +178,7 @@ def _criterion_rows(year: Year) -> Iterator[Row]:
             how = f"{method}\n{_terms(year, criterion)}".strip()
             yield Row(
                 [
-                    criterion.id,
+                    printed_number(criterion.id),
                     criterion.title.in_(language),
                     format_points(criterion.points, language),
                     how,
@@ -174,7 +199,12 @@ def _target_rows(year: Year, evidence: UnitEvidence) -> Iterator[Row]:
             "papers.unfilled", year.language
         )
         yield Row(
-            [criterion.id, criterion.title.in_(year.language), "; ".join(targets) or "—", method]
+            [
+                printed_number(criterion.id),
+                criterion.title.in_(year.language),
+                "; ".join(targets) or "—",
+                method,
+            ]
         )
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from fractions import Fraction
 
-from covenant_rules.files.office import BLANK_OFFICE, Office
+from covenant_rules.files.office import BLANK_OFFICE, Body, Office
 from covenant_rules.output.docx.ranking import ranking_values
 from covenant_rules.output.docx.tables import Row, table
 from covenant_rules.output.docx.year import Year
@@ -35,6 +35,7 @@ def write_minutes(year: Year) -> bytes:
         attendance=table(
             [year.say(key) for key in ("no", "unit", "person")], rows, [12, 0, 70], "cll"
         ),
+        council=year.body is Body.COUNCIL and not year.office.members,
         ballots=[*_ballots(year), *year.decisions("election")],
         classes=classes,
         awards=year.decisions("award"),

@@ -2,9 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from covenant_rules.output.docx.year import Year
 from covenant_rules.output.wording.overview import Overview
 from covenant_rules.output.wording.standings import total_text
+from covenant_rules.scoring.standing import Standings
+from covenant_rules.scoring.statement.numbers import format_points, printed_points
+from covenant_rules.scoring.statement.phrases import lower_first
+from covenant_rules.scoring.statement.rows import applies
+from covenant_rules.scoring.statement.titles import without_full_stop
 from covenant_rules.sheet.policy import AwardRule
 
 
@@ -28,41 +35,69 @@ def write_proposal(year: Year) -> bytes:
     return year.write("to-trinh", awards=awards)
 
 
-def _achievements(year: Year, unit: str) -> list[str]:
-    """Return the targets that a unit met; in a province, first those of its own bloc."""
+def _scored_in(year: Year, unit: str) -> list[Standings]:
+    """Return where a unit was scored; in a province, first its own bloc."""
     links = year.standings.bloc.links
     blocs = [links.standings[name] for name in links.member_blocs if name in links.standings]
     return [
-        line
+        standings
         for standings in (*blocs, year.standings)
         if unit in standings and standings[unit].title == year.standings[unit].title
-        for line in Overview(standings, year.language).achievements(standings[unit].card)
     ]
+
+
+def _content_points(year: Year, unit: str) -> Iterator[str]:
+    """Yield the points of each content, which are all that a table without targets says of a unit."""
+    card = year.standings[unit].card
+    for content in card.filled.contents:
+        if len(card.contents) > 1 and applies(card, content.id):
+            earned = printed_points(card.contents[content.id].points, card.filled.rounding)
+            points = format_points(earned, year.language)
+            if content.points:
+                points += f"/{format_points(content.points, year.language)}"
+            yield year.say(
+                "content_points", without_full_stop(content.title.in_(year.language)), points
+            )
+
+
+def _grounds(year: Year, rule: AwardRule, who: str) -> Iterator[str]:
+    """Yield the facts behind an award, without those that the proposal has just stated."""
+    assert year.conclusions is not None
+    for fact, text in year.grounds.of(year.conclusions.verdict(rule.id, who)).items():
+        is_rank = fact.what == "rank" and fact.who == who
+        if fact.what == "proposed" or (is_rank and fact.value.exact == year.standings[who].rank):
+            continue
+        yield lower_first(text.in_(year.language))
 
 
 def _nominee(year: Year, rule: AwardRule, who: str, *, is_first: bool) -> dict[str, object]:
     assert year.conclusions is not None
     language = year.language
-    achievements = []
+    achievements: list[str] = []
+    contents = []
     if rule.to_people:
         person = next(
             person for person in year.conclusions.policy.year.people if person.person == who
         )
-        result = year.names[person.unit]
+        result = year.say("works_at", year.names[person.unit])
     else:
         card = year.standings[who].card
         result = year.say("reached", total_text(card, card.filled.rounding, language))
         rank = year.standings[who].rank
         if rank is not None:
             result += year.say(
-                "ranked", rank, sum(other.rank is not None for other in year.standings)
+                "ranked_first" if rank == 1 else "ranked",
+                rank,
+                sum(other.rank is not None for other in year.standings),
             )
         if card.is_classified and is_first:
-            achievements = _achievements(year, who)
-    facts = year.conclusions.verdict(rule.id, who).facts
+            contents = list(_content_points(year, who))
+            for standings in _scored_in(year, who):
+                achievements += Overview(standings, language).achievements(standings[who].card)
     return {
         "name": year.names[who],
         "result": result,
-        "grounds": "; ".join(fact.says.in_(language) for fact in facts),
+        "grounds": "; ".join(_grounds(year, rule, who)),
+        "contents": contents,
         "achievements": achievements,
     }

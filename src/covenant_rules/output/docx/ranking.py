@@ -12,6 +12,7 @@ from covenant_rules.output.wording.standings import notes, total_text
 from covenant_rules.output.wording.tables import by_bloc, ranking_table
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.scoring.statement.numbers import format_points
+from covenant_rules.scoring.statement.titles import content_number
 from covenant_rules.text.language import say
 
 if TYPE_CHECKING:
@@ -28,7 +29,7 @@ def ranking_values(year: Year) -> dict[str, object]:
     language = year.language
     rankings = []
     remarks = [
-        f"{say('papers.content', language, content.id)}: {content.title.in_(language)}"
+        f"{say('papers.content', language, content_number(year.standings.covenant, content.id))}: {content.title.in_(language)}"
         for content in year.standings.covenant.contents
     ]
     for name, standings in by_bloc(year.standings).items():

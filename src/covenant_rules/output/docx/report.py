@@ -11,6 +11,7 @@ from covenant_rules.output.wording.overview import Overview
 from covenant_rules.output.wording.standings import total_text
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.scoring.statement.numbers import format_points, printed_points
+from covenant_rules.scoring.statement.titles import content_number, numbered, printed_number
 from covenant_rules.sheet.covenant import Content
 
 if TYPE_CHECKING:
@@ -42,9 +43,10 @@ def _content(year: Year, overview: Overview, content: Content) -> dict[str, obje
         criteria.append(
             {
                 "headings": [
-                    f"{heading.id}. {heading.title.in_(language)}" for heading in headings
+                    numbered(heading.id, heading.title).in_(language) for heading in headings
                 ],
                 "id": criterion.id,
+                "number": printed_number(criterion.id),
                 "title": criterion.title.in_(language).rstrip(".:"),
                 "summary": summary,
                 "results": results,
@@ -52,7 +54,7 @@ def _content(year: Year, overview: Overview, content: Content) -> dict[str, obje
         )
     bonus = content.limits.bonus
     return {
-        "id": content.id,
+        "id": content_number(year.standings.covenant, content.id),
         "title": content.title.in_(language),
         "points": format_points(content.points, language),
         "bonus": format_points(bonus, language) if bonus else "",

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Sequence
 from fractions import Fraction
@@ -11,6 +12,9 @@ from covenant_rules.output.docx.tables import Row, table
 from covenant_rules.output.docx.year import Year
 from covenant_rules.output.wording.standings import total_text
 from covenant_rules.scoring.statement.numbers import format_share
+from covenant_rules.scoring.statement.phrases import upper_first
+
+_BEFORE_NAME = re.compile(r"^(giao ước thi đua năm|emulation covenant of) \d{4}, ", re.IGNORECASE)
 
 
 def write_summary(council: Year, blocs: Sequence[Year], *, with_own_awards: bool = False) -> bytes:
@@ -19,7 +23,7 @@ def write_summary(council: Year, blocs: Sequence[Year], *, with_own_awards: bool
     details = []
     for number, bloc in enumerate(blocs, 1):
         covenant = bloc.standings.covenant
-        name = bloc.bloc or covenant.title.in_(bloc.language)
+        name = bloc.bloc or upper_first(_BEFORE_NAME.sub("", covenant.title.in_(bloc.language)))
         first = [result for result in bloc.standings if result.rank == 1]
         names = "; ".join(bloc.names[result.unit] for result in first) or bloc.say("undecided")
         total = total_text(first[0].card, covenant.rounding, bloc.language) if first else "—"

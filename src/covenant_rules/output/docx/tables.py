@@ -65,6 +65,12 @@ def table(
     return _table(parts, widths, f"<w:tblBorders>{_BORDERS}</w:tblBorders>")
 
 
+def number_width(rows: Sequence[Row]) -> int:
+    """Return the width of a first column in which no number, such as `A.III.2.c`, is broken."""
+    longest = max((len(row.cells[0]) for row in rows), default=0)
+    return min(max(13, 2 * longest + 2), 26)
+
+
 def bar_chart(bars: Sequence[tuple[str, Fraction, str]]) -> Markup:
     """Return a name, a bar from zero and a label for each value; bars are shaded paragraphs, so all stays editable."""
     widths = (65, 80, 20)

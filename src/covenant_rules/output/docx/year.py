@@ -13,10 +13,12 @@ from covenant_rules.files.office import BLANK_OFFICE, Body, Member, Office
 from covenant_rules.output.docx.tables import MAX_KEPT_TOGETHER, Row, signature_grid, table
 from covenant_rules.output.docx.template_builder import default_template
 from covenant_rules.output.docx.template_renderer import fill_template
-from covenant_rules.output.wording.awards import names_of, receivers, with_names
+from covenant_rules.output.wording.awards import receivers
+from covenant_rules.output.wording.grounds import Grounds
 from covenant_rules.output.wording.letterhead import body_of, letterhead, text_or
 from covenant_rules.output.wording.standings import stage_name, total_text
 from covenant_rules.scoring.standing import Standings
+from covenant_rules.scoring.statement.titles import status_reason
 from covenant_rules.sheet.bloc import Registration
 from covenant_rules.sheet.conditions import Measured
 from covenant_rules.sheet.policy import AwardRule, ClassRule
@@ -85,8 +87,10 @@ class Year:
         return {who: title.in_(self.language) for who, title in names.items()}
 
     @cached_property
-    def _titles(self) -> Mapping[str, Text]:
-        return {} if self.conclusions is None else names_of(self.conclusions)
+    def grounds(self) -> Grounds:
+        """The reasons of the conclusions, in words."""
+        assert self.conclusions is not None
+        return Grounds(self.conclusions)
 
     def say(self, key: str, *values: object) -> str:
         """Return a word of the papers."""
@@ -113,9 +117,12 @@ class Year:
             if undecided:
                 given.append(self.say("open", "; ".join(undecided)))
             if given or kind != "class":
-                lines.append(
-                    f"{rule.title.in_(self.language)}: {'; '.join(given) or self.say('nobody')}"
+                title = (
+                    self.say("class", rule.title)
+                    if kind == "class"
+                    else rule.title.in_(self.language)
                 )
+                lines.append(f"{title}: {'; '.join(given) or self.say('nobody')}")
         return lines
 
     def class_reasons(self, unit: str) -> list[str]:
@@ -124,8 +131,9 @@ class Year:
             return []
         policy = self.conclusions.policy
         card = self.standings[unit].card
-        if not card.is_classified and card.because is not None:
-            return [card.because.in_(self.language)]
+        because = status_reason(card)
+        if not card.is_classified and because is not None:
+            return [because.in_(self.language)]
         total = (card.total if policy.rounded else card.unrounded).exact
         reasons = []
         for rule in policy.classes:
@@ -140,9 +148,7 @@ class Year:
                     return [self.say(f"unrated_{verdict.state}", "; ".join(barring))]
                 # Its points are in the band, whatever else keeps it from being considered.
                 band = condition_text(policy, Measured("points", rule.points))
-                causes = [
-                    with_names(reason, self._titles) for reason in unmet if reason.says != band
-                ]
+                causes = [self.grounds.reason(reason) for reason in unmet if reason.says != band]
                 if causes:
                     reasons.append(
                         self.say(f"class_{verdict.state}", rule.title, Text.joined("; ", causes))

@@ -17,7 +17,8 @@ from pathlib import PurePath
 from typing import TYPE_CHECKING
 
 from covenant_rules.formula.interval import Interval
-from covenant_rules.output.wording.standings import interval_text, stage_name, total_text
+from covenant_rules.output.wording.standings import stage_name, total_text
+from covenant_rules.scoring.statement.numbers import format_points, printed_points
 from covenant_rules.scoring.text import points_number, points_text
 from covenant_rules.sheet.covenant import Effect
 from covenant_rules.text.diagnostics import from_extra
@@ -57,7 +58,7 @@ def environment(standings: Standings) -> Environment:
     def shown(points: Interval | Fraction) -> Markup:
         """Return points at the decimals of the sheet."""
         range_ = points if isinstance(points, Interval) else Interval.point(points)
-        return both(Text.each(lambda at: interval_text(range_, rounding, at)))
+        return both(Text.each(lambda at: format_points(printed_points(range_, rounding), at)))
 
     def say(key: str, *values: object) -> Markup:
         return both(word(f"page.{key}").filled(*values))

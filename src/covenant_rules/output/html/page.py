@@ -29,16 +29,16 @@ from covenant_rules.output.wording.advice import (
     goal_section,
     reasons_sections,
 )
+from covenant_rules.output.wording.grounds import Grounds, names_of
+from covenant_rules.output.wording.missing import missing
 from covenant_rules.output.wording.review import Speaker
 from covenant_rules.output.wording.standings import line_titles, node_names, notes
 from covenant_rules.output.wording.tables import MAX_ACCOUNTS, by_bloc, ranking_table
-from covenant_rules.scoring.evidence import measures_of
 from covenant_rules.scoring.ledger import Accounts
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.statement.numbers import printed_points
 from covenant_rules.scoring.statement.rows import statement
-from covenant_rules.sheet.bloc import FACTS, Report
-from covenant_rules.sheet.switches import Role, role_of
+from covenant_rules.scoring.statement.titles import status_reason
 from covenant_rules.text.language import Language, Text, word
 
 if TYPE_CHECKING:
@@ -93,7 +93,7 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
             "position": result.position,
             "remarks": list(remarks(card, standings.covenant)),
             "missing": list(missing(card, reports)),
-            "advice": [*told, *map(goal_section, scope.sought)],
+            "advice": [*told, *(goal_section(goal, bloc) for goal in scope.sought)],
             "no_gains": no_gains,
             "changes": list(speaker.notes(reviews[card.unit]))
             if speaker and card.unit in reviews
@@ -133,8 +133,9 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
         stages=speaker,
         lines=lines(speaker.found) if speaker else {},
         found=found,
-        names={} if found is None else awards.names_of(found),
+        names={} if found is None else names_of(found),
         awards=awards,
+        grounds=None if found is None else Grounds(found),
     )
     written = BytesIO()
     written.writelines(map(str.encode, parts))
@@ -231,61 +232,11 @@ def advice(
 
 def remarks(card: Scorecard, covenant: Covenant) -> Iterator[Text]:
     """Yield what has to be known of the result of one unit: its status, vetoes, stated points."""
-    if card.because is not None:
-        yield card.because
+    reason = status_reason(card)
+    if reason is not None:
+        yield reason
     for key, vetoes in (("vetoes", card.vetoes), ("open_vetoes", card.open_vetoes)):
         if vetoes:
             yield word(f"page.{key}").filled(line_titles(card.filled, vetoes))
     if card.stated:
         yield word("page.stated").filled(node_names(covenant, card.stated))
-
-
-@frozen
-class Missing:
-    """One thing that is missing; *where* are the criteria that need it."""
-
-    title: Text
-    where: tuple[str, ...]
-    why: Text
-
-
-def missing(card: Scorecard, reports: Mapping[str, Report]) -> Iterator[Missing]:
-    """Yield what is missing of the unit of *card*, in the order of the sheet."""
-    sheet = card.filled
-    rejected = reports[card.unit].invalid if card.unit in reports else {}
-    for name in card.missing:
-        role, key = role_of(name)
-        if role is Role.TARGET:
-            where = [c.id for c in sheet.criteria if key[0] in {line.id for line in c.lines}]
-            title, why = (
-                word("page.target_of").filled(line_titles(sheet, key[:1])),
-                word("page.no_target"),
-            )
-        elif role is Role.SLOT:
-            title, why, where = word("page.slot").filled(key[0]), word("page.no_slot"), [key[0]]
-        elif role is Role.BLOC:
-            measure = _measure(sheet, key[1])
-            title = word("ledger.of_bloc").filled(word(f"ledger.{key[0]}"), measure)
-            why, where = word("page.others"), []
-        else:
-            title, why = (
-                _measure(sheet, name),
-                word(f"page.{'undated' if name in FACTS else 'absent'}"),
-            )
-            if name in rejected:
-                why = word("page.rejected").filled(rejected[name])
-            lines = {
-                c.id: [m for line in c.lines for m in measures_of(line, sheet)]
-                for c in sheet.criteria
-            }
-            where = [criterion for criterion, needed in lines.items() if name in needed]
-        yield Missing(title, tuple(where), why)
-
-
-def _measure(sheet: Covenant, name: str) -> Text:
-    """Return the title of a measure, with its period."""
-    base, _, period = name.partition("@")
-    declared = sheet.measures.get(base) or FACTS.get(base)
-    title = Text.same(base) if declared is None else declared.title
-    periods = {str(known.id): known.title for known in sheet.periods}
-    return Text.same("{} ({})").filled(title, periods.get(period, period)) if period else title

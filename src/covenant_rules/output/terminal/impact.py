@@ -7,41 +7,24 @@ from typing import TYPE_CHECKING
 
 from covenant_rules.analysis.impact import Attribution, AwardsChange, Impact, Move, outcomes
 from covenant_rules.output.terminal.printing import print_lines, print_table
+from covenant_rules.output.wording.changes import ChangeWording
 from covenant_rules.output.wording.standings import interval_text, signed, stage_name
 from covenant_rules.text.language import Language, Text, word
 
 if TYPE_CHECKING:
     from rich.console import Console
 
-    from covenant_rules.analysis.editions import Difference
     from covenant_rules.scoring.standing import Result
-
-_NAMED = ("band", "setting", "target", "source")  # the name alone is the sheet's own word
-_MEMBERS = ("content", "criterion", "line", "registration")
+    from covenant_rules.sheet.covenant import Rounding
 
 
 def _say(key: str, *values: object) -> Text:
     return word(f"changes.{key}").filled(*values)
 
 
-def difference_text(found: Difference) -> Text:
-    """Return one difference as a sentence."""
-
-    def named(language: Language) -> str:
-        about, name = _say(f"about_{found.about}").in_(language), found.name.in_(language)
-        return f"{about}: {name}" if found.about in _NAMED and name != about else name
-
-    where, what = found.where or _say("sheet"), Text.each(named)
-    if found.old is None and found.new is None:
-        return _say("plain", where, what)
-    if found.about in _MEMBERS and (found.old is None or found.new is None):
-        key = "removed" if found.new is None else "added"
-        return _say(key, where, what, Text.same("“{}”").filled(found.old or found.new))
-    return _say("value", where, what, found.old or "—", found.new or "—")
-
-
 def print_impact(console: Console, impact: Impact, language: Language) -> None:
     """Print the changes, whom each of them moved, and the totals and ranks of all units."""
+    wording = ChangeWording((impact.new.bloc, impact.old.bloc))
     editions = (_say("edition", one.covenant.edition) for one in (impact.old, impact.new))
     heading = _say("heading", *editions, stage_name(impact.new.stage))
     print_lines(console, language, heading, style="bold")
@@ -50,7 +33,9 @@ def print_impact(console: Console, impact: Impact, language: Language) -> None:
     for number, step in enumerate(impact.steps, start=1):
         head = f"{number}. "
         for detail in step.change:
-            print_lines(console, language, Text.same(head + "{}").filled(difference_text(detail)))
+            print_lines(
+                console, language, Text.same(head + "{}").filled(wording.difference(detail))
+            )
             head = " " * len(head)
         for text in _moved(step, impact):
             print_lines(console, language, text, indent=5)
@@ -75,8 +60,14 @@ def _moved(step: Attribution, impact: Impact) -> Iterator[Text]:
         yield Text.same("{}: {}").filled(impact.units[unit], Text.joined(", ", parts))
 
 
+def _rounding(impact: Impact) -> Rounding:
+    """Return the finer rounding of the two editions, which prints the totals of both as they are."""
+    editions = (impact.new.covenant.rounding, impact.old.covenant.rounding)
+    return max(editions, key=lambda rounding: rounding.decimals)
+
+
 def _points(move: Move, impact: Impact) -> Text:
-    rounding = impact.new.covenant.rounding
+    rounding = _rounding(impact)
     ends = (signed(end, rounding) for end in dict.fromkeys((move.low, move.high)))
     return Text.joined("–", ends)
 
@@ -84,7 +75,7 @@ def _points(move: Move, impact: Impact) -> Text:
 def _rows(impact: Impact) -> Iterator[list[Text | str]]:
     """Yield the totals and ranks of every unit in both editions."""
     ends = [{r.card.unit: r for r in standings} for standings in (impact.old, impact.new)]
-    moves, rounding = impact.moves, impact.new.covenant.rounding
+    moves, rounding = impact.moves, _rounding(impact)
 
     def total(found: Result | None) -> Text | str:
         if found is None:

@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from rich.box import SIMPLE_HEAD
-from rich.console import Console, JustifyMethod
-from rich.markup import escape
+from rich.console import Console
 from rich.padding import Padding
 from rich.table import Table
 from rich.text import Text as Line
@@ -34,18 +33,26 @@ def print_table(
     numbers: int = 0,
     title: Text | None = None,
 ) -> None:
-    """Print a table whose first column is followed by so many columns of *numbers*."""
+    """Print a table whose first column is followed by so many columns of *numbers*; empty ones are left out."""
 
-    def cell(one: Text | str) -> str:
-        return escape(one if isinstance(one, str) else one.in_(language))
+    def in_language(text: Text | str) -> str:
+        return text if isinstance(text, str) else text.in_(language)
 
-    above = None if title is None else title.in_(language)
+    above = None if title is None else Line(title.in_(language), style="table.title")
     table = Table(title=above, box=SIMPLE_HEAD, pad_edge=False, title_justify="left")
-    for number, head in enumerate(heads):
-        justify: JustifyMethod = "right" if 0 < number <= numbers else "left"
-        table.add_column(cell(head), overflow="fold", justify=justify)
-    for row in rows:
-        first, *cells = map(cell, row)
-        ends = [one.replace("–", BROKEN) for one in cells[:numbers]]
-        table.add_row(first, *ends, *cells[numbers:])
+    columns = []
+    for number, column in enumerate(zip(heads, *rows, strict=True)):
+        head, *cells = map(in_language, column)
+        if cells and not any(cells):
+            continue
+        if 0 < number <= numbers:
+            cells = [cell.replace("–", BROKEN) for cell in cells]
+            # Long titles give way, since a number that is broken reads as two.
+            width = max(map(len, " ".join([head, *cells]).split()))
+            table.add_column(Line(head), overflow="fold", justify="right", min_width=width)
+        else:
+            table.add_column(Line(head), overflow="fold")
+        columns.append(cells)
+    for row in zip(*columns, strict=True):
+        table.add_row(*map(Line, row))
     console.print(table)

@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from typing import TYPE_CHECKING
 
-from covenant_rules.analysis.review import CRITERION, LINE, TOTAL, NodeReview, Review, UnitReview
+from covenant_rules.analysis.review import CRITERION, Inflation, NodeReview, Review, UnitReview
 from covenant_rules.output.wording.review import Speaker, _say, moved
+from covenant_rules.scoring.statement.titles import numbered
 from covenant_rules.text.language import Language, Text, word
 
 if TYPE_CHECKING:
     from rich.console import Console
+
+MAX_NAMED = 3
 
 
 def print_review(console: Console, found: Review, language: Language, unit: str | None) -> None:
@@ -18,6 +21,8 @@ def print_review(console: Console, found: Review, language: Language, unit: str 
     from covenant_rules.output.terminal.printing import print_lines, print_table  # noqa: PLC0415  (the page has no terminal)
 
     speaker = Speaker(found)
+    found = speaker.found
+    titles = {reviewed.unit: reviewed.title for reviewed in found.units}
     heads, views = [_say("item"), *speaker.names, _say("owner")], len(found.views)
     names = Text.joined(" – ", speaker.names)
     title = Text.same("{} · {}").filled(found.covenant.title, _say("review", names))
@@ -35,11 +40,11 @@ def print_review(console: Console, found: Review, language: Language, unit: str 
     if unit is None and found.inflation:
         rows = [
             [
-                one.node or _say("bloc"),
+                numbered(one.node, one.title) if one.node else _say("total"),
                 speaker.delta(one.mean),
                 speaker.delta(one.largest),
-                ", ".join(one.most) if len(one.most) < len(one.units) else "…",
-                one.owner or "—",
+                _most_inflated(one, titles),
+                one.owner or "",
             ]
             for one in found.inflation
             if not one.node or any(map(moved, one.units.values()))
@@ -60,12 +65,23 @@ def print_review(console: Console, found: Review, language: Language, unit: str 
         print_lines(console, language, word("standings.illustrative"))
 
 
+def _most_inflated(inflation: Inflation, titles: Mapping[str, Text]) -> Text:
+    units = inflation.most
+    if len(units) == len(inflation.units) > 1:
+        return _say("all_units")
+    if len(units) > MAX_NAMED:
+        return word("page.several").filled(len(units))
+    return Text.joined("; ", (titles[unit] for unit in units))
+
+
 def _rows(speaker: Speaker, unit: UnitReview, *, all_of_it: bool) -> Iterator[Iterable[Text | str]]:
-    """Yield the rows of one unit that moved, or all; a line that is all of its criterion is left out."""
-    nodes = {row.node for row in unit.rows if row.kind == CRITERION}
-    for row in unit.rows:
-        if (all_of_it or row.moves) and (row.kind != LINE or row.node not in nodes):
-            name = _say("total") if row.kind == TOTAL else row.node
+    """Yield the rows of one unit that moved, or all of them with their lines."""
+    total = unit.rows[0]
+    if all_of_it or total.moves:
+        yield [_say("total"), *_cells(speaker, total), ""]
+    for depth, row in speaker.rows(unit, with_lines=all_of_it):
+        if all_of_it or row.moves:
+            name = Text.same("{}{}").filled("· " * depth, numbered(row.node, row.title))
             owner = row.owner if row.kind == CRITERION else None
             yield [name, *_cells(speaker, row), owner or ""]
 

@@ -20,6 +20,7 @@ from covenant_rules.output.wording.standings import interval_text, notes, stage_
 from covenant_rules.output.wording.tables import PointsTable, Series, by_bloc, ranking_table
 from covenant_rules.scoring.periods import terms_of
 from covenant_rules.scoring.statement.rows import RowKind
+from covenant_rules.scoring.statement.titles import content_number
 from covenant_rules.text.language import Language, Text, number_text, say
 
 if TYPE_CHECKING:
@@ -76,9 +77,7 @@ class StandingsTable:
             )
         for content in covenant.contents:
             standard = number_text(content.points, language)
-            yield Line(
-                f"{self._head('content', content.id)}: {content.title.in_(language)} ({standard})"
-            )
+            yield Line(f"{self._content(content.id)}: {content.title.in_(language)} ({standard})")
         for note in (*dict.fromkeys(legend), *notes(self.standings, with_advice=True)):
             line = Line(note.in_(language))
             yield Segment(fill(line.plain, options.max_width) + "\n") if is_large else line
@@ -138,6 +137,9 @@ class StandingsTable:
         lines.insert(1, "─" * (len(ranks[0]) + room + len(numbers[0]) + BETWEEN))
         return Segment("\n" + "\n".join(lines) + "\n\n")
 
+    def _content(self, content: str) -> str:
+        return self._head("content", content_number(self.standings.covenant, content))
+
     def _head(self, key: str, *values: object) -> str:
         return say(f"standings.{key}", self.language, *values)
 
@@ -155,7 +157,7 @@ class StandingsTable:
     def _column(self, points: PointsTable, series: Series) -> Column:
         head = series.head.in_(self.language)
         if series.kind == RowKind.CONTENT:
-            head = self._head("content", series.id).replace(" ", "\N{NO-BREAK SPACE}")
+            head = self._content(series.id).replace(" ", "\N{NO-BREAK SPACE}")
         cells = tuple(text.replace("–", BROKEN) for text in points.texts(series, self.language))
         return Column(head, cells, "bold" if series.kind == RowKind.TOTAL else "")
 

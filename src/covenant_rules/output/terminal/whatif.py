@@ -6,6 +6,8 @@ from fractions import Fraction
 from typing import TYPE_CHECKING
 
 from covenant_rules.output.terminal.printing import print_lines, print_table
+from covenant_rules.output.wording.changes import ChangeWording
+from covenant_rules.scoring.statement.numbers import percentages
 from covenant_rules.text.language import Language, Text, number_text, word
 
 if TYPE_CHECKING:
@@ -25,9 +27,9 @@ def print_scenarios(console: Console, found: Scenarios, language: Language) -> N
     drawn = _say("whatif_every") if found.draws is None else _say("whatif_drawn", found.draws.seed)
     scenarios = Text.same("{}, {}").filled(_say("whatif_scenarios", len(found)), drawn)
     print_lines(console, language, found.bloc.covenant.title, scenarios)
-    for one in found.assumptions:
-        kind, rest = _say(f"kind_{one.kind}"), one.title.removeprefix(one.kind)
-        print_lines(console, language, Text.same("- {}{}: {}").filled(kind, rest, one.range))
+    wording = ChangeWording((found.bloc,))
+    for assumption in found.assumptions:
+        print_lines(console, language, Text.same("- {}").filled(wording.assumption(assumption)))
     titles = {one.unit: one.title for one in found.bloc.registrations}
     ranks = []
     for unit in found.units:
@@ -49,12 +51,12 @@ def print_scenarios(console: Console, found: Scenarios, language: Language) -> N
         print_table(console, language, [unit_, heads[2]], classes)
 
 
-def _shares(found: Iterable[tuple[Text | str | None, Fraction]]) -> Text:
+def _shares(shares: Iterable[tuple[Text | str | None, Fraction]]) -> Text:
     """Return how often each thing was, in per cent; what has no name was not decided."""
-
-    def one(name: Text | str | None, share: Fraction) -> Text:
-        tenths = Fraction(round(share * 1000), 10)
-        said = Text.each(lambda at: number_text(tenths, at, 1))
-        return Text.same("{}: {} %").filled(name or _say("whatif_open"), said)
-
-    return Text.joined(", ", (one(name, share) for name, share in found))
+    names, exact = zip(*shares, strict=True)
+    texts = []
+    for name, percent in zip(names, percentages(exact), strict=True):
+        number = Text(vi=number_text(percent, "vi", 1), en=number_text(percent, "en", 1))
+        share = word("sentences.percent").filled(number)
+        texts.append(Text.same("{}: {}").filled(name or _say("whatif_open"), share))
+    return Text.joined("; ", texts)

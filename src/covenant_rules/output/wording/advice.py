@@ -9,14 +9,20 @@ from typing import TYPE_CHECKING
 from attrs import frozen
 
 from covenant_rules.formula.quantity import BARE, Quantity, Unit
+from covenant_rules.output.wording.missing import missing
+from covenant_rules.output.wording.standings import node_names
+from covenant_rules.scoring.statement.numbers import format_points
+from covenant_rules.scoring.statement.titles import item_title, printed_number, with_period
 from covenant_rules.sheet.caps import CAPS
-from covenant_rules.text.language import Language, Text, number_text, spoken_text, word, words
+from covenant_rules.text.language import Language, Text, decimal_places, word, words
 
 if TYPE_CHECKING:
     from covenant_rules.analysis.gains import Gain, Gains, Stopped
     from covenant_rules.analysis.goals import Seeking, Way
     from covenant_rules.analysis.reasons import Reason, Reasons
     from covenant_rules.scoring.scorecard import Scorecard
+    from covenant_rules.sheet.bloc import Bloc
+    from covenant_rules.sheet.covenant import Covenant
 
 MOST_NAMED = 10  # units that have the most points of a node; of more it is said how many they are
 
@@ -44,14 +50,14 @@ def gains_section(found: Gains, card: Scorecard) -> Section:
     """Return what each measure would bring the unit of *card*."""
     if found.printed is None:
         return Section(_say("gains"), (_pending(card),))
-    lines = [_gain(gain, found.printed) for gain in found.gains]
+    lines = [_gain(card.filled, gain, found.printed) for gain in found.gains]
     lines += [_stopped(one, card) for one in found.stopped]
     for measure, (title, why) in found.unproved.items():
-        lines.append(_say("unproved", _named(measure, title), _say(f"unproved_{why}")))
+        lines.append(_say("unproved", _named(card.filled, measure, title), _say(f"unproved_{why}")))
     return Section(_say("gains"), tuple(lines) or (_say("none"),))
 
 
-def goal_section(found: Seeking) -> Section:
+def goal_section(found: Seeking, bloc: Bloc) -> Section:
     """Return how a goal is reached."""
     ways = found.ways or ((found.combined,) if found.combined else ())
     if found.held_back:
@@ -62,16 +68,17 @@ def goal_section(found: Seeking) -> Section:
         told = _say("cheapest" if found.ways else "combined" if ways else "no_way")
     goal = found.goal
     rank = "aim_first" if goal.rank == 1 else "aim_rank"
-    aims = {rank: goal.rank, "aim_total": goal.total, "aim_class": goal.class_id}
+    rating = bloc.awards.title(goal.class_id) if bloc.awards and goal.class_id else goal.class_id
+    aims = {rank: goal.rank, "aim_total": goal.total, "aim_class": rating}
     (aim,) = (_say(key, value) for key, value in aims.items() if value is not None)
-    return Section(aim, (told, *map(_way, ways)))
+    return Section(aim, (told, *(_way(bloc.covenant, way) for way in ways)))
 
 
-def _way(way: Way) -> Text:
+def _way(covenant: Covenant, way: Way) -> Text:
     """Return the changes of a way, and what they bring."""
     moves = [
         Text.same("{} {}").filled(
-            _named(one.measure, one.title), _move(one.quantity, one.before, one.after)
+            _named(covenant, one.measure, one.title), _move(one.quantity, one.before, one.after)
         )
         for one in way.changes
     ]
@@ -112,26 +119,22 @@ def _say(key: str, *values: object) -> Text:
 
 
 def _number(value: Fraction) -> Text:
-    return Text.each(lambda at: spoken_text(value, at))
+    return Text.each(lambda at: format_points(value, at))
 
 
 def _pending(card: Scorecard) -> Text:
-    return _say("pending", ", ".join(card.missing))
+    return _say("pending", Text.joined("; ", (gap.title for gap in missing(card, {}))))
 
 
-def _named(measure: str, title: Text) -> Text:
+def _named(covenant: Covenant, measure: str, title: Text) -> Text:
     """Return the title of a measure, with its period."""
-    period = measure.partition("@")[2]
-    return Text.same("{} ({})").filled(title, period) if period else title
+    return with_period(covenant, title, measure.partition("@")[2])
 
 
-def _gain(gain: Gain, now: Fraction) -> Text:
+def _gain(covenant: Covenant, gain: Gain, now: Fraction) -> Text:
     """Return what is to be done for any more points, or for one more, and what it brings."""
-    gained = _say("gained", gain.exact)
-    if gained.vi.count("≈"):
-        exact = Text.each(lambda at: number_text(gain.exact, at))
-        gained = _say("gained_about", gain.exact, exact)
-    title = _named(gain.measure, gain.title)
+    gained = _say("gained_about" if decimal_places(gain.exact) is None else "gained", gain.exact)
+    title = _named(covenant, gain.measure, gain.title)
     return _say(
         "gain",
         _say(f"wish_{gain.wish}"),
@@ -160,16 +163,20 @@ def _move(quantity: Quantity, before: Fraction, after: Fraction) -> Text:
 
 def _stopped(stopped: Stopped, card: Scorecard) -> Text:
     """Return how much a measure brings at most, and what takes the rest."""
-    levels = {"content": card.contents, "criterion": card.criteria, "line": {stopped.node}}
-    level = next(level for level, ids in levels.items() if stopped.node in ids)
-    where, key = _say(level if stopped.node else "sheet", stopped.node), f"stop_{stopped.kind}"
+    key = f"stop_{stopped.kind}"
+    if not stopped.node:
+        where = _say("sheet")
+    elif stopped.node in card.filled.nodes:
+        where = node_names(card.filled, [stopped.node])
+    else:
+        where = Text.same("“{}”").filled(item_title([card.filled], stopped.node))
     if stopped.kind in CAPS:
         reason = word(f"caps.{stopped.kind}_stops").filled(where)
     elif stopped.kind == "most" and not stopped.most:
         reason = _say("brings_nothing")
     else:
         reason = _say(key if key in words("advice") else "stop_other", where)
-    title = _named(stopped.measure, stopped.title)
+    title = _named(card.filled, stopped.measure, stopped.title)
     return (
         _say("most", title, stopped.most, reason)
         if stopped.most
@@ -179,5 +186,7 @@ def _stopped(stopped: Stopped, card: Scorecard) -> Text:
 
 def _reason(key: str, reason: Reason, points: Fraction | None, *more: object) -> Text:
     """Return what one node cost."""
-    title = Text.same("{} {}").filled(reason.node, reason.title) if reason.node else _say("sheet")
+    title = reason.title if reason.node else _say("sheet")
+    if printed_number(reason.node):
+        title = Text.same("{} {}").filled(reason.node, title)
     return _say("own_rules" if reason.own_rules else key, title, points or Fraction(0), *more)

@@ -2,27 +2,22 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING
 
 from covenant_rules.awards.durable import installed
 from covenant_rules.awards.evaluate import State
+from covenant_rules.output.wording.grounds import Grounds, names_of
 from covenant_rules.output.wording.standings import stage_name
-from covenant_rules.text.language import Language, Text, number_text, say, word
+from covenant_rules.scoring.statement.numbers import format_number
+from covenant_rules.text.language import Language, Text, say, word
 
 if TYPE_CHECKING:
     from covenant_rules.awards.conclude import Conclusions
-    from covenant_rules.awards.reasons import Reason, Verdict
+    from covenant_rules.awards.reasons import Verdict
     from covenant_rules.sheet.policy import AwardRule, ClassRule
 
 SIGNS: Mapping[State, str] = {State.GIVEN: "✓", State.REFUSED: "✗", State.OPEN: "?"}
-
-
-def names_of(found: Conclusions) -> dict[str, Text]:
-    """Return the names of all units and people by their ids."""
-    units = {result.card.unit: result.card.title for result in found.standings}
-    return units | {person.person: person.title for person in found.policy.year.people}
 
 
 def receivers(found: Conclusions, rule: ClassRule | AwardRule) -> tuple[list[str], list[str]]:
@@ -30,34 +25,6 @@ def receivers(found: Conclusions, rule: ClassRule | AwardRule) -> tuple[list[str
     mine = [one for one in found.verdicts if (one.sort, one.name) == (rule.sort, rule.id)]
     given = [one.who for one in mine if one.state is State.GIVEN]
     return given, [one.who for one in mine if one.state is State.OPEN]
-
-
-def with_names(reason: Reason, names: Mapping[str, Text]) -> Text:
-    """Return a reason of a quota with the names of the rivals; records keep their ids."""
-
-    def named(language: Language) -> str:
-        text = reason.says.in_(language)
-        for key in ("full", "equal_all", "equal_none", "equal_undecided"):
-            parts = word(f"awards.{key}").in_(language).split("{}")
-            match = re.fullmatch("(.+?)".join(map(re.escape, parts)), text)
-            if match:
-                *rivals, last = match[2].split(", ")
-                last, space, others = (last, "", "") if last in names else last.partition(" ")
-                titles = (names.get(who, Text.same(who)).in_(language) for who in (*rivals, last))
-                return say(f"awards.{key}", language, match[1], "; ".join(titles) + space + others)
-        return text
-
-    return Text.each(named)
-
-
-def facts_of(reason: Reason) -> Text | None:
-    """Return the facts behind a reason with their sources; None where they say no more than the reason."""
-    says = [
-        Text.same("{} [{}]").filled(fact.says, fact.source) if fact.source else fact.says
-        for fact in reason.facts
-    ]
-    told = Text.joined("; ", says)
-    return None if not says or told == reason.says else told
 
 
 def remarks(found: Conclusions) -> Iterator[Text]:
@@ -69,7 +36,7 @@ def remarks(found: Conclusions) -> Iterator[Text]:
         yield word("awards.conflict").filled(len(one.registered), title, one.places, units)
     for share in found.shares:
         asked, sign = share.rule.non_leaders, ">" if share.rule.non_leaders.strict else "≥"
-        needed = Text.each(lambda at, asked=asked: number_text(asked.least * 100, at))  # type: ignore[misc]
+        needed = Text.each(lambda at, asked=asked: format_number(asked.least * 100, at))  # type: ignore[misc]
         yield word("awards.share").filled(
             share.rule.title, share.part, share.whole, Text.same(f"{sign} {{}} %").filled(needed),
             word(f"awards.share_{share.state}"),
@@ -84,7 +51,9 @@ def lines(found: Conclusions, language: Language) -> list[str]:
 
 
 def _lines(found: Conclusions, language: Language) -> Iterator[str]:
-    policy, names = found.policy, names_of(found)
+    policy = found.policy
+    grounds = Grounds(found)
+    names = grounds.names
     if not (policy.awards or policy.classes):
         yield say("awards.none_stated", language)
         return
@@ -94,7 +63,7 @@ def _lines(found: Conclusions, language: Language) -> Iterator[str]:
         if chosen:
             yield f"{say(f'awards.{key}', language)}:"
             for rule in chosen:
-                yield from _award(found, rule, names, language)
+                yield from _award(found, rule, grounds, language)
     if policy.classes:
         yield f"{say('awards.classes', language)}:"
         undecided = {v.who for v in found.verdicts if v.sort == "class" and v.state is State.OPEN}
@@ -106,8 +75,9 @@ def _lines(found: Conclusions, language: Language) -> Iterator[str]:
 
 
 def _award(
-    found: Conclusions, rule: AwardRule, names: Mapping[str, Text], language: Language
+    found: Conclusions, rule: AwardRule, grounds: Grounds, language: Language
 ) -> Iterator[str]:
+    names = grounds.names
     mine = [one for one in found.verdicts if (one.sort, one.name) == ("award", rule.id)]
     given = [one for one in mine if one.state is State.GIVEN]
     undecided = [one for one in mine if one.state is State.OPEN]
@@ -116,9 +86,11 @@ def _award(
         yield f"  {title}: {say('awards.open' if undecided else 'awards.nobody', language)}"
     for one in given:
         yield f"  {title}: {names[one.who].in_(language)}"
-        yield from (f"    - {fact.says.in_(language)}" for fact in one.facts)
+        yield from (f"    - {text.in_(language)}" for text in grounds.of(one).values())
     for one in undecided:
-        asked = "; ".join(r.says.in_(language) for r in one.reasons if r.state is State.OPEN)
+        asked = "; ".join(
+            grounds.reason(r).in_(language) for r in one.reasons if r.state is State.OPEN
+        )
         yield f"    ? {names[one.who].in_(language)}: {say('awards.open', language)} ({asked})"
 
 
@@ -127,12 +99,13 @@ def why_lines(found: Conclusions, verdict: Verdict, language: Language) -> list[
     title, who = found.policy.title(verdict.name), names_of(found)[verdict.who]
     state = say(f"awards.{verdict.state}", language).upper()
     told = [f"{title.in_(language)} — {who.in_(language)}: {state}"]
+    grounds = Grounds(found)
     for reason in verdict.reasons:
-        facts = facts_of(reason)
+        facts = grounds.facts_of(reason)
         behind = "" if facts is None else f" — {facts.in_(language)}"
-        told.append(f"  {SIGNS[reason.state]} {reason.says.in_(language)}{behind}")
+        told.append(f"  {SIGNS[reason.state]} {grounds.reason(reason).in_(language)}{behind}")
         if reason.state is not State.GIVEN and reason.change is not None:
-            told.append(f"      → {reason.change.in_(language)}")
+            told.append(f"      → {grounds.change(reason).in_(language)}")
     told.append(_figures(found, language))
     return [*told, say("awards.source", language, verdict.source)] if verdict.source else told
 

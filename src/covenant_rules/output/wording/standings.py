@@ -6,17 +6,17 @@ from collections.abc import Iterable, Iterator
 from fractions import Fraction
 from typing import TYPE_CHECKING
 
-from covenant_rules.formula.rounding import round_exact
+from covenant_rules.formula.interval import Interval
 from covenant_rules.scoring.gaps import awaited
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.standing import LISTED, Standings
 from covenant_rules.scoring.statement.numbers import format_points, printed_points
+from covenant_rules.scoring.statement.titles import content_number, printed_number, status_reason
 from covenant_rules.sheet.bloc import every_measure
 from covenant_rules.sheet.caps import OF_MEASURES
-from covenant_rules.text.language import Language, Text, decimal_places, number_text, word, words
+from covenant_rules.text.language import Language, Text, word, words
 
 if TYPE_CHECKING:
-    from covenant_rules.formula.interval import Interval
     from covenant_rules.sheet.covenant import Covenant, Rounding
 
 MAX_NOTED = 60  # units that each get a note of the same kind
@@ -30,43 +30,34 @@ def stage_name(stage: str) -> Text:
 def node_names(covenant: Covenant, nodes: Iterable[str]) -> Text:
     """Return what a reader calls nodes of the sheet: `nội dung 3, tiêu chí 4.1`."""
     contents = {content.id for content in covenant.contents}
-    named = (
-        word(f"standings.node_{'content' if node in contents else 'criterion'}").filled(node)
-        for node in nodes
-    )
+    named = []
+    for node in nodes:
+        if node in contents:
+            named.append(word("standings.node_content").filled(content_number(covenant, node)))
+        else:
+            name = printed_number(node) or line_titles(covenant, [node])
+            named.append(word("standings.node_criterion").filled(name))
     return Text.joined(", ", named)
-
-
-def number(value: Fraction, rounding: Rounding, language: Language) -> str:
-    """Return *value* at the decimals of the sheet; one that has more is marked as about that."""
-    places = decimal_places(value)
-    if places is not None and places <= rounding.decimals:
-        return number_text(value, language)
-    about = round_exact(value, rounding.decimals, rounding.mode)
-    return f"≈{number_text(about, language)}"
 
 
 def signed(value: Fraction | None, rounding: Rounding) -> Text:
     """Return a difference with its sign and a true minus; `…` where there is no end to it."""
     if value is None:
         return Text.same("…")
-    sign = "−" if value < 0 else "+" if value > 0 else ""
-    return Text.each(lambda at: sign + number(abs(value), rounding, at))
+    printed = printed_points(Interval.point(value), rounding)
+    return Text.each(lambda at: format_points(printed, at, rounding.decimals, signed=True))
 
 
 def interval_text(interval: Interval, rounding: Rounding, language: Language) -> str:
-    """Return a number, or the two ends of an interval."""
-    if interval.exact is not None:
-        return number(interval.exact, rounding, language)
-    ends = (interval.low, interval.high)
-    return "–".join("…" if end is None else number(end, rounding, language) for end in ends)
+    """Return points with all decimals of the covenant, or the two ends of their range."""
+    return format_points(printed_points(interval, rounding), language, rounding.decimals)
 
 
 def total_text(card: Scorecard, rounding: Rounding, language: Language) -> str:
     """Return the total of a unit with all decimals of the sheet, as results are printed."""
     if card.status is Status.NOT_CLASSIFIED:
         return "—"
-    return format_points(printed_points(card.total, rounding), language, rounding.decimals)
+    return interval_text(card.total, rounding, language)
 
 
 def notes(standings: Standings, *, with_advice: bool = False) -> Iterator[Text]:
@@ -114,7 +105,7 @@ def _breaker(name: str, covenant: Covenant) -> Text:
 
 def _note(card: Scorecard) -> Iterator[Text]:
     if card.because is not None:
-        yield word(f"standings.{card.status}").filled(card.title, card.because)
+        yield word(f"standings.{card.status}").filled(card.title, status_reason(card))
     if card.vetoes:
         yield word("standings.veto").filled(card.title, line_titles(card.filled, card.vetoes))
 

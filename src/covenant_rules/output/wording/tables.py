@@ -24,6 +24,7 @@ from covenant_rules.scoring.statement.sums import (
     step_title,
     steps_of,
 )
+from covenant_rules.scoring.statement.titles import content_number, printed_number
 from covenant_rules.sheet.caps import CAPS
 from covenant_rules.sheet.covenant import Content, Covenant, Criterion
 from covenant_rules.text.language import Language, Text, decimal_places, say, word
@@ -123,7 +124,12 @@ def ranking_table(standings: Standings) -> PointsTable:
     covenant = standings.covenant
     cards = [result.card for result in standings]
     series = [
-        _node_series(RowKind.CONTENT, content, [_cell(card, content.id) for card in cards])
+        _node_series(
+            RowKind.CONTENT,
+            content,
+            word("papers.content").filled(content_number(covenant, content.id)),
+            [_cell(card, content.id) for card in cards],
+        )
         for content in covenant.contents
     ]
     series += _step_series(covenant, [_changes(standings, card, None) for card in cards])
@@ -167,7 +173,8 @@ def content_table(standings: Standings, content: Content) -> PointsTable:
                 )
             )
         cells = [_cell(card, criterion.id) if card else Cell() for card in derived]
-        series.append(_node_series(RowKind.CRITERION, criterion, cells))
+        head = Text.same(criterion.id) if printed_number(criterion.id) else criterion.title
+        series.append(_node_series(RowKind.CRITERION, criterion, head, cells))
     series += _step_series(content, [changes for _, changes in details])
     totals = tuple(_cell(card, content.id) for card in cards)
     title = word("papers.sum")
@@ -197,8 +204,9 @@ def _details(
     return card, balance(parts, steps, earned.points, card.filled.rounding)
 
 
-def _node_series(kind: RowKind, node: Content | Criterion, cells: Sequence[Cell]) -> Series:
-    head = word("papers.content").filled(node.id) if kind is RowKind.CONTENT else Text.same(node.id)
+def _node_series(
+    kind: RowKind, node: Content | Criterion, head: Text, cells: Sequence[Cell]
+) -> Series:
     return Series(kind, node.id, head, node.title, tuple(cells), node.points)
 
 

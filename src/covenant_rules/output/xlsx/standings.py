@@ -2,19 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from fractions import Fraction
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from attrs import frozen
 
-from covenant_rules.analysis.review import CONTENT, LINE, NodeReview, difference, review
+from covenant_rules.analysis.review import review
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.files.office import BLANK_OFFICE, Office
 from covenant_rules.formula.interval import Interval
-from covenant_rules.output.wording.awards import SIGNS, names_of, with_names
+from covenant_rules.output.wording.awards import SIGNS
+from covenant_rules.output.wording.grounds import Grounds
 from covenant_rules.output.wording.letterhead import body_of, letterhead
 from covenant_rules.output.wording.review import Speaker
 from covenant_rules.output.wording.standings import node_names, notes, stage_name
@@ -33,7 +34,8 @@ from covenant_rules.scoring.periods import terms_of
 from covenant_rules.scoring.statement.numbers import format_points, printed_points
 from covenant_rules.scoring.statement.phrases import upper_first
 from covenant_rules.scoring.statement.rows import RowKind, statement
-from covenant_rules.text.language import Language, Text, say, word
+from covenant_rules.scoring.statement.titles import content_number
+from covenant_rules.text.language import Language, say
 
 if TYPE_CHECKING:
     from covenant_rules.scoring.ledger import Ledger
@@ -150,8 +152,9 @@ class _Writer:
         """Write the criteria of one content for all units."""
         language = self.language
         points = content_table(self.standings, content)
-        name = self("content", content.id)
-        titles = (self("points_of", content.id), f"{content.title.in_(language)}. {self._title()}")
+        number = content_number(self.standings.covenant, content.id)
+        name = self("content", number)
+        titles = (self("points_of", number), f"{content.title.in_(language)}. {self._title()}")
         if len(self.standings) > MAX_UNIT_COLUMNS:
             table = self._unit_rows(name, titles, self.standings, points)
         else:
@@ -207,56 +210,25 @@ class _Writer:
             self("stages"), (self("stages_heading"), title),
             (self("item"), 9), (self("title"), 50), *((name, 14) for name in (*names, *deltas)),
         )  # fmt: skip
-        for unit in found.units:
-            total, *rows = unit.rows
-            self._stage_row(table, "", unit.title, total.points, "band")
+        for unit in speaker.found.units:
+            total = unit.rows[0]
+            table.put(["", unit.title.in_(self.language), *total.points, *total.deltas], ["band"])
             if self.is_large:
                 continue
-            nodes = {row.node: row for row in rows if row.kind != LINE}
-            for content in self.standings.covenant.contents:
-                self._stage_row(
-                    table, content.id, content.title, nodes[content.id].points, "strong"
+            for depth, row in speaker.rows(unit):
+                table.put(
+                    [row.node, row.title.in_(self.language), *row.points, *row.deltas],
+                    ["text", "text", "number"] if depth else ["strong"],
                 )
-                criteria = [nodes[criterion.id] for criterion in content.criteria]
-                for row in criteria:
-                    self._stage_row(table, row.node, row.title, row.points)
-                self._stage_steps(table, nodes[content.id], criteria)
-            self._stage_steps(table, total, [row for row in rows if row.kind == CONTENT], "strong")
             for said in speaker.notes(unit):
                 table.note(f"- {said.in_(self.language)}")
         self._finish(table)
 
-    def _stage_row(
-        self,
-        table: Table,
-        node: str,
-        title: Text,
-        points: Sequence[Interval | None],
-        style: str = "",
-    ) -> None:
-        printed = [self._printed(value) for value in points]
-        changes = [difference(after, before) for before, after in pairwise(printed)]
-        table.put(
-            [node, title.in_(self.language), *printed, *changes],
-            [style] if style else ["text", "text", "number"],
-        )
-
-    def _stage_steps(
-        self, table: Table, whole: NodeReview, parts: Sequence[NodeReview], style: str = ""
-    ) -> None:
-        """Write what stands between the printed *parts* and their *whole* at each stage, if anything does."""
-        steps: list[Interval | None] = []
-        for points in zip(whole.points, *(part.points for part in parts), strict=True):
-            total, *summands = (self._printed(value) or Interval(None, None) for value in points)
-            step = total - sum(summands, Interval.of(0, 0))
-            steps.append(None if step.exact is None else step)
-        if any(step and step.exact for step in steps):
-            self._stage_row(table, "", word("papers.adjusted"), steps, style)
-
     def awards_sheet(self) -> None:
         """Write every decision about classes and awards, with its reasons."""
         found = conclude(self.standings)
-        names, elected = names_of(found), {one.id for one in found.policy.awards if one.elected}
+        grounds = Grounds(found)
+        elected = {one.id for one in found.policy.awards if one.elected}
         title = self.standings.covenant.title.in_(self.language)
         table = self._table(
             self("awards"), (self("awards_heading"), title),
@@ -271,10 +243,10 @@ class _Writer:
             state = self(f"given_{kind}") if given else say(f"awards.{one.state}", self.language)
             reasons = () if self.is_large else one.reasons
             why = "\n".join(
-                f"{SIGNS[r.state]} {with_names(r, names).in_(self.language)}" for r in reasons
+                f"{SIGNS[r.state]} {grounds.reason(r).in_(self.language)}" for r in reasons
             )
             style = "strong" if given else "text"
-            award, who = found.policy.title(one.name), names[one.who]
+            award, who = found.policy.title(one.name), grounds.names[one.who]
             cells = [award.in_(self.language), who.in_(self.language), state, why]
             table.put(cells, [style, style, style, "text"])
         self._finish(table)

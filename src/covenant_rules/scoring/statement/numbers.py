@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from fractions import Fraction
 
 from covenant_rules.formula.interval import Interval
@@ -99,3 +100,19 @@ def format_share(part: Fraction, whole: Fraction, language: Language) -> str:
     """Return *part* in per cent of *whole*; only all is 100%, and only nothing 0%."""
     share = rounded_beside(100 * part / whole, Fraction(0), Fraction(100))
     return say("sentences.percent", language, format_number(share, language))
+
+
+def percentages(shares: Sequence[Fraction]) -> list[Fraction]:
+    """Round the shares of a whole so that they add up to 100, and none that occurs is printed as 0.
+
+    >>> [float(percent) for percent in percentages([Fraction(1, 3)] * 3)]
+    [33.4, 33.3, 33.3]
+    """
+    scale = 1000
+    while any(0 < share * scale < 1 for share in shares):
+        scale *= 10
+    counts = [int(share * scale) for share in shares]
+    by_remainder = sorted(range(len(shares)), key=lambda at: counts[at] - shares[at] * scale)
+    for position in by_remainder[: round(sum(shares) * scale) - sum(counts)]:
+        counts[position] += 1
+    return [Fraction(100 * count, scale) for count in counts]

@@ -1,0 +1,148 @@
+"""Differences between editions and the assumptions of scenarios, with titles in place of ids."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from fractions import Fraction
+from functools import cached_property
+from typing import TYPE_CHECKING
+
+from attrs import frozen
+
+from covenant_rules.formula.quantity import ANY
+from covenant_rules.scoring.statement.numbers import format_figure, format_number
+from covenant_rules.scoring.statement.titles import item_title, measure_title
+from covenant_rules.sheet.bloc import Bloc, every_measure, fill
+from covenant_rules.sheet.covenant import Covenant
+from covenant_rules.text.language import Language, Text, word, words
+
+if TYPE_CHECKING:
+    from covenant_rules.analysis.assumptions import Assumption
+    from covenant_rules.analysis.editions import Difference
+
+_NAMED = ("band", "setting", "target", "source")  # their name alone would not say what it is
+_MEMBERS = ("content", "criterion", "line", "registration")
+# Where the catalogue has the words for the values of each kind of difference.
+_CHOICES = {
+    "setting": ("with",),
+    "target": ("with",),
+    "combine": ("combine",),
+    "gate": ("only_if",),
+    "treatment": ("when_missing",),
+    "rounding": ("rounding.mode", "rounding.at"),
+    "ranking": ("ranking.method", "ranking.tie_breakers"),
+    "measure": ("merge",),
+}
+
+
+@frozen(eq=False)
+class ChangeWording:
+    """Names what changes in *blocs*; of two editions the later comes first."""
+
+    blocs: Sequence[Bloc]
+
+    @cached_property
+    def units(self) -> Mapping[str, Text]:
+        """The names of the units of all editions."""
+        return {
+            signed.unit: signed.title
+            for bloc in reversed(self.blocs)
+            for signed in bloc.registrations
+        }
+
+    def difference(self, difference: Difference) -> Text:
+        """Return one difference as a sentence."""
+        unit, _, item = difference.where.rpartition(":")
+        if not unit and item in self.units and difference.about == "registration":
+            where = self.units[item]
+        else:
+            where = self._location(unit, item) if item else _say("sheet")
+        what = difference.name
+        about = _say(f"about_{difference.about}")
+        if difference.about in _NAMED:
+            what = _choice(("from",) if difference.about == "source" else ("with",), what)
+            what = about if what.vi == about.vi else Text.joined(": ", [about, what])
+        if difference.old is None and difference.new is None:
+            return _say("plain", where, what)
+        if difference.about in _MEMBERS and (difference.old is None or difference.new is None):
+            member = Text.same("“{}”").filled(difference.old or difference.new)
+            return _say("removed" if difference.new is None else "added", where, what, member)
+        values = (
+            self._value(difference, value, unit) for value in (difference.old, difference.new)
+        )
+        return _say("value", where, what, *values)
+
+    def assumption(self, assumption: Assumption) -> Text:
+        """Return what a scenario changes, and between which values."""
+        covenant = self.blocs[0].covenant
+        quantity = ANY
+        where = self._location(assumption.unit or "", assumption.where)
+        what = word(f"advice.kind_{assumption.kind}")
+        measure = covenant.measures.get(assumption.where.partition("@")[0])
+        if assumption.kind == "evidence" and measure is not None:
+            quantity = measure.quantity
+        if assumption.kind == "cap":
+            what = word(f"caps.{assumption.name}")
+        elif assumption.name and assumption.name != assumption.kind:
+            what = Text.same("{} “{}”").filled(what, _choice(("with",), Text.same(assumption.name)))
+        at = assumption.at
+        if at is not None:
+            what = Text.joined(" ", [what, Text.each(lambda language: format_number(at, language))])
+
+        def figure(value: Fraction) -> Text:
+            return Text.each(lambda language: format_figure(value, quantity, language))
+
+        ends = [figure(end) for end in sorted({min(assumption.values), max(assumption.values)})]
+        values = word("worth.from_to").filled(*ends) if len(ends) > 1 else ends[0]
+        return Text.same("{}, {}: {}").filled(where, what, values)
+
+    def _covenants(self, unit: str) -> Iterator[Covenant]:
+        """Yield the covenants that may hold an item: those that *unit* signed, or else all."""
+        if not unit:
+            yield from (bloc.covenant for bloc in self.blocs)
+        for bloc in self.blocs:
+            for signed in bloc.registrations:
+                if signed.unit == unit or (not unit and signed.slots):
+                    yield fill(bloc.covenant, signed)
+
+    def _location(self, unit: str, item: str) -> Text:
+        title = item_title(self._covenants(unit), item)
+        return Text.joined(", ", [self.units[unit], title]) if unit in self.units else title
+
+    def _value(self, difference: Difference, value: Text | None, unit: str) -> Text:
+        if value is None:
+            return Text.same("—")
+        if difference.name == word("changes.rule"):
+            lines = (line for covenant in self._covenants(unit) for line in covenant.lines)
+            return next((line.rule.title for line in lines if line.rule.id == value.en), value)
+        if difference.name == word("changes.field_not_applicable"):
+            meaning = word(f"minutes.exempt_{value.en}")
+            return Text.each(lambda language: meaning.in_(language).partition(": ")[2])
+        if difference.about == "source" or difference.name == word("changes.formula"):
+            return Text.each(lambda language: self._with_measures(value, language))
+        value = _choice(_CHOICES.get(difference.about, ()), value)
+        if difference.about == "gate" and value.vi == value.en:
+            return item_title(self._covenants(unit), value.en)
+        return value
+
+    def _with_measures(self, formula: Text, language: Language) -> str:
+        titles = {
+            name: f"“{measure_title(bloc.covenant, name).in_(language)}”"
+            for bloc in self.blocs
+            for name in every_measure(bloc.covenant)
+        }
+        return re.sub(
+            r"[^\W\d][\w.-]*", lambda name: titles.get(name[0], name[0]), formula.in_(language)
+        )
+
+
+def _say(key: str, *values: object) -> Text:
+    return word(f"changes.{key}").filled(*values)
+
+
+def _choice(groups: Sequence[str], name: Text) -> Text:
+    """Return the words that `covenant.xlsx` has for a key or a value; a plugin's own has none."""
+    choices = words("choices")
+    keys = (f"{group}.{name.en}" for group in groups)
+    return next((choices[key] for key in keys if key in choices), name)

@@ -1,0 +1,57 @@
+"""What a unit has not reported or registered, by title."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from attrs import frozen
+
+from covenant_rules.output.wording.standings import line_titles
+from covenant_rules.scoring.evidence import measures_of
+from covenant_rules.scoring.scorecard import Scorecard
+from covenant_rules.scoring.statement.titles import measure_title
+from covenant_rules.sheet.bloc import FACTS, Report
+from covenant_rules.sheet.switches import Role, role_of
+from covenant_rules.text.language import Text, word
+
+
+@frozen
+class Missing:
+    """One thing that is missing; *where* are the criteria that need it."""
+
+    title: Text
+    where: tuple[str, ...]
+    why: Text
+
+
+def missing(card: Scorecard, reports: Mapping[str, Report]) -> Iterator[Missing]:
+    """Yield what is missing of the unit of *card*, in the order of the sheet."""
+    sheet = card.filled
+    rejected = reports[card.unit].invalid if card.unit in reports else {}
+    for name in card.missing:
+        role, key = role_of(name)
+        if role is Role.TARGET:
+            where = [c.id for c in sheet.criteria if key[0] in {line.id for line in c.lines}]
+            title, why = (
+                word("page.target_of").filled(line_titles(sheet, key[:1])),
+                word("page.no_target"),
+            )
+        elif role is Role.SLOT:
+            title, why, where = word("page.slot").filled(key[0]), word("page.no_slot"), [key[0]]
+        elif role is Role.BLOC:
+            measure = measure_title(sheet, key[1])
+            title = word("ledger.of_bloc").filled(word(f"ledger.{key[0]}"), measure)
+            why, where = word("page.others"), []
+        else:
+            title, why = (
+                measure_title(sheet, name),
+                word(f"page.{'undated' if name in FACTS else 'absent'}"),
+            )
+            if name in rejected:
+                why = word("page.rejected").filled(rejected[name])
+            lines = {
+                c.id: [m for line in c.lines for m in measures_of(line, sheet)]
+                for c in sheet.criteria
+            }
+            where = [criterion for criterion, needed in lines.items() if name in needed]
+        yield Missing(title, tuple(where), why)
