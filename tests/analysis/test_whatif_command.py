@@ -65,14 +65,14 @@ def test_the_file_that_the_manual_shows_works(tmp_path, capsys, page):
 
 
 @pytest.mark.parametrize(("lang", "words"), [
-    ("vi", ("40 kịch bản, rút ngẫu nhiên, hạt giống 2017", "trọng số 1: 0.8..1.2", "hạng ")),
-    ("en", ("40 scenarios, drawn, seed 2017", "weight 1: 0.8..1.2", "places")),
+    ("vi", ("40 kịch bản, rút ngẫu nhiên, hạt giống 2017", "trọng số: từ 0,8 đến 1,2", "hạng ")),
+    ("en", ("40 scenarios, drawn, seed 2017", "weight: 0.8 to 1.2", "places")),
 ])  # fmt: skip
 def test_the_table_speaks_both_languages(tmp_path, capsys, lang, words):
     """A reader sees what was assumed, how scenarios were drawn, and the places, within 80 columns."""
     assert run(["what-if", str(DEMO), asked(tmp_path), "--lang", lang]) == 0
     shown = capsys.readouterr().out
-    assert all(word in shown for word in words)
+    assert all(word in " ".join(shown.split()) for word in words)
     assert max(map(len, shown.splitlines())) <= 80
 
 

@@ -12,7 +12,6 @@ from tests.awards.blocs import bloc, concluded, given, with_policy
 from covenant_rules.awards import durable
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.cli import run
-from covenant_rules.output.wording.awards import engines
 from covenant_rules.scoring.standing import score
 from covenant_rules.text.diagnostics import InferenceError
 
@@ -59,15 +58,14 @@ def test_other_candidates_are_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
 def test_without_it_the_same_is_concluded(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """Nobody needs it: the conclusions are the same, and one line beside them says what it would add."""
+    """Nobody needs it: the conclusions are the same, and nobody is asked to install it."""
     standings = score(with_policy(bloc(UNITS), POLICY))
     first = conclude(standings)
     monkeypatch.setattr(durable, "MODULE", "no_such_module")
 
     assert conclude(standings) == first
-    assert "`durable`" in engines("vi")
     assert run(["awards", str(ILLUSTRATED), "--lang", "en"]) == 0
-    assert capsys.readouterr().err == engines("en") + "\n"
+    assert capsys.readouterr().err == ""
 
 
 @needed

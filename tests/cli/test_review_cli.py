@@ -92,7 +92,7 @@ def test_the_table_speaks_vietnamese_within_80_columns(folder, capsys):
     assert "tự chấm – chấm chéo – thẩm định – thống nhất" in out
     assert max(map(len, out.splitlines())) <= 80
     assert "[A] Sở Nội vụ" in out
-    assert "(−1,5)" in out  # three late reports at half a point each
+    assert "(−1,50)" in out  # three late reports at half a point each
 
 
 def test_six_stages_fit_into_80_columns(folder, capsys):
@@ -121,7 +121,7 @@ def test_the_table_says_who_answers_and_why(folder, capsys):
     """A change is told with its line, both values, its points, the note of the later report, and its owner."""
     _, out, _ = asked(capsys, folder, "--unit", "a")
     told = " ".join(out.split())
-    assert "- chấm chéo: [1.1/2] Báo cáo trễ hạn: 0 → 3 — thiếu ba báo cáo quý (−1,5)" in told
+    assert "- chấm chéo: [tiêu chí 1.1] Báo cáo trễ hạn: 0 → 3 — thiếu ba báo cáo quý (−1,50)" in told
     assert "Văn phòng" in told
     assert "Trung tâm" not in told
 
@@ -182,7 +182,7 @@ def test_what_other_units_moved_is_told(folder, capsys):
     (folder / "reports.csv").write_text(reports, encoding="utf-8")
     _, out, _ = asked(capsys, folder, "--unit", "a", "--stages", "appraised,agreed", "--lang", "en")
     # 10 - 2 * 0.5 = 9, then 10 - 5 * 0.5 = 7.5
-    assert "- agreed: [2.1] moved through other units or items (−1.5)" in out
+    assert "- agreed: [criterion 2.1] moved through other units or items (−1.50)" in out
 
 
 @pytest.mark.parametrize(

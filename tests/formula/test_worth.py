@@ -60,7 +60,7 @@ SAID = {  # the line, its measure and effect, and what a person would say of it
         {"unit": "yes_no", "effect": "penalty"}, "không: trừ 1,5 điểm", "no: minus 1.5 points",
     ),
     "core.exceed_points, with: {target: 80, per: 5, each: 1, better: higher, steps_of: part}, from: {actual: x}": (
-        {"effect": "bonus"}, "mỗi % vượt 80 % cộng 0,2 điểm", "% above 80 %: plus 0.2 points each",
+        {"effect": "bonus"}, "mỗi 1 % vượt 80 % cộng 0,2 điểm", "1 % above 80 %: plus 0.2 points each",
     ),
     "core.exceed_points, with: {target: 20, per: 3, each: 1, better: lower, steps_of: part}, from: {actual: x}": (
         {"effect": "bonus"}, "mỗi 3 % dưới 20 % cộng 1 điểm", "3 % below 20 %: plus 1 points each",
@@ -105,7 +105,7 @@ def test_conditions_are_told_as_people_say_them():
     )
     assert next(row.how for row in rows if row.number == "1.6").startswith(
         "mức tăng của Thu ngân sách (triệu đồng) so với "
-        "Thu ngân sách 6 tháng đầu năm trước (triệu đồng) + Thu ngân sách 6 tháng cuối năm trước (triệu đồng): mỗi % cộng 0,1 điểm"
+        "Thu ngân sách 6 tháng đầu năm trước (triệu đồng) + Thu ngân sách 6 tháng cuối năm trước (triệu đồng): mỗi 1 % cộng 0,1 điểm"
     )
 
 

@@ -144,10 +144,10 @@ def test_stages_stand_side_by_side(tmp_path):
     speaker = Speaker(review(bloc))
     total = speaker.found.units[-1].rows[0]
     assert [(points.vi, change and change.vi) for points, change in speaker.cells(total)] == [
-        ("20", None),
-        ("17", "−3"),
+        ("20,00", None),
+        ("17,00", "−3,00"),
     ]
-    assert speaker.delta(speaker.found.inflation[0].units["d"]).en == "+3"
+    assert speaker.delta(speaker.found.inflation[0].units["d"]).en == "+3.00"
 
 
 def test_what_is_missing_says_where_and_why(tmp_path):

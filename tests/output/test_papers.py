@@ -58,7 +58,8 @@ def revenue(figures, title="Giao ước", criterion="Thu", blocs=None):
         "giảm 54 ", "97,55%, vượt 2,55 ", "đúng hạn: 100%, vượt 5 ", "đúng tội: 100%, vượt 5 ", "887/997, đạt 88,97%",
         "tăng 67 ", "tăng 109 (14,01%)", "0,39%, thấp hơn 0,77 ", ": 681", ": 768", "4.036/4.036, đạt 100%, vượt 20 ",
         "70/70, đạt 100%, vượt 5 ", "4 tiêu chí, điểm chuẩn 200. Có 5/6 đơn vị", "7 tiêu chí, điểm chuẩn 100",
-        "Công an tỉnh Kiên Giang 91,25; Thanh tra tỉnh 90,75", "978,85", "Cờ thi đua của UBND tỉnh: Công an",
+        "5/6 đơn vị đạt từ 75 điểm", "tổng số: 5.485",  # the article's 5.486 is not the sum of its parts
+        "Công an tỉnh Kiên Giang đạt 91,25 điểm; Thanh tra tỉnh đạt 90,75", "978,85", "Cờ thi đua của UBND tỉnh: Công an",
         "UBND tỉnh: Bộ Chỉ huy Quân sự", "Khối trưởng năm 2018: Bộ Chỉ huy Bộ đội Biên phòng", "Khối phó năm 2018: Viện Kiểm sát",
     ],
 )  # fmt: skip
@@ -69,15 +70,16 @@ def test_the_report_of_the_bloc_has_the_figures_of_its_article(figure):
 @pytest.mark.parametrize(
     ("criterion", "figures"),
     [
-        ("1.1", ["5/5 đơn vị vượt", "Gò Quao.*vượt 50,8%", "Vĩnh Thuận.*vượt 44%", "U Minh Thượng.*vượt 39,74%"]),
+        ("1.1", ["5/5 đơn vị đạt và vượt", "Gò Quao: đạt 150,8% kế hoạch, vượt 50,8%", "Vĩnh Thuận.*vượt 44%", "U Minh Thượng.*vượt 39,74%"]),
         ("1.2", ["4/5 đơn vị đạt", "chỉ tiêu 80%"]),
         ("1.3", ["5/5 đơn vị đạt"]),
-        ("1.5", ["4/5 đơn vị vượt"]),
-        ("1.6", ["5/5 đơn vị vượt", "Vĩnh Thuận.*vượt 107,4%", "U Minh Thượng.*vượt 98,9%", "An Minh.*vượt 88,2%"]),
+        ("1.5", ["4/5 đơn vị đạt và vượt"]),
+        ("1.6", ["5/5 đơn vị đạt và vượt", "Vĩnh Thuận.*vượt 107,4%", "U Minh Thượng.*vượt 98,9%", "An Minh.*vượt 88,2%"]),
         ("1.7", ["4/5 đơn vị đạt", "U Minh Thượng.*vượt 23,4%", "An Minh.*vượt 7,69%"]),
         ("1.8", ["3/5 đơn vị đạt", "An Minh: 121,39%", "An Biên: 110,45%", "U Minh Thượng: 100,7%"]),
         ("1.9", ["2/5 đơn vị đạt", "An Biên, Huyện Gò Quao: "]),
         ("2.3", ["2/5 đơn vị đạt", "An Minh, Huyện Vĩnh Thuận: .*: 7"]),
+        ("2.4", ["Nội dung 3.*\n.*3/5 đơn vị đạt từ 60 điểm"]),
         ("3.7", ["892,50", "884,80", "Cụm trưởng năm 2018: Huyện An Biên", "Cụm phó năm 2018: Huyện Vĩnh Thuận"]),
     ],
 )
@@ -89,15 +91,15 @@ def test_the_report_of_the_cluster_has_the_figures_of_its_article(criterion, fig
 
 def test_indices_on_a_fixed_base_are_not_added():
     """The cluster's revenue is known only in per cent of each plan."""
-    assert "Cộng 5 đơn vị, thu ngân sách" not in paper(CLUSTER, REPORT)
+    assert "Tính chung 5 đơn vị, thu ngân sách" not in paper(CLUSTER, REPORT)
 
 
 def test_sums_against_plan_and_last_year():
     now = revenue({"A": (1500, 1000), "B": (900, 1000), "C": (500, 500), "D": (None, 700)})
     data = cr.papers(now, previous=revenue({"A": (1200, 1000), "B": (800, 1000)}))[REPORT]
     text = word_text(data)
-    assert "Có 2/4 đơn vị đạt chỉ tiêu, 1/4 đơn vị vượt. Có 1/4 đơn vị chưa đủ số liệu" in text
-    assert "Cộng 3 đơn vị, số thu: 2.900, đạt 116% kế hoạch (2.500), vượt 16%." in text
+    assert "Có 2/4 đơn vị đạt chỉ tiêu, trong đó 1 đơn vị vượt. Có 1/4 đơn vị chưa đủ số liệu" in text
+    assert "Tính chung 3 đơn vị, số thu: 2.900, đạt 116% kế hoạch (2.500), vượt 16%." in text
     assert "2 đơn vị có số liệu cả hai năm: 2.400, tăng 400 (20%)" in text
     (row,) = [row for table in word_tables(data) for row in table if row[0] == "B"]
     assert [row[2], row[4], row[5]] == ["80,00", "90,00", "+10,00"]
@@ -136,7 +138,7 @@ def test_the_covenant_has_targets_and_no_results():
 
 
 def test_the_proposal_names_only_what_is_decided():
-    assert "Công an tỉnh Kiên Giang: đạt 981,25 điểm, xếp thứ 1 trong 6" in paper(BLOC, "to-trinh.docx")
+    assert "Công an tỉnh Kiên Giang: đạt 981,25 điểm, xếp thứ nhất trong 6" in paper(BLOC, "to-trinh.docx")
     assert "796/867" in paper(BLOC, "to-trinh.docx")
     assert "Công an" not in paper("kien-giang/khoi-1/2017", "to-trinh.docx")
 
@@ -184,7 +186,7 @@ def test_form_02_says_why_the_points_do_not_give_their_class():
 
 def test_users_text_stays_text():
     name = "<w:p> & {{ 7*7 }} {%p if %} {_{ _x_"
-    files = cr.papers(revenue({name: (1, 1)}, title=name), office={"signer": {"name": name}})
+    files = cr.papers(revenue({name: (1, 1)}, title=name), office={"kind": "bloc", "signer": {"name": name}})
     assert word_text(files["bien-ban.docx"]).splitlines().count(name) == 4  # title, attendance, ranking, signer
 
 

@@ -60,9 +60,9 @@ def assert_account(rows, result):
 
 
 def assert_sentences(text):
-    for terms, total in re.findall(r"^(.*); in all (\S*\d)", text, re.MULTILINE):
-        amounts = re.findall(r"(?i)(?:^ *|[;,] )(points earned|bonus|penalty|plus|less) (−?[\d.]+)", terms)
-        signed = [-number(value) if kind.lower() in ("penalty", "less") else number(value) for kind, value in amounts]
+    for terms, total in re.findall(r"^(.*); (\S*\d) in all", text, re.MULTILINE):
+        amounts = re.findall(r"(?i)(?:^ *|[;,] )(earns|a bonus of|a penalty of|plus|less) (−?[\d.]+)", terms)
+        signed = [-number(value) if kind.lower() in ("a penalty of", "less") else number(value) for kind, value in amounts]
         assert sum(signed) == number(total), terms
 
 

@@ -226,7 +226,7 @@ def test_many_contents_stand_in_tables_of_their_own():
     """A sheet of eight contents goes on in a second table."""
     standings = score(load(SPECS / "tien-giang" / "moi-truong" / "mau"))
     _, tables = texts(minutes(standings, "vi"))
-    heads = [head for table in tables[2:4] for head in table[0][2:]]
+    heads = [head for table in tables[1:3] for head in table[0][2:]]
     assert heads[8:] == ["Tổng điểm", "Đã gồm thưởng", "Đã trừ"]
     named = heads[:8]
     assert named == [f"Nội dung {c.id} ({c.points})" for c in standings.covenant.contents]

@@ -46,27 +46,27 @@ def target(actual, value, better="higher"):
     ("line", "figures", "expected"),
     [
         (target(SHARE, 75), {"done": 796, "due": 867},
-         "Done out of due: 796/867, or 91.81 %, 16.81 percentage points above the target 75 %; points earned 10."),
+         "Done out of due: 796/867, or 91.81 %, which is 16.81 percentage points above the target of 75 %; earns 10 points."),
         (target(SHARE, 100), {"done": 99_999, "due": 100_000},
-         "Done out of due: 99,999/100,000, or 99.999 %, 0.001 % short of the target 100 %; points earned 0."),
+         "Done out of due: 99,999/100,000, or 99.999 %, which is 0.001 % short of the target of 100 %; earns 0 points."),
         (target(SHARE, 100), {"done": 0, "due": 0},
-         "Done out of due: 0/0, counted as 100 %, meeting the target 100 %; points earned 10."),
+         "Done out of due: 0/0, counted as 100 %, meeting the target of 100 %; earns 10 points."),
         (target(SHARE, 75), {"done": 5},
-         "Done: 5, due: not reported (the target 75 %); the points are still open."),
+         "Done: 5, due: not reported (the target of 75 %); the points are still open."),
         (target("done", 8, "lower"), {"done": 6},
-         "Done: 6, 2 (25 %) below the target 8, so met; points earned 10."),
+         "Done: 6, which is 2 (25 %) below the target of 8 and meets it; earns 10 points."),
         (target("sent", "2026-11-15", "lower"), {"sent": "2026-11-18"},
-         "Sent: 2026-11-18, 3 days after the target 2026-11-15, so not met; points earned 0."),
+         "Sent: 2026-11-18, which is 3 days after the target of 2026-11-15 and misses it; earns 0 points."),
         ({"award": "core.reduction", "with": {"target": 15}, "from": {"actual": "wait"}}, {"wait": 20},
-         "Wait: 20 min, 5 min (33.33 %) above the target 15 min, so not met; points earned 6.67."),
+         "Wait: 20 min, which is 5 min (33.33 %) above the target of 15 min and misses it; earns 6.67 points."),
         ({"award": "core.banded", "with": {"table": {">= 90": 10, "< 90": 4}}, "from": {"value": SHARE}}, {"done": 89_999, "due": 100_000},
-         "Done out of due: 89,999/100,000, or 89.999 %, in the band under 90 %; points earned 4."),
+         "Done out of due: 89,999/100,000, or 89.999 %, in the band under 90 %; earns 4 points."),
         ({"award": "core.stepped", "with": {"over": 5, "first": 1, "step": 1, "each": 1}, "at_most": 10, "from": {"value": "done"}}, {"done": 5},
-         "Done: 5, only equal to the threshold 5, so not met; points earned 0."),
+         "Done: 5, only equal to the threshold of 5, which is not enough; earns 0 points."),
         ({"award": "core.per_case", "with": {"each": 3}, "at_most": 10, "from": {"count": "done"}}, {"done": 4},
-         "Done: 4; points earned 10 (at most 10)."),
+         "Done: 4; earns 10 points (at most 10)."),
         ({"award": "core.scaled", "with": {"worst": 20, "best": 60}, "from": {"actual": "done"}}, {"done": 30},
-         "Result: 30, on a scale from 20 to 60; points earned 2.5."),
+         "Result: 30, on a scale from 20 to 60; earns 2.5 points."),
     ],
 )  # fmt: skip
 def test_result_target_difference_and_points(line, figures, expected):
@@ -118,7 +118,7 @@ def test_a_stored_ledger_still_speaks():
     """One of an earlier release has no bloc, and falls back on its facts."""
     account = ledger(target("wait", 15, "lower"), {"wait": 12})
     assert sentence(pickle.loads(pickle.dumps(account))) == sentence(account)
-    assert sentence(evolve(account, bloc=None)) == "Wait: 12 min; points earned 10."
+    assert sentence(evolve(account, bloc=None)) == "Wait: 12 min; earns 10 points."
 
 
 @pytest.mark.slow

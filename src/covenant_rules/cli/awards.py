@@ -2,16 +2,13 @@
 
 from __future__ import annotations
 
-import sys
-
 from covenant_rules.awards.conclude import Conclusions, conclude
-from covenant_rules.awards.durable import installed
 from covenant_rules.awards.reasons import Verdict
 from covenant_rules.cli import options, screen
 from covenant_rules.cli.blocs import opened
 from covenant_rules.files.loader import Files
 from covenant_rules.output.data.standings import awards_json
-from covenant_rules.output.wording.awards import engines, lines, why_lines
+from covenant_rules.output.wording.awards import lines, why_lines
 from covenant_rules.scoring.standing import score
 from covenant_rules.sheet.bloc import called, unknown_unit
 from covenant_rules.text.diagnostics import ReportError, diagnostic, did_you_mean
@@ -47,8 +44,6 @@ def awards_command(
     else:
         told = lines(found, language) if chosen is None else why_lines(found, chosen, language)
         screen.write(screen.fitted("\n".join(told) + "\n"))
-        if not installed():
-            sys.stderr.write(screen.fitted(engines(language) + "\n"))
     return screen.CLEAN
 
 

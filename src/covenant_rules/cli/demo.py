@@ -10,14 +10,15 @@ from tempfile import mkdtemp
 from rich.markup import escape
 
 from covenant_rules.awards.conclude import conclude
-from covenant_rules.cli.demo_province import show_province
+from covenant_rules.awards.durable import installed
+from covenant_rules.cli.demo_province import COUNCIL, print_links, show_province
 from covenant_rules.cli.options import Lang
 from covenant_rules.cli.screen import CLEAN, folded, language_of, output
 from covenant_rules.files.loader import load
-from covenant_rules.output.atomic_write import write_whole
+from covenant_rules.output.atomic_write import make_folder, write_whole
 from covenant_rules.output.formats import FORMATS
 from covenant_rules.output.terminal.standings import StandingsTable
-from covenant_rules.output.wording.awards import engines, lines
+from covenant_rules.output.wording.awards import lines
 from covenant_rules.scoring.standing import Standings, score
 from covenant_rules.sheet.bloc import Bloc
 from covenant_rules.text.diagnostics import MissingPackageError, SpecError, diagnostic
@@ -48,12 +49,14 @@ class Example(Enum):
 # Needs no plugin, so it works after a plain install.
 BUILT_IN_EXAMPLE = Path("tien-giang/moi-truong/mau")
 MISSING_SECTOR = "E207"
+COPIES = "vi-du"
 
 NEXT = {
     "check": "check {}",
     "explain": "explain {} {}",
     "form": "form {} --out bieu-mau",
     "score": "score {} --out ket-qua.xlsx",
+    "papers": "papers {} --out van-ban",
 }
 
 
@@ -84,8 +87,13 @@ def demo_command(name: Example | None = None, *, out: Path | None = None, lang: 
     """
     language = language_of(lang)
     if name is Example.PROVINCE:
+        out = _page_file(out)
         council = show_province(shipped(name.printed), language)
         output().print("\n" + escape(_page(council, language, out)), soft_wrap=True)
+        folder = _copy_beside(out, name.printed)
+        print_links(folder, language)
+        steps = _next(folder / COUNCIL, next(iter(council)).unit, language)
+        output().print("\n" + escape("\n".join(steps)), soft_wrap=True)
         return CLEAN
     example = name or Example.KHOI_1
     try:
@@ -95,13 +103,13 @@ def demo_command(name: Example | None = None, *, out: Path | None = None, lang: 
         lacks_sector = any(problem.code == MISSING_SECTOR for problem in error.diagnostics)
         if name is not None or not lacks_sector:
             raise
-        _show_built_in_example(language, out)
+        _show_built_in_example(language, _page_file(out))
     else:
-        _show_example(example, printed, completed, language, out)
+        _show_example(example, printed, completed, language, _page_file(out))
     return CLEAN
 
 
-def _show_built_in_example(language: Language, out: Path | None) -> None:
+def _show_built_in_example(language: Language, out: Path) -> None:
     """Show the standings of the example that uses only the rules of `core`."""
     console = output()
     standings = score(load(shipped(BUILT_IN_EXAMPLE)))
@@ -113,7 +121,7 @@ def _show_built_in_example(language: Language, out: Path | None) -> None:
     paragraphs = (
         folded(winner.ledger.text(language, criterion), console.width).rstrip(),
         _page(standings, language, out),
-        "\n".join(_next(BUILT_IN_EXAMPLE, winner.unit, language)),
+        "\n".join(_next(_copy_beside(out, BUILT_IN_EXAMPLE), winner.unit, language)),
         folded(say("commands.others_need_sectors", language), console.width).rstrip(),
     )
     for paragraph in paragraphs:
@@ -121,7 +129,7 @@ def _show_built_in_example(language: Language, out: Path | None) -> None:
 
 
 def _show_example(
-    name: Example, bloc: Bloc, completed: Bloc, language: Language, out: Path | None
+    name: Example, bloc: Bloc, completed: Bloc, language: Language, out: Path
 ) -> None:
     """Show a bloc as its document prints it, and then completed with illustrative figures."""
     console = output()
@@ -142,24 +150,41 @@ def _show_example(
     console.print(StandingsTable(standings, language))
     head("awarded")
     tell("\n".join(lines(conclude(standings), language)))
-    tell(engines(language))
+    if installed():
+        tell(say("awards.durable", language))
     head("explained")
     unit, criterion = name.explained
     tell(standings[unit].ledger.text(language, criterion))
     others = " | ".join(example.typed for example in Example if example is not name)
     paragraphs = (
         _page(standings, language, out),
-        "\n".join(_next(name.completed, unit, language)),
+        "\n".join(_next(_copy_beside(out, name.completed), unit, language)),
         f"{say('commands.others', language)}\n  covenant-rules demo {others}",
     )
     for paragraph in paragraphs:
         console.print("\n" + escape(paragraph), soft_wrap=True)
 
 
+def _page_file(out: Path | None) -> Path:
+    return out or Path(mkdtemp(prefix="covenant-rules-")) / "demo.html"
+
+
+def _copy_beside(page: Path, example: Path) -> Path:
+    """Return a copy of an example that its reader may edit; files of an earlier copy are kept."""
+    original = shipped(example)
+    copy = page.parent / COPIES / example
+    for file in original.rglob("*"):
+        target = copy / file.relative_to(original)
+        if file.is_file() and not target.exists():
+            make_folder(target.parent)
+            write_whole(target, file.read_bytes())
+    return copy
+
+
 def _next(example: Path, unit: str, language: Language) -> Iterator[str]:
     """Yield what to type next; a path in every line would make none of them fit."""
     yield say("commands.next", language)
-    yield f"  {shipped(example)}"
+    yield f"  {example}"
     folder = say("commands.folder", language)
     typed = {key: words.format(folder, unit) for key, words in NEXT.items()}
     width = max(map(len, typed.values()))
@@ -167,13 +192,12 @@ def _next(example: Path, unit: str, language: Language) -> Iterator[str]:
         yield f"  covenant-rules {words:{width}}  {say(f'commands.next_{key}', language)}"
 
 
-def _page(standings: Standings, language: Language, out: Path | None) -> str:
+def _page(standings: Standings, language: Language, out: Path) -> str:
     """Write the page and return where it is; say what is missing where it cannot be made."""
     try:
         page = FORMATS["html"].file(standings, language)
     except MissingPackageError as error:
         (told,) = error.diagnostics
         return say("commands.no_page", language, told.message(language), told.help(language))
-    file = Path(mkdtemp(prefix="covenant-rules-")) / "demo.html" if out is None else out
-    write_whole(file, page)
-    return say("commands.page", language, file)
+    write_whole(out, page)
+    return say("commands.page", language, out)

@@ -40,7 +40,12 @@ def show_province(province: Path, language: Language) -> Standings:
     )
     print_year("links.demo_next", second_year)
     print_text(second_year["an-bien"].ledger.text(language, "1.5"))
-    print_text(say("links.demo_files", language))
+    return council
+
+
+def print_links(province: Path, language: Language) -> None:
+    """Print which files in the folder *province* link its years."""
+    console = output()
+    console.print("\n" + escape(say("links.demo_files", language)))
     for folder in (COUNCIL, SECOND_YEAR):
         console.print(escape(f"  {province / folder / LINKS}"), soft_wrap=True)
-    return council

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from covenant_rules.scoring.compiled import Compiled
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.participation import is_marked
+from covenant_rules.scoring.statement.titles import item_title, measure_title
 from covenant_rules.sheet.bloc import BELOW_FLOOR, UNFILLED, Bloc
 from covenant_rules.sheet.covenant import Line, Unknown
 from covenant_rules.sheet.switches import Role, at_period, role_of
@@ -121,6 +122,8 @@ def awaited(bloc: Bloc, cards: Iterable[Scorecard]) -> Iterator[Text]:
         if len(titles) > MAX_UNITS_NAMED:
             titles[MAX_UNITS_NAMED:] = [Text.same("…")]
         if titles:
-            yield word("standings.waits").filled(measure, Text.joined(", ", titles))
+            title = measure_title(bloc.covenant, measure)
+            yield word("standings.waits").filled(title, Text.joined(", ", titles))
     if slots:
-        yield word("standings.open_slots").filled(", ".join(slots))
+        criteria = (item_title([bloc.covenant], slot) for slot in slots)
+        yield word("standings.open_slots").filled(Text.joined("; ", criteria))

@@ -27,10 +27,11 @@ MAX_BARS = 20
 def ranking_values(year: Year) -> dict[str, object]:
     """Return `rankings`, each a caption and a table, and the `notes` under them."""
     language = year.language
+    covenant = year.standings.covenant
     rankings = []
     remarks = [
-        f"{say('papers.content', language, content_number(year.standings.covenant, content.id))}: {content.title.in_(language)}"
-        for content in year.standings.covenant.contents
+        f"{say('papers.content', language, content_number(covenant, content.id))}: {content.title.in_(language)}"
+        for content in covenant.contents
     ]
     for name, standings in by_bloc(year.standings).items():
         for number, part in enumerate(_tables(year, standings)):

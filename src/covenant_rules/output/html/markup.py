@@ -19,6 +19,7 @@ from typing import TYPE_CHECKING
 from covenant_rules.formula.interval import Interval
 from covenant_rules.output.wording.standings import stage_name, total_text
 from covenant_rules.scoring.statement.numbers import format_points, printed_points
+from covenant_rules.scoring.statement.titles import content_number, printed_number
 from covenant_rules.scoring.text import points_number, points_text
 from covenant_rules.sheet.covenant import Effect
 from covenant_rules.text.diagnostics import from_extra
@@ -73,6 +74,8 @@ def environment(standings: Standings) -> Environment:
         "style_hash": b64encode(sha256(style.encode()).digest()).decode(),
         "say": kept(say),
         "word": lambda key, *values: both(word(key).filled(*values)),
+        "number_of": lambda content: content_number(standings.covenant, content),
+        "printed_number": printed_number,
         "each": Text.each,
         "pair": _pair,
         "columns_of": _columns,

@@ -31,7 +31,7 @@ def print_impact(console: Console, impact: Impact, language: Language) -> None:
     if not impact.steps:
         print_lines(console, language, _say("same"))
     for number, step in enumerate(impact.steps, start=1):
-        head = f"{number}. "
+        head = f"({number}) "
         for detail in step.change:
             print_lines(
                 console, language, Text.same(head + "{}").filled(wording.difference(detail))

@@ -11,7 +11,7 @@ from attrs import frozen
 from covenant_rules.formula.quantity import BARE, Quantity, Unit
 from covenant_rules.output.wording.missing import missing
 from covenant_rules.output.wording.standings import node_names
-from covenant_rules.scoring.statement.numbers import format_points
+from covenant_rules.scoring.statement.numbers import as_decimal, format_points
 from covenant_rules.scoring.statement.titles import item_title, printed_number, with_period
 from covenant_rules.sheet.caps import CAPS
 from covenant_rules.text.language import Language, Text, decimal_places, word, words
@@ -112,7 +112,7 @@ def _names(units: Sequence[str], cards: Mapping[str, Scorecard]) -> Text:
 
 def _say(key: str, *values: object) -> Text:
     """Return a word filled with *values*; of the first number English has a singular."""
-    numbers = [value for value in values if isinstance(value, Fraction)]
+    numbers = [as_decimal(value) for value in values if isinstance(value, Fraction)]
     shown = (_number(value) if isinstance(value, Fraction) else value for value in values)
     points = "point" if numbers[:1] == [1] else "points"
     return word(f"advice.{key}").filled(*shown, points=points)

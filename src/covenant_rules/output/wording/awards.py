@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING
 
-from covenant_rules.awards.durable import installed
 from covenant_rules.awards.evaluate import State
 from covenant_rules.output.wording.grounds import Grounds, names_of
 from covenant_rules.output.wording.standings import stage_name
@@ -113,8 +112,3 @@ def why_lines(found: Conclusions, verdict: Verdict, language: Language) -> list[
 def _figures(found: Conclusions, language: Language) -> str:
     """Return whose figures the conclusions rest on, such as self-scored ones."""
     return say("awards.stage", language, stage_name(found.standings.stage))
-
-
-def engines(language: Language) -> str:
-    """Return whether durable-rules concluded too, or else what it would add."""
-    return say("awards.durable" if installed() else "awards.without_durable", language)

@@ -15,6 +15,7 @@ from covenant_rules.text.language import Language, decimal_places, say
 MAX_LINES = MAX_HEIGHT // LINE_HEIGHT - 1
 MAX_IN_LANDSCAPE = 30  # rows of a table to sign
 MAX_ON_ONE_PAGE = 80
+ROWS_ABOVE_SIGNATURES = 5
 ROOM_TO_SIGN = 4  # rows
 Value = str | Interval | Cell | None
 
@@ -39,6 +40,7 @@ class Table:
         self.language = language
         self.letterhead = letterhead
         self.row = 0
+        self.table_end = 0
         for column, width in enumerate(self.widths):
             self.sheet.set_column(column, column, width)
         if letterhead:
@@ -65,6 +67,7 @@ class Table:
             ]
             fit(self.sheet, self.row, texts, self.widths)
             self.row += 1
+        self.table_end = self.row
 
     def note(self, words: str, style: str = "note") -> None:
         """Write a line across the table."""
@@ -128,6 +131,9 @@ class Table:
         self.sheet.center_horizontally()
         if self.row <= MAX_ON_ONE_PAGE:
             self.sheet.fit_to_pages(1, 1)
+        elif self.table_end > MAX_IN_LANDSCAPE:
+            # Excel cannot keep rows together, so the last units start the page that is signed.
+            self.sheet.set_h_pagebreaks([self.table_end - ROWS_ABOVE_SIGNATURES])
         if self.row > MAX_IN_LANDSCAPE:
             self.sheet.set_portrait()
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from fractions import Fraction
 from functools import reduce
 from itertools import groupby
 from operator import add
@@ -14,10 +15,11 @@ from attrs import frozen
 from covenant_rules.formula.interval import Interval
 from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.scoring.statement.numbers import format_points, printed_points, say_count
-from covenant_rules.scoring.statement.phrases import Phrases, upper_first
+from covenant_rules.scoring.statement.phrases import Phrases, figure_title, upper_first
 from covenant_rules.scoring.statement.sums import ROUNDING, balance, step_title
+from covenant_rules.scoring.statement.titles import line_title
 from covenant_rules.sheet.caps import CAPS
-from covenant_rules.sheet.covenant import Combine, Content, Covenant, Criterion, Effect, Group
+from covenant_rules.sheet.covenant import Combine, Content, Covenant, Criterion, Effect, Group, Line
 from covenant_rules.text.language import Language, say
 
 if TYPE_CHECKING:
@@ -175,8 +177,21 @@ class Sentences:
     def _remark(self, entry: Entry, criterion: Criterion) -> str:
         line = next(line for line in criterion.lines if line.id == entry.of[-1])
         if entry.kind == "cap" and line.at_most is not None:
-            return self._say("at_most", format_points(line.at_most, self.language))
+            return self._cap(criterion, [line], line.at_most)
         return self.step(entry.kind, criterion, [entry])
+
+    def _cap(self, criterion: Criterion, capped: Sequence[Line], cap: Fraction) -> str:
+        """Return a cap; beside a sum that has further lines, it says what it is the cap of."""
+        points = format_points(cap, self.language)
+        if sum(line.effect is capped[0].effect for line in criterion.lines) == len(capped):
+            return self._say("at_most", points)
+        titles = []
+        for line in capped:
+            if line.title == criterion.title and line.measures:
+                titles.append(figure_title(self.card.filled, line.measures[0], self.language))
+            else:
+                titles.append(line_title(self.card.filled, line.id).in_(self.language))
+        return self._say("part_at_most", "”, “".join(dict.fromkeys(titles)), points)
 
     def _combination(self, criterion: Criterion, effect: Effect) -> Iterator[str]:
         if effect is Effect.AWARD and criterion.combine is not Combine.SUM:
@@ -185,4 +200,4 @@ class Sentences:
             if isinstance(item, Group) and item.combine is not Combine.SUM:
                 yield self._say(item.combine)
             if isinstance(item, Group) and item.at_most is not None:
-                yield self._say("at_most", format_points(item.at_most, self.language))
+                yield self._cap(criterion, item.members, item.at_most)
