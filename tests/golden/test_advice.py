@@ -15,13 +15,15 @@ ASKED = ("--gains", "--reasons", "--goal-total", "930", "--goal-rank", "1")
 @pytest.mark.slow
 @pytest.mark.parametrize("unit", ["cong-an-tinh", "toa-an"])
 @pytest.mark.parametrize("language", ["vi", "en"])
-def test_advice_is_read_as_committed(unit, language, capsys):
+def test_advice_is_read_as_committed(unit, language, capsys, update_golden):
     """What follows the account of a unit is the committed text, word for word."""
     assert run(["explain", str(FOLDER), unit, "--lang", language]) == 0
     account = capsys.readouterr().out
     assert run(["explain", str(FOLDER), unit, "--lang", language, *ASKED]) == 0
     whole = capsys.readouterr().out
     assert whole.startswith(account)
+    if update_golden:
+        (GOLDEN / f"{unit}.{language}.txt").write_text(whole.removeprefix(account).lstrip("\n"), encoding="utf-8")
     expected = (GOLDEN / f"{unit}.{language}.txt").read_text(encoding="utf-8")
     assert whole.removeprefix(account).lstrip("\n") == expected
 

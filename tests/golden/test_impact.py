@@ -68,7 +68,9 @@ def test_the_table_names_the_changes_within_80_columns(edited, capsys, language)
     code, out = diff(capsys, DEMO, edited, "--lang", language)
     cap, order = {"vi": ("điểm thưởng: 40 → 30", "theo thứ tự"), "en": ("bonus cap: 40 → 30", "in the order")}[language]
     assert code == 0
-    assert cap in out and "trong sạch vững mạnh: 50 → 48" in out and "target: 70 → 80" in out and order in out
+    target = {"vi": "chỉ tiêu: 70 → 80", "en": "target: 70 → 80"}[language]
+    for change in (cap, "trong sạch vững mạnh: 50 → 48", target, order):
+        assert change in " ".join(out.split())
     assert max(map(len, out.splitlines())) <= 80
 
 

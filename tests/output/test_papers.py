@@ -128,7 +128,7 @@ def test_bac_giang_has_its_mid_year_report():
 def test_a_cluster_is_called_one(name):
     text = paper(CLUSTER, name).lower()
     assert "cụm trưởng" in text
-    assert not re.search("khối (thi đua|trưởng)", text)
+    assert "khối" not in text
 
 
 def test_the_covenant_has_targets_and_no_results():

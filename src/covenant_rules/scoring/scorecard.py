@@ -19,14 +19,13 @@ from covenant_rules.scoring.evidence import BlocEvidence, UnitEvidence, evidence
 from covenant_rules.scoring.gaps import missing_evidence, slots_that_may_veto, why_unclassified
 from covenant_rules.scoring.parts import mean
 from covenant_rules.scoring.periods import terms_of
-from covenant_rules.scoring.text import AccountRow, points_text, table
 from covenant_rules.scoring.whole import step_symbols, whole
 from covenant_rules.sheet.bloc import Bloc, Registration, Report, fill
 from covenant_rules.sheet.covenant import Covenant, Criterion
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.former import also_accepts, former_scorecard, was_called
 from covenant_rules.text.frozen import FrozenDict
-from covenant_rules.text.language import Text, environment_language, word
+from covenant_rules.text.language import Text, environment_language
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.progress import tracked
 from covenant_rules.text.semantics import undone
@@ -158,18 +157,9 @@ class Scorecard(_LazyDetails):
 
     def _repr_html_(self) -> str:
         """Return the card as a notebook shows it, in the language of the environment."""
-        language = environment_language()
-        rows = [
-            AccountRow(
-                (f"{c.id} {c.title.in_(language)}", points_text(self.score(c.id).points, language))
-            )
-            for c in self.filled.contents
-        ]
-        total = AccountRow(
-            (word("standings.total").in_(language), points_text(self.total, language)), heading=True
-        )
-        because = [] if self.because is None else [AccountRow((self.because.in_(language), ""))]
-        return table("scorecard", self.title.in_(language), [*rows, total, *because], language)
+        from covenant_rules.scoring.statement.notebook import scorecard_table  # noqa: PLC0415
+
+        return scorecard_table(self, environment_language())
 
 
 @once_per_value

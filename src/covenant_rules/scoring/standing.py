@@ -19,7 +19,6 @@ from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.rounding import round_exact
 from covenant_rules.scoring.periods import for_period
 from covenant_rules.scoring.scorecard import Scorecard, Status, score_units, scorecard_of
-from covenant_rules.scoring.text import AccountRow, points_text, table
 from covenant_rules.scoring.total import formattable
 from covenant_rules.sheet.bloc import Bloc, digest, unknown_unit
 from covenant_rules.sheet.covenant import Covenant, Method, Ranking
@@ -35,7 +34,7 @@ from covenant_rules.text.diagnostics import (
     did_you_mean,
 )
 from covenant_rules.text.former import also_accepts, former_position, was_called
-from covenant_rules.text.language import Text, environment_language, say
+from covenant_rules.text.language import Text, environment_language
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.semantics import undone
 from covenant_rules.text.stages import FINAL, stage_key
@@ -228,17 +227,9 @@ class Standings:
 
     def _repr_html_(self) -> str:
         """Return the standings as a notebook shows them, in the language of the environment."""
-        language = environment_language()
-        named = (say(f"standings.{key}", language) for key in ("unit", "total"))
-        head = (*named, *(content.id for content in self.covenant.contents))
-        rows = []
-        for result in self:
-            card = result.card
-            points = (card.total, *(score.points for score in card.contents.values()))
-            amounts = (points_text(one, language) for one in points)
-            title = f"{result.position.shown} · {card.title.in_(language)}"
-            rows.append(AccountRow((title, *amounts), heading=True))
-        return table("standings", self.covenant.title.in_(language), rows, language, head)
+        from covenant_rules.scoring.statement.notebook import standings_table  # noqa: PLC0415
+
+        return standings_table(self, environment_language())
 
 
 def choose_stage(bloc: Bloc, stage: str | None) -> str:

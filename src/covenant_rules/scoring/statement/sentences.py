@@ -138,6 +138,10 @@ class Sentences:
         for kind, change in changes.items():
             amount = format_points(abs(change), self.language)
             reason = self.step(kind, criterion, own)
+            if kind in ("penalty", "net_low"):
+                cap = format_points(abs(getattr(criterion.limits, kind)), self.language)
+                clauses.append(self._say(f"returned_{kind}", amount, cap))
+                continue
             clauses.append(self._say("more" if change > 0 else "less", amount, reason))
         yield ", ".join(clauses)
         for kind in ("not_applicable", "stated_in_period"):

@@ -1,0 +1,67 @@
+"""Standings and scorecards as the tables that a notebook shows."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+from typing import TYPE_CHECKING
+
+from covenant_rules.formula.interval import Interval
+from covenant_rules.scoring.statement.numbers import format_points, printed_points
+from covenant_rules.scoring.statement.sums import balance
+from covenant_rules.scoring.statement.titles import content_number, status_reason
+from covenant_rules.scoring.text import AccountRow, table
+from covenant_rules.text.language import Language, say
+
+if TYPE_CHECKING:
+    from covenant_rules.scoring.scorecard import Scorecard
+    from covenant_rules.scoring.standing import Standings
+
+
+def scorecard_table(card: Scorecard, language: Language) -> str:
+    """Return the contents of one unit, what leads from their sum to its total, and the total."""
+    rows = []
+    for content in card.filled.contents:
+        title = f"{content_number(card.filled, content.id)} {content.title.in_(language)}"
+        rows.append(AccountRow((title, _points(card, card.contents[content.id].points, language))))
+    adjustment = _adjustment(card)
+    if adjustment:
+        amount = format_points(adjustment, language, signed=True)
+        rows.append(AccountRow((say("papers.adjusted", language), amount)))
+    total = _points(card, card.total, language)
+    rows.append(AccountRow((say("standings.total", language), total), heading=True))
+    reason = status_reason(card)
+    if reason is not None:
+        rows.append(AccountRow((reason.in_(language), "")))
+    return table("scorecard", card.title.in_(language), rows, language)
+
+
+def standings_table(standings: Standings, language: Language) -> str:
+    """Return the total of each unit, followed by the parts that add up to it."""
+    covenant = standings.covenant
+    head = [say("standings.unit", language), say("standings.total", language)]
+    head += [content_number(covenant, content.id) for content in covenant.contents]
+    adjustments = [_adjustment(result.card) for result in standings]
+    is_adjusted = any(adjustments)
+    if is_adjusted:
+        head.append(say("papers.adjusted", language))
+    rows = []
+    for result, adjustment in zip(standings, adjustments, strict=True):
+        card = result.card
+        cells = [
+            f"{result.position.shown} · {card.title.in_(language)}",
+            _points(card, card.total, language),
+        ]
+        cells += [_points(card, earned.points, language) for earned in card.contents.values()]
+        if is_adjusted:
+            cells.append(format_points(adjustment, language, signed=True))
+        rows.append(AccountRow(tuple(cells), heading=True))
+    return table("standings", covenant.title.in_(language), rows, language, head)
+
+
+def _points(card: Scorecard, points: Interval, language: Language) -> str:
+    return format_points(printed_points(points, card.filled.rounding), language)
+
+
+def _adjustment(card: Scorecard) -> Fraction:
+    parts = (earned.points for earned in card.contents.values())
+    return sum(balance(parts, {}, card.total, card.filled.rounding).values(), Fraction(0))
