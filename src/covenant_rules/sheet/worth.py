@@ -257,7 +257,7 @@ class _Teller:
         return (
             title
             if role is None
-            else say("ledger.of_bloc", self.language, word(f"ledger.{key[0]}"), title)
+            else say("sentences.of_units", self.language, word(f"ledger.{key[0]}"), title)
         )
 
     def value(self, value: Fraction, quantity: Quantity) -> str:

@@ -40,7 +40,7 @@ def missing(card: Scorecard, reports: Mapping[str, Report]) -> Iterator[Missing]
             title, why, where = word("page.slot").filled(key[0]), word("page.no_slot"), [key[0]]
         elif role is Role.BLOC:
             measure = measure_title(sheet, key[1])
-            title = word("ledger.of_bloc").filled(word(f"ledger.{key[0]}"), measure)
+            title = word("sentences.of_units").filled(word(f"ledger.{key[0]}"), measure)
             why, where = word("page.others"), []
         else:
             title, why = (

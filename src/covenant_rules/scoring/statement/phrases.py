@@ -46,7 +46,7 @@ def figure_title(covenant: Covenant, name: str, language: Language) -> str:
     role, key = role_of(name)
     title = lower_first(without_full_stop(measure_title(covenant, key[-1]).in_(language)))
     if role is Role.BLOC:
-        return say("ledger.of_bloc", language, say(f"ledger.{key[0]}", language), title)
+        return say("sentences.of_units", language, say(f"ledger.{key[0]}", language), title)
     return title
 
 
