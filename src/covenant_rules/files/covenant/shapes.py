@@ -20,11 +20,11 @@ from cattrs import Converter
 from cattrs.errors import (
     AttributeValidationNote,
     BaseValidationError,
+    ClassValidationError,
     ForbiddenExtraKeysError,
     IterableValidationError,
     IterableValidationNote,
 )
-from cattrs.gen import make_dict_structure_fn, override
 
 from covenant_rules.files.covenant.converters import (
     to_limit,
@@ -507,18 +507,31 @@ def _several(held: type, kind: Any, converter: Converter) -> Any:
 
 
 def shape_hook(kind: Any, converter: Converter) -> Any:
-    """Return what structures a mapping as the attrs class *kind*, key by key."""
-    attrs.resolve_types(kind)
+    """Return what structures a mapping as the attrs class *kind*, key by key.
 
-    @cache
-    def compiled() -> Any:
-        """Generate the code when the first such mapping is met: most files use few of the shapes."""
-        renamed: Any = {one.name: override(rename=key) for key, one in keys(kind).items()}
-        return make_dict_structure_fn(kind, converter, **renamed)
+    cattrs could generate it, but compiling that code takes longer than reading a covenant.
+    """
+    attrs.resolve_types(kind)
+    fields = keys(kind)
 
     def hook(value: Plain, _: Any) -> Any:
         if not isinstance(value, dict):
             raise _refuse(value, "mapping")
-        return compiled()(value, kind)
+        arguments = {}
+        errors: list[Exception] = []
+        for key, attribute in fields.items():
+            if key not in value and attribute.default is not attrs.NOTHING:
+                continue
+            wanted: Any = attribute.type
+            try:
+                arguments[attribute.alias] = converter.structure(value[key], wanted)
+            except Exception as error:  # noqa: BLE001  (gathered: each becomes a diagnostic)
+                error.add_note(AttributeValidationNote(f"at {key}", attribute.name, wanted))
+                errors.append(error)
+        if extra := value.keys() - fields.keys():
+            errors.append(ForbiddenExtraKeysError("", kind, extra))
+        if errors:
+            raise ClassValidationError("keys", errors, kind)
+        return kind(**arguments)
 
     return hook
