@@ -10,14 +10,14 @@ from covenant_rules import Registry, Text
 from covenant_rules.files.json_schema import FileName, Schema, document_schema
 from covenant_rules.text.language import Language
 
-FILES: tuple[FileName, ...] = ("covenant", "registrations", "awards")
+FILES: tuple[FileName, ...] = ("covenant", "registrations", "awards", "links")
 INTRODUCTION = Text(
     en="""# Keys of the files
 
 Tiếng Việt: [Các khóa trong tệp](vi/cac-khoa.md).
 
-Every key of the three main YAML files. [Links](links.md) and [papers](papers.md) describe their own.
-[Covenants](sheet.md) and [awards](awards.md) explain them, with examples.
+Every key of the four main YAML files; [papers](papers.md) describes `office.yaml`.
+[Covenants](sheet.md), [awards](awards.md) and [links](links.md) explain them, with examples.
 A dash means no default: without the key, its feature is off.
 Another key may make it required, and `covenant-rules check` then says so.
 """,
@@ -25,7 +25,7 @@ Another key may make it required, and `covenant-rules check` then says so.
 
 English: [Keys of the files](../keys.md).
 
-Mọi khóa của ba tệp YAML chính.
+Mọi khóa của bốn tệp YAML chính.
 Ví dụ có ở trang [bảng điểm](bang-diem.md) và [khen thưởng](khen-thuong.md).
 Dấu gạch nghĩa là không có giá trị mặc định: không ghi khóa thì không dùng tính năng đó.
 Khóa ấy vẫn có thể bắt buộc khi đi cùng khóa khác; `covenant-rules check` sẽ báo.

@@ -20,7 +20,7 @@ REVIEWED = {
     "#/$defs/criterion: oneOf": "one more way to write a criterion",
     "#/$defs/measure: oneOf": "`unit` was asked for, and is one of two now",
 }
-NAMES = ("covenant", "registrations", "awards")
+NAMES = ("covenant", "registrations", "awards", "links")
 
 
 @cache

@@ -13,7 +13,15 @@ from typing import Any
 from attrs import evolve, field, frozen
 
 from covenant_rules.awards.durable import Chain, installed
-from covenant_rules.awards.evaluate import VETOED, Evaluator, State, considered, meaning, required
+from covenant_rules.awards.evaluate import (
+    DECIDED,
+    VETOED,
+    Evaluator,
+    State,
+    considered,
+    meaning,
+    required,
+)
 from covenant_rules.awards.facts import MAYBE, YES, Fact, Facts
 from covenant_rules.awards.parts import Part
 from covenant_rules.awards.quotas import Quotas
@@ -21,7 +29,7 @@ from covenant_rules.awards.reasons import Decision, ShareFound, Verdict, check_s
 from covenant_rules.awards.selection import Placed
 from covenant_rules.awards.words import said
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.sheet.conditions import ANY, AllOf, Condition, Marked, inside
+from covenant_rules.sheet.conditions import ANY, AllOf, AnyOf, Condition, Marked, inside
 from covenant_rules.sheet.policy import ALL, NEXT, AwardRule, ClassRule, Policy
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.arguments import expect
@@ -270,7 +278,7 @@ def _record_vetoed(evaluator: Evaluator, rule: ClassRule) -> None:
     facts = evaluator.facts
     vetoed = evaluator.truth(VETOED)
     names = tuple(bar.id for bar in facts.policy.unclassified)
-    unrated = evaluator.truth(Marked("unclassified", names))
+    unrated = evaluator.truth(AnyOf((Marked("unclassified", names), DECIDED)))
     sure = vetoed.sure - unrated.possible
     possible = vetoed.possible - unrated.sure - facts.numbers.bystanders
     if undone("vetoed-people-have-no-class"):

@@ -204,6 +204,7 @@ def meaning(policy: Policy, asked: Marked, *, people: bool = False) -> Condition
 
 
 VETOED = Marked("veto", (ANY,))
+DECIDED = Marked("decided", (ANY,))
 
 
 def considered(policy: Policy, rule: ClassRule) -> Condition:
@@ -212,12 +213,15 @@ def considered(policy: Policy, rule: ClassRule) -> Condition:
     taken = (Measured("points", one.points) for one in above)
     free = Not(AnyOf((Marked("unclassified", (ANY,)), VETOED, *taken)))
     own = AllOf((Measured("points", rule.points), free))
+    if policy.year.decided:
+        own = AnyOf((AllOf((own, Not(DECIDED))), Marked("decided", (rule.id,))))
     return AnyOf((own, Marked("fallen", (rule.id,))))
 
 
 def required(policy: Policy, rule: ClassRule | AwardRule) -> Condition:
     """Return all that a class or an award asks for, before its quota."""
     if isinstance(rule, ClassRule):
-        return AllOf((considered(policy, rule), *rule.asks))
+        asks = (AnyOf((DECIDED, AllOf(rule.asks))),) if policy.year.decided else rule.asks
+        return AllOf((considered(policy, rule), *asks))
     proposed = (Marked("proposed", (rule.id,)),) if rule.to_people else ()
     return AllOf((*proposed, Not(Marked("barred", (ALL, rule.id))), Not(VETOED), *rule.when))

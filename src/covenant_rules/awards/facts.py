@@ -89,6 +89,11 @@ class Facts:
             facts.add(_of_card(result.card))
         facts.add(_of_year(policy, list(units)))
         facts.add(_of_links(policy, standings.bloc.links))
+        for decided in policy.year.decided:
+            if decided.unit not in facts.numbers.bystanders:
+                title = policy.title(decided.class_)
+                says = word("links.class_decided").filled(decided.authority, title, decided.because)
+                facts.add([Fact(decided.unit, "decided", decided.class_, YES, says)])
         return facts
 
     def under(self, policy: Policy) -> Facts:

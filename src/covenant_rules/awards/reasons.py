@@ -120,6 +120,12 @@ class Decision:
 
     def _of_class(self, rule: ClassRule, who: str, state: State) -> Iterator[Reason]:
         facts = self.evaluator.facts
+        for decision in facts.on_record(who, "decided"):
+            applies = who in self.placed or state is not State.REFUSED
+            change = None if applies else said("stands")
+            yield Reason(decision.says, State.GIVEN if applies else state, (decision,), change)
+            yield from self._quota(who)
+            return
         yield from self._vetoed(who, given=state is State.GIVEN)
         yield from _barred(facts.on_record(who, "unclassified"))
         points = facts.measured(Measured("points", rule.points), "", who)

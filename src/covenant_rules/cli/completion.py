@@ -28,7 +28,7 @@ def schema_command(
     Parameters
     ----------
     document
-        Which file: covenant.yaml, registrations.yaml or awards.yaml.
+        Which file: covenant.yaml, registrations.yaml, awards.yaml or links.yaml.
     out
         The file to write; without it the schema is printed.
     """

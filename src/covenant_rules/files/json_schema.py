@@ -21,6 +21,7 @@ from attrs import frozen
 from covenant_rules.files.covenant import shapes
 from covenant_rules.files.covenant.lines import REGISTERED
 from covenant_rules.files.covenant.measures import MEASURE_ID
+from covenant_rules.files.links.shapes import Links, Names, Source
 from covenant_rules.files.policy.shapes import MEASURED, NAMED, Awards
 from covenant_rules.formula.quantity import ANSWERS, Quantity, Unit, like
 from covenant_rules.formula.reading import Parameter, ParameterKind, Shape
@@ -36,7 +37,7 @@ if TYPE_CHECKING:
     from covenant_rules.rules.registry import Registry
     from covenant_rules.rules.rule import Rule
 
-FileName = Literal["covenant", "registrations", "awards"]
+FileName = Literal["covenant", "registrations", "awards", "links"]
 Schema = dict[str, Any]
 
 DIALECT = "https://json-schema.org/draft/2020-12/schema"
@@ -63,7 +64,7 @@ def one_object(properties: Mapping[str, Schema], required: Iterable[str] | None 
 
 
 def document_schema(document: FileName, registry: Registry, language: Language) -> Schema:
-    """Return the JSON Schema of `covenant.yaml`, `registrations.yaml` or `awards.yaml`.
+    """Return the JSON Schema of `covenant.yaml`, `registrations.yaml`, `awards.yaml` or `links.yaml`.
 
     An editor that reads it completes the keys, the rules of all installed sectors, their settings and
     evidence, and the measures, each described in *language*. It accepts every file that the loader
@@ -72,7 +73,8 @@ def document_schema(document: FileName, registry: Registry, language: Language) 
     writer = Writer(language, {})
     root = writer.of(_WHOLE[document])
     definitions = dict(writer.definitions)
-    definitions |= _conditions(language) if document == "awards" else _rules(registry, language)
+    if document != "links":
+        definitions |= _conditions(language) if document == "awards" else _rules(registry, language)
     for shape, named in _NAMING.items():
         if shape in definitions:
             asked = [_asked(rule, named) for rule in registry.rules.values()]
@@ -88,9 +90,19 @@ def document_schema(document: FileName, registry: Registry, language: Language) 
 
 # Shapes
 
-_WHOLE = {"covenant": shapes.Covenant, "registrations": shapes.Registrations, "awards": Awards}
+_WHOLE = {
+    "covenant": shapes.Covenant,
+    "registrations": shapes.Registrations,
+    "awards": Awards,
+    "links": Links,
+}
 # The published schemas have these names for their definitions.
-_PUBLISHED_NAMES = {shapes.Covenant: "sheet", shapes.Registration: "unit", Facts: "year"}
+_PUBLISHED_NAMES = {
+    shapes.Covenant: "sheet",
+    shapes.Registration: "unit",
+    Facts: "year",
+    Source: "linked_year",
+}
 _TEXT: Schema = {**SCALAR, "minLength": 1, "pattern": r"\S"}
 _LEAVES: Mapping[Any, Schema] = {
     **dict.fromkeys((str, Share, Band, Base, Places), _TEXT),
@@ -107,6 +119,7 @@ _LEAVES: Mapping[Any, Schema] = {
     },
     Whole: {"type": "integer", "minimum": 0, "maximum": shapes.MOST_COUNTED},
     shapes.Free: {},
+    Names: {"anyOf": [_TEXT, {"type": "array", "items": _TEXT}]},
 }
 
 _MARKS: Mapping[str, Schema] = {

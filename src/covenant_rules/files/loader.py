@@ -65,7 +65,7 @@ if TYPE_CHECKING:
 COVENANT, REGISTRATIONS, REPORTS = "covenant.yaml", "registrations.yaml", TABLE
 AWARDS = "awards.yaml"
 LINKS = "links.yaml"
-WORKBOOK = "covenant.xlsx"  # all three as people fill them in
+WORKBOOK = "covenant.xlsx"  # all four as people fill them in
 MISSING_FILE = "E101"
 NO_UNITS = "W306"
 HEADER_ERRORS = ("E501", "E502", "E503", "E613", "E905")
@@ -85,9 +85,10 @@ class Files:
     awards: Path | Given | Document | None = None
     rivals: tuple[Path, ...] = ()
     spare: Path | Given | Document | None = None
-    links: Path | Given | None = None
+    links: Path | Given | Document | None = None
     sources: Mapping[str, object] = field(factory=FrozenDict, eq=False)
     visited: Visited | None = field(default=None, eq=False, repr=False)
+    links_folder: Path | None = None  # of a workbook on the disk that holds the links
 
     @classmethod
     def of(
@@ -323,7 +324,7 @@ def source_finder(files: Files, registry: Registry) -> SourceFinder:
         source = evolve(Files.of(path), visited=visited)
         return inspect(source, registry, concludes=concludes, doubts=False).sound()
 
-    folder = files.links.parent if isinstance(files.links, Path) else None
+    folder = files.links.parent if isinstance(files.links, Path) else files.links_folder
     return SourceFinder(registry, files.sources, folder, visited, load_folder)
 
 
@@ -341,7 +342,7 @@ def inspect(
         return Loaded(None, error.diagnostics)
 
 
-def _inspected(  # noqa: C901  (one step for each part)
+def _inspected(
     files: Files, registry: Registry, found: list[Diagnostic], *, concludes: bool, doubts: bool
 ) -> Loaded:
     _check_file_names(files, found)
@@ -366,16 +367,12 @@ def _inspected(  # noqa: C901  (one step for each part)
     lints.check_sums(covenant, problems)
     bloc = Bloc(covenant, units)
     links = _document(LINKS, None if _errors(found) else files.links, found, texts)
+    link_shape = None
     if links is not None:
-        from covenant_rules.files.links import builder  # noqa: PLC0415
-
-        finder = source_finder(files, registry)
-        bloc = builder.apply_links(
-            bloc, links, finder, Problems(links.places, found), concludes=concludes
+        bloc, link_shape, concludes = _link_other_years(
+            bloc, links, source_finder(files, registry), found, texts, concludes=concludes
         )
         units = bloc.registrations
-        if not concludes and not _errors(found):
-            texts[LINKS] = builder.text_without_awards(links)
     if files.reports is not None and not units and not _errors(found):
         # The units come from the reports, and the awards may name them.
         bloc = take_reports(bloc, read_reports(files.reports, bloc, found, texts), found)
@@ -385,10 +382,12 @@ def _inspected(  # noqa: C901  (one step for each part)
         from covenant_rules.files.policy.builder import policy  # noqa: PLC0415  (most of what is read)
 
         bloc = evolve(bloc, awards=policy(written, bloc, Problems(written.places, found)))
-    if links is not None and not _errors(found):
+    if links is not None and link_shape is not None and not _errors(found):
         from covenant_rules.files.links.checks import check_groups  # noqa: PLC0415
+        from covenant_rules.files.links.own_results import apply_own_links  # noqa: PLC0415
 
         check_groups(bloc, Problems(links.places, found))
+        bloc = apply_own_links(bloc, link_shape, Problems(links.places, found))
     asked = () if bloc.awards is None else bloc.awards.measures
     filled = units or all(one.slot is None for one in covenant.criteria)
     if not _errors(found) and filled and (concludes or files.awards is None):
@@ -404,6 +403,28 @@ def _inspected(  # noqa: C901  (one step for each part)
     warnings = tuple(d for d in ordered if d.severity is Severity.WARNING)
     bloc = evolve(bloc, warnings=warnings, texts=FrozenDict(texts))
     return Loaded(bloc, ordered, document.places, None if written is None else written.places)
+
+
+def _link_other_years(
+    bloc: Bloc,
+    document: Document,
+    finder: SourceFinder,
+    found: list[Diagnostic],
+    texts: dict[str, str],
+    *,
+    concludes: bool,
+) -> tuple[Bloc, Links | None, bool]:
+    """Return *bloc* with what other years give it, its links, and whether its awards must be read."""
+    from covenant_rules.files.links import builder  # noqa: PLC0415
+
+    problems = Problems(document.places, found)
+    shape = builder.read_links(document, problems)
+    if shape is None:
+        return bloc, None, concludes
+    concludes = concludes or builder.takes_own_decisions(shape)
+    if not concludes:
+        texts[LINKS] = builder.text_without_awards(document)
+    return builder.apply_links(bloc, shape, finder, problems, concludes=concludes), shape, concludes
 
 
 def _check_file_names(files: Files, found: list[Diagnostic]) -> None:
@@ -459,11 +480,14 @@ def _opened(files: Files, found: list[Diagnostic]) -> Files:
         except CovenantError as error:
             found += error.diagnostics
             return evolve(files, covenant=None)
-        for name, beside in ((REGISTRATIONS, units), (AWARDS, files.awards)):
+        for name, beside in ((REGISTRATIONS, units), (AWARDS, files.awards), (LINKS, files.links)):
             if name in parts and isinstance(path, Path) and beside == path.with_name(name):
                 found.append(_twice(path, name))
         units = units or parts.get(REGISTRATIONS)
         files = evolve(files, covenant=parts[COVENANT], awards=files.awards or parts.get(AWARDS))
+        if files.links is None:
+            folder = path.parent if isinstance(path, Path) else None
+            files = evolve(files, links=parts.get(LINKS), links_folder=folder)
     return evolve(files, registrations=units or files.spare)
 
 

@@ -5,13 +5,18 @@ from __future__ import annotations
 import re
 from calendar import monthrange
 from datetime import date
+from pathlib import PureWindowsPath
 from typing import Any
 
+from covenant_rules.files.covenant.shapes import IDENTIFIER
 from covenant_rules.files.definition import definition
+from covenant_rules.files.links.shapes import THIS_YEAR
 from covenant_rules.formula.quantity import parse_date
 from covenant_rules.sheet.bloc import Bloc
+from covenant_rules.sheet.converters import to_names
 from covenant_rules.sheet.switches import at_period
 from covenant_rules.text.diagnostics import NumberError, SpecError, diagnostic
+from covenant_rules.text.names import distinct_ids
 from covenant_rules.text.stages import stage_key
 
 NO_YEAR_IN_EDITION = "E476"
@@ -58,11 +63,24 @@ def next_year(bloc: Bloc, edition: str | None = None) -> dict[str, Any]:
         if "valid" in period:
             period["valid"] = _move_dates(period["valid"])
     ended = _ended_units(bloc)
+    new_ids = {}
+    if parts["registrations"] is None and bloc.registrations and not bloc.links.member_blocs:
+        # The reports named the units, and only registered ones can be linked.
+        names = [unit.unit for unit in bloc.registrations if not IDENTIFIER.fullmatch(unit.unit)]
+        new_ids = distinct_ids(names)
+        units = [
+            {"unit": new_ids.get(unit.unit, unit.unit), "title": unit.title.vi}
+            for unit in bloc.registrations
+        ]
+        parts["registrations"] = {"covenant": bloc.covenant.id, "units": units}
+    links = _next_links(parts, bloc, ended)
+    if links and new_ids:
+        links["sources"][LAST_YEAR]["match"] = {new: old for old, new in new_ids.items()}
     return {
         "covenant": covenant,
         "registrations": _next_registrations(parts["registrations"], bloc, ended),
         "awards": _next_awards(parts["awards"], old_years, ended),
-        "links": _next_links(parts, bloc, ended),
+        "links": links,
     }
 
 
@@ -120,7 +138,7 @@ def _next_registrations(old: Values | None, bloc: Bloc, ended: set[str]) -> Valu
         unit = {key: value for key, value in old_unit.items() if key not in UNIT_KEYS_OF_ONE_YEAR}
         if "slots" in unit:
             unit["slots"] = _move_dates(unit["slots"])
-        if last_post := posts[unit["unit"]].get(bloc.covenant.period_ids[-1]):
+        if last_post := posts.get(unit["unit"], {}).get(bloc.covenant.period_ids[-1]):
             unit["post"] = last_post
         units.append(unit)
     return {**_move_dates({**old, "units": []}), "units": units}
@@ -170,6 +188,8 @@ def _next_links(parts: Values, bloc: Bloc, ended: set[str]) -> Values | None:
             link: Values = {"from": LAST_YEAR, "take": "figure", "of": at_period(figure, period)}
             if 0 < len(year_end) < len(bloc.stages):  # half a year is not held against a whole one
                 link["stages"] = list(year_end)
+            if baseline.merge:  # a mean or a share of the predecessors' figures has more decimals
+                link["rounding"] = str(covenant.rounding.mode)
             figures.setdefault(at_period(name, period), link)
     if figures:
         links["figures"] = figures
@@ -177,6 +197,8 @@ def _next_links(parts: Values, bloc: Bloc, ended: set[str]) -> Values | None:
     if bloc.awards is not None and covenant.year.first is not None:
         links["earlier"] = LAST_YEAR
     links["sources"] = _next_sources(links, ended)
+    if LAST_YEAR in links["sources"] and figures:
+        links["sources"][LAST_YEAR]["mergers"] = "true"
     return links if links["sources"] else None
 
 
@@ -188,7 +210,25 @@ def _next_sources(links: Values, ended: set[str]) -> Values:
     for names in uses:
         for name in [names] if isinstance(names, str) else names:
             old = {} if name == LAST_YEAR else links["sources"][name]
-            sources[name] = {key: old[key] for key in ("stage", "match") if key in old}
+            sources[name] = {
+                key: old[key] for key in ("stage", "match", "mergers", "key") if key in old
+            }
+            match = sources[name].get("match", {})
             for unit in ended:
-                sources[name].get("match", {}).pop(unit, None)
+                match.pop(unit, None)
+            if old.get("path") in THIS_YEAR:
+                sources[name]["path"] = old["path"]
+                match.update({unit: _without(staff, ended) for unit, staff in match.items()})
     return sources
+
+
+def _without(names: str | list[str], ended: set[str]) -> list[str]:
+    return [name for name in to_names(names) if name not in ended]
+
+
+def next_path(path: str, bloc: Bloc) -> str:
+    """Return the *path* of a source of *bloc* with the following year in place of its own."""
+    years = [int(year) for year in re.findall(YEAR, bloc.covenant.edition)]
+    return "/".join(
+        _move_years(part, years) for part in PureWindowsPath(path).as_posix().split("/")
+    )

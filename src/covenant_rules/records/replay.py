@@ -228,10 +228,18 @@ def verify(
     return again
 
 
-def recorded_standings(record: bytes | Path, registry: Registry, name: str) -> Standings:
-    """Return the standings of a record that is the source of another year; it must verify."""
+def replay_source(
+    record: bytes | Path, registry: Registry, name: str
+) -> tuple[Standings, str | None]:
+    """Return the standings of a record that is the source of another year, and who signed it.
+
+    Raises:
+        CovenantError: it does not verify, or its signature is broken.
+    """
     decision = read_record(record) if isinstance(record, Path) else read(record, name)
-    return recompute(decision, registry, name).standings
+    signature = decision.signature
+    signer = None if signature is None else signing.signer_of(decision.hash, signature, name)
+    return recompute(decision, registry, name).standings, signer
 
 
 def recompute(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from importlib.util import find_spec
 from types import ModuleType
 from typing import Any
 
@@ -90,6 +91,28 @@ def public_key(pem: bytes, shown: str) -> PublicKey:
     serialization, ed25519 = _library()
     key = _key(lambda: serialization.load_pem_public_key(pem), ed25519.Ed25519PublicKey, shown)
     return PublicKey(key, shown)
+
+
+def signer_of(record_hash: str, signature: Mapping[str, str], file: str) -> str:
+    """Return the public key that made *signature*, as the middle line of its PEM; empty without the extra.
+
+    Raises:
+        SigningError: the signature does not fit the key that it names.
+    """
+    if find_spec("cryptography") is None:
+        return ""
+    serialization, ed25519 = _library()
+    broken = SigningError(diagnostic("E481", source=file))
+    try:
+        key = ed25519.Ed25519PublicKey.from_public_bytes(bytes.fromhex(signature["key"]))
+    except ValueError:
+        raise broken from None
+    if PublicKey(key, file).check(record_hash, signature, file) is not None:
+        raise broken
+    pem: bytes = key.public_bytes(
+        serialization.Encoding.PEM, serialization.PublicFormat.SubjectPublicKeyInfo
+    )
+    return pem.decode().splitlines()[1]
 
 
 def _key(load: Callable[[], Any], kind: type, shown: str) -> Any:

@@ -3,17 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Protocol
 
 from attrs import field, frozen
 
 from covenant_rules.formula.interval import Interval
+from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text, word, words
 from covenant_rules.text.stages import stage_key
 
 if TYPE_CHECKING:
     from covenant_rules.scoring.standing import Standings
+    from covenant_rules.sheet.bloc import Bloc
+    from covenant_rules.text.diagnostics import Diagnostic
 
 
 @frozen
@@ -71,14 +74,24 @@ class LinkedValue:
     stages: tuple[str, ...] = ()
 
 
+Figures = Mapping[str, Mapping[str, LinkedValue]]  # by unit, then by measure
+
+
+class OwnLinks(Protocol):
+    """Computes the figures that units take from other units of their own year."""
+
+    def settle(self, bloc: Bloc, stage: str) -> tuple[Links, list[Diagnostic]]:
+        """Return the links of *bloc* with these figures computed, and why any could not be."""
+
+
 @frozen
-class Links:
+class Links(AddedFields):
     """Everything that `links.yaml` gives a year.
 
     Attributes:
         extracts: by the name of the source.
         member_blocs: the sources whose units take part here.
-        figures: by unit, then by measure.
+        figures: those from the year itself are open here; *own* settles them for each stage.
         groups: by group, then by unit: whether it is a member.
         earlier: None where no source is an earlier year.
         standings: the sources themselves, which a year recomputed from its record lacks.
@@ -86,10 +99,11 @@ class Links:
 
     extracts: Mapping[str, Extract] = field(factory=FrozenDict, hash=False)
     member_blocs: tuple[str, ...] = ()
-    figures: Mapping[str, Mapping[str, LinkedValue]] = field(factory=FrozenDict, hash=False)
+    figures: Figures = field(factory=FrozenDict, hash=False)
     groups: Mapping[str, Mapping[str, LinkedValue]] = field(factory=FrozenDict, hash=False)
     earlier: tuple[EarlierAward, ...] | None = None
     standings: Mapping[str, Standings] = field(factory=FrozenDict, eq=False, repr=False)
+    own: OwnLinks | None = field(default=None, eq=False, repr=False)
 
     @property
     def illustrative(self) -> bool:

@@ -461,6 +461,16 @@ class Raised:
         return Amount(self.at_most, self.percent)
 
 
+@frozen
+class Decided:
+    """A class that an authority gave a unit, whatever its points, conditions and vetoes; quotas still hold."""
+
+    unit: Unit
+    class_: Annotated[Id, "class"]
+    authority: str
+    because: str
+
+
 @frozen(field_transformer=freeze_items)
 class Facts(AddedFields):
     """The facts of the year. A section that is written is complete; None says nothing at all."""
@@ -478,6 +488,7 @@ class Facts(AddedFields):
     disqualified: Items[Gone] = ()
     exceptions: Items[Raised] = ()
     illustrative: bool = False
+    decided: Items[Decided] = ()
 
 
 Year = Facts  # the name in pickles of earlier releases

@@ -2,11 +2,22 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from attrs import evolve
 
 from covenant_rules.files.documents.problems import PathKey, Problems
 from covenant_rules.files.links.extraction import DECISIONS
-from covenant_rules.files.links.shapes import Link, Links, Over, Take, links_of, named_sources
+from covenant_rules.files.links.shapes import (
+    EACH_PERIOD,
+    Link,
+    Links,
+    Over,
+    Take,
+    links_of,
+    named_sources,
+    own_part,
+)
 from covenant_rules.files.reports.computed_values import check_computed_values
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.sheet.bloc import Bloc
@@ -17,6 +28,8 @@ UNKNOWN_SOURCE = "E450"
 MISFITTING_KEY = "E460"
 UNKNOWN_GROUP = "E467"
 GROUP_IN_QUOTA = "E468"
+NOT_FROM_THIS_YEAR = "E480"
+LINKED_TWICE = "E220"
 UNUSED_SOURCE = "W451"
 
 
@@ -31,6 +44,28 @@ def check_shape(shape: Links, problems: Problems) -> None:
         problems.add(UNUSED_SOURCE, ("sources", name), key=True, source=name)
     for path, link in links_of(shape):
         _check_link(link, path, problems)
+    for name in shape.figures:
+        measure, _, period = name.partition("@")
+        if period and measure in shape.figures:
+            problems.add(LINKED_TWICE, ("figures", name), key=True, id=measure)
+    for path, key in _misuses_of_this_year(shape):
+        problems.add(NOT_FROM_THIS_YEAR, path, name=key)
+
+
+def _misuses_of_this_year(shape: Links) -> Iterator[tuple[PathKey, str]]:
+    own = own_part(shape)
+    for path, name in named_sources(shape):
+        if name in own.sources and path[0] != "figures":
+            yield path, str(path[0])
+    for name, source in own.sources.items():
+        for key in ("stage", "hash", "key", "mergers"):
+            if getattr(source, key):
+                yield ("sources", name, key), key
+    for name, link in own.figures.items():
+        if link.take is Take.RANK:  # every rank depends on the total that would take it
+            yield ("figures", name, "take"), link.take
+        for other in sorted(set(link.from_) - own.sources.keys()):
+            yield ("figures", name, "from"), other
 
 
 def _check_link(link: Link, path: PathKey, problems: Problems) -> None:
@@ -38,6 +73,7 @@ def _check_link(link: Link, path: PathKey, problems: Problems) -> None:
     is_decision = link.take in DECISIONS
     is_yes_or_no = link.is_ is not None or (is_decision and link.among is None)
     allowed_counts = {Take.FIGURE: (1,), Take.RANK: (0,)}.get(link.take, (0, 1))
+    has_periods = link.take is Take.FIGURE or not (link.of or link.take is Take.RANK)
     fitting = {
         "from": bool(link.from_),
         "of": bool(link.of) if is_decision else len(link.of) in allowed_counts,
@@ -46,6 +82,9 @@ def _check_link(link: Link, path: PathKey, problems: Problems) -> None:
         "over": not is_group or link.over in (None, Over.MINIMUM, Over.MAXIMUM),
         "rounding": not (is_group and link.rounding),
         "stages": not (is_group and link.stages),
+        "period": link.period is None
+        or (has_periods and not (is_group and link.period == EACH_PERIOD)),
+        "default": not is_group or link.default is None,
     }
     for key, fits in fitting.items():
         if not fits:

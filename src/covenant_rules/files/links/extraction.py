@@ -3,19 +3,30 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator, Mapping
 from fractions import Fraction
 from hashlib import sha256
+
+from attrs import evolve
 
 from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.awards.facts import MAYBE, NO, YES
 from covenant_rules.awards.numbers import Numbers
 from covenant_rules.files.documents.problems import Problems
-from covenant_rules.files.links.shapes import Among, Link, Links, Take, column_key, links_of
+from covenant_rules.files.links.shapes import (
+    EACH_PERIOD,
+    Among,
+    Link,
+    Links,
+    Take,
+    column_key,
+    links_of,
+)
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.scoring.evidence import evidence_of, value_of
+from covenant_rules.scoring.periods import terms_of
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.sheet.bloc import every_measure
 from covenant_rules.sheet.links import EarlierAward, Extract, ResultColumn
@@ -23,6 +34,7 @@ from covenant_rules.sheet.policy import Policy
 from covenant_rules.sheet.switches import at_period
 from covenant_rules.text.diagnostics import SpecError, diagnostic, unknown
 from covenant_rules.text.language import Text, word
+from covenant_rules.text.names import NameIndex
 from covenant_rules.text.semantics import undoing
 
 UNKNOWN_RESULT = "E455"
@@ -52,15 +64,6 @@ def extract_results(standings: Standings, shape: Links, name: str, problems: Pro
         # A record from before a correction counts as it was decided.
         with undoing(getattr(standings, "undone", ())):
             conclusions = conclude(standings)
-    columns = {}
-    for path, link in links_of(shape):
-        if name not in link.from_:
-            continue
-        with problems.taking((*path, "of")):
-            if conclusions is not None and link.take in DECISIONS:
-                columns[column_key(link)] = _decisions(conclusions, link, name)
-            else:
-                columns[column_key(link)] = _scores(standings, link, name)
     year = None if covenant.year.first is None else covenant.year.first.year
     history: tuple[EarlierAward, ...] = ()
     if conclusions is not None and year is not None and name in shape.earlier:
@@ -74,15 +77,44 @@ def extract_results(standings: Standings, shape: Links, name: str, problems: Pro
         hash=_hash_inputs(standings, with_decisions=conclusions is not None),
         illustrative=standings.bloc.illustrative or has_invented_facts,
         units={result.unit: result.title for result in standings},
-        columns=columns,
+        columns=extract_columns(standings, conclusions, shape, name, problems),
         history=history,
     )
+
+
+def extract_columns(
+    standings: Standings,
+    conclusions: Conclusions | None,
+    shape: Links,
+    name: str,
+    problems: Problems,
+) -> dict[str, ResultColumn]:
+    """Return each result that the links ask of the source *name*."""
+    columns = {}
+    for path, link in links_of(shape):
+        if name not in link.from_:
+            continue
+        periods = [link.period]
+        if link.period == EACH_PERIOD and standings.covenant.periods:
+            periods = list(terms_of(standings.covenant))
+            if link.take is Take.FIGURE:
+                periods = list(standings.covenant.period_ids)
+        with problems.taking((*path, "of")):
+            if conclusions is not None and link.take in DECISIONS:
+                columns[column_key(link)] = _decisions(conclusions, link, name)
+                continue
+            for period in periods:
+                single = evolve(link, period=period)
+                columns[column_key(single)] = _scores(standings, single, name)
+    return columns
 
 
 def _hash_inputs(standings: Standings, *, with_decisions: bool) -> str:
     """Return the hash of a source. Records and `links.yaml` hold it, so the recipe must not change."""
     receipt = standings.receipt
     links = standings.bloc.links
+    if links.own is not None:
+        links, _ = links.own.settle(standings.bloc, standings.stage)
     inputs = [receipt.covenant, receipt.reports, standings.stage]
     inputs += sorted(result.unit for result in standings)
     linked = [links.figures]
@@ -102,14 +134,17 @@ def _hash_inputs(standings: Standings, *, with_decisions: bool) -> str:
     return f"sha256:{sha256(json.dumps(inputs).encode()).hexdigest()}"
 
 
-def _require(name: str, known: Collection[str], source: str) -> None:
-    if name not in known:
-        raise SpecError(unknown(UNKNOWN_RESULT, None, name=name, names=known, source=source))
+def _require(name: str, titles: Mapping[str, Text], source: str) -> str:
+    """Return the id of what *name* is the id or the title of."""
+    known = name if name in titles else NameIndex(titles).find(name)
+    if known is None:
+        raise SpecError(unknown(UNKNOWN_RESULT, None, name=name, names=titles, source=source))
+    return known
 
 
 def _scores(standings: Standings, link: Link, source: str) -> ResultColumn:
     if link.take is Take.FIGURE:
-        return _figures(standings, link.of[0], source)
+        return _figures(standings, at_period(link.of[0], link.period), source)
     if link.take is Take.RANK:
         positions = [result.position for result in standings]
         ranks = {
@@ -120,18 +155,25 @@ def _scores(standings: Standings, link: Link, source: str) -> ResultColumn:
         return ResultColumn(word("links.rank"), ranks)
     covenant = standings.covenant
     if link.of:
-        (node,) = link.of
-        _require(node, covenant.nodes, source)
+        titles = {name: node.title for name, node in covenant.nodes.items()}
+        node = _require(link.of[0], titles, source)
         numbers = Numbers(Policy(covenant.id, rounded=True), standings)
         title = word(f"links.{link.take}_of").filled(node)
         return ResultColumn(title, dict(numbers.column(link.take, node)))
     totals = {result.unit: result.card.total for result in standings if result.card.is_classified}
+    title = word(f"links.{link.take}")
+    if link.period is not None:
+        terms = {name: term.title for name, term in terms_of(covenant).items()}
+        term = _require(link.period, terms, source)
+        title = Text.joined(", ", [title, terms[term]])
+        in_term = {result.unit: result.card.periods[term] for result in standings}
+        totals = {unit: total for unit, total in in_term.items() if total is not None}
     if link.take is Take.PERCENT:
         if not covenant.scale:
             raise SpecError(diagnostic(NO_SCALE, source=source))
         factor = Interval.point(Fraction(100) / covenant.scale)
         totals = {unit: total * factor for unit, total in totals.items()}
-    return ResultColumn(word(f"links.{link.take}"), totals)
+    return ResultColumn(title, totals)
 
 
 def _figures(standings: Standings, key: str, source: str) -> ResultColumn:
@@ -141,10 +183,14 @@ def _figures(standings: Standings, key: str, source: str) -> ResultColumn:
         for name, measure in every_measure(covenant).items()
         for period in covenant.period_ids
     }
-    _require(key, measures, source)
+    name, _, period = key.partition("@")
+    titles = {known: measure.title for known, measure in every_measure(covenant).items()}
+    name = _require(name, titles, source)
+    key = _require(
+        at_period(name, period or None), {known: Text.same(known) for known in measures}, source
+    )
     evidence = evidence_of(standings.bloc, standings.stage)
     values = {}
-    name, _, period = key.partition("@")
     for result in standings:
         if evidence.of(result.unit).is_excused(name, period or None):
             continue
@@ -159,24 +205,24 @@ def _decisions(conclusions: Conclusions, link: Link, source: str) -> ResultColum
     policy = conclusions.policy
     titles = {rule.id: rule.title for rule in policy.decisions if rule.sort == link.take}
     personal = {rule.id for rule in policy.awards if rule.to_people and link.take is Take.AWARD}
-    for name in link.of:
-        _require(name, titles, source)
+    names = [_require(name, titles, source) for name in link.of]
+    for name in names:
         if (name in personal) != (link.among is not None):
             raise SpecError(diagnostic(WRONG_RECIPIENTS, name=name))
     holders = {}
     for verdict in conclusions.verdicts:
-        if verdict.sort == link.take and verdict.name in link.of:
+        if verdict.sort == link.take and verdict.name in names:
             if verdict.state is State.GIVEN:
                 holders[verdict.who] = YES
             elif verdict.state is State.OPEN:
                 holders.setdefault(verdict.who, MAYBE)
     values = {result.unit: holders.get(result.unit, NO) for result in conclusions.standings}
-    title = Text.joined(" / ", [titles[name] for name in link.of])
+    title = Text.joined(" / ", [titles[name] for name in names])
     if link.among is None:
         return ResultColumn(title, values)
     for person in policy.year.people:
         if link.among is Among.PEOPLE or person.leader == (link.among is Among.LEADERS):
-            values[person.unit] += holders.get(person.person, NO)
+            values[person.unit] = values.get(person.unit, NO) + holders.get(person.person, NO)
     return ResultColumn(word(f"links.{link.among}").filled(title), values)
 
 

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
+from fractions import Fraction
 from typing import TYPE_CHECKING, NewType
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 from covenant_rules.files.covenant.shapes import text_of
 from covenant_rules.files.documents.problems import PathKey
@@ -14,7 +15,8 @@ from covenant_rules.files.documents.values import Plain
 from covenant_rules.files.policy.shapes import awards_hooks
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.table import Band
-from covenant_rules.sheet.converters import to_names, to_optional_band
+from covenant_rules.sheet.converters import to_names, to_optional_band, to_optional_number
+from covenant_rules.sheet.switches import at_period
 
 if TYPE_CHECKING:
     from cattrs import Converter
@@ -24,6 +26,8 @@ else:
     Names = NewType("Names", tuple)  # written as one name or as a list
 
 ALL_UNITS = ("all",)
+EACH_PERIOD = "each"
+THIS_YEAR = (".", "./", ".\\")
 
 
 class Take(StrEnum):
@@ -68,15 +72,19 @@ class Source:
     """Another bloc-year.
 
     Attributes:
-        path: its folder or its record, from the folder of `links.yaml`.
+        path: its folder or its record, from the folder of `links.yaml`; `.` is this year itself.
         hash: what its hash must be, once its results are decided.
         match: for a unit here, the units there, or `all`; any other unit has the same id there.
+        mergers: whether a merged unit takes the figures of its predecessors, as each measure merges.
+        key: the public key that must have signed its record: the middle line of the PEM file.
     """
 
     path: str | None = None
     stage: str | None = None
     hash: str | None = None
     match: dict[str, Names] = field(factory=dict, converter=_to_match)
+    mergers: bool = False
+    key: str | None = None
 
 
 @frozen(kw_only=True)
@@ -88,6 +96,8 @@ class Link:
         is_: a band that turns a number into yes or no.
         rounding: how the value gets the decimals of its measure.
         stages: the stages of this year at which a figure counts; by default all.
+        period: the period there whose total or figure is taken; `each` takes them period by period.
+        default: the value for a unit that has no such result.
     """
 
     from_: Names = field(converter=_to_names)
@@ -98,6 +108,8 @@ class Link:
     over: Over | None = None
     rounding: RoundingMode | None = None
     stages: Names = field(default=(), converter=_to_names)
+    period: str | None = None
+    default: Fraction | None = field(default=None, converter=to_optional_number)
 
 
 @frozen(kw_only=True)
@@ -135,7 +147,21 @@ def named_sources(shape: Links) -> Iterator[tuple[PathKey, str]]:
 
 def column_key(link: Link) -> str:
     """Return the name of what *link* asks of a source. Records hold it, so it must not change."""
-    return f"{link.take}:{','.join(link.of)}:{link.among or ''}"
+    return at_period(f"{link.take}:{','.join(link.of)}:{link.among or ''}", link.period)
+
+
+def own_part(shape: Links) -> Links:
+    """Return the sources that are the year itself, and the figures taken from them."""
+    sources = {name: source for name, source in shape.sources.items() if source.path in THIS_YEAR}
+    figures = {name: link for name, link in shape.figures.items() if sources.keys() & link.from_}
+    return Links(sources=sources, figures=figures)
+
+
+def without_own_part(shape: Links) -> Links:
+    """Return what is taken from other years."""
+    own = own_part(shape).figures
+    figures = {name: link for name, link in shape.figures.items() if name not in own}
+    return evolve(shape, figures=figures)
 
 
 def links_hooks(converter: Converter) -> None:

@@ -24,12 +24,23 @@ CYCLE = "E453"
 UNUSABLE = "E454"
 OTHER_HASH = "E458"
 OTHER_STAGE = "E459"
+OTHER_SIGNER = "E478"
+UNKNOWN_SIGNER = "W454"
 NOT_FINAL = "W450"
 
 MAX_DEPTH = 50  # folders that each name the next
 
+
+@frozen
+class Recorded:
+    """A source that is a record: its standings, and the public key that its signature fits."""
+
+    standings: Standings
+    signer: str | None
+
+
 # By folder, and whether its awards are read. None stands for a year that is still being loaded.
-Visited = dict[tuple[Path, bool], Standings | Bloc | CovenantError | None]
+Visited = dict[tuple[Path, bool], Recorded | Bloc | CovenantError | None]
 
 
 @frozen
@@ -61,7 +72,9 @@ class SourceFinder:
             standings = None
         else:
             try:
-                standings = self._score(name, source, concludes=needs_decisions(shape, name))
+                standings = self._score(
+                    name, source, problems, concludes=needs_decisions(shape, name)
+                )
             except CovenantError as error:
                 if any(problem.span for problem in error.diagnostics):
                     problems.add(UNUSABLE, path, key=True, source=name)
@@ -76,7 +89,9 @@ class SourceFinder:
             problems.add(OTHER_STAGE, (*path, "stage"), source=name, stage=extract.stage)
         return extract, standings
 
-    def _score(self, name: str, source: Source, *, concludes: bool) -> Standings:
+    def _score(
+        self, name: str, source: Source, problems: Problems, *, concludes: bool
+    ) -> Standings:
         year = self.given.get(name)
         if year is None:
             if self.folder is None or source.path is None:
@@ -86,6 +101,13 @@ class SourceFinder:
             year = self._open(Path(year), name, concludes=concludes)
         if isinstance(year, bytes | memoryview):
             year = self._replay(bytes(year), name)
+        signer = year.signer if isinstance(year, Recorded) else None
+        if source.key is not None and signer not in source.key.split():  # it may be the whole PEM
+            problems.add(OTHER_SIGNER, ("sources", name, "key"), source=name)
+        elif signer is not None and source.key is None and name not in self.given:
+            problems.add(UNKNOWN_SIGNER, ("sources", name), key=True, source=name)
+        if isinstance(year, Recorded):
+            year = year.standings
         if isinstance(year, Bloc):
             year = score(year, stage=source.stage)
         if not isinstance(year, Standings):
@@ -95,7 +117,7 @@ class SourceFinder:
             )
         return year
 
-    def _open(self, path: Path, name: str, *, concludes: bool) -> Bloc | Standings:
+    def _open(self, path: Path, name: str, *, concludes: bool) -> Bloc | Recorded:
         # Unlike those of Path, these functions do not raise for a name that is too long.
         is_record = path.suffix.lower() == ".json" and os.path.isfile(path)  # noqa: PTH113
         if not is_record and not os.path.isdir(path):  # noqa: PTH112
@@ -121,7 +143,7 @@ class SourceFinder:
             raise year
         return year
 
-    def _replay(self, record: bytes | Path, name: str) -> Standings:
-        from covenant_rules.records.replay import recorded_standings  # noqa: PLC0415  (it needs the loader)
+    def _replay(self, record: bytes | Path, name: str) -> Recorded:
+        from covenant_rules.records.replay import replay_source  # noqa: PLC0415  (it needs the loader)
 
-        return recorded_standings(record, self.registry, name)
+        return Recorded(*replay_source(record, self.registry, name))

@@ -12,6 +12,7 @@ from covenant_rules.formula.interval import Interval, maximum, minimum
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.formula.table import Band
+from covenant_rules.scoring.evidence import merged_value
 
 
 def combine_results(link: Link, results: Sequence[Interval]) -> Interval:
@@ -27,6 +28,16 @@ def combine_results(link: Link, results: Sequence[Interval]) -> Interval:
     if link.over is Over.PERCENT:
         return total * Interval.point(Fraction(100, len(values)))
     return total
+
+
+def merge_results(merge: str, results: Sequence[Interval], shares: Sequence[Fraction]) -> Interval:
+    """Return the figure of a merged unit from the *results* of its predecessors."""
+    lows = [result.low for result in results if result.low is not None]
+    highs = [result.high for result in results if result.high is not None]
+    return Interval(
+        merged_value(merge, lows, shares) if len(lows) == len(results) else None,
+        merged_value(merge, highs, shares) if len(highs) == len(results) else None,
+    )
 
 
 def _is_in(band: Band, value: Interval) -> Interval:

@@ -483,6 +483,11 @@ class _Checks:
             if own is not None and had.year >= own.year:
                 at = ("facts", "earlier", number, "year")
                 self.problems.add("E888", at, year=had.year, own=own.year)
+        classed: set[str] = set()
+        for number, decided in enumerate(year.decided):
+            if decided.unit in classed:
+                self.problems.add("E885", ("facts", "decided", number, "unit"), id=decided.unit)
+            classed.add(decided.unit)
         taken = {one.unit for one in self.bloc.registrations}
         for number, person in enumerate(year.people):
             if person.person in taken:
@@ -616,6 +621,7 @@ def lint_limits(bloc: Bloc, problems: Problems) -> None:
     policy = bloc.awards
     if policy is None or not bloc.registrations:
         return
+    plausibility.check_decided_classes(bloc, policy, problems)
     ends = reach(bloc)
     bands: list[tuple[PathKey, Band]] = [
         (("classes", number, "points"), one.points) for number, one in enumerate(policy.classes)

@@ -5,16 +5,21 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 
-from covenant_rules.awards.evaluate import meaning
+from attrs import evolve
+
+from covenant_rules.awards.evaluate import State, meaning
 from covenant_rules.awards.parts import groups_of
 from covenant_rules.awards.subjects import is_read_of_the_unit, possible_subjects
 from covenant_rules.awards.violations import may_deny_a_violation, means_no_violation, violation_key
 from covenant_rules.awards.words import condition_text
 from covenant_rules.files.documents.problems import PathKey, Problems
+from covenant_rules.scoring.standing import score
+from covenant_rules.sheet.bloc import Bloc
 from covenant_rules.sheet.conditions import ANY, AllOf, AnyOf, Condition, Marked, Not, OfUnit
 from covenant_rules.sheet.policy import Order, Policy, Quota, To, Violation
 from covenant_rules.text.diagnostics import did_you_mean
 from covenant_rules.text.language import id_of, word
+from covenant_rules.text.stages import FINAL
 
 OVERLAPPING_GROUPS = "W670"
 READ_OF_THE_UNIT = "W671"
@@ -23,6 +28,8 @@ ONLY_OF_PEOPLE = "W673"
 UNNAMED_VIOLATION = "W674"
 MORE_VOTES_THAN_PAPERS = "W675"
 IDLE_PROPOSAL = "W676"
+DECIDED_IN_VAIN = "W680"
+REPLACES_CLASS = "W681"
 UNKNOWN_NAME = "E870"
 
 
@@ -129,3 +136,20 @@ def check_proposals(policy: Policy, problems: Problems) -> None:
                 path = ("facts", "proposed", award.id, number)
                 problems.add(IDLE_PROPOSAL, path, who=who, award=award.id)
                 break
+
+
+def check_decided_classes(bloc: Bloc, policy: Policy, problems: Problems) -> None:
+    """Warn of a decided class that the unit does not get, or that replaces one which the rules give."""
+    if not policy.year.decided or (len(bloc.stages) > 1 and FINAL not in bloc.stages):
+        return
+    from covenant_rules.awards.conclude import conclude  # noqa: PLC0415  (few years need it to load)
+
+    standings = score(bloc)
+    conclusions = conclude(standings)
+    by_rules = conclude(standings, evolve(policy, year=evolve(policy.year, decided=()))).classes
+    for number, decided in enumerate(policy.year.decided):
+        path = ("facts", "decided", number, "class")
+        if conclusions.verdict(decided.class_, decided.unit).state is State.REFUSED:
+            problems.add(DECIDED_IN_VAIN, path, unit=decided.unit)
+        elif by_rules[decided.unit] not in (None, decided.class_):
+            problems.add(REPLACES_CLASS, path, unit=decided.unit, name=by_rules[decided.unit])

@@ -54,6 +54,9 @@ def _findings(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
         yield from _check_participation(evidence, locate)
         yield from _check_stated(evidence, locate)
         yield from _check_linked(evidence, locate)
+    if bloc.links.own is not None:
+        for stage in bloc.stages:
+            yield from bloc.links.own.settle(bloc, stage)[1]
     yield from _check_blocs(bloc, locate)
     yield from check_predecessors(bloc, locate)
     yield from find_outliers(bloc, locate)

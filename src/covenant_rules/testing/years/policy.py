@@ -108,6 +108,9 @@ class _PolicyWriter:
         if self.tape.chance(4):
             rule = self.named("unrated", when=[self.condition()], pending=self.tape.chance(3))
             self.policy["unclassified"] = [rule]
+        if self.tape.chance(4):
+            decided = {"unit": self.tape.of(self.units), "class": self.tape.of(CLASSES)}
+            self.facts["decided"] = [decided | {"authority": "UBND tỉnh", "because": REASON}]
         self.names["class"] = list(CLASSES)
 
     def add_award(self, name: str) -> None:
