@@ -1,4 +1,4 @@
-"""The pages that are made from the library itself: one for each diagnostic, rule, rule form, command and word.
+"""The pages that are made from the library itself: one for each diagnostic, rule, rule form and command.
 
 They are written anew whenever the documentation is built, so they cannot grow old.
 """
@@ -18,8 +18,6 @@ from covenant_rules.cli import run
 from covenant_rules.cli.app import COMMANDS, application
 from covenant_rules.cli.rules import rule_lines
 from covenant_rules.files.loader import check
-from covenant_rules.formula.algebra import WORDS
-from covenant_rules.rules.sector import HOOK
 from covenant_rules.text.diagnostics import Diagnostic, catalogue, render
 from covenant_rules.text.language import Language
 
@@ -39,8 +37,6 @@ def write(folder: Path) -> None:
         "forms": ("Dạng quy tắc / Rule forms", dict(forms())),
         "rules": ("Quy tắc / Rules", dict(rules())),
         "commands": ("Lệnh / Commands", dict(commands())),
-        "words": ("Từ của công thức / Words of formulas", dict(words())),
-        "hooks": ("Hook của gói / Hooks of plugins", dict(hooks())),
     }.items():
         _replace(folder / kind, pages)
         names = "\n".join(f"- [{name}]({name}.md){_summary(name)}" for name in pages)
@@ -76,7 +72,7 @@ def diagnostics() -> Iterator[tuple[str, str]]:
         parts = [
             f"# {code}\n",
             f"{entry.message.vi[:1].upper()}{entry.message.vi[1:]}. **Cách sửa:** {entry.help.vi}.\n",
-            f"{entry.message.en[:1].upper()}{entry.message.en[1:]}. **How to mend it:** {entry.help.en}.\n",
+            f"{entry.message.en[:1].upper()}{entry.message.en[1:]}. **Fix:** {entry.help.en}.\n",
         ]
         examples = sorted(BROKEN.glob(f"{code}-*"))
         if examples:
@@ -153,37 +149,3 @@ def _help(words_: tuple[str, ...], language: Language) -> str:
         if before is not None:
             os.environ["COLUMNS"] = before
     return printed.getvalue()
-
-
-def words() -> Iterator[tuple[str, str]]:
-    """Yield a page for each word of the algebra: its section of the reference, in both languages."""
-    vi, en = _page("vi/tra-cuu-goi.md"), _page("plugin-reference.md")
-    for word in WORDS:
-        name = word.__name__
-        signature, _, rest = _part(en, 3, f"`{name}`").partition("\n")
-        told = _told(_part(vi, 3, f"`{name}`"))
-        yield name, f"# {name}\n\n{signature}\n\n{told}\n{rest}\n"
-
-
-def hooks() -> Iterator[tuple[str, str]]:
-    """Yield a page for the one hook that a plugin implements: its section of the reference."""
-    vi = _part(_page("vi/tra-cuu-goi.md"), 2, "Hook")
-    en = _part(_page("plugin-reference.md"), 2, "The hook")
-    yield HOOK, f"# {HOOK}\n\n{vi}\n\n{en}\n"
-
-
-def _part(page: str, level: int, title: str) -> str:
-    """Return the text of the section *title*, up to the next heading of its level or above."""
-    found = re.search(
-        rf"^{'#' * level} {re.escape(title)}\n(.*?)(?=^#{{2,{level}}} |\Z)",
-        page,
-        re.MULTILINE | re.DOTALL,
-    )
-    if found is None:
-        raise LookupError(title)
-    return found[1].strip()
-
-
-def _told(part: str) -> str:
-    """Return *part* without the signature and the examples, which the other language shows too."""
-    return re.sub(r"^`.+`$\n+", "", CODE.sub("", part + "\n"), flags=re.MULTILINE).strip()

@@ -20,7 +20,7 @@ OWN_TESTS = [
     ("import.md", "vi/nhap-bang-diem.md", "tests/drafting/test_import.py", TRANSCRIPT),
     ("decree-335.md", "vi/nghi-dinh-335.md", "tests/golden/test_nghi_dinh_335.py", {"console"}),
     ("one-year.md", "vi/mot-nam-thi-dua.md", "tests/docs/test_official.py", TRANSCRIPT),
-    ("plugin-reference.md", "vi/tra-cuu-goi.md", "tests/docs/test_plugin_docs.py", TRANSCRIPT),
+    ("plugin-reference.md", "tests/docs/test_plugin_docs.py", TRANSCRIPT),
     ("plugin-tutorial.md", "vi/viet-goi.md", "tests/docs/test_plugin_docs.py", TRANSCRIPT),
     ("program.md", "vi/lap-trinh.md", "tests/docs/test_programs.py", TRANSCRIPT),
     ("rule-forms.md", "vi/dang-quy-tac.md", "tests/scoring/test_rule_forms.py", {"yaml"}),
@@ -96,7 +96,7 @@ def test_an_untested_block_is_noticed(text, tmp_path):
 
 
 def test_a_page_with_its_own_test_is_named_there():
-    for english, _, test_file, _ in OWN_TESTS:
+    for english, *_, test_file, _ in OWN_TESTS:
         assert re.search(rf"\b{english}", (ROOT / test_file).read_text(encoding="utf-8"))
 
 

@@ -31,7 +31,6 @@ LANGUAGES = {  # the languages of fenced blocks that each page may use
 }
 LANGUAGES |= {
     "vi/viet-goi.md": LANGUAGES["plugin-tutorial.md"],
-    "vi/tra-cuu-goi.md": LANGUAGES["plugin-reference.md"],
 }
 
 
@@ -92,7 +91,7 @@ def sheet_blocks(name):
 def test_the_sheet_of_the_guide_loads(reader, name):
     """The sheet and the registrations that the guide shows are one bloc-year that loads as it stands."""
     whole = [block for block in sheet_blocks(name) if block.mark.endswith(".yaml")]
-    assert [block.mark for block in whole] == ["covenant.yaml", "awards.yaml", "registrations.yaml"]
+    assert [block.mark for block in whole] == ["covenant.yaml", "registrations.yaml"]
     for block in whole:
         reader.follow(block)
     bloc = load(reader.folder)
@@ -244,8 +243,9 @@ def test_statuses_and_variables_are_documented():
     """Each status of a plugin and each environment variable that the code reads has a row."""
     source = "".join(p.read_text(encoding="utf-8") for p in (ROOT / "src").rglob("*.py"))
     variables = set(re.findall(r"\bCOVENANT_RULES_[A-Z_]+", source))
-    named = names_in("What may become of a plugin")
-    assert sorted(named) == sorted([*PluginStatus, *variables])
+    limits = (DOCS / "limits.md").read_text(encoding="utf-8")
+    assert sorted(names_in("Plugin status")) == sorted(PluginStatus)
+    assert set(re.findall(r"\bCOVENANT_RULES_[A-Z_]+", limits)) == variables
 
 
 def test_checks_are_documented():

@@ -80,3 +80,10 @@ def test_every_json_key_is_documented(year):
         assert set(unit) <= json_keys("Unit")
         for criterion in unit["criteria"].values():
             assert set(criterion) <= json_keys("Criterion")
+
+
+def test_every_cited_tag_is_a_listed_source():
+    specs = "".join(file.read_text(encoding="utf-8") for file in (ROOT / "specs").rglob("*.yaml"))
+    listed = {row[0] for row in table("sources.md", "Scoring tables and regulations")}
+
+    assert set(re.findall(r"\[(S\d+)\]", specs)) == listed

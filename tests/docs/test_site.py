@@ -9,8 +9,6 @@ import pytest
 
 from covenant_rules import Registry
 from covenant_rules.cli.app import COMMANDS
-from covenant_rules.formula.algebra import WORDS
-from covenant_rules.rules.sector import HOOK
 from covenant_rules.text.diagnostics import catalogue
 
 from .pages import DOCS
@@ -34,11 +32,9 @@ def pages(site, kind):
 
 @pytest.mark.external
 def test_everything_that_has_a_name_has_its_page(site):
-    """Every diagnostic, installed rule, rule form, command, word of the algebra and hook has a page, and nothing else has."""
+    """Every diagnostic, installed rule, rule form and command has a page, and nothing else has."""
     assert pages(site, "diagnostics") == set(catalogue())
     assert pages(site, "forms") == {f"R{number}" for number in range(1, 38)}
-    assert pages(site, "words") == {word.__name__ for word in WORDS}
-    assert pages(site, "hooks") == {HOOK}
     assert pages(site, "rules") == set(Registry.discover().rules)
     assert pages(site, "commands") >= set(COMMANDS)
 
@@ -57,12 +53,10 @@ VIETNAMESE = re.compile(r"[ăđơưạảấầẩẫậắằẳẵặẹẻẽ
 @pytest.mark.parametrize(
     ("kind", "name", "vi", "en"),
     [
-        ("diagnostics", "E330", "Cách sửa:", "How to mend it:"),
-        ("forms", "R5", "Điểm chuẩn được giữ cho đến khi", "The standard stands until"),
+        ("diagnostics", "E330", "Cách sửa:", "Fix:"),
+        ("forms", "R5", "Điểm chuẩn được giữ cho đến khi", "Each case is deducted"),
         ("commands", "score", "Chấm điểm mọi đơn vị", "Score every unit"),
-        ("words", "clamp", "không dưới low và không quá high", "but at least low and at most high"),
         ("rules", "core.stepped", "đơn vị như value", "in the unit of value"),
-        ("hooks", HOOK, "hook duy nhất", "the one hook"),
     ],
 )
 @pytest.mark.external

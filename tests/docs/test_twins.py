@@ -14,12 +14,13 @@ ALONE = {  # pages of one text, and why
     "json-output": "a technical reference",
     "limits": "a technical reference",
     "vi/index": "the front page of its language",
-    "mutation": "for those who build the library",
+    "plugin-reference": "a technical reference",
+    "sources": "a list of citations",
     "vi/toc-do": "how to read the tables of benchmarks",
     "benchmarks": "tables of figures, read with vi/toc-do",
 }
 BUILT = "generated/"
-SHAPELESS = {"concepts"}  # each glossary is made for readers of its language
+SHAPELESS = {"concepts", "correctness"}  # written for the readers of each language
 LINK = r"^(?:.*\s)?{}: \[[^\]]+\]\(([^)]+)\.md\)"
 
 
