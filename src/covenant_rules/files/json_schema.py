@@ -171,6 +171,8 @@ class Writer:
             text = said.get(f"{name}_{key}") or said.get(f"any_{key}")
             if text is not None:
                 found[key] = found[key] | {"description": text.in_(self.language)}
+            if isinstance(one.default, int | str) and one.default != "":
+                found[key] = found[key] | {"default": one.default}
         required = [key for key, one in fields.items() if one.default is attrs.NOTHING]
         return one_object(found, required) | EXTRA.get(kind, {})
 
