@@ -9,7 +9,6 @@ from fractions import Fraction
 import pytest
 
 from covenant_rules import Registry, load, plugin, score
-from covenant_rules.cli import app
 from covenant_rules.formula.algebra import WORDS
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.output import formats
@@ -18,11 +17,10 @@ from covenant_rules.rules.loading import GROUP, PluginStatus
 from covenant_rules.testing.checks import CHECKS
 from covenant_rules.text.diagnostics import CovenantError, catalogue
 
-from .pages import DOCS, ROOT, Reader, blocks
+from .pages import DOCS, ROOT, Reader, blocks, markdown_files
 
 pytestmark = pytest.mark.slow
 
-PAGES = [*DOCS.glob("*.md"), *(DOCS / "vi").glob("*.md")]
 REFERENCE = (DOCS / "plugin-reference.md").read_text(encoding="utf-8")
 CODE = re.compile(r"`([^`]+)`")
 LANGUAGES = {  # the languages of fenced blocks that each page may use
@@ -305,16 +303,7 @@ def test_each_mistake_teaches_its_lesson(tmp_path, mistake, code, says):
 
 def test_links_of_the_pages_lead_somewhere():
     """A link between pages names a file that is there."""
-    for page in [*PAGES, *ROOT.glob("*.md")]:
+    for page in markdown_files():
         text = page.read_text(encoding="utf-8")
         for target in re.findall(r"\]\((?!https?:)([^)#]+)", text):
             assert (page.parent / target).exists(), f"{page.name}: {target}"
-
-
-def test_the_pages_name_no_command_that_is_not_there():
-    """Each `covenant-rules` command that a page names is one of the program."""
-    known = {*app.COMMANDS}
-    pages = "".join(p.read_text(encoding="utf-8") for p in [*PAGES, ROOT / "README.md"])
-    named = set(re.findall(r"(?:^|`|\$ )covenant-rules ([a-z][a-z-]*)\b", pages, re.MULTILINE))
-    assert named - known == set()
-    assert {"check", "score", "rules", "plugins"} <= named

@@ -53,23 +53,23 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
     """Score the units of a bloc, or every row of a data frame; exact and pure.
 
     Args:
-        covenant: a bloc with its reports; beside a *frame* a sheet, or a bloc for its sheet and what
+        covenant: a bloc with its reports; beside a *frame* a covenant, or a bloc for its covenant and what
             its units signed.
         frame: evidence: any object with the Arrow PyCapsule interface (pandas, polars, pyarrow,
             duckdb), or a mapping from the names of columns to their values.
         stage: which reports, or which rows of a frame with a column `stage`, are scored.
         period: a part of the year to score alone, such as `q1`, `t3` or `t1..t5`.
-        registrations: what the units of a frame signed; those of a bloc are taken by themselves.
+        registrations: what the units of a frame signed; by default those of the bloc.
         ledger: whether a frame's result has the points of every line too.
         all_registered: whether registered units without a row are scored and ranked too, as in a folder.
-        executor: has no effect; the number of rows decides what runs them.
+        executor: has no effect; accepted for earlier programs.
 
     Returns:
         The standings of a bloc, or the scores of a frame, which are themselves an Arrow frame.
 
     Raises:
-        ReportError: the stage is not clear, or a column of the frame means nothing.
-        TypeError: there is a sheet alone and nothing to score.
+        ReportError: the stage is not clear, or a column of the frame is unknown.
+        TypeError: there is a covenant alone and nothing to score.
 
     >>> import covenant_rules as cr
     >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
@@ -114,9 +114,9 @@ def batch(  # noqa: PLR0913  (each is a decision of the caller)
     """Score a file of evidence into a file of scores: Parquet, CSV or Arrow, of any size.
 
     Args:
-        covenant: a sheet, or a bloc for its sheet and what its units signed.
+        covenant: a covenant, or a bloc for its covenant and what its units signed.
         source: the evidence: such a file, or any file or folder of reports that `load` reads.
-        target: the file to write; it gets its name when it is whole.
+        target: the file to write; it appears only when it is complete.
         stage: the stage to score, where the evidence has several.
         period: a part of the year to score alone, such as `q1`, `t3` or `t1..t5`.
         registrations: what the units signed.
@@ -127,10 +127,10 @@ def batch(  # noqa: PLR0913  (each is a decision of the caller)
         watch: called now and then with the number of rows that were scored, and of all. A function of
             one argument gets them as its `done` and `total`.
         all_registered: whether registered units without a row are scored and ranked too, as in a folder.
-        executor: has no effect; the number of rows decides what runs them.
+        executor: has no effect; accepted for earlier programs.
 
     Raises:
-        ReportError: a column means nothing; with *strict*, also for the cells that were refused.
+        ReportError: a column is unknown; with *strict*, also for the cells that were refused.
         FileError: a file cannot be read or written.
 
     >>> from pathlib import Path

@@ -56,7 +56,7 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
 
     Args:
         df: evidence in wide or long form; without a column `bloc` all units are one bloc.
-        covenant: the sheet, or a bloc for its sheet and what its units signed.
+        covenant: the covenant, or a bloc for its covenant and what its units signed.
         registrations: what the units signed; without them no unit has filled a slot.
         lines: whether the points of every line are given too.
         strict: whether a refused cell stops the job; else its unit has the status `refused`, and
@@ -64,10 +64,10 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
         stage: the stage to score; by default the only one, or `final`.
         period: a part of the year to score alone, such as `q1`, `t3` or `t1..t5`.
         all_registered: whether registered units without a row are scored and ranked too, as in a folder.
-        executor: has no effect; the number of rows decides what runs them.
+        executor: has no effect; accepted for earlier programs.
 
     Raises:
-        ReportError: a column means nothing; while the job runs, Spark reports a cell that is refused.
+        ReportError: a column is unknown; while the job runs, Spark reports a cell that is refused.
     """
 
     def found(_: pa.Table, scores: ScoredFrame) -> pa.Table:

@@ -78,7 +78,7 @@ class RowAccount:
 
 @frozen
 class Draft:
-    """A covenant read from a table, with the account of every row.
+    """The result of `import_table`: a covenant, and what became of every row of the table.
 
     Attributes:
         covenant: the text of `covenant.yaml`; its comments quote the table.

@@ -243,8 +243,8 @@ def load(
     the path to them, such as `contents[0].criteria[1].points`.
 
     Args:
-        path: the folder, or its `covenant.yaml`; or the sheet itself.
-        registry: the rules that the sheet may name; by default those of all installed sectors.
+        path: the folder, or its `covenant.yaml`; or the covenant itself.
+        registry: the rules that the covenant may name; by default those of all installed sectors.
         registrations: what to read instead of the folder's `registrations.yaml`.
         reports: what to read instead of the folder's own: a file (CSV, Excel, ods, Word, Parquet), a folder
             of them, a data frame, or rows that are mappings. An upload may be any of these files.
@@ -274,9 +274,9 @@ def check(
     links: Part | Links | None = None,
     sources: Mapping[str, GivenSource] | None = None,
 ) -> tuple[Diagnostic, ...]:
-    """Return all that is wrong with a bloc-year, or worth saying; it takes what `load` takes.
+    """Return all errors and warnings of a bloc-year. The arguments are those of `load`.
 
-    These are the diagnostics of `covenant-rules check`. Nothing is raised for what the parts say.
+    These are the diagnostics of `covenant-rules check`. Invalid input raises nothing.
 
     >>> from covenant_rules import check
     >>> [found.code for found in check({"covenant": "an-binh"})][:2]
@@ -548,12 +548,12 @@ def with_frame(bloc: Bloc, frame: Frame | Iterable[Values]) -> Bloc:
     """Return *bloc* with the reports of a data frame, long or wide.
 
     Args:
-        bloc: a sheet with its registrations.
+        bloc: a covenant with its registrations.
         frame: any object with the Arrow PyCapsule interface (pandas, polars, pyarrow, duckdb), or rows that are
             mappings, such as `QuerySet.values()` of Django.
 
     Raises:
-        SpecError: with every cell that cannot be taken; the line of a place is the frame's row.
+        SpecError: with every invalid cell; the line of a place is the frame's row.
 
     >>> import covenant_rules as cr
     >>> bloc = cr.load("specs/nghe-an/du-thao/2025")

@@ -46,7 +46,7 @@ NEXT, NONE, LOST, ALL = "next", "none", "lost", "all"
 
 
 class Denominator(StrEnum):
-    """Whose votes make the whole (rule-forms 1.6)."""
+    """What the votes of a ballot are counted out of."""
 
     MEMBERS = "members"
     PRESENT = "present"
@@ -98,7 +98,7 @@ def _to_share(value: str | Share) -> Share:
 
 @frozen
 class Quorum:
-    """What makes a ballot valid: the *share* of the members that it *counts*; `none` asks for nobody."""
+    """The minimum attendance: a *share* of the members, or `none`; *counts* says who counts."""
 
     share: Share = field(converter=_to_share)
     counts: Denominator | None = None
@@ -106,7 +106,14 @@ class Quorum:
 
 @frozen
 class Ballot:
-    """A vote: the body of *members*, whose votes are the whole, and the share that passes."""
+    """The rules of a vote: who may vote, how votes are counted, and the majority needed.
+
+    >>> from covenant_rules import model
+    >>> ballot = model.Ballot(
+    ...     "bau", "Bầu Khối trưởng", members=9, denominator=model.Denominator.PRESENT,
+    ...     passes="> 50 %", manner=model.Manner.SECRET, written=False, quorum=model.Quorum("none"),
+    ... )
+    """
 
     id: Id
     title: Text = field(converter=to_text)
@@ -161,7 +168,7 @@ class Ballot:
 
 
 class Ties(StrEnum):
-    """What becomes of equals of whom the quota takes only some."""
+    """Who is chosen in a tie for the last place of a quota."""
 
     ALL = "all"  # all of them, beyond the quota
     NONE = "none"  # none of them, the places stay empty
@@ -218,7 +225,7 @@ def _to_base(value: str | Base | None) -> Base | None:
 
 
 class Counted(StrEnum):
-    """When the members of a class are counted, that of the quota's own cut."""
+    """Whether the members of a class are counted before or after the quota is applied."""
 
     BEFORE = "before"
     AFTER = "after"
@@ -235,6 +242,9 @@ class Quota(AddedFields):
         within: `group` or `unit` where each has a quota of its own; `all` where several blocs share one.
         except_groups: groups that are mere labels, and have no quota of their own.
         unused: `lost`, or the award that inherits what is not used.
+
+    >>> from covenant_rules import model
+    >>> best_two = model.Quota(model.Order.RANK, model.Ties.UNDECIDED, unused="lost", at_most=2)
     """
 
     order: Stated[Order]
@@ -275,10 +285,13 @@ class Floors:
 
 @frozen(field_transformer=freeze_items)
 class ClassRule:
-    """A class: its band of points, its floors, its conditions, and what becomes of those who miss them.
+    """A class: its range of points, its other conditions, and the class for those who miss them.
 
     *otherwise* is the class that they are put into, `none`, or `next`: the class below, if they meet what
     it asks for itself.
+
+    >>> import covenant_rules as cr
+    >>> good = cr.ClassRule("tot", "Tốt", points="70 ..< 90")
     """
 
     sort: ClassVar[str] = "class"
@@ -309,7 +322,11 @@ class To(StrEnum):
 
 @frozen(field_transformer=freeze_items)
 class AwardRule:
-    """An award: who may have it, and how many; no quota is no limit."""
+    """An award, with its conditions and its quota; a quota of None means no limit.
+
+    >>> from covenant_rules import model
+    >>> flag = model.AwardRule("co", "Cờ", when=[model.Measured("rank", 1)], quota=None)
+    """
 
     sort: ClassVar[str] = "award"
     elected: ClassVar[bool] = False
@@ -351,21 +368,21 @@ class Unclassified(Named):
 
 
 class Compare(StrEnum):
-    """Which total the limits are held against."""
+    """Whether limits are compared with the rounded or the exact total."""
 
     ROUNDED = "rounded"
     EXACT = "exact"
 
 
 class Missed(StrEnum):
-    """What becomes of a share among the awarded that is not met."""
+    """What happens when too few of the awarded people are non-leaders."""
 
     REPORT = "report"  # it is said, and nothing is changed
     CUT = "cut"  # leaders give way, the last in order first, until it is met
 
 
 class Below(StrEnum):
-    """What becomes of those below a unit that withdrew or was disqualified."""
+    """Whether lower units move up when a unit withdraws or is disqualified."""
 
     STAY = "stay"
     MOVE_UP = "move_up"
@@ -394,7 +411,7 @@ class Due:
 
 @frozen
 class Violation:
-    """Something that a unit or a person did."""
+    """A violation by a unit or a person."""
 
     unit: Who
     kind: str
@@ -473,7 +490,7 @@ class Decided:
 
 @frozen(field_transformer=freeze_items)
 class Facts(AddedFields):
-    """The facts of the year. A section that is written is complete; None says nothing at all."""
+    """The facts of the year. A section that is given is taken as complete; None means not given."""
 
     registered: Mapping[Annotated[str, "award"], tuple[Who, ...]] | None = None
     violations: Items[Violation] | None = None
@@ -496,13 +513,18 @@ Year = Facts  # the name in pickles of earlier releases
 
 @frozen
 class Policy(AddedFields):
-    """A whole `awards.yaml`.
+    """A loaded `awards.yaml`: the rules for classes and awards, and the facts of the year.
 
     Attributes:
-        rounded: whether points are compared as the sheet rounds them, or exactly.
-        vetoed: the class of a unit that a veto strikes, or None for no class.
+        rounded: whether points are compared as the covenant rounds them, or exactly.
+        vetoed: the class of a vetoed unit, or None for no class.
         withdrawal, disqualification: what becomes of those below; None is not stated.
         measures: what conditions look at, reported or computed.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> bloc.awards.classes[0].id
+    'xuat-sac'
     """
 
     covenant: str

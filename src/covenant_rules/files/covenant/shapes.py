@@ -135,7 +135,11 @@ else:
 
 @frozen(field_transformer=freeze_items)
 class Measure:
-    """What units report under one id, or what is computed `from` such measures."""
+    """A figure that units report, or that is computed from other measures.
+
+    >>> from covenant_rules import model
+    >>> rate = model.Measure("Tỷ lệ đúng hạn", model.Unit.PERCENT, low=0, high=100)
+    """
 
     title: Text = field(converter=to_text)
     unit: Unit | None = None
@@ -150,7 +154,11 @@ class Measure:
 
 @frozen(field_transformer=freeze_items)
 class Line:
-    """A rule applied, or several lines combined (`best_of`, `mean`, `sum`)."""
+    """One rule applied to evidence, or a group of lines (`best_of`, `mean`, `sum`).
+
+    >>> import covenant_rules as cr
+    >>> late = cr.Line(penalty="core.per_case", with_={"each": 2}, from_={"count": "late"})
+    """
 
     award: RuleName | None = field(default=None, converter=to_rule_name)
     bonus: RuleName | None = field(default=None, converter=to_rule_name)
@@ -181,6 +189,10 @@ class Criterion:
     Where somebody gives the points, *graded* says in which steps, and nothing else is written. One that is scored
     *like* an earlier criterion writes only what differs, and under `from` its own measures for those of the other.
     One that holds *criteria* is a heading: it shows their subtotal.
+
+    >>> import covenant_rules as cr
+    >>> cr.Criterion("1.1", "Dự họp", 4, graded=1).points
+    Fraction(4, 1)
     """
 
     id: Id
@@ -207,7 +219,12 @@ class Criterion:
 
 @frozen(field_transformer=freeze_items)
 class Content:
-    """A top group of criteria."""
+    """A top-level group of criteria.
+
+    >>> import covenant_rules as cr
+    >>> cr.Content("1", "Hoạt động", 4, [cr.Criterion("1.1", "Dự họp", 4, graded=1)]).points
+    Fraction(4, 1)
+    """
 
     id: Id
     title: Text = field(converter=to_text)

@@ -42,7 +42,7 @@ class Take(StrEnum):
 
 
 class Among(StrEnum):
-    """Whom of a unit's people an award is counted among."""
+    """Which of a unit's people are counted."""
 
     PEOPLE = "people"
     LEADERS = "leaders"

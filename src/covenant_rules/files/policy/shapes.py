@@ -29,7 +29,11 @@ if TYPE_CHECKING:
 
 @frozen(field_transformer=freeze_items)
 class Election:
-    """An office that a ballot fills."""
+    """An office that a ballot fills.
+
+    >>> from covenant_rules import model
+    >>> head = model.Election("truong", "Khối trưởng", "bau", seats=1, ties=model.Ties.UNDECIDED)
+    """
 
     id: Id
     title: Text = field(converter=to_text)
@@ -52,7 +56,12 @@ class Election:
 
 @frozen(field_transformer=freeze_items)
 class Awards:
-    """A whole `awards.yaml`."""
+    """A whole `awards.yaml`.
+
+    >>> from covenant_rules import model
+    >>> classes = [model.ClassRule("dat", "Đạt", ">= 50"), model.ClassRule("kem", "Kém", "< 50")]
+    >>> awards = model.Awards("khoi-xa", model.Compare.ROUNDED, classes=classes)
+    """
 
     covenant: Id
     compare: Stated[policy.Compare]

@@ -29,7 +29,11 @@ _CODE = re.compile(r"[A-ZĐ]{1,5}[._-]?\d[\d.]{0,12}")
 
 @frozen
 class TableColumns:
-    """Columns that the user chose, counted from 1; 0 leaves the choice to the table."""
+    """The columns that `import_table` reads, counted from 1; 0 means detect it.
+
+    >>> import covenant_rules as cr
+    >>> columns = cr.TableColumns(text=2, points=3)
+    """
 
     number: int = 0
     text: int = 0
