@@ -8,7 +8,7 @@ import docx
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from covenant_rules_server.models import Figure, Member, Membership
+from covenant_rules_server.models import Figure, Member, Membership, Year
 from covenant_rules_server.services import accounts, folders
 from covenant_rules_server.state import results
 from covenant_rules_server.state.progress import progress_of_all
@@ -32,6 +32,23 @@ class Person(Visitor):
     def at(self, round_):
         self.base = f"/rounds/{round_.pk}/"
         return self
+
+    def open_year(self, title, starter="", **typed):
+        page = self.submit(f"/years/new?starter={starter}", {"title": title, "edition": "2026", **typed})
+        assert "/setup" in page.url, page.text
+        bloc = Bloc(Year.objects.latest("pk"))
+        self.at(bloc.round)
+        return bloc
+
+    def change(self, path, typed=None, renames=None):
+        """Send a form of the set-up, and apply the proposal if it makes one."""
+        page = self.submit(path, typed)
+        if renames:
+            page = self.submit(page, renames)
+        if page.url.endswith("/changes"):
+            page = self.submit(page)
+        assert page.url.endswith("/setup"), (path, page.text)
+        return page
 
 
 def account(name, *roles):

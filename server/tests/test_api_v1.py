@@ -75,7 +75,7 @@ def test_a_token_reads_what_its_year_published(bloc, folder):
 @pytest.mark.slow
 @pytest.mark.parametrize("prefix", ["", "/api/v1"])
 def test_schemathesis_finds_nothing(any_database, installation, tmp_path, prefix):
-    """Generated text is never a covenant, so a real year is added as an example, and a refusal is no finding."""
+    """Every check is on. No schema can say that a string is a covenant or a record, so four routes may answer 422."""
     server = installation().start(SMALL)
     head = server.enter("@head")
     head.approve(*UNITS)
@@ -87,7 +87,10 @@ def test_schemathesis_finds_nothing(any_database, installation, tmp_path, prefix
     for name in ("check", "score", "explain", "record", "verify"):
         description["paths"][f"{prefix}/{name}"]["post"]["requestBody"]["content"]["application/json"]["example"] = examples.get(name, year)
     (tmp_path / "openapi.json").write_text(json.dumps(description))
-    options = "--phases examples,fuzzing --max-examples 20 --generation-deterministic --checks all --exclude-checks positive_data_acceptance --suppress-health-check all --request-timeout 300"
+    (tmp_path / "schemathesis.toml").write_text(
+        '[[operations]]\ninclude-path-regex = "/(score|explain|record|verify)$"\nchecks.positive_data_acceptance.expected-statuses = [200, 422]\n'
+    )
+    options = "--phases examples,fuzzing --max-examples 20 --generation-deterministic --checks all --suppress-health-check all --request-timeout 300"
     command = [sys.executable, "-c", "from schemathesis.cli import schemathesis; schemathesis()", "run", "openapi.json", "--url", server.url]
     run = subprocess.run([*command, "-H", f"Authorization: Bearer {token}", *options.split()], cwd=tmp_path, capture_output=True, text=True, check=False)
     assert run.returncode == 0, run.stdout + run.stderr

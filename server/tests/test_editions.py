@@ -144,7 +144,7 @@ def test_a_figure_that_no_longer_fits_goes_back_to_its_unit(bloc, folder):
     head.submit(head.submit("setup/texts", {"covenant": narrow}), {"discard": ""})
     assert bloc.statuses() == ["approved"] * 3
     page = head.submit("setup/texts", {"covenant": narrow})
-    assert "Xã A, trees" in page.text
+    assert "Xã A, Số cây đã trồng" in page.text
     head.submit(page)
     assert (bloc.total("xa-a"), bloc.statuses()) == (None, ["draft", "approved", "approved"])
 
@@ -154,7 +154,7 @@ def test_ballots_of_the_folder_replace_entered_ones_only_after_review(bloc, fold
     head.submit("votes", {"xa-a:suy-ton": "5"})
     edit(folder / "awards.yaml", "xa-a: 4", "xa-a: 3")
     assert Bloc.from_folder(folder).awards() == {"xa-a": "co"}
-    assert "xa-a 5 3" in head.get("setup/changes").text
+    assert "Xã A 5 3" in head.get("setup/changes").text
     head.submit("setup/changes")
     assert bloc.awards() == {}
 

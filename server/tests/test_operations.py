@@ -1,5 +1,6 @@
 """What the page for operators says, done to real processes: upgrade, back up, restore, stop, and run behind nginx."""
 
+import os
 import re
 import shlex
 import shutil
@@ -16,7 +17,7 @@ import pytest
 from django.core.management import call_command
 
 from .conftest import ROOT, SMALL
-from .processes import Remote, free_port, program
+from .processes import COMMAND, Remote, free_port, program
 
 RELEASED = ROOT / "tests/released/dc4eef3/server"
 DEPLOY = ROOT / "server/deploy"
@@ -123,6 +124,19 @@ def test_a_damaged_database_is_refused_and_restored(any_database, installation, 
 
     ask = "from covenant_rules_server.wsgi import application; from wsgiref.util import setup_testing_defaults as fill; request = {'PATH_INFO': '/health'}; fill(request); application(request, print)"
     assert subprocess.check_output([sys.executable, "-c", ask], env=server.environment).startswith(b"200 OK")
+
+
+@pytest.mark.slow
+def test_shared_links_stay_out_of_the_journal(any_database, installation):
+    server = installation()
+    reader, writer = os.pipe()
+    journal = {"JOURNAL_STREAM": f"{os.fstat(writer).st_dev}:{os.fstat(writer).st_ino}"}
+    server.process = subprocess.Popen([*COMMAND, SMALL, *server.address], env=server.environment | journal, stdout=writer)
+    os.close(writer)
+    with os.fdopen(reader, encoding="utf-8") as logged:
+        assert logged.readline().endswith("links.txt\n")
+    server.links = dict(line.split("\t") for line in (server.data / "links.txt").read_text("utf-8").splitlines())
+    assert "Xã A" in server.enter("@head").get().text
 
 
 @pytest.mark.external

@@ -3,7 +3,6 @@
 import subprocess
 import sys
 
-import covenant_rules as cr
 import pytest
 
 from covenant_rules_server.models import Figure, Year
@@ -72,9 +71,10 @@ def test_a_renumbered_table_moves_figures_by_their_titles(secretary):
 
 def test_open_rows_stay_until_they_are_settled(secretary):
     table = "TT;Nội dung;Điểm\n1;Dự họp;4\n2;Gửi báo cáo;6\n;Tổng cộng;12"
-    assert "Còn 0 dòng" not in secretary.submit("setup/upload", {"covenant": upload("bang.csv", table)}).text
+    assert "dòng chưa rõ" in secretary.submit("setup/upload", {"covenant": upload("bang.csv", table)}).text
     page = secretary.submit("setup/open-rows", {"scale": "10", "row-0": "on", "row-1": "on"})
-    assert "Tổng điểm chuẩn: 10. Còn 0 dòng" in page.text
+    assert "Tổng điểm chuẩn: 10." in page.text
+    assert "dòng chưa rõ" not in page.text
 
 
 def test_awards_go_down_the_ranks(secretary):
@@ -133,34 +133,3 @@ def test_last_year_is_the_baseline_of_the_year_end_only(database, folder):
     bloc.round = bloc.year.rounds.get(kind="midyear")
     bloc.enter("xa-a").fill("xa-a", {"rate": "60", "plan": "có", "trees_before": "700"})
     assert (bloc.total("xa-a"), head.at(bloc.round).verified()["xa-a"].total) == (50, 50)
-
-
-PROVINCE = """covenant: tinh
-edition: "2026"
-title: Toàn tỉnh
-rounding: {decimals: 2, mode: half_up, at: total}
-ranking: {method: competition, precision: rounded, ties: shared}
-when_missing: pending
-contents: [{id: "1", title: Kết quả, points: 100, criteria: [{id: diem, title: Điểm ở khối, points: 100, graded: 0.01}]}]
-"""
-
-
-def test_a_province_draws_on_published_results(bloc, tmp_path):
-    head = bloc.enter("@head")
-    head.approve(*UNITS)
-    number = head.publish().url.rpartition("/")[2]
-    board = account("ban", (None, "board", ""))
-    board.submit("/years/new", {"title": "Toàn tỉnh", "edition": "2026", "covenant": upload("covenant.yaml", PROVINCE)})
-    province = Bloc(Year.objects.get(title="Toàn tỉnh"))
-    links = {"links": f"sources: {{khoi: {{path: {SMALL}}}}}\nunits: khoi\nfigures: {{diem: {{from: khoi, take: points}}}}"}
-    outsider = account("ngoai", (province.year, "head", "")).at(province.round)
-    assert outsider.submit("setup/links", links | {"source:khoi": number}).main.find_class("problem")
-    page = board.at(province.round).submit("setup/links", links)
-    assert province.statuses() == []
-    board.submit(page, {"source:khoi": number})
-    board.approve(*UNITS)
-    board.publish()
-    assert board.get("/board").text.count("1. Xã A (95)") == 2
-    board.export().extractall(tmp_path / "export")
-    assert cr.score(cr.load(tmp_path / "export"))["xa-b"].total == 90
-    assert "nối lại" in board.post("next-year").text

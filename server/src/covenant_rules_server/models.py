@@ -68,6 +68,12 @@ class Year(models.Model):
         """Whether units see each other's forms."""
         return self.peers != self.Peers.NOTHING and not self.rates_persons
 
+    @property
+    def is_removable(self) -> bool:
+        """Whether nothing but its set-up would be lost with it."""
+        has_acts = self.votes_set.exists() or any(round_.has_acts for round_ in self.rounds.all())
+        return not has_acts and self.folder_digests is None and not self.successors.exists()
+
     def final_round(self) -> Round:
         """Return the year-end round, which every year has."""
         return self.rounds.get(kind=Round.Kind.FINAL)
@@ -118,8 +124,12 @@ class Round(models.Model):
     @property
     def is_removable(self) -> bool:
         """Whether the year can do without it: it has no act."""
-        tables = (Figure, Evidence, Signature, Publication)
-        return self.kind != self.Kind.FINAL and not any(table.objects.filter(round=self).exists() for table in tables)
+        return self.kind != self.Kind.FINAL and not self.has_acts
+
+    @property
+    def has_acts(self) -> bool:
+        """Whether anybody has entered, signed or published anything in it."""
+        return any(table.objects.filter(round=self).exists() for table in (Figure, Evidence, Signature, Publication))
 
     @property
     def has_opened(self) -> bool:

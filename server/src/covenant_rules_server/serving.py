@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import signal
 import socket
 import sys
@@ -14,6 +15,7 @@ from django.db import connections
 from waitress.server import create_server
 
 from covenant_rules_server.application import make_application
+from covenant_rules_server.environment import write_secret
 from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Year
 from covenant_rules_server.services import accounts, folders
@@ -75,9 +77,21 @@ def _announce(url: str, year: Year | None, notices: list[str]) -> None:
     sys.stderr.write("\n".join(notices) + "\n")
     links = {name: f"{url}/join/{key}" for name, key in accounts.link_keys(year).items()} if year else {}
     lines = [f"{name}\t{link}" for name, link in links.items()] or [f"{url}/"]
+    if links and _prints_to_journal():
+        write_secret(settings.DATA / "links.txt", "\n".join(lines) + "\n")
+        lines = [f"Liên kết / links: {settings.DATA / 'links.txt'}"]
     sys.stdout.write("\n".join(lines) + "\n")
     if sys.stdout.isatty():
         webbrowser.open(links.get("@head", start_page))
+
+
+def _prints_to_journal() -> bool:
+    """Say whether systemd logs standard output. Any other pipe gets the links, which programs read from it."""
+    journal = os.environ.get("JOURNAL_STREAM")
+    if not journal:
+        return False
+    stream = os.fstat(sys.stdout.fileno())
+    return journal == f"{stream.st_dev}:{stream.st_ino}"
 
 
 def _address(host: str) -> str:

@@ -7,9 +7,14 @@ from django.views.i18n import set_language
 
 from covenant_rules_server.api import unversioned, v1
 from covenant_rules_server.api.common import open_urls
-from covenant_rules_server.forms.awards import AwardForm, RemoveAwardForm
+from covenant_rules_server.forms.awards import AwardForm, EditAwardForm, RemoveAwardForm
+from covenant_rules_server.forms.classes import ClassesForm
 from covenant_rules_server.forms.criteria import CriterionForm, OpenRowsForm
 from covenant_rules_server.forms.drafts import TextsForm
+from covenant_rules_server.forms.links import LinksForm
+from covenant_rules_server.forms.member_blocs import MemberBlocsForm
+from covenant_rules_server.forms.mergers import MergerForm
+from covenant_rules_server.forms.ranking import RankingForm
 from covenant_rules_server.forms.units import PastedUnitsForm, UnitForm
 from covenant_rules_server.forms.uploads import UploadForm
 from covenant_rules_server.state.progress import Step
@@ -65,10 +70,17 @@ round_pages = [
     path("setup/criteria/<str:name>", setup.edit, {"form_class": CriterionForm}, name="edit_criterion"),
     path("setup/units", setup.edit, {"form_class": PastedUnitsForm}, name="add_units"),
     path("setup/units/<str:name>", setup.edit, {"form_class": UnitForm}, name="edit_unit"),
+    path("setup/units/<str:name>/merger", setup.edit, {"form_class": MergerForm}, name="edit_merger"),
+    path("setup/ranking", setup.edit, {"form_class": RankingForm}, name="edit_ranking"),
+    path("setup/classes", setup.edit, {"form_class": ClassesForm}, name="edit_classes"),
+    path("setup/awards/<str:name>/edit", setup.edit, {"form_class": EditAwardForm}, name="edit_award"),
     path("setup/awards", setup.edit, {"form_class": AwardForm}, name="add_award"),
     path("setup/awards/remove", setup.edit, {"form_class": RemoveAwardForm}, name="remove_award"),
     path("setup/texts", setup.edit, {"form_class": TextsForm}, name="edit_texts"),
-    path("setup/links", setup.links, name="edit_links"),
+    path("setup/links", setup.links, {"form_class": LinksForm}, name="edit_links"),
+    path("setup/links/new", setup.new_link, name="add_link"),
+    path("setup/links/blocs", setup.links, {"form_class": MemberBlocsForm}, name="edit_member_blocs"),
+    path("setup/remove", years.remove_year, name="remove_year"),
     path("setup/changes", setup.changes, name="changes"),
     path("setup/settings", setup.settings, name="settings"),
     path("next-year", years.next_year, name="next_year"),

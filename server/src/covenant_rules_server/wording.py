@@ -9,6 +9,7 @@ from typing import Literal
 
 import covenant_rules as cr
 from django.utils.translation import get_language
+from django.utils.translation import gettext as _
 
 Language = Literal["vi", "en"]
 POINTS = cr.Quantity("points", decimals=None)
@@ -37,11 +38,23 @@ def written(value: str) -> str:
     return re.sub(r"^(-?\d+)\.(\d{1,2}|\d{4,})$", r"\1,\2", value) if language() == "vi" else value
 
 
+def readable_id(name: str) -> str:
+    """Return the name of a level or group in words where it is written as an id, such as `plan_only`."""
+    is_id = re.fullmatch("[a-z]{2,}([-_][a-z0-9]+)+", name)
+    return re.sub("[-_]", " ", name).capitalize() if is_id else name
+
+
 def spoken(text: cr.Text | Mapping[str, str] | str) -> str:
     """Return a title in the language of this request."""
     if isinstance(text, cr.Text):
         return text.in_(language())
-    return text if isinstance(text, str) else text.get(language()) or text["vi"]
+    return text if isinstance(text, str) else text.get(language()) or next(iter(text.values()))
+
+
+def open_question(question: Mapping[str, str]) -> str:
+    """Return what the import asks about a row, with the field of the form in place of the key of the file."""
+    text = spoken(question).replace("`not_applicable`", f"“{_('Khi mục này không áp dụng cho một đơn vị')}”")
+    return f"{text[:1].upper()}{text[1:]}."
 
 
 def both_languages(text: cr.Text) -> dict[str, str]:

@@ -2,22 +2,28 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import Any
 
 from django import forms
+from django.http import Http404
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.forms.drafts import DraftForm, new_id
-from covenant_rules_server.forms.fields import AMOUNT, COUNT, ValueField, choices_of
+from covenant_rules_server.forms.classes import NO_VIOLATION
+from covenant_rules_server.forms.drafts import DraftForm, new_id, retitled, vietnamese
+from covenant_rules_server.forms.fields import AMOUNT, COUNT, PERCENT, ValueField, choices_of, keeping_choice
 from covenant_rules_server.services.editions import Draft
+from covenant_rules_server.state.facts import as_list, group_title
+from covenant_rules_server.wording import spoken
 
 SHARES = {
-    "": _("Không bỏ phiếu"),
     "> 50 %": _("Quá nửa số thành viên"),
     ">= 2/3": _("Từ hai phần ba số thành viên"),
     ">= 70 %": _("Từ 70 phần trăm số thành viên"),
     ">= 80 %": _("Từ 80 phần trăm số thành viên"),
+    ">= 90 %": _("Từ 90 phần trăm số thành viên"),
 }
+TIES = {"undecided": _("Hội nghị quyết định"), "all": _("Lấy tất cả"), "none": _("Không lấy đơn vị nào")}
 
 
 class AwardForm(DraftForm):
@@ -30,32 +36,50 @@ class AwardForm(DraftForm):
     )
 
     name = ValueField(label=_("Tên"), required=True, max_length=400)
-    places = ValueField(COUNT, label=_("Số lượng tối đa"), required=True, initial="1")
-    least = ValueField(AMOUNT, label=_("Điểm tối thiểu, nếu có"))
-    clean_record = forms.BooleanField(label=_("Không xét đơn vị có vi phạm"), required=False)
-    passes = forms.ChoiceField(label=_("Số phiếu kín cần đạt"), choices=SHARES, required=False)
-    members = ValueField(COUNT, label=_("Số thành viên có quyền bỏ phiếu"), required=True)
+    places = ValueField(COUNT, label=_("Số lượng tối đa"), initial="1")
+    percent = ValueField(PERCENT, label=_("Hoặc phần trăm số đơn vị xếp hạng, làm tròn xuống"))
 
     def add_fields(self) -> None:
-        """Start with one vote for each unit."""
-        self.initial["members"] = len(self.draft.rules.bloc.registrations)
+        """Offer the classes, groups and earlier awards that the year knows, and one vote for each unit."""
+        bloc = self.draft.rules.bloc
+        self.policy = self.draft.rules.policy()
+        self.classes = {entry["id"]: entry["title"] for entry in self.policy.get("classes") or []}
+        groups = {name: group_title(name) for name in self.draft.rules.facts().get("groups") or {}}
+        earlier_years = [bloc.sources[name] for name in as_list(self.draft.rules.definition("links").get("earlier"))]
+        policies = [standings.bloc.awards for standings in earlier_years if standings.bloc.awards]
+        earlier = {rule.id: rule.title for policy in policies for rule in policy.decisions}
+        conditions: dict[str, forms.Field] = {"least": ValueField(AMOUNT, label=_("Điểm tối thiểu, nếu có"))}
+        lists: list[tuple[str, Any, Any]] = [
+            ("class", _("Xếp loại từ"), self.classes),
+            ("group", _("Thuộc nhóm"), groups),
+            ("earlier", _("Năm trước đã đạt"), earlier),
+        ]
+        for name, label, titles in lists:
+            if titles:
+                conditions[name] = forms.ChoiceField(label=label, choices=choices_of(titles), required=False)
+        conditions["clean_record"] = forms.BooleanField(label=_("Không xét đơn vị có vi phạm"), required=False)
+        conditions["registered"] = forms.BooleanField(label=_("Chỉ xét đơn vị đã đăng ký danh hiệu"), required=False)
+        self.add_section(_("Điều kiện"), conditions)
+        ballot = {
+            "passes": keeping_choice(_("Số phiếu kín cần đạt"), {"": _("Không bỏ phiếu"), **SHARES}, ""),
+            "members": _members_field(len(bloc.registrations)),
+        }
+        self.add_section(_("Bình xét"), ballot)
 
     def edit(self) -> Draft:
         """Add the award and its ballot."""
         typed = self.cleaned_data
-        rules = self.draft.rules
-        policy = rules.definition("awards") or {"covenant": rules.bloc.covenant.id, "compare": "rounded"}
+        policy = self.policy
         earlier = policy.get("awards") or []
-        name = new_id(typed["name"], [award["id"] for award in earlier])
+        name = new_id(typed["name"], [*self.classes, *(award["id"] for award in earlier)])
         conditions: list[dict[str, Any]] = [{"rank": ">= 1"}]
         conditions += [{"not": {"award": award["id"]}} for award in earlier if award.get("to") != "people"]
-        if typed["least"]:
-            conditions.append({"points": f">= {typed['least']}"})
+        conditions += self._conditions(name)
         if typed["clean_record"]:
-            conditions.append({"not": {"violation": "any"}})
-            policy["facts"] = {"violations": [], **rules.facts()}
+            policy.setdefault("facts", {}).setdefault("violations", [])
+        if typed["registered"]:
+            policy.setdefault("facts", {}).setdefault("registered", {})
         if typed["passes"]:
-            conditions.append({"passed": _ballot_id(name)})
             ballot = {
                 "id": _ballot_id(name),
                 "title": f"Bình xét {typed['name']}",
@@ -67,9 +91,83 @@ class AwardForm(DraftForm):
                 "quorum": {"share": "none"},
             }
             policy["ballots"] = [*(policy.get("ballots") or []), ballot]
-        quota = {"at_most": typed["places"], "order": "rank", "ties": "undecided", "unused": "lost"}
-        policy["awards"] = [*earlier, {"id": name, "title": typed["name"], "when": conditions, "quota": quota}]
-        return self.with_parts(awards=policy)
+        policy["awards"] = [*earlier, {"id": name, "title": typed["name"], "when": conditions, "quota": self._quota()}]
+        return self.with_policy(policy)
+
+    def _conditions(self, name: str) -> Iterator[dict[str, Any]]:
+        typed = self.cleaned_data
+        if typed["least"]:
+            yield {"points": f">= {typed['least']}"}
+        if typed.get("class"):
+            best_first = list(self.classes)
+            yield {"class": best_first[: best_first.index(typed["class"]) + 1]}
+        if typed.get("group"):
+            yield {"group": typed["group"]}
+        if typed.get("earlier"):
+            yield {"earlier": {"award": typed["earlier"], "running": 1}}
+        if typed["clean_record"]:
+            yield NO_VIOLATION
+        if typed["registered"]:
+            yield {"registered": name}
+        if typed["passes"]:
+            yield {"passed": _ballot_id(name)}
+
+    def _quota(self) -> dict[str, Any]:
+        places = self.cleaned_data["places"]
+        percent = self.cleaned_data["percent"]
+        if places and percent:
+            raise forms.ValidationError({"percent": _("Ghi số lượng hoặc tỷ lệ, không ghi cả hai.")})
+        if not (places or percent):
+            return {"at_most": "none"}
+        amount = {"at_most": places} if places else {"percent": percent, "of": "ranked", "rounding": "down"}
+        return {**amount, "order": "rank", "ties": "undecided", "unused": "lost"}
+
+
+class EditAwardForm(DraftForm):
+    """The name and the numbers of an award; its conditions stay."""
+
+    title = _("Sửa hình thức khen thưởng")
+    intro = _("Muốn đổi điều kiện thì bỏ hình thức này rồi thêm lại.")
+
+    name = ValueField(label=_("Tên"), required=True, max_length=400)
+
+    def __init__(self, data: Any, files: Any, draft: Draft, name: str) -> None:
+        self.policy = draft.rules.policy()
+        awards = {award["id"]: award for award in self.policy.get("awards") or []}
+        if name not in awards:
+            raise Http404
+        self.award = awards[name]
+        super().__init__(data, files, draft)
+
+    def add_fields(self) -> None:
+        """Add a field for each number that the award and its ballots have."""
+        self.initial["name"] = vietnamese(self.award["title"])
+        quota = self.award["quota"]
+        self.entries = {"quota": quota}
+        amounts = (("at_most", COUNT, _("Số lượng tối đa")), ("percent", PERCENT, _("Tỷ lệ phần trăm")))
+        for key, quantity, label in amounts:
+            if quota.get(key, "none") != "none":
+                self.fields[f"quota:{key}"] = ValueField(quantity, label=label, initial=quota[key], required=True)
+        if "ties" in quota:
+            self.fields["quota:ties"] = keeping_choice(_("Bằng điểm ở suất cuối"), TIES, quota["ties"])
+        for position, ballot in enumerate(self.policy.get("ballots") or []):
+            if {"passed": ballot["id"]} in self.award["when"]:
+                self.entries[f"ballot-{position}"] = ballot
+                fields = {f"ballot-{position}:members": _members_field(ballot["members"])}
+                if ballot["denominator"] == "members":
+                    passes = keeping_choice(_("Số phiếu cần đạt"), SHARES, ballot["passes"])
+                    fields[f"ballot-{position}:passes"] = passes
+                self.add_section(spoken(ballot["title"]), fields)
+
+    def edit(self) -> Draft:
+        """Write what was changed."""
+        for field in self.changed_data:
+            entry, _colon, key = field.partition(":")
+            if key:
+                self.entries[entry][key] = self.cleaned_data[field]
+            else:
+                self.award["title"] = retitled(self.award["title"], self.cleaned_data["name"])
+        return self.with_policy(self.policy)
 
 
 class RemoveAwardForm(DraftForm):
@@ -79,18 +177,24 @@ class RemoveAwardForm(DraftForm):
 
     def add_fields(self) -> None:
         """List the awards."""
-        titles = {award["id"]: award["title"] for award in self.draft.rules.definition("awards").get("awards") or []}
+        titles = {award["id"]: award["title"] for award in self.draft.rules.policy().get("awards") or []}
         self.fields["award"] = forms.ChoiceField(label=_("Danh hiệu"), choices=choices_of(titles))
 
     def edit(self) -> Draft:
         """Remove it, and the conditions that keep its holders from other awards."""
         name = self.cleaned_data["award"]
-        policy = self.draft.rules.definition("awards")
+        policy = self.draft.rules.policy()
         policy["awards"] = [award for award in policy["awards"] if award["id"] != name]
         policy["ballots"] = [ballot for ballot in policy.get("ballots") or [] if ballot["id"] != _ballot_id(name)]
         for award in policy["awards"]:
             award["when"] = [condition for condition in award["when"] if condition != {"not": {"award": name}}]
+        for section in ("registered", "proposed"):
+            policy.get("facts", {}).get(section, {}).pop(name, None)
         return self.with_parts(awards={key: value for key, value in policy.items() if value})
+
+
+def _members_field(members: object) -> forms.Field:
+    return ValueField(COUNT, label=_("Số thành viên có quyền bỏ phiếu"), required=True, initial=str(members))
 
 
 def _ballot_id(award: str) -> str:

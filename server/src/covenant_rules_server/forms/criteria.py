@@ -10,10 +10,10 @@ from django import forms
 from django.http import Http404
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.forms.drafts import DraftForm, new_id, retitled
-from covenant_rules_server.forms.fields import AMOUNT, ValueField
+from covenant_rules_server.forms.drafts import DraftForm, new_id, put, retitled, vietnamese
+from covenant_rules_server.forms.fields import AMOUNT, ValueField, keeping_choice
 from covenant_rules_server.services.editions import Draft
-from covenant_rules_server.wording import spoken
+from covenant_rules_server.wording import open_question
 
 WAYS = {
     "": _("Giữ nguyên"),
@@ -24,8 +24,19 @@ WAYS = {
     "bonus": _("Điểm thưởng cho mỗi trường hợp"),
     "penalty": _("Điểm trừ cho mỗi trường hợp"),
     "registered": _("Theo chỉ tiêu do từng đơn vị đăng ký"),
+    "crossed": _("Các đơn vị chấm chéo, lấy trung bình"),
     "removed": _("Bỏ tiêu chí này"),
 }
+NOT_APPLICABLE = {
+    "": _("Luôn áp dụng"),
+    "full": _("Được đủ điểm"),
+    "zero": _("Được 0 điểm"),
+    "drop": _("Bỏ mục này, tổng điểm chuẩn giảm theo"),
+    "rescale": _("Quy đổi các mục cùng cấp cho đủ điểm chuẩn"),
+    "rescale_sheet": _("Quy đổi cả bảng cho đủ điểm chuẩn"),
+}
+COMBINE = {"": _("Cộng lại"), "mean": _("Lấy trung bình"), "best_of": _("Lấy số lớn nhất")}
+MIN_JURORS = 2
 COUNTED = ("declining", "bonus", "penalty")
 KEPT_KEYS = ("id", "title", "points", "weight", "not_applicable", "owner", "source")
 
@@ -35,6 +46,11 @@ def outline(nodes: list[dict[str, Any]]) -> Iterator[tuple[dict[str, Any], list[
     for node in nodes:
         yield node, nodes
         yield from outline(node.get("criteria") or [])
+
+
+def is_row_of(row: dict[str, Any], node: dict[str, Any]) -> bool:
+    """Say whether an open row belongs to a criterion; rows that were stored without one go by their title."""
+    return bool(row["criterion"] == node["id"] if "criterion" in row else row["title"] == vietnamese(node["title"]))
 
 
 class CriterionForm(DraftForm):
@@ -55,16 +71,28 @@ class CriterionForm(DraftForm):
 
     def add_fields(self) -> None:
         """Fill the fields in; only a criterion has a way of scoring."""
-        title = self.node["title"]
-        self.initial["name"] = title["vi"] if isinstance(title, dict) else title
+        self.initial["name"] = vietnamese(self.node["title"])
         self.initial["points"] = self.node["points"]
         if "criteria" not in self.node:
             self.fields["way"] = forms.ChoiceField(label=_("Cách tính điểm"), choices=WAYS, required=False)
             self.fields["each"] = ValueField(AMOUNT, label=_("Số điểm mỗi trường hợp, nếu tính theo trường hợp"))
             self.fields["at_most"] = ValueField(AMOUNT, label=_("Điểm thưởng hoặc điểm trừ tối đa, nếu có"))
+        is_content = self.siblings is self.covenant["contents"]
+        if is_content:
+            self.fields["combine"] = keeping_choice(_("Điểm các tiêu chí bên dưới"), COMBINE, self.node.get("combine"))
+        if is_content or "criteria" not in self.node:
+            self.fields["not_applicable"] = keeping_choice(
+                _("Khi mục này không áp dụng cho một đơn vị"), NOT_APPLICABLE, self.node.get("not_applicable")
+            )
+        boxes = {
+            f"row-{position}": _row_box(row, initial=True)
+            for position, row in enumerate(self.draft.open_rows)
+            if is_row_of(row, self.node)
+        }
+        self.add_section(_("Lưu xong thì các dòng sau đã rõ"), boxes)
 
     def edit(self) -> Draft:
-        """Change the node, which settles the open rows of its title."""
+        """Change the node, and settle the marked rows."""
         typed = self.cleaned_data
         way = typed.get("way")
         if bool(typed.get("each")) != (way in COUNTED):
@@ -74,17 +102,17 @@ class CriterionForm(DraftForm):
         if "name" in self.changed_data:
             self.node["title"] = retitled(self.node["title"], typed["name"])
         self.node["points"] = typed["points"]
+        for key in {"combine", "not_applicable"}.intersection(self.changed_data):
+            put(self.node, key, typed[key])
         if way:
             self._drop_scoring()
         if way == "removed":
             self.siblings.remove(self.node)
+        elif way == "crossed":
+            self.node |= self._cross_scoring()
         elif way:
             self.node |= self._scoring(way)
-        rows = self.draft.open_rows
-        own_rows = [row for row in rows if row["title"] == self.initial["name"]]
-        if len(own_rows) == 1:  # of several rows with the same words, the head says which are settled
-            rows = [row for row in rows if row not in own_rows]
-        return evolve(self.with_parts(covenant=self.covenant), open_rows=rows)
+        return evolve(self.with_parts(covenant=self.covenant), open_rows=_unmarked_rows(self))
 
     def _drop_scoring(self) -> None:
         """Remove the lines of the criterion, and the measures that no other line uses."""
@@ -119,6 +147,22 @@ class CriterionForm(DraftForm):
         cap = {"at_most": at_most} if at_most else {}
         return {"lines": [*standard, {way: "core.per_case", "with": each, "from": cases, **cap}]}
 
+    def _cross_scoring(self) -> dict[str, Any]:
+        """Declare a mark for each unit that the bloc has now."""
+        jurors = self.draft.rules.bloc.registrations
+        if len(jurors) < MIN_JURORS:
+            raise forms.ValidationError({"way": _("Thêm các đơn vị trước, rồi chọn chấm chéo.")})
+        points = self.node["points"]
+        marks = []
+        for juror in jurors:
+            name = new_id(f"cham {self.node['id'].replace('.', ' ')} {juror.unit}", self.covenant["measures"])
+            title = f"{vietnamese(self.node['title'])}: {juror.title.vi} chấm"
+            limits = {"low": 0, "high": points, "decimals": 2}
+            self.covenant["measures"][name] = {"title": title, "unit": "points", **limits, "juror": juror.unit}
+            marks.append(name)
+        settings = {"target": points, "exceed": "stop"}
+        return {"rule": "core.proportional", "with": settings, "from": {"actual": {"mean": marks}}}
+
     def _measure(self, unit: str, **limits: int) -> str:
         """Declare a measure. Its id has its unit, so that points entered earlier are never taken for a count."""
         name = new_id(f"{unit} {self.node['id'].replace('.', ' ')}", self.covenant["measures"])
@@ -138,9 +182,7 @@ class OpenRowsForm(DraftForm):
         """Add a box for each open row."""
         self.initial["scale"] = self.draft.rules.definition("covenant").get("scale")
         for position, row in enumerate(self.draft.open_rows):
-            self.fields[f"row-{position}"] = forms.BooleanField(
-                label=f"{row['row']} {row['title']}", help_text="; ".join(map(spoken, row["questions"])), required=False
-            )
+            self.fields[f"row-{position}"] = _row_box(row, initial=False)
 
     def edit(self) -> Draft:
         """Take the total, and drop the marked rows."""
@@ -149,5 +191,14 @@ class OpenRowsForm(DraftForm):
             covenant["scale"] = self.cleaned_data["scale"]
             if not covenant["scale"]:
                 del covenant["scale"]
-        rows = [row for position, row in enumerate(self.draft.open_rows) if not self.cleaned_data[f"row-{position}"]]
-        return evolve(self.with_parts(covenant=covenant), open_rows=rows)
+        return evolve(self.with_parts(covenant=covenant), open_rows=_unmarked_rows(self))
+
+
+def _row_box(row: dict[str, Any], *, initial: bool) -> forms.Field:
+    label = f"{_('Dòng')} {row['row']}: {row['title']}" if row["row"] else row["title"]
+    questions = " ".join(map(open_question, row["questions"]))
+    return forms.BooleanField(label=label, help_text=questions, required=False, initial=initial)
+
+
+def _unmarked_rows(form: DraftForm) -> list[dict[str, Any]]:
+    return [row for position, row in enumerate(form.draft.open_rows) if not form.cleaned_data.get(f"row-{position}")]

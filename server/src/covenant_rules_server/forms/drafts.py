@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Container
+from collections.abc import Container, Mapping
 from itertools import count
 from typing import Any
 
@@ -28,6 +28,7 @@ class DraftForm(forms.Form):
 
     title: object = ""
     intro: object = ""
+    template = "form_page.html"
     locates_errors = False  # whether the user has the text that a diagnostic points into
 
     seen = forms.CharField(widget=forms.HiddenInput)
@@ -36,10 +37,22 @@ class DraftForm(forms.Form):
         super().__init__(data, files, initial={"seen": draft.version})
         self.draft = draft
         self.edited = draft
+        self.sections: list[tuple[object, str, list[forms.BoundField]]] = []
         self.add_fields()
 
     def add_fields(self) -> None:
         """Add the fields that depend on the draft."""
+
+    def add_section(self, legend: object, fields: Mapping[str, forms.Field], layout: str = "narrow") -> None:
+        """Add fields that the page shows together, after the others; *layout* names classes of the style sheet."""
+        if fields:
+            self.fields.update(fields)
+            self.sections.append((legend, layout, [self[name] for name in fields]))
+
+    def visible_fields(self) -> list[forms.BoundField]:
+        """Return the fields that are in no section."""
+        grouped = {field.name for _legend, _layout, fields in self.sections for field in fields}
+        return [field for field in super().visible_fields() if field.name not in grouped]
 
     def edit(self) -> Draft:
         """Return the draft as the cleaned fields change it."""
@@ -50,6 +63,10 @@ class DraftForm(forms.Form):
         rules = self.draft.rules
         changed = {name: part for name, part in parts.items() if part != rules.definition(name)}
         return evolve(self.draft, rules=rules.replace(**changed))
+
+    def with_policy(self, policy: dict[str, Any]) -> Draft:
+        """Return the draft with other rules of awards."""
+        return self.draft if policy == self.draft.rules.policy() else self.with_parts(awards=policy)
 
     def clean(self) -> None:
         """Make the edit, and turn what the library says against it into an error of the form."""
@@ -129,3 +146,16 @@ def new_id(title: str, taken: Container[str] = ()) -> str:
 def retitled(old: Any, typed: str) -> Any:
     """Return a title with its Vietnamese replaced; an English one stays."""
     return {**old, "vi": typed} if isinstance(old, dict) else typed
+
+
+def vietnamese(title: Any) -> str:
+    """Return the Vietnamese of a written title, on one line."""
+    return " ".join((title.get("vi") or title["en"] if isinstance(title, dict) else title).split())
+
+
+def put(entry: dict[str, Any], key: str, value: Any) -> None:
+    """Write a key, or leave it out if its value is empty."""
+    if value:
+        entry[key] = value
+    else:
+        entry.pop(key, None)

@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 import covenant_rules as cr
 from django import forms
+from django.utils.html import format_html, format_html_join
+from django.utils.safestring import SafeString
 from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.forms.fields import AMOUNT, COUNT, DayInput, ValueField, choices_of
 from covenant_rules_server.state.differences import describe
-from covenant_rules_server.state.facts import TABLES, Row, candidates
+from covenant_rules_server.state.facts import TABLES, Row, candidates, group_title, violation_kinds
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.wording import spoken
 
@@ -80,15 +82,55 @@ def _is_later_field(name: str) -> bool:
     return name.startswith("@") and not name.startswith("@present:")
 
 
+class SuggestingInput(forms.TextInput):
+    """Free text, for which the browser suggests the words that the rules know."""
+
+    def __init__(self, suggestions: Iterable[str]) -> None:
+        super().__init__({"list": "suggestions", "autocomplete": "off"})
+        self.suggestions = [(suggestion,) for suggestion in suggestions]
+
+    def render(self, *arguments: Any, **options: Any) -> SafeString:
+        """Return the field with its list."""
+        suggestions = format_html_join("", '<option value="{}"></option>', self.suggestions)
+        return format_html(
+            '{}<datalist id="suggestions">{}</datalist>', super().render(*arguments, **options), suggestions
+        )
+
+
+class GroupField(ValueField):
+    """One of the *groups* by its title or id, or a new one."""
+
+    def __init__(self, groups: Iterable[str]) -> None:
+        self.choices = {group: group_title(group) for group in groups}
+        titles = self.choices.values()
+        super().__init__(label=_("Nhóm"), required=True, help_text="; ".join(titles), widget=SuggestingInput(titles))
+
+    def to_python(self, value: Any) -> str:
+        """Return the id of the group."""
+        text = super().to_python(value)
+        return next((group for group, title in self.choices.items() if title.casefold() == text.casefold()), text)
+
+
 class FactForm(forms.Form):
     """A new row of one section of facts."""
 
     def __init__(self, data: Any, rules: Rules, name: str) -> None:
         super().__init__(data, prefix=name, label_suffix="")
         self.table = TABLES[name]
+        self.is_unused = name == "violations" and not any(violation_kinds(rules.policy()))
         self.stored = rules.facts().get(name)
         fields = _fact_fields(rules, name)
         self.fields.update({column: fields[column] for column in self.table.columns})
+
+    def clean(self) -> None:
+        """Refuse a violation that would decide nothing."""
+        if self.is_unused:
+            raise forms.ValidationError(
+                _(
+                    "Chưa có quy định nào xét vi phạm. "
+                    "Ở Thiết lập, Trưởng khối đặt điều kiện ấy cho xếp loại hoặc khen thưởng."
+                )
+            )
 
     def rows(self) -> Iterator[list[str]]:
         """Yield the stored rows, with titles for ids."""
@@ -116,8 +158,7 @@ def _fact_fields(rules: Rules, name: str) -> dict[str, forms.Field]:
     reports = {report.id: report.title for report in (policy.due if policy else ())}
     if policy and name == "earlier":
         awards = {earlier.award: policy.title(earlier.award) for earlier in policy.year.earlier or ()} | decisions
-    groups = ", ".join(policy.year.groups if policy else ())
-    kinds = ", ".join(sorted(set(_violation_kinds(rules.definition("awards"))))) if name == "violations" else ""
+    kinds = sorted(set(violation_kinds(rules.policy())) - {"any"}) if name == "violations" else []
     return {
         "unit": forms.ChoiceField(label=_("Đơn vị, cá nhân"), choices=choices_of(candidates(rules))),
         "award": forms.ChoiceField(label=_("Danh hiệu"), choices=choices_of(awards)),
@@ -126,8 +167,10 @@ def _fact_fields(rules: Rules, name: str) -> dict[str, forms.Field]:
         "report": forms.ChoiceField(label=_("Báo cáo"), choices=choices_of(reports)),
         "leader": forms.ChoiceField(label=_("Là lãnh đạo"), choices=(("false", _("không")), ("true", _("có")))),
         "day": forms.DateField(label=_("Ngày"), widget=DayInput()),
-        "kind": ValueField(label=_("Loại vi phạm"), required=True, help_text=kinds),
-        "group": ValueField(label=_("Nhóm"), required=True, help_text=groups),
+        "kind": ValueField(
+            label=_("Loại vi phạm"), required=True, help_text=", ".join(kinds), widget=SuggestingInput(kinds)
+        ),
+        "group": GroupField(policy.year.groups if policy else ()),
         "person": forms.SlugField(label=_("Mã, không dấu")),
         "title": ValueField(label=_("Họ và tên"), required=True),
         "because": ValueField(label=_("Lý do"), required=True),
@@ -139,14 +182,3 @@ def _fact_fields(rules: Rules, name: str) -> dict[str, forms.Field]:
         "note": ValueField(label=_("Ghi chú")),
         "source": ValueField(label=_("Căn cứ")),
     }
-
-
-def _violation_kinds(value: Any) -> Iterator[str]:
-    """Yield the kinds that conditions name, so that whoever records a violation can use the same words."""
-    if isinstance(value, dict):
-        named = value.get("violation") or []
-        yield from (kind for kind in ([named] if isinstance(named, str) else named) if kind != "any")
-        value = list(value.values())
-    if isinstance(value, list):
-        for member in value:
-            yield from _violation_kinds(member)

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from decimal import Decimal
+from fractions import Fraction
 from typing import Any
 
 import covenant_rules as cr
@@ -13,6 +15,7 @@ from covenant_rules_server.wording import explain, spoken, written
 
 COUNT = cr.Quantity("count", low=0, high=1_000_000)
 AMOUNT = cr.Quantity("number", low=0, high=1_000_000, decimals=None)
+PERCENT = cr.Quantity("percent", low=0, high=100, decimals=None)
 
 
 class ValueField(forms.CharField):
@@ -49,3 +52,15 @@ class DayInput(forms.DateInput):
 def choices_of(titles: Mapping[Any, cr.Text], blank: object = "") -> list[tuple[str, Any]]:
     """Return the options of a list that starts with no choice."""
     return [("", blank), *((name, spoken(title)) for name, title in titles.items())]
+
+
+def keeping_choice(label: Any, choices: Mapping[str, Any], stored: str | None) -> forms.ChoiceField:
+    """Return a list that also offers the *stored* value, so that an untouched save keeps it."""
+    stored = stored or ""
+    options = {**choices, stored: choices.get(stored, stored)}
+    return forms.ChoiceField(label=label, choices=options, initial=stored, required="" not in options)
+
+
+def stored_number(value: Fraction | None) -> str:
+    """Return a decimal number as the texts have it."""
+    return "" if value is None else f"{Decimal(value.numerator) / value.denominator:f}"

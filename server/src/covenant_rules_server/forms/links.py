@@ -1,68 +1,108 @@
-"""What a year takes from other bloc-years, and which publication each of those is."""
+"""What a year takes from other bloc-years: keep, update or end it."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Mapping
 from typing import Any
 
-import covenant_rules as cr
 from attrs import evolve
 from django import forms
-from django.utils.timezone import localtime
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.forms.drafts import DraftForm
-from covenant_rules_server.models import Publication
+from covenant_rules_server.forms.drafts import DraftForm, put
+from covenant_rules_server.models import Publication, Year
 from covenant_rules_server.services.editions import Draft
+from covenant_rules_server.state.facts import as_list, group_title
 from covenant_rules_server.state.rules import load_rules
+from covenant_rules_server.state.sources import newer_publications, publication_title, record_text
+from covenant_rules_server.wording import spoken
 
-SOURCE_NOT_GIVEN = "E451"
+LINK_SECTIONS = ("figures", "groups")
 
 
-class LinksForm(DraftForm):
-    """The text of `links.yaml`, with a choice among *publications* for each source that it names."""
+class LinkingForm(DraftForm):
+    """Edits the links of *year*, which may draw on *publications*."""
 
-    title = _("Kết quả lấy từ nơi khác")
-    intro = _("Mỗi nguồn ghi trong links.yaml là một kết quả đã công bố. Ghi nguồn mới rồi bấm Lưu để chọn kết quả.")
-    locates_errors = True
-
-    links = forms.CharField(label="links.yaml", required=False, strip=False, widget=forms.Textarea({"class": "code"}))
-
-    def __init__(self, data: Any, files: Any, draft: Draft, publications: list[Publication]) -> None:
-        self.publications = {str(publication.pk): publication for publication in publications}
+    def __init__(self, data: Any, files: Any, draft: Draft, year: Year, publications: dict[str, Publication]) -> None:
+        self.year = year
+        self.publications = publications
+        self.links = draft.rules.definition("links") or {"sources": {}}
+        self.records = dict(draft.rules.sources)
         super().__init__(data, files, draft)
 
-    def add_fields(self) -> None:
-        """Add a list for each source; one that the year has already may stay."""
+    def use_publication(self, name: str, publication: Publication) -> dict[str, Any]:
+        """Let a source be a publication, and return its entry. A path, stage or hash was of the source before."""
+        entry: dict[str, Any] = {}
+        put(entry, "match", (self.links["sources"].get(name) or {}).get("match"))
+        self.links["sources"][name] = entry
+        self.records[name] = record_text(publication)
+        return entry
+
+    def with_links(self, **parts: Any) -> Draft:
+        """Return the draft with the edited links and other *parts*, without the sources that nothing uses."""
         rules = self.draft.rules
-        self.initial["links"] = rules.texts["links"]
-        choices = [(pk, _describe(publication)) for pk, publication in self.publications.items()]
-        for name in (*rules.sources, *self._new_sources()):
-            is_new = name not in rules.sources
+        used = set(_used_sources(self.links))
+        self.links["sources"] = {name: entry for name, entry in self.links["sources"].items() if name in used}
+        parts["links"] = {section: content for section, content in self.links.items() if content}
+        changed = {name: part for name, part in parts.items() if part != rules.definition(name)}
+        records = {name: record for name, record in self.records.items() if name in used}
+        return evolve(self.draft, rules=load_rules(rules.texts | changed, records))
+
+
+class LinksForm(LinkingForm):
+    """A list for each source, and a box for each thing that is taken."""
+
+    title = _("Kết quả lấy từ nơi khác")
+    template = "links.html"
+
+    def add_fields(self) -> None:
+        """Add the lists and boxes."""
+        rules = self.draft.rules
+        self.offered = {number: publication_title(published) for number, published in self.publications.items()}
+        newer = newer_publications(self.year, rules, self.publications)
+        for name, extract in rules.bloc.links.extracts.items():
             self.fields[f"source:{name}"] = forms.ChoiceField(
-                label=name,
-                choices=[("", "" if is_new else _("Giữ nguyên")), *choices],
-                required=is_new,
-                error_messages={"required": _("Xin chọn một mục.")},
+                label=spoken(extract.label),
+                choices={"": _("Giữ nguyên"), **self.offered},
+                required=False,
+                help_text=_("Đã có bản mới hơn: {}").format(publication_title(newer[name])) if name in newer else "",
             )
+        boxes = {name: forms.BooleanField(label=label, required=False) for name, label in self._uses()}
+        self.add_section(_("Đánh dấu mục nào không lấy nữa"), boxes)
 
     def edit(self) -> Draft:
-        """Take the text, and the records of the chosen publications."""
-        sources = dict(self.draft.rules.sources)
-        for name, chosen in self.cleaned_data.items():
-            if name.startswith("source:") and chosen:
-                sources[name.removeprefix("source:")] = bytes(self.publications[chosen].record).decode()
-        texts = {**self.draft.rules.texts, "links": self.cleaned_data["links"].replace("\r\n", "\n")}
-        return evolve(self.draft, rules=load_rules(texts, sources))
+        """Exchange the chosen sources, and end the marked links."""
+        for field in self.changed_data:
+            section, _colon, name = field.partition(":")
+            if section == "source":
+                self.use_publication(name, self.publications[self.cleaned_data[field]])
+            elif section == "earlier":
+                self.links[section] = [source for source in as_list(self.links[section]) if source != name]
+            else:
+                del self.links[section][name]
+        return self.with_links() if self.has_changed() else self.draft
 
-    def _new_sources(self) -> list[str]:
-        try:
-            if self.is_bound:
-                self.draft.rules.replace(links=self.data.get("links", ""))
-        except cr.CovenantError as error:
-            return [problem.values["source"].vi for problem in error.diagnostics if problem.code == SOURCE_NOT_GIVEN]
-        return []
+    def _uses(self) -> Iterator[tuple[str, str]]:
+        bloc = self.draft.rules.bloc
+        labels = {name: spoken(extract.label) for name, extract in bloc.links.extracts.items()}
+        for name in as_list(self.links.get("earlier")):
+            yield f"earlier:{name}", f"{_('Khen thưởng các năm trước')} ← {labels[name]}"
+        for section in LINK_SECTIONS:
+            for name, link in (self.links.get(section) or {}).items():
+                measure, _at, period = name.partition("@")
+                title = group_title(name) if section == "groups" else spoken(bloc.covenant.measures[measure].title)
+                origins = "; ".join(labels[source] for source in as_list(link["from"]))
+                yield f"{section}:{name}", f"{title} {period} ← {origins}"
 
 
-def _describe(publication: Publication) -> str:
-    year = publication.round.year
-    return f"{year.title} · {year.edition} · {publication.round} · {localtime(publication.at):%H:%M %d/%m/%Y}"
+def all_links(links: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
+    """Yield the links of figures and of groups."""
+    for section in LINK_SECTIONS:
+        yield from (links.get(section) or {}).values()
+
+
+def _used_sources(links: Mapping[str, Any]) -> Iterator[str]:
+    yield from as_list(links.get("units"))
+    yield from as_list(links.get("earlier"))
+    for link in all_links(links):
+        yield from as_list(link["from"])

@@ -2,21 +2,20 @@
 
 from __future__ import annotations
 
-import re
 from typing import Any
 
+import covenant_rules as cr
 from django import forms
 from django.http import Http404
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.forms.drafts import DraftForm, new_id, retitled
-from covenant_rules_server.forms.fields import DayInput, ValueField
+from covenant_rules_server.forms.drafts import DraftForm, new_id, put, retitled
+from covenant_rules_server.forms.fields import DayInput, ValueField, keeping_choice
+from covenant_rules_server.forms.pasted_names import read_names
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.facts import rename_units
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.wording import spoken
-
-LIST_MARK = re.compile(r"^(\d{1,4}[.)/]?\t|\d{1,4}[.)/] |[-+•*]\s)\s*")
 
 
 class PastedUnitsForm(DraftForm):
@@ -24,47 +23,76 @@ class PastedUnitsForm(DraftForm):
 
     title = _("Thêm đơn vị")
 
-    names = ValueField(
+    names = forms.CharField(
         label=_("Tên các đơn vị"),
-        help_text=_("Mỗi dòng một tên. Dán từ Word hoặc Excel được; số thứ tự sẽ được bỏ."),
-        required=True,
+        help_text=_("Mỗi dòng một tên. Dán từ Word hoặc Excel được; số thứ tự và dòng tiêu đề sẽ được bỏ."),
+        strip=False,  # an empty first cell is a column
         max_length=1_000_000,
         widget=forms.Textarea({"class": "tall"}),
     )
 
     def add_fields(self) -> None:
-        """Ask for the post where the covenant has posts."""
+        """Ask for the post or the profile where the covenant has a use for one."""
         if posts := _posts(self.draft.rules):
             self.fields["post"] = forms.ChoiceField(label=_("Vị trí"), choices=posts)
+        self.fields.update(_profile_field(self.draft.rules, None))
 
     def clean_names(self) -> list[str]:
         """Return the names; one that the bloc would have twice is refused."""
         known = {title.vi.casefold() for title in self.draft.rules.titles.values()}
-        names = []
-        for line in self.cleaned_data["names"].splitlines():
-            cells = LIST_MARK.sub("", line.strip()).split("\t")
-            name = ", ".join(" ".join(cell.split()) for cell in cells if cell.strip()).rstrip(";")
+        names = read_names(self.cleaned_data["names"])
+        if not names:
+            raise forms.ValidationError(_("Không thấy tên nào. Xin ghi mỗi dòng một tên."))
+        for name in names:
             if name.casefold() in known:
                 raise forms.ValidationError(_("“{}” có hai lần: bỏ bớt, hoặc ghi thêm để phân biệt.").format(name))
-            if name:
-                known.add(name.casefold())
-                names.append(name)
+            known.add(name.casefold())
         return names
 
     def edit(self) -> Draft:
         """Add the units."""
         rules = self.draft.rules
         registrations = rules.registrations_with()
-        post = {"post": self.cleaned_data["post"]} if "post" in self.fields else {}
+        common = {key: self.cleaned_data[key] for key in ("post", "profile") if self.cleaned_data.get(key)}
         taken = set(rules.titles)
         for name in self.cleaned_data["names"]:
             unit = new_id(name, taken)
             taken.add(unit)
-            registrations["units"].append({"unit": unit, "title": name, **post})
+            registrations["units"].append({"unit": unit, "title": name, **common})
         return self.with_parts(registrations=registrations)
 
 
-class UnitForm(DraftForm):
+class RegistrationForm(DraftForm):
+    """Edits the registration of the unit *name*."""
+
+    def __init__(self, data: Any, files: Any, draft: Draft, name: str) -> None:
+        registration = draft.rules.registrations.get(name)
+        if registration is None:
+            raise Http404
+        self.registration = registration
+        self.registrations = draft.rules.registrations_with([registration.unit])
+        self.entries = {entry["unit"]: entry for entry in self.registrations["units"]}
+        self.entry = self.entries[registration.unit]
+        super().__init__(data, files, draft)
+
+    def with_units(self, units: list[dict[str, Any]], **parts: Any) -> Draft:
+        """Return the draft with these entries of units, and without what facts and links say of the others."""
+        gone = self.entries.keys() - {entry["unit"] for entry in units}
+        awards = self.draft.rules.definition("awards")
+        if gone and awards.get("facts"):
+            awards["facts"] = rename_units(awards["facts"], lambda unit: None if unit in gone else unit)
+        links = self.draft.rules.definition("links")
+        for source in links.get("sources", {}).values():
+            for unit in gone:
+                source.get("match", {}).pop(unit, None)
+        registrations = {**self.registrations, "units": units} if units else {}
+        edited = self.with_parts(registrations=registrations, awards=awards, links=links, **parts)
+        if any(registration.unit in gone for registration in edited.rules.bloc.registrations):
+            raise forms.ValidationError(_("Đơn vị này đến từ một khối khác: hãy ghi lý do không xếp hạng."))
+        return edited
+
+
+class UnitForm(RegistrationForm):
     """The registration of one unit; only the fields that were changed are written."""
 
     title = _("Sửa đơn vị")
@@ -74,13 +102,6 @@ class UnitForm(DraftForm):
     last = forms.DateField(label=_("Đến ngày"), widget=DayInput(), required=False)
     because = ValueField(label=_("Nếu không xếp hạng, ghi lý do"))
 
-    def __init__(self, data: Any, files: Any, draft: Draft, name: str) -> None:
-        registration = draft.rules.registrations.get(name)
-        if registration is None:
-            raise Http404
-        self.registration = registration
-        super().__init__(data, files, draft)
-
     def add_fields(self) -> None:
         """Fill the fields in, and add the post for each period."""
         registration = self.registration
@@ -88,6 +109,7 @@ class UnitForm(DraftForm):
         self.initial["first"] = registration.active.first
         self.initial["last"] = registration.active.last
         self.initial["because"] = registration.unranked_because
+        self.fields.update(_profile_field(self.draft.rules, self.entry.get("profile")))
         if posts := _posts(self.draft.rules):
             periods = {str(period.id): spoken(period.title) for period in self.draft.rules.bloc.covenant.periods}
             for period, title in (periods or {"": ""}).items():
@@ -101,16 +123,10 @@ class UnitForm(DraftForm):
 
     def edit(self) -> Draft:
         """Change or remove the unit."""
-        unit = self.registration.unit
         typed = self.cleaned_data
-        registrations = self.draft.rules.registrations_with([unit])
-        entry = next(entry for entry in registrations["units"] if entry["unit"] == unit)
+        entry = self.entry
         if typed["remove"]:
-            registrations["units"].remove(entry)
-            awards = self.draft.rules.definition("awards")
-            if awards.get("facts"):
-                awards["facts"] = rename_units(awards["facts"], lambda other: None if other == unit else other)
-            return self.with_parts(registrations=registrations if registrations["units"] else {}, awards=awards)
+            return self.with_units([other for other in self.entries.values() if other is not entry])
         changes: dict[str, Any] = {}
         if "name" in self.changed_data:
             changes["title"] = retitled(entry["title"], typed["name"])
@@ -121,11 +137,30 @@ class UnitForm(DraftForm):
         if any(name.startswith("post:") for name in self.changed_data):
             posts = {name[len("post:") :]: post for name, post in typed.items() if name.startswith("post:") and post}
             changes["post"] = posts.get("", posts)
-        entry.update(changes)
+        if "profile" in self.changed_data:
+            changes["profile"] = typed["profile"]
         for key, value in changes.items():
-            if not value:
-                del entry[key]
-        return self.with_parts(registrations=registrations)
+            put(entry, key, value)
+        return self.with_parts(registrations=self.registrations)
+
+
+def _profile_field(rules: Rules, stored: str | None) -> dict[str, forms.Field]:
+    """Return the list of the installed sectors' ready targets that fit the covenant, if any do."""
+    covenant = rules.bloc.covenant
+    slots = sum(bool(criterion.slot) for criterion in covenant.criteria)
+    if not slots:
+        return {}
+    titles = {}
+    for sector in cr.Registry.discover().sectors.values():
+        for profile in sector.profiles.values():
+            name = stored if stored == profile.id else f"{sector.id}.{profile.id}"
+            if name == stored or (len(profile.slots) <= slots and not covenant.year.after(profile.until)):
+                titles[name] = spoken(profile.title)
+    if not titles:
+        return {}
+    return {
+        "profile": keeping_choice(_("Bộ chỉ tiêu có sẵn của ngành"), {"": _("Đơn vị tự đăng ký"), **titles}, stored)
+    }
 
 
 def _posts(rules: Rules) -> list[tuple[str, str]]:

@@ -2,23 +2,25 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from pathlib import PurePath
 from typing import Any
 
 import covenant_rules as cr
 from attrs import evolve
 from django import forms
-from django.utils.timezone import localdate
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.forms.drafts import DraftForm, new_id
-from covenant_rules_server.forms.fields import ValueField
+from covenant_rules_server.forms.criteria import outline
+from covenant_rules_server.forms.drafts import DraftForm
 from covenant_rules_server.services.editions import Draft
-from covenant_rules_server.state.rules import PARTS, load_rules
-from covenant_rules_server.wording import both_languages, explain
+from covenant_rules_server.state.rules import PARTS
+from covenant_rules_server.wording import both_languages
 
 NO_COVENANT_IN_WORKBOOK = "E943"
 OPEN_ROW = "W951"
+# No table says these, so they stay when another one is uploaded.
+KEPT_KEYS = ("covenant", "edition", "title", "year", "periods", "rounding", "ranking", "when_missing")
 
 
 class TableFields(forms.Form):
@@ -57,32 +59,11 @@ class TableFields(forms.Form):
             for warning in imported.diagnostics
             if warning.code != OPEN_ROW
         ]
-        open_rows += [
-            {"row": row.row, "title": row.title, "questions": [*map(both_languages, row.questions)]}
-            for row in imported.rows
-            if row.questions
-        ]
-        return {**parts, "covenant": imported.definition() | identity}, open_rows
-
-
-class NewYearForm(TableFields):
-    """The first year of a bloc; when valid, it has a `draft`."""
-
-    title = ValueField(label=_("Tên khối, cụm"), required=True, max_length=200)
-    edition = ValueField(label=_("Năm"), required=True, max_length=20, initial=lambda: localdate().year)
-    field_order = ("title", "edition")
-
-    def clean(self) -> None:
-        """Read the files."""
-        if self.errors:
-            return
-        title = self.cleaned_data["title"]
-        identity = {"covenant": new_id(title), "edition": self.cleaned_data["edition"], "title": title}
-        try:
-            parts, open_rows = self.read_parts(identity)
-            self.draft = Draft(load_rules(parts, {}), open_rows)
-        except cr.CovenantError as error:
-            raise forms.ValidationError(explain(error.diagnostics, located=True)) from error
+        open_rows += _open_rows(imported)
+        covenant = imported.definition() | identity
+        if not covenant.get("scale") and imported.perfect_total:  # a province compares shares of it
+            covenant["scale"] = imported.perfect_total
+        return {**parts, "covenant": covenant}, open_rows
 
 
 class UploadForm(TableFields, DraftForm):
@@ -98,9 +79,25 @@ class UploadForm(TableFields, DraftForm):
     def edit(self) -> Draft:
         """Read the files."""
         covenant = self.draft.rules.definition("covenant")
-        parts, open_rows = self.read_parts({key: covenant[key] for key in ("covenant", "edition", "title")})
+        parts, open_rows = self.read_parts({key: covenant[key] for key in KEPT_KEYS if key in covenant})
         edited = self.with_parts(**parts)
         return evolve(edited, open_rows=open_rows) if "covenant" in parts else edited
+
+
+def _open_rows(imported: cr.Draft) -> Iterator[dict[str, Any]]:
+    """Yield each row with a question, and the criterion or heading under which it stands in the table."""
+    remaining = [node for node, _siblings in outline(imported.definition()["contents"])]
+    owner = None
+    for row in imported.rows:
+        if row.role in ("heading", "criterion", "entered"):
+            namesakes = (node for node in remaining if node["title"] == row.title)
+            owner = next((node for node in namesakes if ("criteria" in node) == (row.role == "heading")), None)
+            if owner:
+                remaining.remove(owner)
+        if row.questions:
+            criterion = owner["id"] if owner and row.role != "total" else ""
+            questions = [*map(both_languages, row.questions)]
+            yield {"row": row.row, "title": row.title, "questions": questions, "criterion": criterion}
 
 
 def _workbook_texts(data: bytes) -> dict[str, str]:

@@ -29,7 +29,7 @@ from covenant_rules_server.models import (
 from covenant_rules_server.services import accounts, rounds
 from covenant_rules_server.services.acts import Actor, writing
 from covenant_rules_server.state.effects import Effects, effects
-from covenant_rules_server.state.facts import rename_units
+from covenant_rules_server.state.facts import rename_units, violation_kinds
 from covenant_rules_server.state.progress import Step
 from covenant_rules_server.state.renames import Renames, doubts
 from covenant_rules_server.state.rules import Rules, rules_in
@@ -114,7 +114,8 @@ def discard(actor: Actor, year: Year) -> None:
 def review(year: Year, draft: Draft, renames: Renames) -> Review:
     """Return what a draft would do. A section of facts that it changes replaces the one that was entered."""
     now = Snapshot.of(year.final_round())
-    gone = {unit for unit in now.rules.titles if renames.unit(unit) not in draft.rules.titles}
+    registered = {registration.unit for registration in draft.rules.bloc.registrations}
+    gone = {unit for unit in now.rules.titles if renames.unit(unit) not in registered}
 
     def rename(unit: str) -> str | None:
         return None if unit in gone else renames.unit(unit)
@@ -125,12 +126,25 @@ def review(year: Year, draft: Draft, renames: Renames) -> Review:
     facts = {
         name: section
         for name, section in entered.items()
-        if not new_facts.get(name) or new_facts[name] == old_facts.get(name)
+        if _stated(new_facts.get(name)) in (None, _stated(old_facts.get(name)))
     }
-    if "ballots" in facts:  # the review shows the counts that go with their ballot
-        kept = draft.rules.bloc.awards.ballot if draft.rules.bloc.awards else {}
-        facts["ballots"] = {ballot: count for ballot, count in facts["ballots"].items() if ballot in kept}
+    facts = _fitting_facts(facts, draft.rules)
     return Review(draft, renames, facts, effects(year, draft.rules.with_facts(facts), renames))
+
+
+def _fitting_facts(entered: dict[str, Any], rules: Rules) -> dict[str, Any]:
+    """Return entered facts with the groups that *rules* declare. What goes with its rule, the review shows."""
+    facts = dict(entered)
+    policy = rules.bloc.awards
+    if "groups" in facts:
+        facts["groups"] = {group: [] for group in rules.facts().get("groups") or {}} | facts["groups"]
+    awards = {award.id for award in policy.decisions} if policy else set()
+    for name, kept in (("registered", awards), ("proposed", awards), ("ballots", set(policy.ballot if policy else ()))):
+        if name in facts:
+            facts[name] = {rule: stated for rule, stated in facts[name].items() if rule in kept}
+    if not any(violation_kinds(rules.policy())):
+        facts.pop("violations", None)
+    return facts
 
 
 def retired_id(draft: Draft, old: str) -> str:
@@ -166,6 +180,13 @@ def enact_targets(actor: Actor, year: Year, rules: Rules) -> None:
 def text_fields(draft: Draft) -> dict[str, Any]:
     """Return the fields under which a draft is stored."""
     return {**draft.rules.texts, "sources": draft.rules.sources, "open_rows": draft.open_rows}
+
+
+def _stated(section: Any) -> Any:
+    """Return what a section of facts states, or None. Declaring an empty group states nothing."""
+    if isinstance(section, dict):
+        section = {name: members for name, members in section.items() if members}
+    return section or None
 
 
 def _check_current(year: Year, draft: Draft) -> None:

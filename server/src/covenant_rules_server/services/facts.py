@@ -10,7 +10,7 @@ from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Round, Votes
 from covenant_rules_server.services.acts import Actor, writing
 from covenant_rules_server.services.figures import overtaken
-from covenant_rules_server.state.differences import compare
+from covenant_rules_server.state.differences import compare, titles_of
 from covenant_rules_server.state.snapshots import Snapshot, Version
 
 
@@ -28,6 +28,7 @@ def record_facts(actor: Actor, round_: Round, seen: Version, name: str, section:
             raise RefusedError(_("Giao ước vừa được sửa. Xin mở lại trang."))
         facts = {**(latest.facts if latest else {}), name: section}
         now.rules.with_facts(facts)
-        changes = (f"{change.place}: {change.old} → {change.new}" for change in compare(before, section, (name,)))
+        differences = compare(before, section, (name,), titles_of(now.rules))
+        changes = (f"{change.place}: {change.old} → {change.new}" for change in differences)
         Votes.objects.create(**actor.stamp(), year=round_.year, facts=facts, summary="\n".join(changes))
     return True

@@ -12,7 +12,19 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.errors import RefusedError
-from covenant_rules_server.models import Audience, Event, Publication, Role, Round, Sheet, Year
+from covenant_rules_server.models import (
+    Audience,
+    Event,
+    Invitation,
+    Membership,
+    Proposal,
+    Publication,
+    Role,
+    Round,
+    Sheet,
+    Token,
+    Year,
+)
 from covenant_rules_server.services import accounts, publishing
 from covenant_rules_server.services.acts import Actor, writing
 from covenant_rules_server.services.editions import Draft, text_fields
@@ -20,8 +32,7 @@ from covenant_rules_server.services.rounds import add_rounds, possible_rounds
 from covenant_rules_server.state import results
 from covenant_rules_server.state.rules import Rules, load_rules
 from covenant_rules_server.state.snapshots import FINAL, SELF, Snapshot
-
-LAST_YEAR = "last-year"  # the source that `covenant_rules.next_year` names
+from covenant_rules_server.state.sources import LAST_YEAR
 
 
 @transaction.atomic
@@ -41,14 +52,27 @@ def open_year(actor: Actor, draft: Draft, **settings: Any) -> Year:
 
 
 @transaction.atomic
-def set_up_year(actor: Actor, draft: Draft, **settings: Any) -> Year:
+def set_up_year(actor: Actor, draft: Draft, *, year_end_only: bool = False, **settings: Any) -> Year:
     """Open a year with all rounds that its covenant allows; who opens it is its head and appraiser."""
     year = open_year(actor, draft, **settings)
-    add_rounds(year, draft.rules, possible_rounds(draft.rules))
+    add_rounds(year, draft.rules, [] if year_end_only else possible_rounds(draft.rules))
     if actor.member:
         for role in (Role.HEAD, Role.APPRAISER):
             accounts.grant(actor, actor.member, year, role)
     return year
+
+
+def remove_year(actor: Actor, year: Year) -> None:
+    """Remove a year that was opened by mistake. Its events go to the log of the installation."""
+    with writing(year):
+        if not year.is_removable:
+            raise RefusedError(_("Năm này đã có số liệu nên không xóa được."))
+        Event.objects.filter(year=year).update(year=None)
+        actor.log(None, Event.Kind.SETTINGS, f"{_('Xóa năm này')}: {year.title} · {year.edition}")
+        year.rounds.exclude(part_of=None).delete()
+        for table in (Invitation, Token, Membership, Proposal, Sheet, Round):
+            table.objects.filter(year=year).delete()
+        year.delete()
 
 
 def save_settings(
@@ -79,7 +103,9 @@ def copy_to_next_year(actor: Actor, year: Year) -> Year:
             raise RefusedError(_("Năm sau của khối này đã được mở."))
         kept = {name: getattr(year, name) for name in ("title", "peers", "rates_persons", "office")}
         successor = open_year(actor, Draft(rules, []), previous=year, **kept)
-        add_rounds(successor, rules, possible_rounds(rules))
+        held = {Round.Kind.TARGETS, *year.rounds.values_list("kind", flat=True)}
+        from_folder = year.folder_digests is not None  # it began at its year-end, so it says nothing of other rounds
+        add_rounds(successor, rules, [kind for kind in possible_rounds(rules) if from_folder or kind in held])
         for round_ in year.rounds.all():
             dates = {name: _a_year_later(getattr(round_, name)) for name in ("opens", "due", "disputes_until")}
             successor.rounds.filter(kind=round_.kind, period=round_.period).update(**dates)

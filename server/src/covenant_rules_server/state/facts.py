@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
 import covenant_rules as cr
@@ -10,8 +10,22 @@ from attrs import frozen
 from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.wording import readable_id
 
 Row = dict[str, Any]
+LEADERS = "dan-dau"
+GROUP_TITLES = {  # of the groups that the server's own rules declare
+    LEADERS: _("Đơn vị dẫn đầu khối, cụm"),
+    "lanh-dao": _("Lãnh đạo"),
+    "nghiep-vu": _("Nghiệp vụ"),
+    "van-phong": _("Văn phòng"),
+    "om-dau-thai-san": _("Nghỉ ốm đau, thai sản"),
+    "dung-dau": _("Người đứng đầu"),
+    "to-chuc-xuat-sac": _("Đứng đầu tổ chức hoàn thành xuất sắc"),
+    "to-chuc-tot": _("Đứng đầu tổ chức hoàn thành tốt"),
+    "to-chuc-hoan-thanh": _("Đứng đầu tổ chức hoàn thành"),
+    "to-chuc-khong-hoan-thanh": _("Đứng đầu tổ chức không hoàn thành"),
+}
 
 
 @frozen
@@ -34,7 +48,7 @@ class FactTable:
         for _level in range(self.depth):
             paths = [(*path[:-1], *entry) for path in paths for entry in (path[-1] or {}).items()]
         if self.listed:
-            paths = [(*path[:-1], value) for path in paths for value in _as_list(path[-1])]
+            paths = [(*path[:-1], value) for path in paths for value in as_list(path[-1])]
         return [dict(zip(self.columns, path, strict=True)) for path in paths]
 
     def section(self, rows: list[Row], before: Any) -> Any:
@@ -69,7 +83,8 @@ TABLES = {
 def candidates(rules: Rules) -> dict[str, cr.Text]:
     """Return the units and people of whom facts can be stated."""
     people = rules.bloc.awards.year.people if rules.bloc.awards else ()
-    return rules.titles | {person.person: person.title for person in people}
+    units = {registration.unit: registration.title for registration in rules.bloc.registrations}
+    return units | {person.person: person.title for person in people}
 
 
 def rename_units(facts: Mapping[str, Any], rename: Callable[[str], str | None]) -> dict[str, Any]:
@@ -85,9 +100,25 @@ def rename_units(facts: Mapping[str, Any], rename: Callable[[str], str | None]) 
             if count.get("votes"):
                 count["votes"] = {rename(unit): votes for unit, votes in count["votes"].items() if rename(unit)}
             if count.get("stated"):
-                count["stated"] = [rename(unit) for unit in _as_list(count["stated"]) if rename(unit)]
+                count["stated"] = [rename(unit) for unit in as_list(count["stated"]) if rename(unit)]
     return renamed
 
 
-def _as_list(value: Any) -> list[Any]:
+def violation_kinds(value: Any) -> Iterator[str]:
+    """Yield the kinds of violations that the conditions in the rules of awards name, `any` among them."""
+    if isinstance(value, dict):
+        yield from as_list(value.get("violation"))
+        value = list(value.values())
+    if isinstance(value, list):
+        for member in value:
+            yield from violation_kinds(member)
+
+
+def group_title(group: str) -> str:
+    """Return the name of a group, which the rules of awards know by its id only."""
+    return str(GROUP_TITLES.get(group) or readable_id(group))
+
+
+def as_list(value: Any) -> list[Any]:
+    """Return what the texts may write as one name or as a list."""
     return [value] if isinstance(value, str) else list(value or [])

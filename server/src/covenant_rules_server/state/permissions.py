@@ -70,7 +70,8 @@ class Access:
         return self.year is None or self.year.rates_persons
 
     @property
-    def _is_peer(self) -> bool:
+    def is_peer(self) -> bool:
+        """Whether it speaks for a unit in a year whose units see each other's figures."""
         return bool(self.units) and self.year is not None and self.year.shares_figures
 
     def lists(self, unit: str) -> bool:
@@ -83,7 +84,7 @@ class Access:
 
     def comments(self, progress: Progress) -> bool:
         """Say whether it is a peer who may give opinions on another unit; peers see no draft."""
-        return self._is_peer and progress.status != Status.DRAFT
+        return self.is_peer and progress.status != Status.DRAFT
 
     def reads_evidence(self, unit: str, progress: Progress) -> bool:
         """Say whether the files of a unit are given."""
@@ -109,7 +110,7 @@ class Access:
         """Say whether the accounts, minutes and record are given, which hold every figure and note."""
         if publication.audience == Audience.WITHDRAWN:
             return self.is_office
-        return self.oversees or self._is_peer or publication.audience == Audience.EVERYTHING
+        return self.oversees or self.is_peer or publication.audience == Audience.EVERYTHING
 
 
 @frozen

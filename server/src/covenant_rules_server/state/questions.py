@@ -16,7 +16,7 @@ from covenant_rules_server.state.caching import MAX_YEARS, cached
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import FINAL, Snapshot, period_of
 from covenant_rules_server.state.tasks import task_key
-from covenant_rules_server.wording import POINTS, Language, language, points, spoken
+from covenant_rules_server.wording import POINTS, Language, language, points, readable_id, spoken
 
 LEAVE = "not_applicable:@"
 AGREED = "agreed:"
@@ -99,6 +99,13 @@ def subjects(rules: Rules) -> dict[str, cr.Text]:
         titles |= {f"waiver:{line.id}": line.title for line in targets.lines_of(covenant, registration)}
         titles |= {target.key: target.title for target in targets.open_targets(covenant, registration)}
     return titles
+
+
+def key_title(rules: Rules, key: str) -> str:
+    """Return what a figure is about, with its period."""
+    subject, _at, period = key.partition("@")
+    periods = [candidate.title for candidate in rules.bloc.covenant.periods if candidate.id == period]
+    return ", ".join([spoken(subjects(rules).get(subject, subject)), *map(spoken, periods)])
 
 
 @cached(1_024)
@@ -193,7 +200,7 @@ def _choices(row: Any) -> tuple[tuple[str, str], ...]:
         return (yes,)
     if row.quantity and row.quantity.unit == "yes_no":
         return (yes, ("không", _("không")))
-    return tuple((name, name) for name in row.quantity.names) if row.quantity else ()
+    return tuple((name, readable_id(name)) for name in row.quantity.names) if row.quantity else ()
 
 
 def _task_lists(covenant: cr.Covenant, only: str) -> Iterator[Question]:

@@ -64,6 +64,16 @@ class Rules:
         """Return one of `PARTS` as values that the caller may change."""
         return deepcopy(self._definition.get(part)) or {}
 
+    def policy(self) -> dict[str, Any]:
+        """Return the rules of awards to change, or their beginning where the year has none."""
+        return self.definition("awards") or {"covenant": self.bloc.covenant.id, "compare": "rounded"}
+
+    def policy_with_group(self, group: str) -> dict[str, Any]:
+        """Return the rules of awards with a group declared, as a link to it needs."""
+        facts = self.facts()
+        facts.setdefault("groups", {}).setdefault(group, [])
+        return {**self.policy(), "facts": facts}
+
     def facts(self) -> dict[str, Any]:
         """Return the ballots, violations and other facts of the year, by section."""
         return self.definition("awards").get("facts") or {}

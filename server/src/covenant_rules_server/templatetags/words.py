@@ -1,18 +1,23 @@
-"""Filters for titles and numbers."""
+"""Filters for titles and numbers, and the links of the menu."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 
 from django import template
+from django.urls import reverse
+from django.utils.html import format_html
 
 from covenant_rules_server import wording
+from covenant_rules_server.state.questions import key_title
 from covenant_rules_server.state.tasks import value_text
 
 register = template.Library()
+register.filter(wording.open_question)
 register.filter(wording.points)
 register.filter(wording.spoken)
 register.filter(wording.written)
+register.filter(key_title)
 register.filter(value_text)
 
 
@@ -20,3 +25,12 @@ register.filter(value_text)
 def lookup(values: Mapping[str, object], key: str) -> object:
     """Return the value under *key*, or a dash."""
     return values.get(key, "—")
+
+
+@register.simple_tag(takes_context=True)
+def menu_link(context: template.Context, label: str, route: str, *arguments: object) -> str:
+    """Return a link that is marked on its own page, and on the pages under it."""
+    url = reverse(route, args=arguments)
+    path = context["request"].path
+    is_current = path == url or path.startswith(f"{url}/")
+    return format_html('<a href="{}" aria-current="{}">{}</a>', url, "page" if is_current else "false", label)

@@ -30,6 +30,7 @@ TITLES = {
     "bao-cao-tong-ket.docx": _("Báo cáo tổng kết"),
     "bien-ban.docx": _("Biên bản"),
     "to-trinh.docx": _("Tờ trình khen thưởng"),
+    "tong-hop.docx": _("Bảng tổng hợp các khối đã công bố (Word)"),
     "xep-hang.xlsx": _("Bảng xếp hạng"),
 }
 PERSONAL_FORMS = ("01", "02")
@@ -37,7 +38,7 @@ PERSONAL_FORMS = ("01", "02")
 
 @for_members
 def papers(request: Request) -> HttpResponseBase:
-    """List the papers, or give the one that is named. A person gets only their own forms."""
+    """List the papers, or give the one that is named. A unit gets only the covenant, a person their own forms."""
     snapshot = Snapshot.of(request.round)
     access = request.access
     units = snapshot.rules.titles
@@ -46,6 +47,8 @@ def papers(request: Request) -> HttpResponseBase:
         for unit in (units if access.oversees else access.units)
         for number in PERSONAL_FORMS
     }
+    if access.is_peer:
+        titles[COVENANT] = TITLES[COVENANT]
     made = _papers(request, snapshot) if units else {}
     if access.oversees:
         titles = {name: titles.get(name) or TITLES.get(name, name) for name in made}

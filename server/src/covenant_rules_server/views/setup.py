@@ -13,20 +13,21 @@ from django.http.response import HttpResponseBase
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 
-from covenant_rules_server.forms.criteria import outline
+from covenant_rules_server.forms.criteria import is_row_of, outline
 from covenant_rules_server.forms.drafts import DraftForm, RenamesForm
-from covenant_rules_server.forms.links import LinksForm
+from covenant_rules_server.forms.links import LinkingForm
+from covenant_rules_server.forms.new_link import NewLinkForm
 from covenant_rules_server.forms.years import RoundForm, YearForm, changes_of
-from covenant_rules_server.models import Audience, Publication, Round
+from covenant_rules_server.models import Round
 from covenant_rules_server.services import editions, years
 from covenant_rules_server.services.rounds import possible_rounds
 from covenant_rules_server.state.differences import differences
-from covenant_rules_server.state.permissions import Access
 from covenant_rules_server.state.renames import doubts
 from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.state.sources import linkable_publications, newer_publications
 from covenant_rules_server.views.errors import shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_head, posted
-from covenant_rules_server.wording import explain, language, spoken
+from covenant_rules_server.wording import explain, language
 
 SHOWN_ELSEWHERE = ("W306", "W410")  # no units yet; targets that are not registered yet
 
@@ -34,17 +35,17 @@ SHOWN_ELSEWHERE = ("W306", "W410")  # no units yet; targets that are not registe
 @for_head
 def setup(request: Request) -> HttpResponse:
     """Show what is still open, and the form as units will see it."""
-    draft = editions.draft_of(request.round.year)
+    year = request.round.year
+    draft = editions.draft_of(year)
     bloc = draft.rules.bloc
     nodes = [node for node, _siblings in outline(draft.rules.definition("covenant")["contents"])]
     sample = evolve(bloc, registrations=(cr.Registration("sample", cr.Text.same("sample")),))
     context = {
         "draft": draft,
         "bloc": bloc,
+        "has_newer": bloc.sources and newer_publications(year, draft.rules, linkable_publications(request.user, year)),
         "total": sum(content.points for content in bloc.covenant.contents),
-        "open_rows": [
-            (row, [node["id"] for node in nodes if spoken(node["title"]) == row["title"]]) for row in draft.open_rows
-        ],
+        "open_rows": [(row, [node["id"] for node in nodes if is_row_of(row, node)]) for row in draft.open_rows],
         "warnings": explain(warning for warning in bloc.warnings if warning.code not in SHOWN_ELSEWHERE),
         "rows": [row for page in cr.questions(sample, "sample", language=language())[:-1] for row in page.rows[1:]],
     }
@@ -63,20 +64,21 @@ def edit(request: Request, form_class: Callable[..., DraftForm], **subject: obje
                 return redirect("changes", request.round.pk)
             messages.success(request, _("Đã lưu."))
             return redirect("setup", request.round.pk)
-    return render(request, "form_page.html", {"title": form.title, "intro": form.intro, "form": form})
+    return render(request, form.template, {"title": form.title, "intro": form.intro, "form": form})
 
 
 @for_head
-def links(request: Request) -> HttpResponseBase:
+def links(request: Request, form_class: type[LinkingForm], **subject: object) -> HttpResponseBase:
     """Link the year to publications whose details the head may read."""
-    others = Publication.objects.exclude(round__year=request.round.year).exclude(audience=Audience.WITHDRAWN)
-    whole_years = others.filter(round__period="").select_related("round__year").defer("record", "page", "minutes")
-    readable = [
-        publication
-        for publication in whole_years.order_by("-pk")
-        if Access.of(request.user, publication.round.year).reads_details(publication)
-    ]
-    return edit(request, request.round.pk, form_class=LinksForm, publications=readable)
+    year = request.round.year
+    publications = linkable_publications(request.user, year)
+    return edit(request, request.round.pk, form_class=form_class, year=year, publications=publications, **subject)
+
+
+@for_head
+def new_link(request: Request) -> HttpResponseBase:
+    """Take something from the publication that the address names."""
+    return links(request, request.round.pk, form_class=NewLinkForm, number=request.GET.get("source", ""))
 
 
 @for_head
@@ -90,7 +92,7 @@ def changes(request: Request) -> HttpResponse:
         return redirect("setup", request.round.pk)
     current = Snapshot.of(request.round).rules_with_facts
     form = RenamesForm(posted(request), draft, doubts(year, current, draft.rules))
-    context: dict[str, Any] = {"form": form, "titles": draft.rules.titles}
+    context: dict[str, Any] = {"form": form, "rules": draft.rules, "titles": draft.rules.titles}
     context["differences"] = differences(Snapshot.of(request.round).rules, draft.rules)
     if form.is_valid():
         with shown_as_message(request):

@@ -22,7 +22,7 @@ from covenant_rules_server.services import figures
 from covenant_rules_server.state import tasks
 from covenant_rules_server.state.permissions import Access, FormRights
 from covenant_rules_server.state.progress import Status, progress_of
-from covenant_rules_server.state.questions import questionnaire
+from covenant_rules_server.state.questions import key_title, questionnaire
 from covenant_rules_server.state.reports import read_reports
 from covenant_rules_server.state.snapshots import FINAL, SELF, Answer, Snapshot, period_of
 from covenant_rules_server.views.guards import Request, actor, for_members
@@ -70,11 +70,11 @@ def upload(request: Request, unit: str) -> HttpResponse:
         if key in questions and not rights.refusal(questions[key]):
             unsaved[key] = Answer(answer.value, answer.note or reason or stored.note)
         else:
-            skipped.append(key)
+            skipped.append(key_title(snapshot.rules, key))
     messages.info(request, _("Đã điền {} mục từ tệp. Xem lại rồi bấm Lưu.").format(len(unsaved)))
     if skipped:
         message = _("{} mục trong tệp không ghi được ở phiếu này: {}.")
-        messages.warning(request, message.format(len(skipped), ", ".join(skipped[:MAX_KEYS_NAMED])))
+        messages.warning(request, message.format(len(skipped), "; ".join(skipped[:MAX_KEYS_NAMED])))
     if form.warnings:
         messages.warning(request, form.warnings)
     return render_form(request, snapshot, unit, unsaved, {})

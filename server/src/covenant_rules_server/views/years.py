@@ -14,7 +14,7 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
-from covenant_rules_server.forms.uploads import NewYearForm
+from covenant_rules_server.forms.new_year import PROVINCE, STARTERS, StarterYearForm, TableYearForm
 from covenant_rules_server.models import Publication, Round, Year
 from covenant_rules_server.services import years as year_services
 from covenant_rules_server.state import results
@@ -22,6 +22,7 @@ from covenant_rules_server.state.permissions import Access
 from covenant_rules_server.state.progress import Status, progress_of_all
 from covenant_rules_server.state.rules import recorded_standings
 from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.state.sources import LAST_YEAR
 from covenant_rules_server.views.guards import Request, actor, for_board, for_head, in_installation, posted
 from covenant_rules_server.wording import explain_error, language, spoken
 
@@ -60,6 +61,7 @@ def board(request: Request) -> HttpResponseBase:
     if not final:
         raise Http404
     standings = [recorded_standings(bytes(publication.record)) for publication in final]
+    standings = [bloc for bloc in standings if not bloc.bloc.links.member_blocs] or standings  # no unit counts twice
     return FileResponse(
         BytesIO(cr.papers(standings, language=language())[OVERVIEW]), as_attachment=True, filename=OVERVIEW
     )
@@ -67,14 +69,28 @@ def board(request: Request) -> HttpResponseBase:
 
 @for_board
 def new_year(request: Request) -> HttpResponse:
-    """Open a bloc from its scoring table."""
-    form = NewYearForm(posted(request), request.FILES or None)
+    """Open a bloc from its scoring table, or with rules that come with the server."""
+    starter = request.GET.get("starter", "")
+    if starter and starter not in STARTERS:
+        raise Http404
+    data = posted(request)
+    form = StarterYearForm(data, starter) if starter else TableYearForm(data, request.FILES or None)
     if not form.is_valid():
-        context = {"title": _("Mở khối mới"), "form": form, "button": _("Đọc bảng điểm")}
-        return render(request, "form_page.html", context)
-    names = {name: form.cleaned_data[name] for name in ("title", "edition")}
-    year = year_services.set_up_year(actor(request), form.draft, **names)
-    return redirect("setup", year.current_round().pk)
+        context = {"title": _("Mở khối mới"), "form": form, "starter": starter, "starters": STARTERS}
+        return render(request, "new_year.html", context | {"button": _("Tiếp tục") if starter else _("Đọc bảng điểm")})
+    typed = form.cleaned_data
+    settings = {name: typed[name] for name in ("title", "edition", "rates_persons") if typed.get(name)}
+    year = year_services.set_up_year(actor(request), form.draft, year_end_only=starter == PROVINCE, **settings)
+    return redirect("edit_member_blocs" if starter == PROVINCE else "setup", year.current_round().pk)
+
+
+@for_head
+@require_POST
+def remove_year(request: Request) -> HttpResponse:
+    """Remove a year that has no figure yet."""
+    year_services.remove_year(actor(request), request.round.year)
+    messages.success(request, _("Đã xóa."))
+    return redirect("years")
 
 
 @for_head
@@ -82,7 +98,7 @@ def new_year(request: Request) -> HttpResponse:
 def next_year(request: Request) -> HttpResponse:
     """Copy a year to the next."""
     successor = year_services.copy_to_next_year(actor(request), request.round.year)
-    if unlinked := Snapshot.of(request.round).rules.sources.keys() - {year_services.LAST_YEAR}:
+    if unlinked := Snapshot.of(request.round).rules.sources.keys() - {LAST_YEAR}:
         message = _("Khi có kết quả của năm mới, nối lại ở “Kết quả lấy từ nơi khác”: {}.")
         messages.warning(request, message.format(", ".join(sorted(unlinked))))
     return redirect("setup", successor.current_round().pk)

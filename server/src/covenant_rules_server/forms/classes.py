@@ -1,0 +1,150 @@
+"""The classes of a year, as a table of names and least points. What the table does not show, it keeps."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+from itertools import pairwise
+from typing import Any
+
+from attrs import evolve, frozen
+from django import forms
+from django.utils.translation import gettext_lazy as _
+
+from covenant_rules_server.forms.drafts import DraftForm, new_id, put, retitled, vietnamese
+from covenant_rules_server.forms.fields import AMOUNT, PERCENT, ValueField, stored_number
+from covenant_rules_server.services.editions import Draft
+
+MIN_ROWS = 5
+NO_VIOLATION = {"not": {"violation": "any"}}
+NEW_QUOTA = {"of": "ranked", "rounding": "down", "order": "points", "ties": "undecided", "unused": "lost"}
+
+
+@frozen
+class ClassRow:
+    """A class as it is written, with its least points as typed; *band* is what it had before, if it existed."""
+
+    entry: dict[str, Any]
+    least: Fraction | None
+    band: Any = None
+
+    @property
+    def includes_least(self) -> bool:
+        """Whether exactly the least points are enough."""
+        return self.band is None or self.band.with_low
+
+
+class ClassesForm(DraftForm):
+    """A row for each class, and empty ones for more."""
+
+    title = _("Xếp loại")
+    intro = _(
+        "Mỗi loại một dòng, ví dụ “Hoàn thành xuất sắc” từ 90 điểm. Loại thấp nhất để trống ô điểm. "
+        "Đủ điểm mà thiếu điều kiện khác thì xét loại kế dưới. Tỷ lệ mới ghi được tính trên số đơn vị xếp hạng, "
+        "làm tròn xuống; bằng điểm ở suất cuối thì hội nghị quyết định. Xóa tên để bỏ một loại."
+    )
+
+    def add_fields(self) -> None:
+        """Add the rows."""
+        self.policy = self.draft.rules.policy()
+        loaded = self.draft.rules.bloc.awards
+        pairs = zip(self.policy.get("classes") or [], loaded.classes if loaded else (), strict=True)
+        self.stored = [ClassRow(entry, rule.points.low, rule.points) for entry, rule in pairs]
+        self.rows = [*self.stored, *(ClassRow({}, None) for _spare in range(max(1, MIN_ROWS - len(self.stored))))]
+        for position, row in enumerate(self.rows):
+            fields = {f"{name}-{position}": field for name, field in _row_fields(row).items()}
+            self.add_section(_("Loại thứ {}").format(position + 1), fields, layout="inline wide-first")
+
+    def edit(self) -> Draft:
+        """Write the classes, the best first."""
+        rows = [row for row in map(self._typed_row, range(len(self.rows))) if row]
+        if _limits(rows) != _limits(self.stored):
+            rows.sort(key=lambda row: (row.least is not None, row.least), reverse=True)
+            _write_bands(rows)
+        entries = [row.entry for row in rows]
+        if self.has_changed():
+            self._connect(entries)
+        put(self.policy, "classes", entries)
+        return self.with_policy(self.policy)
+
+    def _typed_row(self, position: int) -> ClassRow | None:
+        row = self.rows[position]
+        entry = row.entry
+        typed = {name: self.cleaned_data[f"{name}-{position}"] for name in _row_fields(row)}
+        changed = {name for name in typed if f"{name}-{position}" in self.changed_data}
+        if not typed["name"]:
+            if changed and not entry:
+                raise forms.ValidationError({f"name-{position}": _("Xin ghi tên của loại này.")})
+            return None
+        if "name" in changed:
+            taken = [other.entry.get("id") for other in self.rows]
+            entry.setdefault("id", new_id(f"loai {typed['name']}", taken))
+            entry["title"] = retitled(entry.get("title"), typed["name"])
+        if "percent" in changed:
+            quota = {**(entry.get("quota") or NEW_QUOTA), "percent": typed["percent"]}
+            put(entry, "quota", typed["percent"] and quota)
+        if "floor" in changed:
+            floors = entry.get("floors") or {}
+            put(floors, "criteria", typed["floor"])
+            put(entry, "floors", floors)
+        if "clean" in changed:
+            conditions = [condition for condition in entry.get("when") or [] if condition != NO_VIOLATION]
+            put(entry, "when", [*conditions, NO_VIOLATION] if typed["clean"] else conditions)
+            self.policy["facts"] = {"violations": [], **self.draft.rules.facts()}
+        return evolve(row, least=Fraction(typed["least"]) if typed["least"] else None)
+
+    def _connect(self, entries: list[dict[str, Any]]) -> None:
+        """Say where those go who miss a condition or are struck by a veto, unless that is said already."""
+        known = {"none", *(entry["id"] for entry in entries)}
+        for entry in entries:
+            if not entry.keys() & {"quota", "floors", "when"}:
+                entry.pop("otherwise", None)
+            elif entry.get("otherwise") not in known:
+                entry["otherwise"] = "none" if entry is entries[-1] else "next"
+        if not entries:
+            self.policy.pop("vetoed", None)
+        elif self.policy.get("vetoed") not in known:
+            self.policy["vetoed"] = "none"
+
+
+def _row_fields(row: ClassRow) -> dict[str, forms.Field]:
+    entry = row.entry
+    quota = entry.get("quota") or {}
+    return {
+        "name": ValueField(label=_("Tên"), initial=vietnamese(entry.get("title", "")), max_length=400),
+        "least": ValueField(
+            AMOUNT, label=_("Từ điểm") if row.includes_least else _("Trên điểm"), initial=stored_number(row.least)
+        ),
+        "percent": ValueField(
+            PERCENT,
+            label=_("Tỷ lệ tối đa (phần trăm)"),
+            initial=quota.get("percent"),
+            disabled=bool(quota) and "percent" not in quota,
+        ),
+        "floor": ValueField(
+            PERCENT, label=_("Mỗi tiêu chí đạt từ (phần trăm)"), initial=(entry.get("floors") or {}).get("criteria")
+        ),
+        "clean": forms.BooleanField(
+            label=_("Không có vi phạm"), required=False, initial=NO_VIOLATION in (entry.get("when") or [])
+        ),
+    }
+
+
+def _limits(rows: list[ClassRow]) -> list[tuple[str, Fraction | None]]:
+    return [(row.entry["id"], row.least) for row in rows]
+
+
+def _write_bands(rows: list[ClassRow]) -> None:
+    """Let each class reach from its least points to those of the class above."""
+    if not rows:
+        return
+    best = rows[0]
+    if best.least is None or rows[-1].least is not None or len({row.least for row in rows}) < len(rows):
+        raise forms.ValidationError(_("Cần từ hai loại, mỗi loại một mức điểm; riêng loại thấp nhất để trống ô điểm."))
+    best.entry["points"] = f"{'>=' if best.includes_least else '>'} {stored_number(best.least)}"
+    for above, row in pairwise(rows):
+        high = stored_number(above.least)
+        if row.least is None:
+            row.entry["points"] = f"{'<' if above.includes_least else '<='} {high}"
+        else:
+            dots = f"{'' if row.includes_least else '<'}..{'<' if above.includes_least else ''}"
+            row.entry["points"] = f"{stored_number(row.least)} {dots} {high}"

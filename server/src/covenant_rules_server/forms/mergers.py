@@ -1,0 +1,92 @@
+"""Which units were merged into one during the year, and how their figures are put together."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from django import forms
+from django.utils.translation import gettext_lazy as _
+
+from covenant_rules_server.forms.drafts import put
+from covenant_rules_server.forms.fields import PERCENT, ValueField
+from covenant_rules_server.forms.units import RegistrationForm
+from covenant_rules_server.services.editions import Draft
+from covenant_rules_server.wording import both_languages, spoken
+
+MERGES = {
+    "": _("Đơn vị mới tự báo cáo"),
+    "sum": _("Cộng lại"),
+    "mean": _("Lấy trung bình"),
+    "maximum": _("Lấy số lớn nhất"),
+    "minimum": _("Lấy số nhỏ nhất"),
+}
+IN_WORDS = ("yes_no", "level", "date")
+
+
+class MergerForm(RegistrationForm):
+    """The predecessors of one unit. They keep their ids, and so their forms, figures and people."""
+
+    intro = _(
+        "Đơn vị cũ giữ phiếu và số liệu của mình nhưng không còn được xếp hạng. "
+        "Chỉ tiêu, vi phạm và phiếu bầu của đơn vị cũ được bỏ: nếu cần, ghi lại cho đơn vị mới. "
+        "Số nào đơn vị mới tự ghi thì được tính thay cho số gộp."
+    )
+
+    def add_fields(self) -> None:
+        """Add a row for each other unit, and a list for each measure that can be put together."""
+        rules = self.draft.rules
+        successor = self.registration
+        self.title = _("Sáp nhập vào {}").format(spoken(successor.title))
+        shares = self.entry.get("shares") or {}
+        successors = {unit for unit, entry in self.entries.items() if entry.get("merged_from")}
+        self.others = [unit for unit in rules.titles if unit != successor.unit and unit not in successors]
+        fields: dict[str, forms.Field] = {}
+        for unit in self.others:
+            fields[f"former:{unit}"] = forms.BooleanField(
+                label=spoken(rules.titles[unit]), required=False, initial=unit in successor.merged_from
+            )
+            fields[f"share:{unit}"] = ValueField(
+                PERCENT, label=_("Phần trăm, nếu chỉ nhập một phần"), initial=shares.get(unit)
+            )
+        self.add_section(_("Các đơn vị cũ"), fields, layout="pairs")
+        self.covenant = rules.definition("covenant")
+        declared = {**(self.covenant.get("measures") or {}), **(self.registrations.get("measures") or {})}
+        self.measures = {
+            f"merge:{name}": measure
+            for name, measure in declared.items()
+            if "unit" in measure and measure["unit"] not in IN_WORDS and "juror" not in measure
+        }
+        self.add_section(
+            _("Cách gộp số liệu, chung cho mọi lần sáp nhập của khối"),
+            {
+                name: forms.ChoiceField(
+                    label=spoken(measure["title"]), choices=MERGES, required=False, initial=measure.get("merge")
+                )
+                for name, measure in self.measures.items()
+            },
+        )
+
+    def edit(self) -> Draft:
+        """Move the ticked units under their successor, and give the others their own place back."""
+        for name, measure in self.measures.items():
+            put(measure, "merge", self.cleaned_data[name])
+        has_other_units = bool(set(self.changed_data) - self.measures.keys())
+        units = self._merged_entries() if has_other_units else self.registrations["units"]
+        return self.with_units(units, covenant=self.covenant)
+
+    def _merged_entries(self) -> list[dict[str, Any]]:
+        entry = self.entry
+        titles = self.draft.rules.titles
+        typed = self.cleaned_data
+        formers = [unit for unit in self.others if typed[f"former:{unit}"]]
+        for unit in self.others:
+            if unit not in formers and typed[f"share:{unit}"] and f"share:{unit}" in self.changed_data:
+                raise forms.ValidationError({f"share:{unit}": _("Đánh dấu đơn vị này, hoặc xóa ô này.")})
+        put(entry, "merged_from", formers)
+        put(entry, "former_names", {unit: both_languages(titles[unit]) for unit in formers})
+        put(entry, "shares", {unit: typed[f"share:{unit}"] for unit in formers if typed[f"share:{unit}"]})
+        units = [other for unit, other in self.entries.items() if unit not in formers]
+        placed = {unit for other in units for unit in (other["unit"], *(other.get("merged_from") or []))}
+        released = [unit for unit in self.registration.merged_from if unit not in placed]
+        units += [{"unit": unit, "title": both_languages(titles[unit])} for unit in released]
+        return units

@@ -1,0 +1,157 @@
+"""Take something from one publication: its awards as history, or one of its results as a figure or a group."""
+
+from __future__ import annotations
+
+from collections import Counter
+from typing import Any
+
+import covenant_rules as cr
+from django import forms
+from django.http import Http404
+from django.utils.translation import gettext_lazy as _
+
+from covenant_rules_server.forms.drafts import new_id, put
+from covenant_rules_server.forms.links import LinkingForm
+from covenant_rules_server.services.editions import Draft
+from covenant_rules_server.state.facts import as_list, group_title
+from covenant_rules_server.state.rules import recorded_standings
+from covenant_rules_server.state.snapshots import FINAL, SELF
+from covenant_rules_server.state.sources import LAST_YEAR, is_year_end, publication_title, source_rounds
+from covenant_rules_server.wording import spoken
+
+NEW_GROUP = "groups:"
+ALL_UNITS = "all"
+UNCHANGED = "="
+OVER = {"": "", "sum": _("Cộng lại"), "mean": _("Lấy trung bình"), "percent": _("Tỷ lệ phần trăm")}
+
+
+class NewLinkForm(LinkingForm):
+    """One link to the publication *number*, and which unit there is which unit here."""
+
+    title = _("Lấy thêm kết quả")
+
+    earlier = forms.BooleanField(label=_("Tính xếp loại, khen thưởng ở đó là thành tích các năm trước"), required=False)
+
+    def __init__(self, *arguments: Any, number: str, **options: Any) -> None:
+        if number not in options["publications"]:
+            raise Http404
+        self.publication = options["publications"][number]
+        self.source = recorded_standings(bytes(self.publication.record)).bloc
+        super().__init__(*arguments, **options)
+
+    def add_fields(self) -> None:
+        """Offer the results of the source, and the figures and groups of this year."""
+        rules = self.draft.rules
+        self.intro = publication_title(self.publication)
+        self.name = source_rounds(self.year, rules).get(self.publication.round_id) or self._new_name()
+        self.results = _results_of(self.source)
+        groups = {f"groups:{name}": group_title(name) for name in rules.facts().get("groups") or {}}
+        measures = {f"figures:{name}": spoken(measure.title) for name, measure in rules.bloc.covenant.measures.items()}
+        targets: dict[Any, Any] = {
+            "": "",
+            _("Nhóm"): {NEW_GROUP: _("Nhóm mới, dùng làm điều kiện khen thưởng"), **groups},
+            _("Số liệu"): measures,
+        }
+        self.fields["take"] = forms.ChoiceField(label=_("Lấy gì ở đó"), choices=self.results, required=False)
+        self.fields["into"] = forms.ChoiceField(label=_("Ghi vào đâu ở năm này"), choices=targets, required=False)
+        self.fields["over"] = forms.ChoiceField(
+            label=_("Khi một đơn vị ứng với nhiều đơn vị ở đó"), choices=OVER, required=False
+        )
+        self.fields["rounds"] = forms.BooleanField(label=_("Làm tròn nếu số lấy về có nhiều số lẻ hơn"), required=False)
+        self._add_matches()
+
+    def edit(self) -> Draft:
+        """Add the source and the link."""
+        typed = self.cleaned_data
+        if bool(typed["take"]) != bool(typed["into"]):
+            raise forms.ValidationError({"into" if typed["take"] else "take": _("Xin chọn một mục.")})
+        if not (typed["take"] or typed["earlier"] or self.name in self.records):
+            raise forms.ValidationError({"take": _("Xin chọn một mục.")})
+        put(self.use_publication(self.name, self.publication), "match", self._typed_matches())
+        if typed["earlier"]:
+            self.links["earlier"] = list(dict.fromkeys([*as_list(self.links.get("earlier")), self.name]))
+        if not typed["take"]:
+            return self.with_links()
+        section, _colon, target = typed["into"].partition(":")
+        target = target or new_id(self.results[typed["take"]], self.draft.rules.facts().get("groups") or ())
+        self.links.setdefault(section, {})[target] = self._link(is_group=section == "groups")
+        if section == "groups":
+            return self.with_links(awards=self.draft.rules.policy_with_group(target))
+        return self.with_links()
+
+    def _new_name(self) -> str:
+        """Name last year as "Copy to next year" does, which then carries its links on."""
+        theirs = self.publication.round.year
+        is_before = theirs.edition.isdecimal() and str(int(theirs.edition) + 1) == self.year.edition
+        is_last_year = is_before and theirs.title == self.year.title and is_year_end(self.publication)
+        return new_id(LAST_YEAR if is_last_year else theirs.title, self.links["sources"])
+
+    def _link(self, *, is_group: bool) -> dict[str, Any]:
+        typed = self.cleaned_data
+        take, _colon, subject = typed["take"].partition(":")
+        link: dict[str, Any] = {"from": self.name, "take": take}
+        if take == "first":
+            link |= {"take": "rank", "is": "1"}
+        elif is_group and take not in ("class", "award"):
+            raise forms.ValidationError({"into": _("Nhóm chỉ lập được từ hạng nhất, xếp loại hoặc khen thưởng.")})
+        put(link, "of", subject)
+        put(link, "over", typed["over"])
+        if typed["rounds"] and not is_group:
+            link["rounding"] = "half_up"
+        if take == "figure" and is_year_end(self.publication):
+            link["stages"] = [SELF, FINAL]  # half a year is not compared with a whole one
+        return link
+
+    def _add_matches(self) -> None:
+        """Ask about each unit without a namesake. Ids say nothing here: Tân Thạnh and Tân Thành get the same."""
+        theirs = {registration.unit: registration.title for registration in self.source.registrations}
+        times = Counter(title.vi.casefold() for title in theirs.values())
+        namesakes = {title.vi.casefold(): [unit] for unit, title in theirs.items() if times[title.vi.casefold()] == 1}
+        stored = (self.links["sources"].get(self.name) or {}).get("match") or {}
+        same_ids = theirs.keys() - {as_list(names)[0] for names in stored.values() if len(as_list(names)) == 1}
+        choices = {"": _("Không có"), ALL_UNITS: _("Tất cả"), **{unit: spoken(theirs[unit]) for unit in theirs}}
+        self.matches: dict[str, list[str]] = {}
+        fields = {}
+        for registration in self.draft.rules.bloc.registrations:
+            unit = registration.unit
+            namesake = namesakes.get(registration.title.vi.casefold(), [])
+            matched = namesake
+            if self.name in self.records:
+                matched = as_list(stored.get(unit, unit if unit in same_ids else None))
+            self.matches[unit] = matched
+            if not matched or matched != namesake:
+                several = {UNCHANGED: _("Giữ nguyên")} if len(matched) > 1 else {}
+                fields[f"match:{unit}"] = forms.ChoiceField(
+                    label=spoken(registration.title),
+                    choices=choices | several,
+                    initial=UNCHANGED if several else "".join(matched),
+                    required=False,
+                )
+        self.add_section(_("Các đơn vị không trùng tên ứng với đơn vị nào ở đó"), fields)
+
+    def _typed_matches(self) -> dict[str, list[str]]:
+        matches = dict(self.matches)
+        for unit in matches:
+            chosen = self.cleaned_data.get(f"match:{unit}", UNCHANGED)
+            if chosen != UNCHANGED:
+                matches[unit] = [chosen] if chosen else []
+        times = Counter(name for names in matches.values() for name in names)
+        return {unit: names for unit, names in matches.items() if names != [unit] or times[unit] > 1}
+
+
+def _results_of(source: cr.Bloc) -> dict[str, str]:
+    """Return the title of each result of a source, by `TAKE:OF`."""
+    covenant = source.covenant
+    results = {"": "", "points:": _("Tổng điểm"), "rank:": _("Hạng"), "first:": _("Xếp hạng nhất")}
+    if covenant.scale:
+        results["percent:"] = _("Phần trăm của tổng điểm chuẩn")
+    if policy := source.awards:
+        results |= {f"class:{rule.id}": spoken(rule.title) for rule in policy.classes}
+        results |= {f"award:{rule.id}": spoken(rule.title) for rule in policy.awards if not rule.to_people}
+    for name, node in covenant.nodes.items():
+        results[f"points:{name}"] = _("Điểm của {} {}").format(name, spoken(node.title))
+    periods = {f"@{period.id}": f", {spoken(period.title)}" for period in covenant.periods} or {"": ""}
+    for name, measure in covenant.measures.items():
+        for suffix, period in periods.items():
+            results[f"figure:{name}{suffix}"] = f"{_('Số liệu')}: {spoken(measure.title)}{period}"
+    return {key: str(title) for key, title in results.items()}

@@ -1,0 +1,111 @@
+"""The first year of a bloc: from its own table, or from rules that come with the server."""
+
+from __future__ import annotations
+
+import re
+from calendar import monthrange
+from datetime import date
+from importlib.resources import files
+from typing import Any
+
+import covenant_rules as cr
+from django import forms
+from django.utils.timezone import localdate
+from django.utils.translation import gettext_lazy as _
+
+from covenant_rules_server.forms.drafts import new_id
+from covenant_rules_server.forms.fields import ValueField
+from covenant_rules_server.forms.uploads import TableFields
+from covenant_rules_server.models import Year
+from covenant_rules_server.services.editions import Draft
+from covenant_rules_server.state.rules import load_rules
+from covenant_rules_server.wording import explain
+
+PROVINCE = "toan-tinh"
+STARTERS = {"nghi-dinh-335": _("Đánh giá công chức theo Nghị định 335"), PROVINCE: _("Xét chung các khối")}
+RHYTHMS = {"": _("Sơ kết và tổng kết"), "q": _("Từng quý"), "t": _("Từng tháng")}
+PERIODS = {"q": (3, "Quý", "Quarter"), "t": (1, "Tháng", "Month")}  # by the prefix of their ids
+
+
+class NewYearForm(forms.Form):
+    """The name of a bloc and its year; when valid, it has a `draft`."""
+
+    title = ValueField(label=_("Tên khối, cụm"), required=True, max_length=200)
+    edition = ValueField(label=_("Năm"), required=True, max_length=20, initial=lambda: localdate().year)
+
+    def read_draft(self) -> Draft:
+        """Return the rules that the year starts with."""
+        raise NotImplementedError
+
+    def clean(self) -> None:
+        """Refuse a year that exists, as after a double click, and read the rules."""
+        if self.errors:
+            return
+        if Year.objects.filter(title=self.cleaned_data["title"], edition=self.cleaned_data["edition"]).exists():
+            raise forms.ValidationError({"title": _("Năm này đã có khối cùng tên: mở khối ấy, hoặc đặt tên khác.")})
+        try:
+            self.draft = self.read_draft()
+        except cr.CovenantError as error:
+            raise forms.ValidationError(explain(error.diagnostics, located=True)) from error
+
+    def identity(self, rhythm: str) -> dict[str, Any]:
+        """Return the keys of the covenant that this form decides: its name, its dates and its periods."""
+        edition = self.cleaned_data["edition"]
+        identity: dict[str, Any] = {"edition": edition, "title": self.cleaned_data["title"]}
+        if re.fullmatch("(19|20)[0-9]{2}", edition):
+            identity["year"] = _months(int(edition), 1, 12)
+        elif rhythm:
+            raise forms.ValidationError({"edition": _("Chấm theo tháng, quý thì ghi năm bằng bốn chữ số.")})
+        if rhythm:
+            length, vietnamese, english = PERIODS[rhythm]
+            identity["periods"] = [
+                {
+                    "id": f"{rhythm}{number}",
+                    "title": {"vi": f"{vietnamese} {number}", "en": f"{english} {number}"},
+                    "weight": 1,
+                    "valid": _months(int(edition), first, first + length - 1),
+                }
+                for number, first in enumerate(range(1, 13, length), start=1)
+            ]
+        return identity
+
+
+class TableYearForm(TableFields, NewYearForm):
+    """A year from uploaded files."""
+
+    rhythm = forms.ChoiceField(
+        label=_("Các đợt chấm"),
+        choices=RHYTHMS,
+        required=False,
+        help_text=_("Chấm theo tháng, quý thì điểm năm là trung bình các kỳ."),
+    )
+    rates_persons = forms.BooleanField(label=_("Đánh giá cá nhân: mỗi người chỉ thấy kết quả của mình"), required=False)
+    field_order = ("title", "edition", "covenant", "rhythm", "rates_persons")
+
+    def read_draft(self) -> Draft:
+        """Read the files."""
+        rhythm = self.cleaned_data["rhythm"]
+        parts, open_rows = self.read_parts({"covenant": new_id(self.cleaned_data["title"]), **self.identity(rhythm)})
+        rules = load_rules(parts, {})
+        if rhythm and not rules.bloc.covenant.periods:
+            rules = rules.replace(covenant=rules.definition("covenant") | self.identity(rhythm))
+        return Draft(rules, open_rows)
+
+
+class StarterYearForm(NewYearForm):
+    """A year with the rules of one of the `STARTERS`."""
+
+    def __init__(self, data: Any, starter: str) -> None:
+        super().__init__(data)
+        self.fields["title"].label = _("Tên cơ quan, hội đồng")
+        self.folder = files("covenant_rules_server") / "starters" / starter
+
+    def read_draft(self) -> Draft:
+        """Give the rules this name and year."""
+        rules = load_rules({file.name.removesuffix(".yaml"): file.read_bytes() for file in self.folder.iterdir()}, {})
+        identity = self.identity("t" if rules.bloc.covenant.periods else "")
+        return Draft(rules.replace(covenant=rules.definition("covenant") | identity), [])
+
+
+def _months(year: int, first: int, last: int) -> dict[str, date]:
+    return {"from": date(year, first, 1), "to": date(year, last, monthrange(year, last)[1])}

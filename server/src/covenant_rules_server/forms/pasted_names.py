@@ -1,0 +1,79 @@
+"""The names in a list that was copied from Word or Excel."""
+
+from __future__ import annotations
+
+import csv
+import re
+from io import StringIO
+
+import covenant_rules as cr
+from django import forms
+from django.utils.translation import gettext as _
+
+LIST_MARK = re.compile(r"^(\(?\d{1,4}(?:[.)/]| ?[-–] )(?!\d)|[a-zđ][)/]\s|[-–+•*·]\s?)\s*")
+ROW_NUMBER = re.compile(r"\d{1,4}[.)/]?|[IVX]{1,4}\.?|[a-zđ][.)/]|[-–+•*·]")
+NUMBER_HEADER = re.compile(r"s?tt|số (tt|thứ tự)|no\.?", re.IGNORECASE)
+PERSON_HEADER = re.compile(r"họ,? (và )?tên", re.IGNORECASE)
+UNIT_HEADER = re.compile(
+    r"(tên )?(các )?((cơ quan|đơn vị|địa phương|tập thể|thành viên|xã|phường)[,/ ]*)+|tên|name|unit", re.IGNORECASE
+)
+NO_UNIT = re.compile(r"(tổng|tổng cộng|tổng số|cộng|total)(:.*|\s+\d.*)?|danh sách\b.*", re.IGNORECASE)
+
+
+def read_names(text: str) -> list[str]:
+    r"""Return the names without numbering, headers and totals. Under a header, only the column of names is read.
+
+    >>> read_names("STT\tTên đơn vị\tGhi chú\n1\tXã A\tkhối trưởng\n2\tXã B\t")
+    ['Xã A', 'Xã B']
+    """
+    rows = _read_rows(text)
+    column = None
+    for position, row in enumerate(rows):
+        column = _name_column(row)
+        if column is not None:
+            # In a list of one column, what stands above a header may be the names of another list.
+            rows = rows[position:] if len(row) > 1 else rows
+            break
+    cells = [_name_in(row, column) for row in rows if _name_column(row) is None]
+    names = [LIST_MARK.sub("", part.strip()).rstrip(",. ") for cell in cells for part in cell.split(";")]
+    names = [name for name in names if name and not _is_filler(name)]
+    if len(names) > 1 and all(re.match(rf"0?{number} ", name) for number, name in enumerate(names, start=1)):
+        return [name.partition(" ")[2] for name in names]
+    return names
+
+
+def _read_rows(text: str) -> list[list[str]]:
+    try:  # Excel puts a cell with a line break in quotes
+        rows = list(csv.reader(StringIO(text, newline=None), delimiter="\t", strict=True))
+    except csv.Error:
+        rows = [line.split("\t") for line in text.splitlines()]
+    return [[" ".join(cr.read_value(cell).split()) for cell in row] for row in rows if any(map(str.strip, row))]
+
+
+def _name_column(row: list[str]) -> int | None:
+    """Return the column of names if *row* is a header. Beside the names of persons, a unit is their workplace."""
+    if any(map(ROW_NUMBER.fullmatch, row)):
+        return None
+    for header in (PERSON_HEADER, UNIT_HEADER):
+        for column, cell in enumerate(row):
+            # After a name, "Xã" or "Thành viên" says what that unit is.
+            is_first_text = not any(other and not NUMBER_HEADER.fullmatch(other) for other in row[:column])
+            if header.fullmatch(cell) and (is_first_text or "tên" in cell.lower() or NUMBER_HEADER.fullmatch(row[0])):
+                return column
+    return None
+
+
+def _name_in(row: list[str], column: int | None) -> str:
+    texts = [cell for cell in row if cell and not _is_filler(cell)]
+    if any(map(NO_UNIT.fullmatch, row)):
+        return ""
+    if column is not None and column < len(row) and row[column] in texts:
+        return row[column]
+    if len(texts) > 1:
+        message = _("Dòng “{}” có nhiều cột. Xin chỉ dán cột tên, hoặc dán kèm dòng tiêu đề có ô “Tên đơn vị”.")
+        raise forms.ValidationError(message.format(" | ".join(texts)))
+    return "".join(texts)
+
+
+def _is_filler(text: str) -> bool:
+    return any(pattern.fullmatch(text) for pattern in (ROW_NUMBER, NUMBER_HEADER, NO_UNIT))

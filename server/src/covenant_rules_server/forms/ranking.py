@@ -1,0 +1,67 @@
+"""What no scoring table says, so that the bloc decides it: rounding, ties and missing figures."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from django import forms
+from django.utils.translation import gettext_lazy as _
+
+from covenant_rules_server.forms.drafts import DraftForm, put
+from covenant_rules_server.forms.fields import AMOUNT, ValueField, keeping_choice
+from covenant_rules_server.services.editions import Draft
+from covenant_rules_server.state.differences import describe
+from covenant_rules_server.wording import spoken
+
+METHODS = {"dense": "1, 1, 2", "competition": "1, 1, 3"}
+WHEN_MISSING = {"pending": _("Chờ bổ sung, chưa xếp hạng"), "zero": _("Mục ấy được 0 điểm")}
+MIN_TIE_BREAKERS = 3
+
+
+class RankingForm(DraftForm):
+    """The rules of the whole covenant; only the fields that were changed are written."""
+
+    title = _("Làm tròn, xếp hạng")
+
+    decimals = forms.IntegerField(label=_("Số chữ số sau dấu phẩy"), min_value=0, max_value=18)
+    bonus = ValueField(AMOUNT, label=_("Tổng điểm thưởng tối đa, nếu có"))
+
+    def add_fields(self) -> None:
+        """Fill the fields in, and offer each content as a tie-breaker."""
+        self.covenant = self.draft.rules.definition("covenant")
+        ranking = self.covenant["ranking"]
+        self.initial["decimals"] = int(self.covenant["rounding"]["decimals"])
+        self.initial["bonus"] = (self.covenant.get("limits") or {}).get("bonus")
+        self.fields["when_missing"] = keeping_choice(
+            _("Khi thiếu số liệu"), WHEN_MISSING, self.covenant.get("when_missing")
+        )
+        self.fields["method"] = keeping_choice(_("Hai đơn vị đồng hạng nhất thì xếp"), METHODS, ranking["method"])
+        options: list[tuple[Any, object]] = [(None, ""), ("bonus", _("Điểm thưởng cao hơn"))]
+        options.append(("penalty", _("Điểm trừ ít hơn")))
+        options += [({"points": content["id"]}, spoken(content["title"])) for content in self.covenant["contents"]]
+        stored = ranking.get("tie_breakers") or []
+        offered = [breaker for breaker, _label in options]
+        options += [(breaker, describe(breaker)) for breaker in stored if breaker not in offered]
+        self.breakers = [breaker for breaker, _label in options]
+        choices: list[Any] = [(position, label) for position, (_breaker, label) in enumerate(options)]
+        for position, breaker in enumerate([*stored, *[None] * (MIN_TIE_BREAKERS - len(stored))], start=1):
+            self.fields[f"tie-{position}"] = forms.ChoiceField(
+                label=_("Bằng điểm thì xét, thứ {}").format(position),
+                choices=choices,
+                initial=self.breakers.index(breaker),
+            )
+
+    def edit(self) -> Draft:
+        """Write the rules."""
+        typed = self.cleaned_data
+        covenant = self.covenant
+        covenant["rounding"]["decimals"] = str(typed["decimals"])
+        covenant["ranking"]["method"] = typed["method"]
+        put(covenant, "when_missing", typed["when_missing"])
+        if "bonus" in self.changed_data:
+            limits = covenant.get("limits") or {}
+            put(limits, "bonus", typed["bonus"])
+            put(covenant, "limits", limits)
+        positions = dict.fromkeys(int(typed[name]) for name in typed if name.startswith("tie-"))
+        put(covenant["ranking"], "tie_breakers", [self.breakers[position] for position in positions if position])
+        return self.with_parts(covenant=covenant)

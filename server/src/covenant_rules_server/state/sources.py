@@ -1,0 +1,67 @@
+"""The publications that a year can draw on, and those that it does."""
+
+from __future__ import annotations
+
+from django.utils.timezone import localtime
+
+from covenant_rules_server.models import Audience, Member, Publication, Round, Year
+from covenant_rules_server.state.permissions import Access
+from covenant_rules_server.state.rules import Rules
+
+LAST_YEAR = "last-year"  # the source that `covenant_rules.next_year` names
+
+
+def linkable_publications(member: Member, year: Year | None) -> dict[str, Publication]:
+    """Return by id the results in force whose details an account reads.
+
+    The record of *year* will hold what it takes of every unit, so ratings of persons go only into a private year.
+    """
+    publications = Publication.objects.filter(round__period="").exclude(audience=Audience.WITHDRAWN)
+    if year:
+        publications = publications.exclude(round__year=year)
+    if not (year and year.rates_persons):
+        publications = publications.filter(round__year__rates_persons=False)
+    publications = publications.select_related("round__year").defer("record", "page", "minutes", "summary")
+    latest = {publication.round_id: publication for publication in publications.order_by("round__year", "pk")}
+    return {
+        str(publication.pk): publication
+        for publication in latest.values()
+        if Access.of(member, publication.round.year).reads_details(publication)
+    }
+
+
+def source_rounds(year: Year, rules: Rules) -> dict[int, str]:
+    """Return the name of each source that is a round of this installation, by the id of that round."""
+    names = {}
+    for name, record in rules.sources.items():
+        round_id = Publication.objects.filter(record=record.encode()).values_list("round", flat=True).last()
+        if round_id is None and name == LAST_YEAR and year.previous:  # copied before it was published
+            round_id = year.previous.final_round().pk
+        if round_id:
+            names[round_id] = name
+    return names
+
+
+def newer_publications(year: Year, rules: Rules, publications: dict[str, Publication]) -> dict[str, Publication]:
+    """Return, by source, the one of *publications* that has replaced it."""
+    names = source_rounds(year, rules)
+    current = {
+        names[published.round_id]: published for published in publications.values() if published.round_id in names
+    }
+    return {name: published for name, published in current.items() if record_text(published) != rules.sources[name]}
+
+
+def record_text(publication: Publication) -> str:
+    """Return the record of a publication as a year keeps its sources."""
+    return bytes(publication.record).decode()
+
+
+def is_year_end(publication: Publication) -> bool:
+    """Say whether a publication closes its year."""
+    return publication.round.kind == Round.Kind.FINAL
+
+
+def publication_title(publication: Publication) -> str:
+    """Return how a list names a publication."""
+    year = publication.round.year
+    return f"{year.title} · {year.edition} · {publication.round} ({localtime(publication.at):%H:%M %d/%m/%Y})"

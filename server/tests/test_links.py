@@ -1,0 +1,101 @@
+"""A province from its blocs, and a year from the one before. The small bloc has 95, 90 and 45 of 100."""
+
+import covenant_rules as cr
+import pytest
+
+from covenant_rules_server.models import Year
+from covenant_rules_server.state.snapshots import Snapshot
+
+from .people import Bloc, account, edit, upload
+
+pytestmark = pytest.mark.slow
+
+
+def publish(head, bloc):
+    head.at(bloc.round).approve(*Snapshot.of(bloc.round).rules.titles)
+    return head.publish().url.rpartition("/")[2]
+
+
+def totals(head):
+    return {result.title.vi: result.total for result in head.verified()}
+
+
+@pytest.fixture
+def board(database):
+    return account("ban", (None, "board", ""))
+
+
+def score_bloc(board, title, scale, points):
+    table = f"TT;Nội dung;Điểm\n1;Dự họp;{scale - 10}\n2;Báo cáo;10"
+    bloc = board.open_year(title, covenant=upload("bang.csv", table))
+    board.change("setup/units", {"names": "\n".join(points)})
+    for unit, total in zip(Snapshot.of(bloc.round).rules.titles, points.values(), strict=True):
+        board.fill(unit, {"points:1": str(total), "points:2": "0"}, "theo sổ")
+    publish(board, bloc)
+    return bloc
+
+
+def test_a_province_ranks_the_units_of_its_blocs(board, tmp_path):
+    first = score_bloc(board, "Khối 1", 100, {"Văn phòng": 80, "Sở A": 75})
+    score_bloc(board, "Khối 2", 1000, {"Văn phòng": 702.25, "Sở B": 600})
+    province = board.open_year("Toàn tỉnh", starter="toan-tinh")
+    board.change("setup/links/blocs", {"bloc:khoi-1": "on"})
+    board.change("setup/links/blocs", {"bloc:khoi-2": "on"})
+    assert {title: float(total) for title, total in totals(board).items()} == {"Văn phòng": 80, "Sở A": 75, "Văn phòng (Khối 2)": 70.225, "Sở B": 60}
+    board.change("setup/awards", {"name": "Cờ", "places": "", "group": "dan-dau"})
+    assert province.awards() == {"van-phong": "co", "van-phong-khoi-2": "co"}
+    assert "đến từ một khối khác" in board.submit("setup/units/so-a", {"remove": "on"}).text
+    publish(board, province)
+    assert board.get("/board").text.count("1. Văn phòng (80)") == 2
+    assert board.get("/board?paper=1").status == 200
+    board.export().extractall(tmp_path / "export")
+    assert cr.score(cr.load(tmp_path / "export"))["so-b"].total == 60
+
+    assert "bản mới hơn" not in board.get("setup").text
+    board.at(first.round).post("units/so-a/send-back", {"reason": "cộng nhầm"})
+    board.fill("so-a", {"points:1": "85"}, "cộng lại")
+    number = publish(board, first)
+    assert "bản mới hơn" in board.at(province.round).get("setup").text
+    board.change("setup/links", {"source:khoi-1": number})
+    assert province.awards().keys() == {"so-a", "van-phong-khoi-2"}
+    board.change("setup/links/blocs", {"bloc:khoi-2": None}, {"units:so-b": "~", "units:van-phong-khoi-2": "~"})
+    assert totals(board) == {"Sở A": 85, "Văn phòng": 80}
+    assert "nối lại" in board.post("next-year").text
+    assert Year.objects.get(edition="2027").rounds.count() == 1
+
+
+def test_last_years_figures_and_awards_go_by_name(bloc, board, folder):
+    head = bloc.enter("@head")
+    head.submit("votes", {"xa-a:suy-ton": "5"})
+    page = f"setup/links/new?source={publish(head, bloc)}"
+    edit(folder / "covenant.yaml", "2026", "2027")
+    year = board.open_year("Khối mới", edition="2027", covenant=upload("covenant.yaml", (folder / "covenant.yaml").read_bytes()))
+    board.change("setup/units", {"names": "Xã Á\nXã A\nPhường C"})  # the first gets last year's id of the second
+    assert [name for name in board.get(page).form()[1] if name.startswith("match:")] == ["match:xa-a", "match:phuong-c"]
+    for wrong in ({}, {"take": "points:"}, {"take": "points:", "into": "groups:"}, {"take": "figure:trees", "into": "figures:rate"}):
+        assert board.submit(page, wrong).main.find_class("error")
+    board.change(page, {"earlier": "on", "take": "figure:rate", "into": "figures:rate", "match:phuong-c": "xa-c"})
+    for unit in ("xa-a", "xa-a-2", "phuong-c"):
+        board.fill(unit, {"trees": "1", "plan": "không"}, "theo sổ")
+    assert totals(board) == {"Xã A": 45 + 10, "Phường C": 35 + 10, "Xã Á": None}
+    board.change("setup/awards", {"name": "Bằng khen", "places": "", "earlier": "co"})
+    assert year.awards() == {"xa-a-2": "bang-khen"}
+
+    board.submit("facts?section=groups", {"groups-group": "Miền núi", "groups-unit": "xa-a"})
+    board.change(page, {"take": "first:", "into": "groups:"})
+    assert Snapshot.of(year.round).rules_with_facts.facts()["groups"] == {"xep-hang-nhat": [], "Miền núi": ["xa-a"]}
+    assert year.total("phuong-c") == 45
+    board.change("setup/links", {"figures:rate": "on"})
+    assert year.total("phuong-c") is None
+
+
+def test_no_link_opens_what_is_private(bloc, folder):
+    page = f"setup/links/new?source={publish(bloc.enter('@head'), bloc)}"
+    edit(folder / "covenant.yaml", "2026", "2027")
+    other = Bloc.from_folder(folder)
+    both = account("kiem-nhiem", (bloc.year, "head", ""), (other.year, "head", "")).at(other.round)
+    assert [person.get(page).status for person in (other.enter("@head"), both)] == [404, 200]
+    bloc.set(rates_persons="on")
+    assert both.get(page).status == 404
+    other.set(rates_persons="on")
+    assert both.get(page).status == 200
