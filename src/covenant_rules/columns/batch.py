@@ -58,7 +58,7 @@ NAMES_IN_FOLDERS = frozenset({"E510", "E804"})
 AFTER_FORK = "W774"
 UNKNOWN_TARGET = "E802"
 # What is wrong with a figure is as wrong in a folder, so reading it again would save no row.
-WRONG_FIGURES = ("E151", "E153", "E154", "E155", "E156", "E157", "E158", "E159", "E521")
+WRONG_FIGURES = ("E151", "E153", "E154", "E155", "E156", "E157", "E158", "E159", "E160", "E521")
 
 
 @frozen(eq=False)

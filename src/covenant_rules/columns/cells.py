@@ -36,6 +36,8 @@ FINEST = 6  # decimals of a number that may have any
 TOO_FINE = "E773"
 MEANS = 9 * 7 * 11 * 13  # thirds and other means of a few numbers have no decimals
 DIGITS = 18  # of a text that surely fits 64 bits
+VIETNAMESE = r"^-?([0-9]{1,18}|[1-9][0-9]{0,2}(\.[0-9]{3}){1,5})(,[0-9]{1,2})?$"
+MAY_BE_THOUSANDS = r"^-?[1-9][0-9]{0,2}\.[0-9]{3}$"
 EPOCH = date(1970, 1, 1).toordinal()
 Wrong = tuple[int, str, Diagnostic]  # a refused cell: its place in the table, its column, and why
 IN_WORDS = (Unit.YES_NO, Unit.DATE)
@@ -95,12 +97,24 @@ def read_cells(
         if word.kind is Kind.STATED and decimals is None:
             numbers[name] = _within(numbers[name], -(LARGEST // MEANS), LARGEST // MEANS) * MEANS
             scales[name] *= MEANS
+        is_text_figure = cells.dtype == pl.String and word.kind is Kind.MEASURE
+        if is_text_figure and numbers[name].null_count() > cells.null_count():
+            numbers[name] = numbers[name].fill_null(_plain(_respelt(cells, decimal_mark), word))
         if numbers[name].null_count() > cells.null_count():
             rows = (numbers[name].is_null() & cells.is_not_null()).arg_true()
             tops, problems = _ask(cells.gather(rows), word, scales[name], decimal_mark)
             numbers[name] = numbers[name].clone().scatter(rows, tops)
             findings += [(rows[at], name, problem) for at, problem in problems]
     return Cells(pl.DataFrame(numbers), scales, findings)
+
+
+def _respelt(cells: pl.Series, decimal_mark: Callable[[], str | None]) -> pl.Series:
+    """Return Vietnamese numbers such as `95,5` and `1.234.567` in plain spelling, null for all other cells."""
+    is_sure = cells.str.contains(VIETNAMESE)
+    has_one_dot = cells.str.contains(MAY_BE_THOUSANDS)
+    if has_one_dot.any() and decimal_mark() != ",":
+        is_sure &= ~has_one_dot
+    return only(cells, is_sure).str.replace_many({".": "", ",": "."})
 
 
 def _ask(
@@ -238,7 +252,7 @@ def _from_text(cells: pl.Series, decimals: int) -> pl.Series:
         return cells.cast(pl.Int64, strict=False)
     is_plain = cells.str.contains(rf"^-?[0-9]{{1,{DIGITS}}}(\.[0-9]{{1,{decimals}}})?$")
     if decimals >= GROUP:
-        is_plain &= ~cells.str.contains(r"^-?[1-9][0-9]{0,2}\.[0-9]{3}$")  # may be thousands
+        is_plain &= ~cells.str.contains(MAY_BE_THOUSANDS)
     return _nearest(only(cells, is_plain).cast(pl.Float64), 10**decimals)
 
 

@@ -19,7 +19,7 @@ Ints = np.ndarray[Any, np.dtype[Any]]  # of int64, or of Python's integers where
 Mask = np.ndarray[Any, np.dtype[np.bool_]]
 Numbers = tuple[Ints, int | Ints]  # numerators over one denominator, or one for each row
 Bounds = tuple[int, int]  # the least and the greatest value
-BLOCK = 2**14  # rows whose steps stay in the cache of the processor
+BLOCK = 2**15  # rows whose steps stay in the cache of the processor
 
 
 class BeyondError(Exception):
@@ -48,8 +48,9 @@ _STEPS: Mapping[Code, Callable[..., Any]] = {
     Code.DIVIDE: operator.floordiv,
     Code.MINIMUM: np.minimum,
     Code.MAXIMUM: np.maximum,
-    Code.AT_LEAST: lambda a, b: (a >= b).astype(np.int64),
-    Code.SELECT: lambda condition, then, otherwise: np.where(condition != 0, then, otherwise),
+    Code.AT_LEAST: lambda a, b: (a >= b).astype(np.int32),
+    # `np.where` branches on every row. A difference that overflows wraps back in the sum.
+    Code.SELECT: lambda condition, then, other: other + (condition != 0) * (then - other),
 }
 _NEUTRAL = {Code.ADD: 0, Code.SUBTRACT: 0, Code.MULTIPLY: 1, Code.DIVIDE: 1}
 
@@ -91,15 +92,13 @@ class Program:
     def run(self, columns: Mapping[str, Ints], rows: int) -> tuple[dict[int, Ints], Mask]:
         """Return the outputs, and which rows have no result here.
 
-        A step is computed in 64 bits where its bounds allow it, else with Python's integers.
+        A step is computed in 32 or 64 bits where its bounds allow it, else with Python's integers.
         """
-        if rows <= BLOCK:
-            return self._run_block(columns, rows)
         blocks = []
-        for start in range(0, rows, BLOCK):
+        for start in range(0, max(rows, 1), BLOCK):
             block = {name: column[start : start + BLOCK] for name, column in columns.items()}
             blocks.append(self._run_block(block, min(BLOCK, rows - start)))
-        outputs = {n: np.concatenate([found[n] for found, _ in blocks]) for n in self.outputs}
+        outputs = {n: _joined([found[n] for found, _ in blocks]) for n in self.outputs}
         return outputs, np.concatenate([doubtful for _, doubtful in blocks])
 
     def _run_block(self, columns: Mapping[str, Ints], rows: int) -> tuple[dict[int, Ints], Mask]:
@@ -108,8 +107,8 @@ class Program:
         for name, number in self.inputs.items():
             low, high = self.bounds[number]
             found[number] = columns[name]
-            outside = (columns[name] < low) | (columns[name] > high)
-            if outside.any():
+            if rows and (columns[name].min() < low or columns[name].max() > high):
+                outside = (columns[name] < low) | (columns[name] > high)
                 doubtful |= outside
                 found[number] = np.where(outside, np.array(low, object), columns[name])
         for number, step, kind, spent in self._schedule:
@@ -122,7 +121,7 @@ class Program:
                 del found[arg]
         for number in self.required:
             doubtful |= found[number] == 0
-        return {number: _narrow(found[number]) for number in self.outputs}, doubtful
+        return {number: found[number] for number in self.outputs}, doubtful
 
     @cached_property
     def is_wide(self) -> bool:
@@ -136,7 +135,7 @@ class Program:
         schedule: list[tuple[int, Step, type, set[int]]] = []
         for number, step in reversed([*self.steps.items()]):
             size = max(abs(end) for own in (number, *step.args) for end in self.bounds[own])
-            kind = np.int64 if size <= np.iinfo(np.int64).max else object
+            kind = np.int32 if size < 2**31 else np.int64 if size < 2**63 else object
             schedule.append((number, step, kind, set(step.args) - needed))
             needed.update(step.args)
         return schedule[::-1]
@@ -151,11 +150,12 @@ class Program:
         }
 
 
-def _narrow(values: Ints) -> Ints:
+def _joined(blocks: list[Ints]) -> Ints:
+    """Return *blocks* as one column: of int64, unless a value needs more."""
     try:
-        return values.astype(np.int64, copy=False)
+        return np.concatenate(blocks, dtype=np.int64, casting="unsafe")
     except OverflowError:
-        return values
+        return np.concatenate(blocks)
 
 
 class Builder:

@@ -105,7 +105,7 @@ def _starts(blocs: Ints) -> Ints:
 
 def _decided(blocs: Ints, keys: Sequence[Ints], ranking: Ranking) -> Ints:
     """Return the ranks of blocs in which everything is known."""
-    order = np.lexsort(keys[::-1])  # stable, so equals keep the order of the list
+    order = _stable_order(keys)
     row = np.arange(len(order))
     is_new = row == 0
     for key in keys:
@@ -118,6 +118,16 @@ def _decided(blocs: Ints, keys: Sequence[Ints], ranking: Ranking) -> Ints:
     in_given_order = np.empty(len(order), np.int32)
     in_given_order[order] = rank
     return in_given_order
+
+
+def _stable_order(keys: Sequence[Ints]) -> Ints:
+    """Return the order by *keys*, none of them negative; equals keep the order of the list."""
+    first, *others = keys
+    row_bits = len(first).bit_length()
+    if others or int(first.max(initial=0)) << row_bits > np.iinfo(np.int64).max:
+        return np.lexsort(keys[::-1])
+    # Sorting values is several times faster than sorting positions, so each key carries its row.
+    return np.sort(first << row_bits | np.arange(len(first))) & (2**row_bits - 1)
 
 
 def _possible(blocs: Ints, at_best: Ints, at_worst: Ints, ranking: Ranking) -> tuple[Ints, Ints]:

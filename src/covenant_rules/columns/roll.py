@@ -100,7 +100,7 @@ def _build(bloc: Bloc) -> Roll:
         likeness = (
             form,
             member.active,
-            member.signed,
+            covenant.registration_due and member.signed,
             bool(member.merged_from),
             tuple(member.posts.items()),
             member.unit in jurors and member.unit,

@@ -96,7 +96,11 @@ class Table:
         if MEASURE not in self.heads:
             texts = pl.selectors.string() & pl.selectors.by_name(*self.words)
             rows = rows.select(texts).unpivot(variable_name=MEASURE, value_name=VALUE)
-        spellings = rows.select(MEASURE, VALUE).filter(pl.col(VALUE).str.contains("[.,]")).unique()
+        text = pl.col(VALUE)
+        # Only the size of a number like `2.500` can tell its mark; of all others one of each shape is enough.
+        depends_on_size = text.str.contains("^[^.,]*[.,][0-9]{3}[^.,]*$")
+        shape = pl.when(depends_on_size).then(text).otherwise(text.str.replace_all("[2-9]", "1"))
+        spellings = rows.filter(text.str.contains("[.,]")).select(MEASURE, shape).unique()
         marks = {
             shown_decimal_mark(text, self.words[name].quantity)
             for name, text in spellings.collect().iter_rows()

@@ -195,6 +195,8 @@ class Participation:
     def lacks_post(self) -> bool:
         """Whether in some period the criteria of several posts would be blended."""
         posts = [set(nodes) for nodes in self.covenant.posts.values()]
+        if not posts:
+            return False
         of_posts = set[str]().union(*posts)
         for period in self.counting:
             left = {node for node in of_posts if not is_marked(self.exempt, node, period)}

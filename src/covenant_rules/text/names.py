@@ -62,7 +62,9 @@ def name_key(name: str) -> str:
         .translate(_LOOKALIKES)
         .rstrip(".:")
     )
-    return " ".join(_syllable_key(token) for token in _TOKEN.findall(text))
+    return " ".join(
+        [token if token.isdecimal() else _syllable_key(token) for token in _TOKEN.findall(text)]
+    )
 
 
 @lru_cache(maxsize=4096)  # titles are made of few syllables

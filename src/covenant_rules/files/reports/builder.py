@@ -71,6 +71,7 @@ SKIPPED = "W614"
 ILLUSTRATIVE = ("minh họa", "illustrative")
 # No value of one of these types equals a value of another, as True equals 1.
 _PARSED_ONCE = (str, CellNumber, int)
+_MAX_PLAIN_NUMBER = 10**13  # with two decimals, the 15 digits that a float is read by
 
 
 def take_reports(bloc: Bloc, cells: Iterable[Cell], problems: list[Diagnostic]) -> Bloc:
@@ -164,7 +165,10 @@ class _Builder:
                 continue
             if note:
                 draft.notes[key] = note
-            is_plain = type(value) is str and key in parsers and key not in draft.cells
+            is_exact_as_text = type(value) is str or (
+                (type(value) is int or type(value) is float) and abs(value) < _MAX_PLAIN_NUMBER
+            )
+            is_plain = is_exact_as_text and key in parsers and key not in draft.cells
             if is_plain and (number := parsers[key](str(value))) is not None:
                 draft.cells[key] = cell
                 draft.values[key] = number

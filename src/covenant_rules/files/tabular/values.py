@@ -36,12 +36,13 @@ TIME_OF_DAY = "E921"
 PERCENT_FOR_NUMBER = "E922"
 
 _REMEMBERED_NUMBERS = 2048  # of one quantity
-_PLAIN = re.compile(r"([0-9]{1,18})(?:\.([0-9]{1,2}))?")
+_PLAIN = re.compile(r"([0-9]{1,18})(?:[.,]([0-9]{1,2}))?")
 _NUMBER_AND_UNIT = re.compile(r"'?([+-]?[0-9](?:[0-9., ]*[0-9])?) ?([^0-9.,/][^0-9]*)?")
 _SPELLINGS = {  # by decimal mark
     ".": re.compile(r"[+-]?([0-9]+|[1-9][0-9]{0,2}((,[0-9]{3})+|( [0-9]{3})+))(\.[0-9]+)?"),
     ",": re.compile(r"[+-]?([0-9]+|[1-9][0-9]{0,2}((\.[0-9]{3})+|( [0-9]{3})+))(,[0-9]+)?"),
 }
+_UNGROUP = str.maketrans("", "", "., ")
 _MAY_BE_THOUSANDS = re.compile(r"[^0-9]*[1-9][0-9]{0,2}[.,][0-9]{3}[^0-9]*")
 
 
@@ -81,7 +82,7 @@ def parse_value(
 
 
 def plain_number_parser(quantity: Quantity) -> Callable[[str], Fraction | None]:
-    """Return a quick `parse_value` for most cells, such as `12` or `95.5`; it gives None for all others."""
+    """Return a quick `parse_value` for most cells, such as `12`, `95.5` or `95,5`; it gives None for all others."""
     if quantity.unit in IN_WORDS:
         return lambda _: None
     # Between these ends a whole number needs no further check.
@@ -166,11 +167,14 @@ def _split(text: str) -> tuple[str, str]:
 
 def _readings(digits: str) -> dict[str, Fraction]:
     """Return the number that *digits* write, under each decimal mark that makes them one."""
-    return {
-        mark: Fraction(re.sub(f"[^0-9{mark}-]", "", digits).replace(",", "."))
-        for mark, spelling in _SPELLINGS.items()
-        if spelling.fullmatch(digits)
-    }
+    readings = {}
+    for mark, spelling in _SPELLINGS.items():
+        if spelling.fullmatch(digits):
+            whole, _, decimals = digits.partition(mark)
+            readings[mark] = Fraction(
+                int(whole.translate(_UNGROUP) + decimals), 10 ** len(decimals)
+            )
+    return readings
 
 
 def _choose(
@@ -211,6 +215,8 @@ def _choose(
 
 
 def _fits(number: Fraction, quantity: Quantity) -> bool:
+    if quantity.decimals is not None and 10**quantity.decimals % number.denominator:
+        return False  # the wrong reading of most grouped numbers, and wording the error is slow
     try:
         quantity.check(number)
     except NumberError:
