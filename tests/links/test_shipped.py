@@ -64,12 +64,12 @@ def test_next_year_takes_its_baseline_from_the_folder_or_its_record(province, ca
     assert "E477" in capsys.readouterr().err
 
 
-def test_links_stand_beside_a_workbook(province, capsys):
+def test_a_workbook_holds_the_links(province):
     folder = province / "cum-1/2018-illustration"
-    workbook = province / "covenant.xlsx"
+    workbook = province / "cum-1/excel/covenant.xlsx"
+    workbook.parent.mkdir()
     assert run(["sheet", str(folder), "--out", str(workbook)]) == 0
-    assert "links.yaml" in capsys.readouterr().out
-    bloc = cr.load(workbook.read_bytes(), links=folder / "links.yaml", reports=folder / "reports.csv")
+    bloc = cr.load(workbook, reports=folder / "reports.csv")
     assert cr.conclude(cr.score(bloc)).of("an-bien") == ("emulation_flag", "leader_again")
 
 
@@ -82,5 +82,9 @@ def test_a_head_follows_the_class_of_the_body(tmp_path, results, expected):
 
 
 def test_next_year_never_keeps_the_path_of_an_old_source(tmp_path):
-    assert run(["next-year", str(SPECS / "nghi-dinh-335/2026/cong-chuc"), "--out", str(tmp_path)]) == 0
-    assert [problem.code for problem in cr.check(tmp_path) if problem.code.startswith("E")] == ["E451"]
+    decree = copytree(SPECS / "nghi-dinh-335/2026", tmp_path / "2026")
+    assert run(["next-year", str(decree / "cong-chuc"), "--out", str(decree / "new")]) == 0
+    assert [problem.code for problem in cr.check(decree / "new") if problem.code.startswith("E")] == ["E451"]
+    for name in ("to-chuc", "cong-chuc"):
+        assert run(["next-year", str(decree / name), "--out", str(tmp_path / "2027" / name)]) == 0
+    assert cr.load(tmp_path / "2027/cong-chuc").sources["to-chuc"].covenant.edition == "2027"

@@ -5,13 +5,19 @@ from __future__ import annotations
 import os
 from pathlib import Path
 
-from covenant_rules.cli.blocs import opened
+from covenant_rules.cli.blocs import installed_rules, opened
 from covenant_rules.cli.options import Folder, Lang
-from covenant_rules.cli.screen import CLEAN, fitted, language_of, write
+from covenant_rules.cli.screen import CLEAN, document_language, fitted, language_of, write
+from covenant_rules.files.conversion import read
 from covenant_rules.files.documents.in_memory import written
-from covenant_rules.files.loader import Files
-from covenant_rules.files.next_year import LAST_YEAR, next_year
+from covenant_rules.files.documents.problems import read_data
+from covenant_rules.files.documents.yaml_parser import MAX_UNIT_VALUES
+from covenant_rules.files.links.shapes import Links
+from covenant_rules.files.loader import LINKS, WORKBOOK, Files, is_workbook
+from covenant_rules.files.next_year import LAST_YEAR, next_path, next_year
+from covenant_rules.files.office import office_beside
 from covenant_rules.output.atomic_write import make_folder, write_whole
+from covenant_rules.sheet.bloc import Bloc
 from covenant_rules.text.diagnostics import CovenantError, diagnostic
 from covenant_rules.text.language import say
 
@@ -35,21 +41,49 @@ def next_year_command(
     language = language_of(lang)
     if out.is_dir() and any(out.iterdir()):
         raise CovenantError(diagnostic(NOT_EMPTY, folder=out))
-    with opened(Files.of(path)) as bloc:
+    files = Files.of(path)
+    folder = path if path.is_dir() else path.parent
+    with opened(files) as bloc:
         parts = next_year(bloc, edition)
     sources = parts["links"]["sources"] if parts["links"] else {}
     if LAST_YEAR in sources:
-        sources[LAST_YEAR]["path"] = _path_from(out, path if path.is_dir() else path.parent)
+        sources[LAST_YEAR]["path"] = _path_from(out, folder)
+    notices = [say("links.next_steps", language)]
+    for name in sorted(name for name, source in sources.items() if "path" not in source):
+        if moved := _moved_path(bloc, name, folder, out):
+            sources[name]["path"] = moved
+            notices.append(say("links.moved_path", language, name, moved))
+        else:
+            file = WORKBOOK if is_workbook(files.covenant) else LINKS
+            notices.append(say("links.needs_path", language, file, name))
+
+    documents = {f"{name}.yaml": values for name, values in parts.items() if values is not None}
+    if is_workbook(files.covenant):
+        from covenant_rules.output.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (needs an extra)
+
+        contents = {WORKBOOK: bloc_workbook(documents, installed_rules(), document_language(lang))}
+    else:
+        contents = {
+            name: written(values, limit=MAX_UNIT_VALUES).encode()
+            for name, values in documents.items()
+        }
+    if office := office_beside(folder):
+        contents[office.name] = read_data(office, str(office))
     make_folder(out)
-    for name, values in parts.items():
-        if values is not None:
-            file = out / f"{name}.yaml"
-            write_whole(file, written(values).encode())
-            write(f"{file}\n")
-    write(fitted(say("links.next_steps", language) + "\n"))
-    for name in sorted(sources.keys() - {LAST_YEAR}):
-        write(fitted(say("links.needs_path", language, name) + "\n"))
+    for name, content in contents.items():
+        write_whole(out / name, content)
+        write(f"{out / name}\n")
+    for notice in notices:
+        write(fitted(notice + "\n"))
     return CLEAN
+
+
+def _moved_path(bloc: Bloc, source: str, folder: Path, out: Path) -> str | None:
+    """Return the path of a source a year on, where the folders are named by their years."""
+    written_path = str(read(Links, bloc).sources[source].path).replace("\\", "/")
+    old = _path_from(out, folder / written_path)
+    new = next_path(old, bloc)
+    return None if new == old else _path_from(out, out / new)
 
 
 def _path_from(start: Path, target: Path) -> str:

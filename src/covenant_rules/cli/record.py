@@ -85,6 +85,7 @@ def verify_command(
     previous: Path | None = None,
     key: Path | None = None,
     source: Annotated[tuple[str, ...], Parameter(negative="", show_default=False)] = (),
+    alone: Annotated[bool, Parameter(negative="")] = False,
     lang: options.Lang = None,
 ) -> int:
     """Check decision records and recompute them offline; several make a chain, the oldest first.
@@ -103,6 +104,8 @@ def verify_command(
         The public key that must have signed every record.
     source
         NAME=PATH: the folder or record of a year that the last record draws on, to compare with.
+    alone
+        Do not look for the other sources near the record and under the current folder.
     """
     language = screen.language_of(lang)
     sources = dict(map(_named_path, source))
@@ -123,6 +126,8 @@ def verify_command(
         one.problems += [] if link is None else [link]
         if number >= len(given):
             one.check(one.record, registry, signer, sources if one is found[-1] else None)
+    if not alone:  # earlier records of a chain may rest on sources that were corrected since
+        found[-1].compare_nearby_sources(registry)
     for number, one in enumerate(found):
         before = found[number - 1].name if number else None
         if one.problems or number >= len(given):

@@ -45,5 +45,6 @@ def sheet_command(path: Folder, *, out: Path, lang: Lang = None) -> int:
         raise CovenantError(diagnostic("E942", file=out))
     write(f"{out}\n")
     if LINKS in texts and out.name != LINKS:
-        write(say("links.stays_beside", language_of(lang)) + "\n")
+        notice = "paths_start_here" if out.suffix.lower() == KINDS[0] else "stays_beside"
+        write(say(f"links.{notice}", language_of(lang)) + "\n")
     return CLEAN

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from calendar import monthrange
 from datetime import date
-from pathlib import PureWindowsPath
 from typing import Any
 
 from covenant_rules.files.covenant.shapes import IDENTIFIER
@@ -229,6 +228,4 @@ def _without(names: str | list[str], ended: set[str]) -> list[str]:
 def next_path(path: str, bloc: Bloc) -> str:
     """Return the *path* of a source of *bloc* with the following year in place of its own."""
     years = [int(year) for year in re.findall(YEAR, bloc.covenant.edition)]
-    return "/".join(
-        _move_years(part, years) for part in PureWindowsPath(path).as_posix().split("/")
-    )
+    return "/".join(_move_years(part, years) for part in path.split("/"))

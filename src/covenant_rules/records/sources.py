@@ -62,24 +62,28 @@ def compare_sources(
     recorded = bloc.links.extracts
     for name in sorted(sources.keys() - recorded.keys()):
         yield unknown(UNKNOWN_SOURCE, None, source=name, sources=recorded)
-    if not recorded:
-        return
+    for name, expected in recorded.items():
+        if name in sources:
+            yield from compare_source(bloc, name, sources[name], registry)
+        else:
+            yield diagnostic(NOT_COMPARED, source=name, hash=cut(expected.hash))
+
+
+def compare_source(
+    bloc: Bloc, name: str, source: GivenSource, registry: Registry
+) -> Iterator[Diagnostic]:
+    """Yield the errors by which *source* is not the one that *bloc* drew on under *name*."""
     document = parse_yaml(bloc.texts[LINKS].removeprefix("\ufeff"), LINKS)
     problems = Problems(document.places, [])
     shape = structure(document, Links, problems, links_hooks)
     assert shape is not None  # the year was loaded from it
-    finder = source_finder(Files(None, sources=sources), registry)
-    for name, expected in recorded.items():
-        if name not in sources:
-            yield diagnostic(NOT_COMPARED, source=name, hash=cut(expected.hash))
-            continue
-        actual, _ = finder.extract(shape, name, problems)
-        if actual is None:
-            continue
-        if actual.hash != expected.hash:
-            yield diagnostic(OTHER_SOURCE, source=name, stated=cut(expected.hash), hash=actual.hash)
-        elif _results(actual) != _results(expected):
-            yield diagnostic(OTHER_RESULTS, source=name)
+    finder = source_finder(Files(None, sources={name: source}), registry)
+    expected = bloc.links.extracts[name]
+    actual, _ = finder.extract(shape, name, problems)
+    if actual is not None and actual.hash != expected.hash:
+        yield diagnostic(OTHER_SOURCE, source=name, stated=cut(expected.hash), hash=actual.hash)
+    elif actual is not None and _results(actual) != _results(expected):
+        yield diagnostic(OTHER_RESULTS, source=name)
     yield from (problem for problem in problems.found if problem.severity is Severity.ERROR)
 
 

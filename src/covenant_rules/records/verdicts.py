@@ -6,19 +6,22 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
-from attrs import define, field
+from attrs import define, evolve, field
 
 from covenant_rules.awards.evaluate import State
 from covenant_rules.records.chain import read_record
 from covenant_rules.records.installed import versions_of
+from covenant_rules.records.nearby_sources import find_sources
 from covenant_rules.records.record import LONGEST_NAME, Json, Record, cut
 from covenant_rules.records.reproduction import Reproduction, reproduce
 from covenant_rules.records.signing import PublicKey
+from covenant_rules.records.sources import NOT_COMPARED, compare_source
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Severity
-from covenant_rules.text.language import Language, say
+from covenant_rules.text.language import Language, Text, say, word
 
 MAX_UNITS_SHOWN = 200  # more than the communes of any province
+SWAPPED = frozenset({"E474", "E475", "E478", "E481"})  # other inputs, results, signer or signature
 
 
 @define
@@ -32,6 +35,7 @@ class Verdicts:
     signature_fits: bool = False
     reproduction: Reproduction | None = None
     versions: tuple[str, str] = ("", "")
+    source_lines: list[Text] = field(factory=list)
 
     @classmethod
     def of(cls, path: Path) -> Verdicts:
@@ -59,6 +63,40 @@ class Verdicts:
         self.versions = versions_of(record, registry)
         self.reproduction = reproduce(record, registry, self.name, sources)
         self.problems += self.reproduction.errors
+        if not self.reproduction.errors:
+            self.source_lines += [
+                word("links.compared").filled(*pair) for pair in (sources or {}).items()
+            ]
+
+    def compare_nearby_sources(self, registry: Registry) -> None:
+        """Compare those sources that were not named, where they are at hand."""
+        reproduction = self.reproduction
+        pending = self._uncompared()
+        if reproduction is None or reproduction.standings is None or not pending:
+            return
+        bloc = reproduction.standings.bloc
+        notes = list(reproduction.diagnostics)
+        for name, paths in find_sources(bloc, Path(self.name)).items():
+            if name not in pending or not paths:
+                continue
+            errors = {path: list(compare_source(bloc, name, path, registry)) for path in paths}
+            path = min(paths, key=lambda path: len(errors[path]))
+            if errors[path] and SWAPPED.isdisjoint(error.code for error in errors[path]):
+                outcome = "unreadable"
+            else:
+                outcome = "differs" if errors[path] else "compared"
+                self.problems += errors[path]
+                notes.remove(pending[name])
+            self.source_lines.append(word(f"links.{outcome}").filled(name, path))
+            other_copies = [other for other in errors if other != path and errors[other]]
+            self.source_lines += [
+                word("links.other_copy").filled(name, other) for other in other_copies
+            ]
+        self.reproduction = evolve(reproduction, diagnostics=tuple(notes))
+
+    def _uncompared(self) -> dict[str, Diagnostic]:
+        notes = () if self.reproduction is None else self.reproduction.diagnostics
+        return {note.values["source"].vi: note for note in notes if note.code == NOT_COMPARED}
 
     def lines(self, previous_name: str | None, language: Language) -> Iterator[str]:
         """Yield the report; *previous_name* is the file that stands before this one in a chain."""
@@ -78,6 +116,9 @@ class Verdicts:
             return
         yield from self._signature_lines(record, language)
         yield from _reproduction_lines(record, reproduction, language)
+        yield from (f"  {_one_line(line.in_(language))}" for line in self.source_lines)
+        if uncompared := self._uncompared():
+            yield say("links.not_compared", language, len(uncompared))
         then, now = self.versions
         yield say("verify.version" if then == now else "verify.versions", language, then, now)
         if record.previous is None:

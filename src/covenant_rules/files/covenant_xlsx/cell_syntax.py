@@ -39,6 +39,7 @@ _COUNT = (
     "illustrative",
     "source",
 )  # of a ballot
+_DECISION = ("class", "authority", "because")
 _LINE = re.compile(r"(.+?)\s*:\s*(.+)")
 _BAND = re.compile(r"(.+?)\s*:\s*([^:]+|[{\[].+)")  # what comes before the points may have a colon
 _LIMIT = re.compile(r"(:\s*)([<>][^,}\]]*)")
@@ -69,7 +70,11 @@ def choices(key: str) -> Mapping[str, Text]:
     if key == "unit":
         units = (one for one in Unit if one is not Unit.ANY)
         return FrozenDict({str(one): word(f"ledger.unit_{one}") for one in units})
-    key = {"quota.rounding": "rounding.mode", "ties": "quota.ties"}.get(key, key)
+    key = {
+        "quota.rounding": "rounding.mode",
+        "link.rounding": "rounding.mode",
+        "ties": "quota.ties",
+    }.get(key, key)
     named = (name.rpartition(".") for name in words("choices"))
     return FrozenDict({one: word(f"choices.{at}.{one}") for at, _, one in named if at == key})
 
@@ -240,6 +245,8 @@ def facts_in_lines(section: str, value: Any) -> Any:
     if section == "violations" and value and all({*one} == {"unit", "kind"} for one in value):
         found = {one["unit"]: one["kind"] for one in value}
         return found if len(found) == len(value) else value
+    if section == "decided" and value:
+        return {entry["unit"]: {key: entry[key] for key in _DECISION} for entry in value}
     return value
 
 
@@ -249,6 +256,8 @@ def facts_from_lines(section: str, value: Any) -> Any:
         count = {key: one for key, one in value.items() if key in _COUNT}
         votes = {key: one for key, one in value.items() if key not in _COUNT}
         return {**count, "votes": {**count.get("votes", {}), **votes}} if votes else count
+    if section == "decided" and isinstance(value, dict):
+        return [{"unit": unit, **_decision(entry)} for unit, entry in value.items()]
     if section == "violations" and isinstance(value, dict):
         done = ((unit, what) for unit, kinds in value.items() for what in re.split("[,;] *", kinds))
         return [
@@ -260,6 +269,13 @@ def facts_from_lines(section: str, value: Any) -> Any:
             for unit, what in done
         ]
     return value
+
+
+def _decision(entry: object) -> dict[str, Any]:
+    """Return a decided class that is written as `class; authority; reason`, or with its keys."""
+    if isinstance(entry, dict):
+        return entry
+    return dict(zip(_DECISION, map(str.strip, str(entry).split(";", 2)), strict=False))
 
 
 def spread(body: Any) -> Any:

@@ -1,6 +1,6 @@
 """`covenant.xlsx`: a whole bloc-year as a workbook, a row for each criterion, line, measure, unit, class and award.
 
-It is read into the plain values of the three YAML files, with the cell of each, and the loader does the rest. A hidden
+It is read into the plain values of the four YAML files, with the cell of each, and the loader does the rest. A hidden
 row holds the key of each column, so columns may be moved, and those without a key hold remarks. Where that row was
 deleted, the visible headers stand in.
 """
@@ -8,10 +8,10 @@ deleted, the visible headers stand in.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from fractions import Fraction
-from functools import cache
+from functools import cache, partial
 from itertools import islice
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeAlias
@@ -30,6 +30,7 @@ from covenant_rules.files.covenant_xlsx.cell_syntax import (
     meant,
     renamed,
 )
+from covenant_rules.files.covenant_xlsx.links import COLUMNS, LINKS, ROW_KIND, Entry, read_link_row
 from covenant_rules.files.documents.in_memory import written
 from covenant_rules.files.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
 from covenant_rules.files.tabular.grid import Box, CellNumber, Grid
@@ -70,6 +71,7 @@ POLICY = (
 )  # fmt: skip
 HEAD = ("meaning", VALUE, KEY)
 WORKSHEETS = {  # by the key that only they have
+    ROW_KIND: (LINKS, COLUMNS),
     KIND: ("criteria", CRITERIA),
     UNIT: ("measures", MEASURES),
     MERGED: ("units", UNITS),
@@ -128,7 +130,11 @@ def _heads(part: str) -> Mapping[str, Text]:
         for one, said in words("worksheets").items()
         if one.startswith("settings.")
     }
-    columns = {"covenant.yaml": ("criteria", CRITERIA), "registrations.yaml": ("units", UNITS)}
+    columns = {
+        "covenant.yaml": ("criteria", CRITERIA),
+        "registrations.yaml": ("units", UNITS),
+        "links.yaml": (LINKS, COLUMNS),
+    }
     sheet, keys = columns.get(part, (AWARDS, POLICY))
     found = settings | {key: heading(sheet, key) for key in keys}
     inner = {key.rpartition(".")[2]: said for key, said in found.items()}
@@ -213,6 +219,7 @@ class _Reader:
     values: dict[str, Any] = field(factory=dict)
     cells: dict[PathKey, Span] = field(factory=dict)
     lines: list[dict[str, Any]] = field(factory=list)
+    links: list[Entry] = field(factory=list)
     found: list[Diagnostic] = field(factory=Findings)
     named: dict[str, set[str]] = field(factory=dict)  # ids by the names of what has them
 
@@ -223,6 +230,8 @@ class _Reader:
         parts: dict[str, tuple[PathKey, dict[str, Any]]] = {"covenant.yaml": ((), sheet)}
         if units:
             parts["registrations.yaml"] = ((), {"covenant": name, "units": units})
+        if links := sheet.pop(LINKS, None):
+            parts["links.yaml"] = ((LINKS,), links)
         if {*policy} & {*RESULTS, "facts"}:
             parts["awards.yaml"] = ((AWARDS,), {"covenant": name, **policy})
         found = {}
@@ -267,12 +276,38 @@ class _Reader:
             of = rule.get("quota", {}).get("of")
             if isinstance(of, dict):
                 rule["quota"]["of"] = " ".join(part for pair in of.items() for part in pair)
+        self._put_links(id_for, policy)
         return {**self.values, AWARDS: policy}
+
+    def _put_links(self, id_for: Callable[[str], str], policy: dict[str, Any]) -> None:
+        """Add the rows of links, once the measures and units that they may call by title are known."""
+        sources = NameIndex(
+            {path[1]: () for path, value, _ in self.links if path[0] == "sources" and value == {}}
+        )
+        for path, value, at in self.links:
+            links = self.values.setdefault(LINKS, {"sources": {}})
+            section, *keys = path
+            if not keys or keys[1:] == ["from"]:
+                value[:] = [sources.find(name) or name for name in value]
+            if not keys:
+                self.cells.setdefault((LINKS, section), at)
+                links.setdefault(section, []).extend(value)
+                continue
+            keys[0] = (sources.find if section == "sources" else id_for)(keys[0]) or keys[0]
+            keys[2:] = map(id_for, keys[2:])
+            self._put(links, (LINKS,), (section, *keys), value, at)
+            if section == "groups" and isinstance(facts := policy.setdefault("facts", {}), dict):
+                groups = facts.setdefault("groups", {})
+                if isinstance(groups, dict):  # the loader reports anything else
+                    groups.setdefault(keys[0], [])
+        if self.found:
+            raise SpecError(self.found)
 
     def read(self, grid: Grid) -> Iterator[str]:
         """Read a worksheet; yield the key that tells what it holds, nothing for one that is no part of the sheet."""
         readers = {
             KIND: self._criteria, UNIT: self._measures, MERGED: self._units, SORT: self._policy, KEY: self._head,
+            ROW_KIND: self._links,
         }  # fmt: skip
         header = _find_header(grid)
         if header is None:
@@ -421,6 +456,16 @@ class _Reader:
                 self._fill(held, path, [(fact, result)])
                 for value in held.values():
                     self._put(self.values, (), (*path, name), value, result.span)
+
+    def _links(self, rows: Iterator[_Row]) -> None:
+        for row in rows:
+            cells = {key: box for key, box in row if key in COLUMNS}
+            try:
+                self.links += (
+                    read_link_row(cells, partial(_value, key=VALUE, awards=False)) if cells else ()
+                )
+            except SpecError as error:
+                self.found += error.diagnostics
 
     def _entry(
         self, held: list[dict[str, Any]], around: PathKey, cells: Mapping[str, Box], key: str

@@ -16,6 +16,7 @@ from covenant_rules.files.covenant_xlsx.cell_syntax import (
     spread,
     told,
 )
+from covenant_rules.files.covenant_xlsx.links import COLUMNS, LINKS, link_rows
 from covenant_rules.files.covenant_xlsx.reader import (
     AWARDS,
     DAYS,
@@ -44,6 +45,7 @@ SETTINGS = (
     "rounding.decimals", "rounding.mode", "rounding.at", "ranking.method", "ranking.precision", "ranking.ties",
     "ranking.tie_breakers", "combine", "limits.bonus", "limits.penalty", "when_missing", "periods", "tasks",
     "awards.compare", "awards.vetoed", "awards.withdrawal", "awards.disqualification", "awards.facts.violations",
+    "awards.facts.decided",
 )  # fmt: skip
 """What the sheet and the awards say as a whole; each has a row, also where nothing is written yet."""
 REMARK, NOTE = (
@@ -55,7 +57,8 @@ WIDTHS = {
     "title.vi": 46, "title.en": 30, "rule": 30, "with.table": 22, "with.levels": 22, "with": 20, "from": 24, "id": 14,
     MORE: 24, KIND: 18, "meaning": 56, VALUE: 46, KEY: 22, "points": 9, REMARK: 30, NOTE: 44, MERGED: 30, "because": 30,
     SORT: 16, "when": 34, "otherwise": 16, "quota.of": 20, "quota.order": 14, "quota.ties": 18, "quota.unused": 16,
-    "quota.rounding": 18, RESULT: 30,
+    "quota.rounding": 18, RESULT: 30, "link.kind": 22, "link.from": 14, "link.path": 28, "link.name": 26,
+    "link.take": 16, "link.of": 28,
 }  # fmt: skip
 SPARE = 300  # rows below the last in which there is a list to choose from
 _NUMBER = re.compile(r"-?(0|[1-9][0-9]*)(\.[0-9]*[1-9])?")
@@ -63,7 +66,7 @@ _STYLES = (
     ("band", "band_number"), ("strong", "strong_number"), ("text", "number"), ("aside", "number"),
 )  # fmt: skip
 """The formats of words and of numbers, by how deep a row stands."""
-_IN_WORDS = ("id", "edition", "covenant", "title.vi", "title.en")
+_IN_WORDS = ("id", "edition", "covenant", "title.vi", "title.en", *COLUMNS)
 
 
 def bloc_workbook(
@@ -113,6 +116,8 @@ def bloc_workbook(
     ]
     book.table("settings", layout.HEAD, [(2, one) for one in settings])
     book.table("measures", layout.MEASURES, [(2, {"id": name, **one}) for name, one in measures])
+    links = link_rows(files.get("links.yaml", {}), language)
+    book.table(LINKS, COLUMNS, [(2, {"link": row}) for row in links])
     book.rules()
     return book.data()
 
@@ -148,7 +153,7 @@ def _policy(policy: dict[str, Any]) -> Iterator[tuple[str, dict[str, Any]]]:
 
 def _format(key: str) -> str:
     """Return the number format of a column: what is typed as an id or a band stays as it is typed."""
-    return DAY if key in DAYS else "@" if key == "id" or key in STRUCTURED else ""
+    return DAY if key in DAYS else "@" if key in ("id", *STRUCTURED, *COLUMNS) else ""
 
 
 def _rows(contents: Sequence[dict[str, Any]]) -> Iterator[tuple[int, Text, dict[str, Any]]]:

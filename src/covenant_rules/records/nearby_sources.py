@@ -1,0 +1,84 @@
+"""Where the sources of a record may be found on this machine, so that `verify` compares them unasked."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator
+from contextlib import suppress
+from itertools import islice
+from pathlib import Path, PureWindowsPath
+
+from covenant_rules.files.conversion import read
+from covenant_rules.files.covenant.shapes import Covenant
+from covenant_rules.files.links.shapes import Links
+from covenant_rules.files.loader import COVENANT, LINKS, MOST_FOLDERS, WORKBOOK, sheet_in
+from covenant_rules.records.chain import read_record
+from covenant_rules.sheet.bloc import Bloc
+from covenant_rules.text.diagnostics import CovenantError
+
+
+def find_sources(bloc: Bloc, record_file: Path) -> dict[str, list[Path]]:
+    """Return, by source, what its path leads to now, or else the records of it beside *record_file*."""
+    beside = record_file.resolve().parent
+    places: dict[str, list[Path]] = {name: [] for name in bloc.links.extracts}
+    for name, path in _linked_paths(bloc, beside):
+        if name in places and os.path.exists(path):  # noqa: PTH110  (raises for no name)
+            places[name].append(path.resolve())
+    missing = {name for name, paths in places.items() if not paths}
+    for file in sorted(beside.glob("*.json")) if missing else ():
+        if file != record_file.resolve():
+            for name in missing.intersection(_sources_recorded_in(file, bloc)):
+                places[name].append(file)
+    return places
+
+
+def _linked_paths(bloc: Bloc, beside: Path) -> Iterator[tuple[str, Path]]:
+    """Yield the paths in the year's own folder; without one, those that the record holds."""
+    homes = _homes(bloc, beside)
+    for folder, links in (homes or {beside: read(Links, bloc)}).items():
+        for name, source in links.sources.items():
+            path = PureWindowsPath(source.path or "")
+            # A record comes from somebody else, so it may name no drive and no network share.
+            if source.path and (homes or not path.anchor):
+                yield name, folder / path.as_posix()
+
+
+def _homes(bloc: Bloc, beside: Path) -> dict[Path, Links]:
+    """Return the nearest folders that hold the recorded year, with their links as they are now."""
+    searches = ([beside], [beside.parent], _folders_under(beside), _folders_under(Path.cwd()))
+    for folders in searches:
+        homes = {folder: links for folder in folders if (links := _links_of_year(folder, bloc))}
+        if homes:
+            return homes
+    return {}
+
+
+def _folders_under(root: Path) -> Iterator[Path]:
+    for folder, children, files in islice(os.walk(root), MOST_FOLDERS):
+        children[:] = sorted(name for name in children if not name.startswith("."))
+        if LINKS in files or WORKBOOK in files:
+            yield Path(folder)
+
+
+def _links_of_year(folder: Path, bloc: Bloc) -> Links | None:
+    recorded = bloc.covenant
+    with suppress(CovenantError, OSError):
+        covenant = read(Covenant, sheet_in(folder))
+        identity = (covenant.covenant, covenant.edition, covenant.title)
+        if identity == (recorded.id, recorded.edition, recorded.title):
+            return read(Links, folder / (LINKS if (folder / LINKS).exists() else WORKBOOK))
+    return None
+
+
+def _sources_recorded_in(file: Path, bloc: Bloc) -> Iterator[str]:
+    """Yield the sources of *bloc* that *file* is a record of, by title, edition, stage and units."""
+    with suppress(CovenantError):
+        parts = read_record(file).parts
+        covenant = read(Covenant, parts[COVENANT].encode())
+        identity = (covenant.title, covenant.edition, parts["decision"]["stage"])
+        results = str(parts["results"])
+        for name, extract in bloc.links.extracts.items():
+            is_alike = identity == (extract.title, extract.edition, extract.stage)
+            # Several blocs may sign the same covenant.
+            if is_alike and any(repr(unit) in results for unit in extract.units):
+                yield name
