@@ -104,7 +104,8 @@ def read(path):
     if path.suffix == ".arrow":
         with pa.OSFile(str(path), "rb") as file:
             return pa.ipc.open_file(file).read_all()
-    text = pacsv.ConvertOptions(default_column_type=pa.string(), strings_can_be_null=True, null_values=[""])
+    column_types = dict.fromkeys(pacsv.read_csv(path).column_names, pa.string())
+    text = pacsv.ConvertOptions(column_types=column_types, strings_can_be_null=True, null_values=[""])
     table = pacsv.read_csv(path, convert_options=text)
     ranks = {"rank": pa.int32(), "rank_best": pa.int32(), "rank_worst": pa.int32()}
     return table.cast(pa.schema([(n, ranks.get(n, pa.string())) for n in table.column_names]))

@@ -140,7 +140,7 @@ def test_every_engine_gives_and_takes_frames(covenant, made):
     assert [row["rank"] for row in rows.values()] == [1, 2, None]
     assert (rows["c"]["rank_best"], rows["c"]["rank_worst"]) == (1, 1)
     assert pl.DataFrame(scores)["total"].to_list() == [Decimal("25.00"), Decimal("18.50"), None]
-    assert pd.DataFrame.from_arrow(scores)["low"].tolist() == [Decimal("25.00"), Decimal("18.50"), Decimal("9.50")]
+    assert pa.table(scores).to_pandas()["low"].tolist() == [Decimal("25.00"), Decimal("18.50"), Decimal("9.50")]
     scored = pa.table(scores)
     assert len(scored) == 3
     assert duckdb.sql("select sum(high) from scored").fetchall()[0][0] == Decimal("73.00")
