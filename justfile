@@ -24,7 +24,7 @@ pin *options:
         --universal --python-version 3.11 --no-annotate --no-emit-package covenant-rules \
         --custom-compile-command "just pin" -o constraints.txt {{options}}
 
-# All wheels and their dependencies, into dist.
+# All wheels with their dependencies, and the Windows bundle, into dist.
 wheels:
     python3 run.py wheels
 

@@ -1,20 +1,17 @@
-"""Install this checkout into `.venv`, then run its demo or its tests; or build its wheels. Needs only Python."""
+"""Install this checkout into `.venv`, then run its demo or its tests; or build a release. Needs only Python."""
 
 from __future__ import annotations
 
 import argparse
 import os
-import shutil
 import subprocess
 import sys
-import tempfile
 import venv
 from collections.abc import Sequence
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent
 ENVIRONMENT = ROOT / ".venv"
-DIST = ROOT / "dist"
 PYTHON = ENVIRONMENT / ("Scripts/python.exe" if os.name == "nt" else "bin/python")
 PIP_INSTALL = ("pip", "install", "--quiet", "--disable-pip-version-check")
 PINNED = ("--constraint", "constraints.txt")
@@ -36,21 +33,6 @@ def create_environment() -> None:
     """Create `.venv` unless it is there."""
     if not PYTHON.exists():
         venv.create(ENVIRONMENT, with_pip=True, symlinks=os.name != "nt")
-
-
-def build_wheels() -> None:
-    """Put all wheels and their dependencies into `dist`, with a list for an offline install."""
-    create_environment()
-    projects = (ROOT, *plugin_folders(), ROOT / "server")
-    # Built apart, so that the list names no wheel that an earlier build left in `dist`.
-    with tempfile.TemporaryDirectory() as name:
-        folder = Path(name)
-        run_module("pip", "wheel", "--quiet", "--wheel-dir", folder, *PINNED, *projects)
-        requirements = [f"./{wheel.name}\n" for wheel in sorted(folder.glob("*.whl"))]
-        (folder / "requirements.txt").write_text("".join(requirements), encoding="utf-8")
-        DIST.mkdir(exist_ok=True)
-        for file in folder.iterdir():
-            shutil.copy(file, DIST)
 
 
 def install(*, with_tools: bool) -> None:
@@ -99,7 +81,8 @@ def main() -> int:
 
     try:
         if arguments.task == "wheels":
-            build_wheels()
+            create_environment()
+            run_module("release")
             return 0
         install(with_tools=arguments.task != "demo")
         if arguments.task == "demo":
