@@ -508,7 +508,7 @@ def test_what_is_no_record_says_why(record):
         '{"a": "\\ud800"}': "not UTF-8",
         other(more=None): "does not have the keys",
         other(format="covenant-rules-record/9"): "form `covenant-rules-record/9` is not known",
-        other(format={"a": "b"}): "form `",
+        other(format={"a": "b"}): "format `",
         other(hash=None): "does not have the keys",
         other(parts=[]): "does not have the keys",
         other(

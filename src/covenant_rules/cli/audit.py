@@ -19,11 +19,11 @@ def audit_command(
     lang: Lang = None,
     format: Literal["text", "table", "json"] = "text",  # noqa: A002
 ) -> int:
-    """Hold the figures that public documents print against arithmetic.
+    """Check the arithmetic of figures printed in public documents.
 
     Example: covenant-rules audit audit.yaml
 
-    The exit code is 1 where a figure cannot be, or where its verdict is not the one expected.
+    The exit code is 1 if a figure is impossible or its verdict is not the expected one.
 
     Parameters
     ----------

@@ -24,14 +24,14 @@ def awards_command(
     format: options.TableOrJson = "table",  # noqa: A002
     lang: options.Lang = None,
 ) -> int:
-    """Conclude classes, awards and elections of a bloc-year, with the facts of each.
+    """Decide the classes, awards and elections of a bloc-year, with reasons.
 
     Example: covenant-rules awards specs/kien-giang/khoi-1/2017-illustration
 
     Parameters
     ----------
     why
-        UNIT AWARD: why the unit gets the award or class, or what stands in its way.
+        UNIT AWARD: explain why the unit does or does not get the award or class.
     """
     language = screen.language_of(lang)
     with opened(Files.of(path, registrations=registrations, reports=reports)) as bloc:

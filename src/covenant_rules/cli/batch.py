@@ -34,24 +34,24 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
     progress: Annotated[bool | None, Parameter(negative="--no-progress")] = None,
     lang: Lang = None,
 ) -> int:
-    """Score a file of evidence (.parquet, .csv, .arrow) into a file of scores, whatever its size.
+    """Score a large file of figures (.parquet, .csv, .arrow) into a file of scores.
 
     Example: covenant-rules batch covenant.yaml --in evidence.parquet --out scores.parquet
 
     Parameters
     ----------
     path
-        The folder of the sheet, or its covenant.yaml; a registrations.yaml in it counts.
+        The covenant's folder, or its covenant.yaml; registrations.yaml is used if present.
     in_
         The evidence: a row for each unit, or unit, measure and value in each row.
     out
-        The scores; the file appears when it is whole.
+        The output file; it appears only when it is complete.
     ledger
         Write the points of every line too.
     strict
-        Stop at the first wrong row and leave nothing.
+        Stop at the first invalid row and write no output.
     bad
-        The file of wrong rows; otherwise beside the scores, ending in .bad.csv.
+        The file for invalid rows; by default beside the scores, ending in .bad.csv.
     stage
         The stage to score, where the evidence has a column for it.
     period
@@ -59,7 +59,7 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
     all_registered
         Also score and rank registered units that have no row, as score does.
     progress
-        Show the progress although there is no terminal, or not although there is one.
+        Show or hide the progress bar; by default it is shown on a terminal.
     """
     language = language_of(lang)
     # This command has a bar of its own, which its options switch on and off.

@@ -22,7 +22,7 @@ def check_command(
     lang: Language | None = None,
     format: Literal["text", "json"] = "text",  # noqa: A002
 ) -> int:
-    """Find every error in sheets, registrations and reports.
+    """Check covenants, registrations and reports for errors.
 
     Example: covenant-rules check specs/kien-giang/khoi-1/2017
 

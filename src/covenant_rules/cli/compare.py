@@ -32,11 +32,11 @@ def diff_command(
     format: options.TableOrJson = "table",  # noqa: A002
     lang: options.Lang = None,
 ) -> int:
-    """Show what changed between two editions of a sheet, and whom each change moved.
+    """Compare two editions of a covenant, and show which units each change affects.
 
     Example: covenant-rules diff specs/kien-giang/khoi-1/2017 specs/kien-giang/khoi-1/2017-illustration
 
-    What one folder lacks, registrations or reports, is taken from the other.
+    If one folder has no registrations or reports, those of the other are used.
 
     Parameters
     ----------
@@ -100,7 +100,7 @@ def review_command(
     unit
         Only this unit, with every row.
     against
-        An earlier file of reports: what changed since then at one stage.
+        An earlier file of reports to compare one stage with.
     """
     from covenant_rules.analysis.review import review, review_against  # noqa: PLC0415  (used here alone)
     from covenant_rules.output.data.analysis import review_data  # noqa: PLC0415
@@ -136,7 +136,7 @@ def what_if_command(  # noqa: PLR0913  (one for each option)
     out: Path | None = None,
     lang: options.Lang = None,
 ) -> int:
-    """Rank a bloc under scenarios: how often each unit has each place, and its best and worst.
+    """Rank a bloc under many scenarios, and show how each unit's rank varies.
 
     Example: covenant-rules what-if specs/kien-giang/khoi-1/2017-illustration what-if.yaml
 

@@ -51,7 +51,7 @@ def _printed(value: object) -> object:
 def completion_command(
     shell: Literal["bash", "zsh", "fish", "powershell"], *, lang: Lang = None
 ) -> int:
-    """Print what a shell needs to complete commands and options with Tab.
+    """Print a script for Tab completion in a shell.
 
     Example: covenant-rules completion bash > ~/.local/share/bash-completion/completions/covenant-rules
 

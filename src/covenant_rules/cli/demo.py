@@ -74,7 +74,7 @@ def shipped(folder: Path) -> Path:
 
 
 def demo_command(name: Example | None = None, *, out: Path | None = None, lang: Lang = None) -> int:
-    """Score a real bloc that ships with the package, and write its report.
+    """Score an example bloc and write its report.
 
     Example: covenant-rules demo nam-dinh
 
@@ -83,7 +83,7 @@ def demo_command(name: Example | None = None, *, out: Path | None = None, lang: 
     name
         Which example; the bloc of 2017 if none is named.
     out
-        Where to write the HTML report; otherwise in a temporary folder, which is told.
+        Where to write the HTML report; by default in a temporary folder.
     """
     language = language_of(lang)
     if name is Example.PROVINCE:

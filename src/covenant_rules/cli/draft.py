@@ -34,7 +34,7 @@ def import_command(  # noqa: PLR0913  (one for each option)
     rules: bool = True,
     lang: Lang = None,
 ) -> int:
-    """Read a scoring table of Word or Excel into a folder that can be scored.
+    """Import a scoring table from Word or Excel into a new folder.
 
     Example: covenant-rules import bang-diem.docx --out khoi-1
 
@@ -43,9 +43,9 @@ def import_command(  # noqa: PLR0913  (one for each option)
     Parameters
     ----------
     table
-        A Word document or a workbook (.docx, .xlsx).
+        The file with the table (.docx, .xlsx, .xls, .ods, .csv).
     out
-        The folder to write; a sheet that is there already is left as it is.
+        The folder to write; an existing covenant is never overwritten.
     yaml
         Write covenant.yaml and registrations.yaml instead of the workbook.
     tables

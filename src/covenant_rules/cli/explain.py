@@ -53,7 +53,7 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
     format: Literal["text", "markdown", "json", "html"] = "text",  # noqa: A002
     lang: Lang = None,
 ) -> int:
-    """Account for every point of one unit.
+    """Explain every point of one unit.
 
     Example: covenant-rules explain specs/kien-giang/khoi-1/2017-illustration cong-an-tinh
 
@@ -66,15 +66,15 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
     arithmetic
         Every step of the arithmetic, with file and line of each figure, instead of sentences.
     gains
-        Also what would gain a point, and the next rank.
+        Show how to gain a point and the next rank.
     goal_rank
-        Also how the unit reaches this rank.
+        Show how the unit could reach this rank.
     goal_total
-        Also how the unit reaches this total.
+        Show how the unit could reach this total.
     goal_class
-        Also how the unit reaches this class of awards.yaml, or a better one.
+        Show how the unit could reach this class or a better one.
     reasons
-        Also where points were lost, against the standard and against the best of the bloc.
+        Show where points were lost, compared with the standard and the best unit.
     out
         A Word document (.docx) to be signed, or a page (.html).
     templates

@@ -33,7 +33,7 @@ def form_command(
 
     Example: covenant-rules form specs/kien-giang/khoi-1/2017 --unit cong-an-tinh --out bieu-mau.xlsx
 
-    A form is a Vietnamese official document, whatever the language of the machine; --lang en asks for English.
+    Forms are in Vietnamese unless --lang en is given.
 
     Parameters
     ----------

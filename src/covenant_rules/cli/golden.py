@@ -19,7 +19,7 @@ from covenant_rules.text.language import say
 
 
 def golden_command(path: Folder, *, out: Path, lang: Lang = None) -> int:
-    """Write the boundary cases of a sheet with the exact answers, so that other software can test itself.
+    """Write boundary cases of a covenant with exact answers, for testing other software.
 
     Example: covenant-rules golden specs/kien-giang/khoi-1/2017 --out cases.json
 

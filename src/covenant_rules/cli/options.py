@@ -13,8 +13,13 @@ from cyclopts import Parameter
 Lang = Annotated[Literal["vi", "en"] | None, Parameter(help="Language: vi or en.")]
 Folder = Annotated[Path, Parameter(help="The folder of the bloc-year, or its covenant.yaml.")]
 Stage = Annotated[str | None, Parameter(help="Which reports to score, such as half_year or final.")]
-Reports = Annotated[Path | None, Parameter(help="Another file of reports.")]
-Registrations = Annotated[Path | None, Parameter(help="Another file of registrations.")]
+Reports = Annotated[
+    Path | None,
+    Parameter(help="A file or folder of reports to use instead of the bloc-year's own."),
+]
+Registrations = Annotated[
+    Path | None, Parameter(help="A file of registrations to use instead of the bloc-year's own.")
+]
 TableOrJson = Annotated[
     Literal["table", "json"], Parameter(help="table for people, json for programs.")
 ]

@@ -189,7 +189,7 @@ def check_command(
 
 @plugins.command(name="doctor")
 def doctor_command(name: str, *, as_json: Json = False, lang: Lang = None) -> int:
-    """Say why a sector is, or is not, seen: environment, package, entry point, import, API.
+    """Show why a sector does or does not load: environment, package, entry point, import, API.
 
     Example: covenant-rules plugins doctor police
     """
@@ -222,7 +222,7 @@ def doctor_command(name: str, *, as_json: Json = False, lang: Lang = None) -> in
 
 @plugins.command(name="new")
 def new_command(name: str, *, into: Path = Path(), as_json: Json = False, lang: Lang = None) -> int:
-    """Write a new plugin package that passes its kit.
+    """Create a plugin package with an example rule and tests.
 
     Example: covenant-rules plugins new tourism
     """

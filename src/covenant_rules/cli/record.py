@@ -49,11 +49,11 @@ def record_command(  # noqa: PLR0913  (one for each option)
     out
         The record to write.
     chain
-        A folder of records, 0001.json and so on: the new one continues the last and is never in its place.
+        A folder of records (0001.json, 0002.json, ...) to append the new record to.
     at
-        The day of the decision, such as 2018-02-02; nothing is dated unless it is given.
+        The date of the decision, such as 2018-02-02; by default the record has no date.
     previous
-        The record before, which this one continues.
+        The previous record in the chain.
     sign
         A private key, made by keygen, to sign the record with.
     """
@@ -97,11 +97,11 @@ def verify_command(
     path
         The record, the oldest of several, or a folder of records written by --chain.
     later
-        Records that continue it, one after the other.
+        Later records of the chain, in order.
     previous
         The record before the oldest, or a folder of them: hashes are checked, nothing is recomputed.
     key
-        The public key that must have signed every record.
+        The public key to check every record's signature with.
     source
         NAME=PATH: the folder or record of a year that the last record draws on, to compare with.
     alone
@@ -159,7 +159,7 @@ def _records(path: Path) -> tuple[Path, ...]:
 
 
 def keygen_command(*, out: Path, lang: options.Lang = None) -> int:
-    """Make a key to sign records with: the private one for you alone, the public one beside it.
+    """Create a private key to sign records, and a public key to verify them.
 
     Example: covenant-rules keygen --out bloc.pem
 

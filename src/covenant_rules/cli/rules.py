@@ -15,14 +15,14 @@ from covenant_rules.text.language import Language, say
 
 
 def rules_command(name: str | None = None, *, lang: Lang = None) -> int:
-    """List the rules that a sheet may name, or tell one: its evidence, settings, formula and notes.
+    """List the installed rules, or show the evidence, settings and formula of one.
 
     Example: covenant-rules rules core.stepped
 
     Parameters
     ----------
     name
-        The rule to tell, such as core.stepped; all are listed without it.
+        The rule to show, such as core.stepped; by default all are listed.
     """
     language, registry = language_of(lang), installed_rules()
     if name is not None:

@@ -61,14 +61,14 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
     period
         A part of the year to score alone: a period, q1 to q4, h1, h2, or FIRST..LAST.
     reports
-        Another file of reports.
+        A file or folder of reports to use instead of the bloc-year's own.
     registrations
-        Another file of registrations.
+        A file of registrations to use instead of the bloc-year's own.
     format
         table for people, json or csv for programs, or what an installed package adds.
     out
         A file to write, ending in .html, .xlsx, .docx, .json, .csv or what an installed package adds. Workbook
-        and minutes are Vietnamese unless --lang en is given; the page speaks both languages.
+        and minutes are Vietnamese unless --lang en is given; the page has both languages.
     lang
         Language: vi or en.
     """

@@ -18,16 +18,16 @@ KINDS = (".xlsx", ".yaml")
 
 
 def sheet_command(path: Folder, *, out: Path, lang: Lang = None) -> int:
-    """Write a bloc-year as a workbook that people go on editing, or as YAML.
+    """Convert a bloc-year to an editable workbook, or to YAML.
 
     Example: covenant-rules sheet specs/kien-giang/khoi-1/2017 --out covenant.xlsx
 
-    A folder takes its covenant.xlsx as it takes its YAML files; comments of the YAML are not kept in it.
+    Every command reads covenant.xlsx like the YAML files. YAML comments are not kept.
 
     Parameters
     ----------
     out
-        The file to write, .xlsx or .yaml; registrations.yaml and awards.yaml take those parts.
+        The file to write, .xlsx or .yaml; name it registrations.yaml or awards.yaml for that part.
     """
     if out.suffix.lower() not in KINDS:
         kinds = ", ".join(KINDS)
