@@ -11,7 +11,7 @@ from collections.abc import Set as AbstractSet
 from enum import StrEnum
 from functools import partial
 
-from attrs import field, frozen
+from attrs import field
 
 from covenant_rules.awards.facts import Fact, Facts
 from covenant_rules.awards.subjects import is_read_of_the_unit, personal_part
@@ -30,6 +30,7 @@ from covenant_rules.sheet.conditions import (
 )
 from covenant_rules.sheet.policy import ALL, AwardRule, ClassRule, Policy
 from covenant_rules.text.semantics import undone
+from covenant_rules.text.value_classes import frozen
 
 
 class State(StrEnum):

@@ -19,11 +19,12 @@ from math import lcm, prod
 from operator import and_
 from typing import TYPE_CHECKING
 
-from attrs import evolve, frozen
+from attrs import evolve
 
 from covenant_rules.formula.interval import Interval
 from covenant_rules.text.diagnostics import NumberError, SpecError, diagnostic
 from covenant_rules.text.semantics import undone
+from covenant_rules.text.value_classes import frozen
 
 if TYPE_CHECKING:
     from covenant_rules.formula.quantity import Quantity

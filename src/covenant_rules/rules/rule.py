@@ -10,7 +10,7 @@ from fractions import Fraction
 from functools import cached_property
 from itertools import repeat
 
-from attrs import evolve, field, frozen
+from attrs import evolve, field
 
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Exact, Quantity, Unit, exact
@@ -22,6 +22,7 @@ from covenant_rules.formula.words import canonical, fingerprint
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import RuleError, diagnostic
 from covenant_rules.text.language import Text
+from covenant_rules.text.value_classes import frozen
 
 POINTS_SETTING = "points"
 UNKNOWN_GAP = "E562"

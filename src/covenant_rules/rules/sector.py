@@ -15,7 +15,7 @@ from functools import cache, partial
 from itertools import accumulate
 from typing import Any, ParamSpec, TypeVar
 
-from attrs import field, frozen
+from attrs import field
 
 from covenant_rules.formula.quantity import Measure, Quantity, Unit
 from covenant_rules.rules.lazy import LazyRules
@@ -23,6 +23,7 @@ from covenant_rules.rules.rule import Better, Origin, Rule, build
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, RuleError, diagnostic
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text, word
+from covenant_rules.text.value_classes import frozen
 
 API = 1
 PROJECT = "covenant_rules"

@@ -9,13 +9,14 @@ from collections.abc import Callable, Iterable, Sequence
 from fractions import Fraction
 from functools import partial
 
-from attrs import evolve, frozen
+from attrs import evolve
 
 from covenant_rules.formula import tree
 from covenant_rules.formula.tree import ONE, ZERO, Node
 from covenant_rules.sheet.caps import Limits, Parts, limit_steps
 from covenant_rules.sheet.covenant import Combine, Item, NotApplicable
 from covenant_rules.text.semantics import undone
+from covenant_rules.text.value_classes import frozen
 
 
 def _each(change: Callable[..., Node], *parts: Parts, applies: Node = ONE) -> Parts:

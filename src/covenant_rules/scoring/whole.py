@@ -12,7 +12,7 @@ from fractions import Fraction
 from functools import partial
 from itertools import repeat
 
-from attrs import evolve, field, frozen
+from attrs import evolve, field
 
 from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import POINTS, STATED_POINTS
@@ -56,6 +56,7 @@ from covenant_rules.sheet.covenant import (
 from covenant_rules.sheet.switches import Role, at_period, in_period, switch
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.semantics import undone
+from covenant_rules.text.value_classes import frozen
 
 
 @frozen

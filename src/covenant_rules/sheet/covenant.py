@@ -13,7 +13,7 @@ from fractions import Fraction
 from functools import cached_property
 from typing import TYPE_CHECKING, Annotated, NewType, TypeVar
 
-from attrs import field, frozen
+from attrs import field
 
 from covenant_rules.formula import tree
 from covenant_rules.formula.interval import Interval
@@ -28,6 +28,7 @@ from covenant_rules.text.diagnostics import SpecError, diagnostic
 from covenant_rules.text.former import also_accepts, former_covenant
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text  # read by cattrs
+from covenant_rules.text.value_classes import frozen
 
 if TYPE_CHECKING:
     from covenant_rules.formula.quantity import Measure, Quantity

@@ -13,7 +13,7 @@ from enum import StrEnum
 from fractions import Fraction
 from typing import TYPE_CHECKING, Annotated, ClassVar, NewType
 
-from attrs import field, frozen
+from attrs import field
 
 from covenant_rules.formula.quantity import Measure
 from covenant_rules.formula.rounding import RoundingMode
@@ -30,6 +30,7 @@ from covenant_rules.sheet.covenant import Id, Stated, Whole
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import SpecError, diagnostic
 from covenant_rules.text.language import Text, word
+from covenant_rules.text.value_classes import frozen
 
 # Ids that mean something else of the file; the mark says what, and the loader looks whether it is there.
 Who = Annotated[Id, "person"]  # a person or a unit
@@ -256,7 +257,7 @@ class Quota(AddedFields):
     of: Base | None = field(default=None, converter=_to_base)
     counted: Counted | None = None
     rounding: RoundingMode | None = None
-    at_least: Whole = Whole(0)  # noqa: RUF009  (a number)
+    at_least: Whole = Whole(0)
     ballot: BallotId | None = None
     within: Annotated[str, "within"] | None = None
     exception: Amount | None = None
@@ -454,12 +455,12 @@ class Count(AddedFields):
     """The result of a ballot: votes by candidate, or who passed where a document prints no counts."""
 
     present: Whole | None = None
-    written: Whole = Whole(0)  # noqa: RUF009  (a number)
+    written: Whole = Whole(0)
     votes: Mapping[Annotated[str, "person"], Whole] | None = None
     stated: Items[Who] = ()
     illustrative: bool = False
     source: str = ""
-    spoilt: Whole = Whole(0)  # noqa: RUF009  (a number)
+    spoilt: Whole = Whole(0)
 
 
 @frozen

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from typing import TYPE_CHECKING
 
-from attrs import evolve, field, frozen
+from attrs import evolve, field
 
 from covenant_rules.files.covenant import shapes
 from covenant_rules.files.covenant.band_tables import table
@@ -38,6 +38,7 @@ from covenant_rules.sheet.covenant import (
 from covenant_rules.sheet.switches import Role, switch
 from covenant_rules.text.diagnostics import CovenantError, did_you_mean
 from covenant_rules.text.language import Text, word
+from covenant_rules.text.value_classes import frozen
 
 if TYPE_CHECKING:
     from covenant_rules.files.documents.problems import PathKey, Problems

@@ -15,7 +15,7 @@ from functools import cache, partial
 from typing import TYPE_CHECKING, Annotated, Any, NewType, TypeVar, get_args, get_origin
 
 import attrs
-from attrs import evolve, field, frozen
+from attrs import evolve, field
 from cattrs import Converter
 from cattrs.errors import (
     AttributeValidationNote,
@@ -69,6 +69,7 @@ from covenant_rules.text.diagnostics import (
     unknown,
 )
 from covenant_rules.text.language import Text, word
+from covenant_rules.text.value_classes import frozen
 
 if TYPE_CHECKING:
     from covenant_rules.files.documents.problems import Document, PathKey, Problems

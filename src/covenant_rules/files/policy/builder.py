@@ -11,7 +11,7 @@ from itertools import islice, pairwise
 from typing import TYPE_CHECKING, Annotated, Any, get_args, get_origin
 
 import attrs
-from attrs import evolve, frozen
+from attrs import evolve
 
 from covenant_rules.awards.words import band_text, condition_text, said
 from covenant_rules.files.covenant.shapes import keys, made, structure
@@ -48,6 +48,7 @@ from covenant_rules.sheet.policy import (
 from covenant_rules.sheet.switches import at_period
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import exact_text, word
+from covenant_rules.text.value_classes import frozen
 
 if TYPE_CHECKING:
     from covenant_rules.files.documents.problems import Document, PathKey, Problems

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Any
 
-from attrs import field, frozen
+from attrs import field
 
 from covenant_rules.files.covenant.shapes import shape_hook, text_of
 from covenant_rules.files.documents.values import Plain, Scalar
@@ -22,6 +22,7 @@ from covenant_rules.text.diagnostics import (
     unknown,
 )
 from covenant_rules.text.language import Text
+from covenant_rules.text.value_classes import frozen
 
 if TYPE_CHECKING:
     from cattrs import Converter

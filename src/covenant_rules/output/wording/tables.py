@@ -7,7 +7,7 @@ from fractions import Fraction
 from functools import cached_property
 from itertools import groupby
 
-from attrs import evolve, frozen
+from attrs import evolve
 
 from covenant_rules.formula.interval import Interval
 from covenant_rules.scoring.evidence import evidence_of
@@ -28,6 +28,7 @@ from covenant_rules.scoring.statement.titles import content_number, printed_numb
 from covenant_rules.sheet.caps import CAPS
 from covenant_rules.sheet.covenant import Content, Covenant, Criterion
 from covenant_rules.text.language import Language, Text, decimal_places, say, word
+from covenant_rules.text.value_classes import frozen
 
 MAX_ACCOUNTS = 60  # units whose accounts stand in one page or workbook
 STATED = "*"
