@@ -12,7 +12,7 @@ import pytest
 from .pages import ROOT, Reader, blocks, markdown_files
 
 PROGRAMS = {"bash", "console", "python"}
-TRANSCRIPT = {"console", "python", "file"}
+TRANSCRIPT = PROGRAMS | {"file"}
 # Pages that need a setting of their own: the test that provides it, and the kinds of block that it checks.
 OWN_TESTS = [
     ("awards.md", "vi/khen-thuong.md", "tests/awards/test_awards_docs.py", {"file"}),
@@ -65,7 +65,7 @@ def note_holds(block):
 def untested(page):
     """Return the places of the blocks that no test runs and no valid comment accounts for."""
     # A file that a page writes is tested only by a program that reads it.
-    runnable = OWN_KINDS.get(page, PROGRAMS | {"file"} if has_program(page) else set())
+    runnable = OWN_KINDS.get(page, TRANSCRIPT if has_program(page) else set())
     places = [block.place for block in unmarked(page) if block.kind not in runnable]
     return places + [block.place for block in blocks(page) if block.note and not note_holds(block)]
 

@@ -507,7 +507,7 @@ def test_what_is_no_record_says_why(record):
         "[" * (DEEPEST + 1) + "]" * (DEEPEST + 1): "nested too deeply",
         '{"a": "\\ud800"}': "not UTF-8",
         other(more=None): "does not have the keys",
-        other(format="covenant-rules-record/9"): "form `covenant-rules-record/9` is not known",
+        other(format="covenant-rules-record/9"): "format `covenant-rules-record/9` is not known",
         other(format={"a": "b"}): "format `",
         other(hash=None): "does not have the keys",
         other(parts=[]): "does not have the keys",
@@ -516,7 +516,7 @@ def test_what_is_no_record_says_why(record):
         ): "part `results` is missing",
         other(parts={**parts, "more": parts["engine"]}): "part `more` is not known",
         other(parts={**parts, "engine": "x"}): "part `engine` is malformed",
-        other(parts={**parts, "engine": {"sha256": None, "value": "x"}}): "part `engine` does not",
+        other(parts={**parts, "engine": {"sha256": None, "value": "x"}}): "part `engine` is malformed",
         other(signature="x"): "part `signature` is malformed",
     }
     for data, reason in cases.items():
