@@ -60,6 +60,13 @@ def page_tables(page):
     return [[[cell.text_content() for cell in row] for row in table.iter("tr")] for table in tables]
 
 
+def printed(print_to, *arguments):
+    """Return what a function prints to a console so wide that no row is folded."""
+    screen = StringIO()
+    print_to(Console(file=screen, width=400), *arguments)
+    return screen.getvalue()
+
+
 def terminal_tables(standings):
     screen = StringIO()
     Console(file=screen, width=400).print(StandingsTable(standings, "en"))

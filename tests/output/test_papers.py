@@ -76,7 +76,7 @@ def test_the_report_of_the_bloc_has_the_figures_of_its_article(figure):
         ("1.5", ["4/5 đơn vị đạt và vượt"]),
         ("1.6", ["5/5 đơn vị đạt và vượt", "Vĩnh Thuận.*vượt 107,4%", "U Minh Thượng.*vượt 98,9%", "An Minh.*vượt 88,2%"]),
         ("1.7", ["4/5 đơn vị đạt", "U Minh Thượng.*vượt 23,4%", "An Minh.*vượt 7,69%"]),
-        ("1.8", ["3/5 đơn vị đạt", "An Minh: 121,39%", "An Biên: 110,45%", "U Minh Thượng: 100,7%"]),
+        ("1.8", ["3/5 đơn vị đạt", "An Minh: đạt 121,39% chỉ tiêu", "An Biên: đạt 110,45%", "U Minh Thượng: đạt 100,7%"]),
         ("1.9", ["2/5 đơn vị đạt", "An Biên, Huyện Gò Quao: "]),
         ("2.3", ["2/5 đơn vị đạt", "An Minh, Huyện Vĩnh Thuận: .*: 7"]),
         ("2.4", ["Nội dung 3.*\n.*3/5 đơn vị đạt từ 60 điểm"]),
@@ -121,7 +121,11 @@ def test_bac_giang_has_its_mid_year_report():
     text = paper("bac-giang/noi-chinh/2019", "bao-cao-so-ket.docx")
     assert "Sơ kết" in text
     assert text.count("Có 7/7 đơn vị đạt") == 3  # a plan, a theme, a registration
-    assert "Cờ thi đua của" not in text
+    assert "7/7 đơn vị đăng ký “Cờ thi đua của UBND tỉnh”" in text
+    assert "Cờ thi đua của UBND tỉnh:" not in text
+    completed = paper("bac-giang/noi-chinh/2019-illustration", "bao-cao-so-ket.docx")
+    assert "382/455, đạt 83,96%" in completed
+    assert "chưa đủ số liệu" not in completed
 
 
 @pytest.mark.parametrize("name", ["giao-uoc.docx", REPORT, "bien-ban.docx", "to-trinh.docx"])
@@ -275,3 +279,40 @@ def test_a_large_bloc_has_standings_and_no_accounts():
     *_, chair, signatures = word_tables(cr.papers(standings)["bien-ban.docx"])
     assert chair[0][1].startswith("CHỦ TỌA")
     assert (signatures[0][-1], signatures[-1][1]) == ("Chữ ký", "Xã 199")
+
+
+def test_half_a_year_is_reported_against_the_whole_plan():
+    """The figures are those of the province's article of 18/07/2018."""
+    text = paper("kien-giang/tinh/2018-illustration", "bao-cao-so-ket.docx")
+    assert "19.972, đạt 57,06% kế hoạch (35.000), vượt 7,06 điểm phần trăm so với tiến độ phải đạt 50%" in text
+    assert "Kiên Giang: tăng 8,52% so với kỳ trước, vượt 0,52 điểm phần trăm" in text
+    assert "7.200, đạt 48% kế hoạch (15.000)" in text  # 4.100 of 8.000 and 3.100 of 7.000
+
+
+def test_the_units_do_not_sign_the_minutes_of_a_council():
+    assert "HUYỆN AN BIÊN" in paper(CLUSTER, "bien-ban.docx")
+    assert "HUYỆN AN BIÊN" not in paper("kien-giang/hoi-dong/2017-illustration", "bien-ban.docx")
+
+
+@pytest.mark.parametrize(("words", "may_break"), [(300, False), (900, True)])
+def test_a_row_breaks_only_where_no_page_holds_it(words, may_break):
+    data = cr.papers(revenue({"A": (1, 1)}, criterion="việc " * words))["giao-uoc.docx"]
+    row = docx.Document(BytesIO(data)).tables[-1].rows[-1]
+    assert ("cantSplit" not in row._tr.xml) is may_break
+
+
+def test_a_long_ranking_is_signed_under_its_last_units():
+    data = cr.render(revenue({f"Xã {n}": (n, 200) for n in range(110)}), "xlsx")
+    sheet = openpyxl.load_workbook(BytesIO(data)).active
+    last_page = [row[1] for row in list(sheet.values)[sheet.row_breaks.brk[-1].id :]]
+    assert "Xã 4" in last_page
+    assert len(last_page) <= 60
+
+
+def test_the_demo_leaves_a_folder_to_edit_and_keeps_the_edits(tmp_path, capsys):
+    folder = tmp_path / "vi-du" / CLUSTER
+    folder.mkdir(parents=True)
+    (folder / "office.yaml").write_text("name: Cụm 9", encoding="utf-8")
+    assert run(["demo", "cum-1", "--out", str(tmp_path / "demo.html")]) == 0
+    assert str(folder) in capsys.readouterr().out
+    assert "CỤM 9" in word_text(cr.papers(cr.score(cr.load(folder)), office=folder)["bien-ban.docx"])

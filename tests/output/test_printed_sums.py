@@ -5,6 +5,7 @@ import re
 from fractions import Fraction
 from io import BytesIO
 
+import lxml.html
 import openpyxl
 import pytest
 from hypothesis import HealthCheck, Phase, given, seed, settings
@@ -12,6 +13,9 @@ from tests.output import reading
 from tests.output.reading import number
 
 import covenant_rules as cr
+from covenant_rules.analysis.review import review
+from covenant_rules.output.terminal.review import print_review
+from covenant_rules.scoring.statement.notebook import standings_table
 from covenant_rules.testing import bloc_years
 
 EXAMPLES = 500 if os.environ.get("COVENANT_RULES_THOROUGH") else 8
@@ -66,12 +70,42 @@ def assert_sentences(text):
         assert sum(signed) == number(total), terms
 
 
+def assert_review(standings):
+    """Each row of a review is the sum of those one level under it."""
+    stages = review(standings.bloc, [standings.stage])
+    for result in standings:
+        text = reading.printed(print_review, stages, "en", result.unit)
+        rows = re.findall(r"^ ((?:· )*)(\S.*?) {3,}([−\d—…]\S*)", text, re.MULTILINE)
+        assert len(rows) > len(standings.covenant.contents)
+        depths = [-1, *(dots.count("·") for dots, _, _ in rows[1:])]
+        for position, (_, _, total) in enumerate(rows):
+            parts = []
+            for depth, row in zip(depths[position + 1 :], rows[position + 1 :], strict=True):
+                if depth <= depths[position]:
+                    break
+                if depth == depths[position] + 1:
+                    parts.append(row[1:])
+            if "—" not in (total, *(points for _, points in parts)):
+                assert_sum(parts, total, standings.covenant.rounding)
+
+
+def assert_notebook(standings):
+    for row in lxml.html.fromstring(standings_table(standings, "en")).xpath("//tbody/tr"):
+        _, total, *parts = (cell.text for cell in row)
+        assert_sum([("", part) for part in parts], total, standings.covenant.rounding)
+
+
 def assert_everything_adds_up(standings):
     covenant = standings.covenant
+    assert_review(standings)
+    assert_notebook(standings)
     files = dict(cr.papers(standings, language="en"))
     page = reading.english_page(standings)
     sheets = reading.worksheets(files["xep-hang.xlsx"])
     book = openpyxl.load_workbook(BytesIO(files["xep-hang.xlsx"]))
+    for name, data in files.items():
+        if name.endswith(".docx"):
+            assert not re.findall(r".*(?:≈|\d \d+/\d|\w@\w).*", reading.word_text(data)), name
     formats = [
         reading.terminal_tables(standings),
         reading.page_tables(page),

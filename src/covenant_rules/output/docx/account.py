@@ -17,9 +17,14 @@ def write_account(year: Year, unit: str) -> bytes:
     for row in statement(year.standings[unit].ledger, language):
         standard = "" if row.standard is None else format_points(row.standard, language)
         points = row.amount(language, year.standings.covenant.rounding.decimals)
-        cells = [printed_number(row.id), "\n".join([row.title, *row.sentences]), standard, points]
+        cells = [printed_number(row.id), row.title, standard, points]
         rows.append(
-            Row(cells, bold=row.depth == 0, heading=row.kind in (RowKind.CONTENT, RowKind.SUBTOTAL))
+            Row(
+                cells,
+                bold=row.depth == 0,
+                heading=row.kind in (RowKind.CONTENT, RowKind.SUBTOTAL),
+                remark="\n".join(row.sentences),
+            )
         )
     heads = [
         say(f"papers.{key}", language) for key in ("head_number", "text", "standard", "points")
@@ -29,7 +34,9 @@ def write_account(year: Year, unit: str) -> bytes:
     return year.write(
         "giai-trinh",
         name=year.names[unit],
-        account=table(heads, rows, [number_width(rows), 0, 16, 20], "clrr", together=False),
+        account=table(
+            heads, rows, [number_width(rows), 0, 16, 20], "clrr", together=False, signed=True
+        ),
         rating=policy.title(given).in_(language) if policy and given else "",
         reasons=year.class_reasons(unit),
     )

@@ -12,14 +12,10 @@ from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.statement.indicators import Basis
 from covenant_rules.scoring.statement.numbers import format_figure, format_points
 from covenant_rules.scoring.statement.outcomes import outcomes_of
-from covenant_rules.scoring.statement.phrases import upper_first
-from covenant_rules.scoring.statement.titles import (
-    content_number,
-    printed_number,
-    without_full_stop,
-)
+from covenant_rules.scoring.statement.phrases import GRADED, upper_first
+from covenant_rules.scoring.statement.titles import bare_title, content_number, printed_number
 from covenant_rules.sheet.bloc import Registration
-from covenant_rules.sheet.covenant import Combine, Content, Covenant, Criterion
+from covenant_rules.sheet.covenant import Combine, Content, Covenant, Criterion, Effect
 from covenant_rules.sheet.switches import Role
 from covenant_rules.sheet.worth import line_text
 from covenant_rules.text.language import Text, say
@@ -59,7 +55,7 @@ def write_covenant(year: Year) -> bytes:
             own = table(
                 [number, title, target, how],
                 rows,
-                [number_width(rows), 48, 24, 0],
+                [number_width(rows), 42, 20, 0],
                 "clcl",
                 together=False,
             )
@@ -70,13 +66,13 @@ def write_covenant(year: Year) -> bytes:
         subject=upper_first(_KIND.sub("", covenant.title.in_(language))),
         members="; ".join(year.names[registration.unit] for registration in year.registrations),
         contents=table(
-            [number, title, points, year.say("note")], contents, [13, 0, 18, 50], "clrl"
+            [number, title, points, year.say("note")], contents, [13, 0, 18, 50], "clcl"
         ),
         criteria=table(
             [number, title, points, how],
             criteria,
             [number_width(criteria), _title_width(criteria), 16, 0],
-            "clrl",
+            "clcl",
             together=False,
         ),
         periods="; ".join(
@@ -89,7 +85,7 @@ def write_covenant(year: Year) -> bytes:
             covenant.rounding.decimals,
             year.say(f"at_{covenant.rounding.at}"),
         ),
-        registered=list(_registered_awards(year)),
+        registered=[f"{award}: {'; '.join(names)}" for award, names in year.registered_awards()],
         targets=targets,
         receipt=year.say("covenant_digest", covenant.edition, covenant.digest[7:19]),
         **year.signatures(),
@@ -100,14 +96,16 @@ def _title_width(rows: list[Row]) -> int:
     """Return the width of the titles: some tables say everything there, others in the method."""
     titles = sum(len(row.cells[1]) for row in rows)
     methods = sum(len(row.cells[3]) for row in rows)
-    return min(max(130 * titles // (titles + methods + 1), 48), 88)
+    return min(max(130 * titles // (titles + methods + 1), 48), 80)
 
 
 def _terms(year: Year, node: Covenant | Content | Criterion) -> str:
     """Return the caps of a node, and why its standard points are not the sum of its parts."""
     language = year.language
     terms = [
-        f"{say(f'caps.{name}', language)}: {format_points(cap, language)}"
+        year.say("no_bonus")
+        if (name, cap) == ("bonus", 0)
+        else f"{say(f'caps.{name}', language)}: {format_points(cap, language)}"
         for name, cap in node.limits
     ]
     if not isinstance(node, Criterion):
@@ -127,14 +125,19 @@ def _terms(year: Year, node: Covenant | Content | Criterion) -> str:
 
 def _method(year: Year, criterion: Criterion, registration: Registration) -> str:
     measures = year.standings.covenant.measures
-    lines = []
+    lines: list[str] = []
     for line in criterion.lines:
+        if line.effect is Effect.BONUS and criterion.limits.bonus == 0:
+            continue
         text = line_text(line, criterion, registration, measures, year.language)
         # The words of a line over one figure do not name it: on a form they stand beside it.
         measure = measures.get(line.measures[0]) if len(line.measures) == 1 else None
         if measure is not None and measure.title != criterion.title:
-            title = without_full_stop(measure.title.in_(year.language))
+            title = bare_title(measure.title.in_(year.language))
             text = text if title in text else f"{title}: {text}"
+        if line.rule.id == GRADED and line.points and line.points != criterion.points:
+            key = "graded_penalty" if line.effect is Effect.PENALTY else "graded_at_most"
+            text = year.say(key, text, format_points(line.points, year.language))
         lines.append(upper_first(text))
     method = "\n".join(f"- {line}" if len(lines) > 1 else line for line in lines)
     return re.sub(r"(?<=\d) %", "%" if year.language == "vi" else "\N{NO-BREAK SPACE}%", method)
@@ -202,17 +205,8 @@ def _target_rows(year: Year, evidence: UnitEvidence) -> Iterator[Row]:
             [
                 printed_number(criterion.id),
                 criterion.title.in_(year.language),
-                "; ".join(targets) or "—",
-                method,
+                "; ".join(targets[:1] if len(set(targets)) == 1 else targets)
+                or year.say("see_method"),
+                f"{method}\n{_terms(year, criterion)}".strip(),
             ]
         )
-
-
-def _registered_awards(year: Year) -> Iterator[str]:
-    policy = year.standings.bloc.awards
-    if policy is None:
-        return
-    for award, units in (policy.year.registered or {}).items():
-        names = [year.names[who] for who in units if who in year.names]
-        if names:
-            yield f"{policy.title(award).in_(year.language)}: {'; '.join(names)}"

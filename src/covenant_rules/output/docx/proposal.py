@@ -11,12 +11,19 @@ from covenant_rules.scoring.standing import Standings
 from covenant_rules.scoring.statement.numbers import format_points, printed_points
 from covenant_rules.scoring.statement.phrases import lower_first
 from covenant_rules.scoring.statement.rows import applies
-from covenant_rules.scoring.statement.titles import without_full_stop
+from covenant_rules.scoring.statement.sums import adjustment
+from covenant_rules.scoring.statement.titles import bare_title
 from covenant_rules.sheet.policy import AwardRule
+from covenant_rules.text.language import say
+
+MAX_LEADERS = 3  # where more units share the first rank, it singles out nobody
 
 
 def write_proposal(year: Year) -> bytes:
-    """Return the proposal; an award that is not decided has a blank for the name."""
+    """Return the proposal; an award that is not decided has a blank for the name.
+
+    A year without a policy has the results of the first unit, under a blank for the award.
+    """
     policy = year.standings.bloc.awards
     awards = []
     described: set[str] = set()
@@ -32,6 +39,13 @@ def write_proposal(year: Year) -> bytes:
                     "open": bool(undecided),
                 }
             )
+    if policy is None:
+        leaders = [
+            result.unit for result in year.standings if result.rank == 1 and not result.card.vetoes
+        ]
+        if 0 < len(leaders) <= MAX_LEADERS:
+            nominees = [_nominee(year, None, unit, is_first=True) for unit in leaders]
+            awards.append({"title": year.say("blank_award"), "nominees": nominees, "open": False})
     return year.write("to-trinh", awards=awards)
 
 
@@ -49,15 +63,19 @@ def _scored_in(year: Year, unit: str) -> list[Standings]:
 def _content_points(year: Year, unit: str) -> Iterator[str]:
     """Yield the points of each content, which are all that a table without targets says of a unit."""
     card = year.standings[unit].card
+    if len(card.contents) == 1:
+        return
     for content in card.filled.contents:
-        if len(card.contents) > 1 and applies(card, content.id):
+        if applies(card, content.id):
             earned = printed_points(card.contents[content.id].points, card.filled.rounding)
             points = format_points(earned, year.language)
             if content.points:
                 points += f"/{format_points(content.points, year.language)}"
-            yield year.say(
-                "content_points", without_full_stop(content.title.in_(year.language)), points
-            )
+            yield year.say("content_points", bare_title(content.title.in_(year.language)), points)
+    change = adjustment(card)
+    if change:
+        amount = format_points(change, year.language, signed=True)
+        yield year.say("content_points", say("papers.adjusted", year.language), amount)
 
 
 def _grounds(year: Year, rule: AwardRule, who: str) -> Iterator[str]:
@@ -67,15 +85,16 @@ def _grounds(year: Year, rule: AwardRule, who: str) -> Iterator[str]:
         is_rank = fact.what == "rank" and fact.who == who
         if fact.what == "proposed" or (is_rank and fact.value.exact == year.standings[who].rank):
             continue
-        yield lower_first(text.in_(year.language))
+        yes = say("links.member", year.language, "")
+        yield lower_first(text.in_(year.language)).removeprefix(yes)
 
 
-def _nominee(year: Year, rule: AwardRule, who: str, *, is_first: bool) -> dict[str, object]:
-    assert year.conclusions is not None
+def _nominee(year: Year, rule: AwardRule | None, who: str, *, is_first: bool) -> dict[str, object]:
     language = year.language
     achievements: list[str] = []
     contents = []
-    if rule.to_people:
+    if rule is not None and rule.to_people:
+        assert year.conclusions is not None
         person = next(
             person for person in year.conclusions.policy.year.people if person.person == who
         )
@@ -97,7 +116,7 @@ def _nominee(year: Year, rule: AwardRule, who: str, *, is_first: bool) -> dict[s
     return {
         "name": year.names[who],
         "result": result,
-        "grounds": "; ".join(_grounds(year, rule, who)),
+        "grounds": "" if rule is None else "; ".join(_grounds(year, rule, who)),
         "contents": contents,
         "achievements": achievements,
     }

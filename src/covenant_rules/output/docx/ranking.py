@@ -9,7 +9,7 @@ from covenant_rules.files.office import Body
 from covenant_rules.output.docx.tables import TEXT_WIDTH, Row, bar_chart, table
 from covenant_rules.output.docx.year import Year
 from covenant_rules.output.wording.standings import notes, total_text
-from covenant_rules.output.wording.tables import by_bloc, ranking_table
+from covenant_rules.output.wording.tables import INCLUDED, by_bloc, ranking_table
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.scoring.statement.numbers import format_points
 from covenant_rules.scoring.statement.titles import content_number
@@ -20,8 +20,9 @@ if TYPE_CHECKING:
 
 RANK_WIDTH = 13
 MIN_NAME_WIDTH = 34
-NAME_WIDTH = 62
+NAME_WIDTH = 76
 MAX_BARS = 20
+MAX_RANGE = 8  # characters of a range on one line
 
 
 def ranking_values(year: Year) -> dict[str, object]:
@@ -36,7 +37,11 @@ def ranking_values(year: Year) -> dict[str, object]:
     for name, standings in by_bloc(year.standings).items():
         for number, part in enumerate(_tables(year, standings)):
             rankings.append({"caption": year.say("continued") if number else name, "table": part})
-    legend = ranking_table(year.standings).legend()
+    points = ranking_table(year.standings)
+    included = [series.head.in_(language) for series in points.series if series.kind == INCLUDED]
+    if included:
+        remarks.append(year.say("included", "”, “".join(included)))
+    legend = points.legend()
     remarks += [note.in_(language) for note in (*legend, *notes(year.standings))]
     return {"rankings": rankings, "notes": remarks}
 
@@ -58,7 +63,10 @@ def _tables(year: Year, standings: Standings) -> Iterator[Markup]:
     points = ranking_table(standings)
     groups: list[list[tuple[int, str, list[str]]]] = [[]]
     for series in points.series:
-        cells = [text.replace("–", "–\n") for text in points.texts(series, language)]
+        cells = [
+            text if len(text) <= MAX_RANGE else text.replace("–", "–\n")
+            for text in points.texts(series, language)
+        ]
         head = series.head.in_(language)
         if series.standard is not None:
             head += f" ({format_points(series.standard, language)})"

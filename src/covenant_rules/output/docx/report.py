@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from covenant_rules.output.docx.ranking import chart, ranking_values
@@ -28,11 +29,22 @@ def write_report(year: Year) -> bytes:
         members="; ".join(year.names[registration.unit] for registration in year.registrations),
         scale="" if covenant.scale is None else format_points(covenant.scale, year.language),
         contents=[_content(year, overview, content) for content in covenant.contents],
+        unclassified="; ".join(
+            year.names[result.unit] for result in year.standings if not result.card.is_classified
+        ),
+        registered=list(_registered(year)),
         chart=chart(year),
         comparison="" if year.previous is None else _comparison(year, year.previous),
         decisions=[line for kind in kinds for line in year.decisions(kind)],
         **ranking_values(year),
     )
+
+
+def _registered(year: Year) -> Iterator[str]:
+    units = {year.names[result.unit] for result in year.standings}
+    for award, names in year.registered_awards():
+        if units.issuperset(names):  # else it is an award for people
+            yield year.say("registered", len(names), len(year.standings), award)
 
 
 def _content(year: Year, overview: Overview, content: Content) -> dict[str, object]:

@@ -35,7 +35,7 @@ def write_summary(council: Year, blocs: Sequence[Year], *, with_own_awards: bool
     digests = dict.fromkeys(bloc.standings.receipt.reports[7:19] for bloc in blocs)
     return council.write(
         "tong-hop",
-        leaders=table(heads, leaders, [10, 0, 16, 52, 24], "clrlr"),
+        leaders=table(heads, leaders, [10, 0, 16, 52, 24], "clclr"),
         blocs=details,
         awards=council.decisions("award") if with_own_awards else [],
         illustrative=council.say("made_up")

@@ -6,6 +6,7 @@ import re
 from collections.abc import Sequence
 from fractions import Fraction
 from html import escape
+from textwrap import wrap
 
 from attrs import frozen
 
@@ -16,7 +17,7 @@ with from_extra("report"):
 
 TEXT_WIDTH = 165  # millimetres between the margins
 MAX_KEPT_TOGETHER = 12  # rows of a table that is not broken across pages
-MAX_UNBROKEN = 1200  # characters of a row that surely fits a page; Word cuts off one that does not
+MAX_UNBROKEN = 46  # lines of a row that surely fits a page; Word cuts off one that does not
 _ALIGNMENTS = {"l": "left", "c": "center", "r": "right"}
 _NOT_IN_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 _SIDES = ("top", "left", "bottom", "right", "insideH", "insideV")
@@ -25,12 +26,13 @@ _BORDERS = "".join(f'<w:{side} w:val="single" w:sz="4" w:color="000000"/>' for s
 
 @frozen
 class Row:
-    """A row of text; a *heading* is bold and stays with the next row."""
+    """A row of text; a *heading* is bold and stays with the next row, a *remark* follows the second cell."""
 
     cells: Sequence[str]
     bold: bool = False
     heading: bool = False
     centred: bool = False
+    remark: str = ""
 
 
 def xml_text(text: str) -> Markup:
@@ -45,10 +47,12 @@ def table(
     alignments: str,
     *,
     together: bool = True,
+    signed: bool = False,
 ) -> Markup:
     """Return a ruled table whose head is repeated on each page; the width 0 takes what is left.
 
-    A short table stays *together*, and a long one never leaves its last row alone.
+    A short table stays *together*, and a long one never leaves its last row alone. The end of one that
+    is *signed* stays with what follows it.
     """
     widths = [width or TEXT_WIDTH - sum(widths) for width in widths]
     head = [_paragraph(text, "c", bold=True, keep=True) for text in heads]
@@ -56,13 +60,24 @@ def table(
     is_short = together and len(rows) <= MAX_KEPT_TOGETHER
     for number, row in enumerate(rows, 1):
         keep = number < len(rows) and (is_short or row.heading or number == len(rows) - 1)
+        keep = keep or (signed and number == len(rows))
         cells = [
             _paragraph(text, "c" if row.centred else side, bold=row.bold or row.heading, keep=keep)
             for text, side in zip(row.cells, alignments, strict=True)
         ]
-        fits_page = max(map(len, row.cells)) <= MAX_UNBROKEN
+        lines = list(map(_count_lines, row.cells, widths))
+        if row.remark:
+            cells[1] += _paragraph(row.remark, "l", italic=True, keep=keep)
+            lines[1] += _count_lines(row.remark, widths[1])
+        fits_page = max(lines) <= MAX_UNBROKEN
         parts.append(_row(cells, widths, "<w:cantSplit/>" if fits_page else ""))
     return _table(parts, widths, f"<w:tblBorders>{_BORDERS}</w:tblBorders>")
+
+
+def _count_lines(text: str, width: int) -> int:
+    """Return how many lines *text* takes at most in a column of *width* millimetres."""
+    letters = max(1, (width - 2) * 10 // (28 if text.isupper() else 19))
+    return sum(1 if len(line) <= letters else len(wrap(line, letters)) for line in text.split("\n"))
 
 
 def number_width(rows: Sequence[Row]) -> int:
@@ -97,9 +112,10 @@ def bar_chart(bars: Sequence[tuple[str, Fraction, str]]) -> Markup:
 def signature_grid(signers: Sequence[tuple[str, str]]) -> Markup:
     """Return room to sign for each title and name, three abreast, on one page with the text around it."""
     widths = (55, 55, 55)
+    apart = '<w:ind w:left="110" w:right="110"/>'
     room = '<w:spacing w:before="900" w:after="160"/>'
     cells = [
-        _paragraph(title.upper(), "c", bold=True, keep=True)
+        _paragraph(title.upper(), "c", bold=True, keep=True, more=apart)
         + _paragraph(name, "c", bold=True, keep=True, more=room)
         for title, name in signers
     ]
@@ -119,15 +135,21 @@ def _twips(millimetres: int) -> int:
 
 
 def _paragraph(
-    text: str, side: str, *, bold: bool = False, keep: bool = False, more: str = ""
+    text: str,
+    side: str,
+    *,
+    bold: bool = False,
+    italic: bool = False,
+    keep: bool = False,
+    more: str = "",
 ) -> str:
     keep_next = "<w:keepNext/>" if keep else ""
     properties = (
         f'<w:pStyle w:val="TableText"/>{keep_next}{more}<w:jc w:val="{_ALIGNMENTS[side]}"/>'
     )
-    run = (
-        f'{"<w:rPr><w:b/></w:rPr>" if bold else ""}<w:t xml:space="preserve">{xml_text(text)}</w:t>'
-    )
+    run = f'<w:t xml:space="preserve">{xml_text(text)}</w:t>'
+    if bold or italic:
+        run = f"<w:rPr>{'<w:b/>' if bold else '<w:i/>'}</w:rPr>{run}"
     return f"<w:p><w:pPr>{properties}</w:pPr><w:r>{run}</w:r></w:p>"
 
 

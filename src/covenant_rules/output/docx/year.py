@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 
 from attrs import field, frozen
@@ -154,6 +154,16 @@ class Year:
                         self.say(f"class_{verdict.state}", rule.title, Text.joined("; ", causes))
                     )
         return reasons
+
+    def registered_awards(self) -> Iterator[tuple[str, list[str]]]:
+        """Yield each award that somebody of this bloc registered for, with their names."""
+        policy = self.standings.bloc.awards
+        if policy is None:
+            return
+        for award, units in (policy.year.registered or {}).items():
+            names = [self.names[who] for who in units if who in self.names]
+            if names:
+                yield policy.title(award).in_(self.language), names
 
     def member(self, unit: str) -> Member:
         """Return what the office says of a unit."""

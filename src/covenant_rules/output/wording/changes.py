@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from attrs import frozen
 
 from covenant_rules.formula.quantity import ANY
-from covenant_rules.scoring.statement.numbers import format_figure, format_number
+from covenant_rules.scoring.statement.numbers import format_figure
 from covenant_rules.scoring.statement.titles import item_title, measure_title
 from covenant_rules.sheet.bloc import Bloc, every_measure, fill
 from covenant_rules.sheet.covenant import Covenant
@@ -88,7 +88,13 @@ class ChangeWording:
             what = Text.same("{} “{}”").filled(what, _choice(("with",), Text.same(assumption.name)))
         at = assumption.at
         if at is not None:
-            what = Text.joined(" ", [what, Text.each(lambda language: format_number(at, language))])
+            lines = (line for line in covenant.lines if line.id == assumption.where)
+            column = next(
+                (source.quantity for line in lines for source in line.sources.values()), ANY
+            )
+            what = Text.same("{} “{}”").filled(
+                what, Text.each(lambda language: format_figure(at, column, language))
+            )
 
         def figure(value: Fraction) -> Text:
             return Text.each(lambda language: format_figure(value, quantity, language))
@@ -107,6 +113,17 @@ class ChangeWording:
                     yield fill(bloc.covenant, signed)
 
     def _location(self, unit: str, item: str) -> Text:
+        criterion, _, line = item.partition("/")
+        covenant = self.blocs[0].covenant
+        if (
+            line
+            and not unit
+            and any(node.id == criterion and node.slot for node in covenant.criteria)
+        ):
+            # Each unit gives a slot its own title.
+            return Text.same("{} ({})").filled(
+                item_title([covenant], criterion), word("sentences.line").filled(line)
+            )
         title = item_title(self._covenants(unit), item)
         return Text.joined(", ", [self.units[unit], title]) if unit in self.units else title
 

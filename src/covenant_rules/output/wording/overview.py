@@ -16,7 +16,7 @@ from covenant_rules.scoring.statement.numbers import format_points, printed_poin
 from covenant_rules.scoring.statement.outcomes import Outcome, outcomes_of
 from covenant_rules.scoring.statement.phrases import Phrases
 from covenant_rules.scoring.statement.rows import applies
-from covenant_rules.scoring.statement.titles import without_full_stop
+from covenant_rules.scoring.statement.titles import bare_title
 from covenant_rules.sheet.covenant import Content, Criterion, Effect
 from covenant_rules.text.language import Language, say
 
@@ -88,7 +88,7 @@ class Overview:
             outcomes = self._outcomes(card, criterion)
             is_own = criterion.slot is not None and bool(outcomes) and not _goals(outcomes)
             if _verdict(outcomes) in (0, 1) or (is_own and _reaches(card, criterion)):
-                title = without_full_stop(criterion.title.in_(self.language))
+                title = bare_title(criterion.title.in_(self.language))
                 yield f"{title}: {self._result(card, criterion)}."
 
     def _say(self, key: str, *values: object) -> str:
@@ -152,7 +152,7 @@ class Overview:
                 result = f"{title.in_(self.language)}: {result}"
             units[result].append(card.title.in_(self.language))
         if len(units) == 1 and len(cards) == len(self.standings) > 1:
-            return [self._say("all_alike", len(cards), *units)]
+            return [self._say("all_alike", next(iter(units)).removesuffix("."))]
         mark = ":" if criterion.slot is None else "."
         return [
             f"{', '.join(names)}{mark} {result.removesuffix('.')}."

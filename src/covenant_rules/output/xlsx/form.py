@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from attrs import define, evolve, field
 
+from covenant_rules.files.office import BLANK_OFFICE, Body
 from covenant_rules.files.reports.form_layout import (
     CHOICES,
     COLUMNS,
@@ -32,6 +33,7 @@ from covenant_rules.files.reports.form_reader import KEY, MARK, OF, PASSPORT, Pa
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE, SELF_SCORE
 from covenant_rules.formula.quantity import STATED_POINTS, Quantity, Unit, unmistakable_text
 from covenant_rules.output.atomic_write import write_whole
+from covenant_rules.output.wording.letterhead import body_of
 from covenant_rules.output.wording.standings import stage_name
 from covenant_rules.output.xlsx.form_tasks import write_task_sheet
 from covenant_rules.output.xlsx.writer import Book, as_number, fit, page, text
@@ -322,6 +324,8 @@ class _Writer:
     def signatures(self, sheet: Worksheet, name: str, row: int) -> None:
         """Write the places to sign under the table, which ends above *row*."""
         head = "form_chair" if len(self.units) > 1 else "form_head"
+        if len(self.units) > 1 and body_of(BLANK_OFFICE, self.bloc.covenant) is Body.CLUSTER:
+            head = "form_cluster_chair"
         pairs = (("", "form_dots"), ("form_made", head), ("form_signed", "form_sealed"))
         for number, (left, right) in enumerate(pairs, start=row + 1):
             style = "sign" if number == row + 2 else "subtitle"

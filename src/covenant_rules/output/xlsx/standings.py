@@ -12,7 +12,7 @@ from attrs import frozen
 from covenant_rules.analysis.review import review
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.awards.evaluate import State
-from covenant_rules.files.office import BLANK_OFFICE, Office
+from covenant_rules.files.office import BLANK_OFFICE, Body, Office
 from covenant_rules.formula.interval import Interval
 from covenant_rules.output.wording.awards import SIGNS
 from covenant_rules.output.wording.grounds import Grounds
@@ -34,7 +34,7 @@ from covenant_rules.scoring.periods import terms_of
 from covenant_rules.scoring.statement.numbers import format_points, printed_points
 from covenant_rules.scoring.statement.phrases import upper_first
 from covenant_rules.scoring.statement.rows import RowKind, statement
-from covenant_rules.scoring.statement.titles import content_number
+from covenant_rules.scoring.statement.titles import content_number, printed_number
 from covenant_rules.text.language import Language, say
 
 if TYPE_CHECKING:
@@ -54,7 +54,7 @@ STYLES: Mapping[str, str] = {
 def workbook(standings: Standings, language: Language, office: Office = BLANK_OFFICE) -> bytes:
     """Return the results as an xlsx workbook: numbers as numbers, text never as a formula."""
     book = Book(standings.covenant.title.in_(language))
-    writer = _Writer(standings, language, book)
+    writer = _Writer(standings, language, book, body_of(office, standings.covenant) is Body.STAFF)
     for name, part in by_bloc(standings).items():
         heading = letterhead(office, body_of(office, standings.covenant, name), language, name)
         writer.standings_sheet(name, part, heading)
@@ -78,6 +78,7 @@ class _Writer:
     standings: Standings
     language: Language
     book: Book
+    is_staff: bool
 
     @property
     def is_large(self) -> bool:
@@ -125,8 +126,15 @@ class _Writer:
         heading: Mapping[str, str] | None = None,
     ) -> Table:
         language = self.language
-        heads = [(say("standings.rank", language), 8), (say("standings.unit", language), 46)]
-        width = max(14, 60 // len(points.series))  # the name of the state stands above them
+        who = "minutes.staff_name" if self.is_staff else "standings.unit"
+        heads = [(say("standings.rank", language), 8), (say(who, language), 42)]
+        has_ranges = any(
+            cell.points and cell.points.exact is None
+            for series in points.series
+            for cell in series.cells
+        )
+        least = 14 if has_ranges else 9 + max(points.decimals, 2)
+        width = max(least, 54 // len(points.series))  # the name of the state stands above them
         heads += [(series.head.in_(language), width) for series in points.series]
         table = self._table(name, titles, *heads, heading=heading)
         styles = [
@@ -172,7 +180,15 @@ class _Writer:
                 styles = (
                     [STYLES[series.kind]] if series.kind in STYLES else ["center", "text", "number"]
                 )
-                table.put([series.id, series.title.in_(language), standard, *series.cells], styles)
+                table.put(
+                    [
+                        printed_number(series.id),
+                        series.title.in_(language),
+                        standard,
+                        *series.cells,
+                    ],
+                    styles,
+                )
         standards = sum((criterion.points for criterion in content.criteria), Fraction(0))
         if standards != content.points:
             table.note(upper_first(self("standards_sum", format_points(standards, language))))
@@ -263,7 +279,7 @@ class _Writer:
             standard = None if row.standard is None else Interval.point(row.standard)
             style = "band" if row.depth == 0 else STYLES.get(row.kind)
             cells: list[Value] = [
-                row.id,
+                printed_number(row.id),
                 row.title,
                 standard,
                 Cell(row.points),

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from itertools import zip_longest
+from math import ceil
 from textwrap import wrap
 
 from covenant_rules.formula.interval import Interval
@@ -14,7 +15,8 @@ from covenant_rules.text.language import Language, decimal_places, say
 
 MAX_LINES = MAX_HEIGHT // LINE_HEIGHT - 1
 MAX_IN_LANDSCAPE = 30  # rows of a table to sign
-MAX_ON_ONE_PAGE = 80
+MAX_ON_ONE_PAGE = 70
+ROWS_ON_A_PAGE = 60
 ROWS_ABOVE_SIGNATURES = 5
 ROOM_TO_SIGN = 4  # rows
 Value = str | Interval | Cell | None
@@ -121,6 +123,15 @@ class Table:
         )
         self.row += 1
 
+    def _page_breaks(self) -> list[int]:
+        """Return even pages, since Excel cannot keep the last rows together with the signatures."""
+        pages = ceil(self.row / ROWS_ON_A_PAGE)
+        breaks = [self.row * page // pages for page in range(1, pages)]
+        last_units = self.table_end - ROWS_ABOVE_SIGNATURES
+        if self.row - last_units <= ROWS_ON_A_PAGE:
+            breaks[-1] = min(breaks[-1], last_units)
+        return breaks
+
     def _sign(self, letterhead: Mapping[str, str]) -> None:
         self._side_by_side("", letterhead["dateline"], right_style="date")
         self._side_by_side(
@@ -131,9 +142,8 @@ class Table:
         self.sheet.center_horizontally()
         if self.row <= MAX_ON_ONE_PAGE:
             self.sheet.fit_to_pages(1, 1)
-        elif self.table_end > MAX_IN_LANDSCAPE:
-            # Excel cannot keep rows together, so the last units start the page that is signed.
-            self.sheet.set_h_pagebreaks([self.table_end - ROWS_ABOVE_SIGNATURES])
+        else:
+            self.sheet.set_h_pagebreaks(self._page_breaks())
         if self.row > MAX_IN_LANDSCAPE:
             self.sheet.set_portrait()
 

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from fractions import Fraction
 from typing import TYPE_CHECKING
 
 from covenant_rules.formula.interval import Interval
 from covenant_rules.scoring.statement.numbers import format_points, printed_points
-from covenant_rules.scoring.statement.sums import balance
+from covenant_rules.scoring.statement.sums import adjustment
 from covenant_rules.scoring.statement.titles import content_number, status_reason
 from covenant_rules.scoring.text import AccountRow, table
 from covenant_rules.text.language import Language, say
@@ -23,9 +22,9 @@ def scorecard_table(card: Scorecard, language: Language) -> str:
     for content in card.filled.contents:
         title = f"{content_number(card.filled, content.id)} {content.title.in_(language)}"
         rows.append(AccountRow((title, _points(card, card.contents[content.id].points, language))))
-    adjustment = _adjustment(card)
-    if adjustment:
-        amount = format_points(adjustment, language, signed=True)
+    change = adjustment(card)
+    if change:
+        amount = format_points(change, language, signed=True)
         rows.append(AccountRow((say("papers.adjusted", language), amount)))
     total = _points(card, card.total, language)
     rows.append(AccountRow((say("standings.total", language), total), heading=True))
@@ -40,12 +39,12 @@ def standings_table(standings: Standings, language: Language) -> str:
     covenant = standings.covenant
     head = [say("standings.unit", language), say("standings.total", language)]
     head += [content_number(covenant, content.id) for content in covenant.contents]
-    adjustments = [_adjustment(result.card) for result in standings]
+    adjustments = [adjustment(result.card) for result in standings]
     is_adjusted = any(adjustments)
     if is_adjusted:
         head.append(say("papers.adjusted", language))
     rows = []
-    for result, adjustment in zip(standings, adjustments, strict=True):
+    for result, change in zip(standings, adjustments, strict=True):
         card = result.card
         cells = [
             f"{result.position.shown} · {card.title.in_(language)}",
@@ -53,15 +52,10 @@ def standings_table(standings: Standings, language: Language) -> str:
         ]
         cells += [_points(card, earned.points, language) for earned in card.contents.values()]
         if is_adjusted:
-            cells.append(format_points(adjustment, language, signed=True))
+            cells.append(format_points(change, language, signed=True))
         rows.append(AccountRow(tuple(cells), heading=True))
     return table("standings", covenant.title.in_(language), rows, language, head)
 
 
 def _points(card: Scorecard, points: Interval, language: Language) -> str:
     return format_points(printed_points(points, card.filled.rounding), language)
-
-
-def _adjustment(card: Scorecard) -> Fraction:
-    parts = (earned.points for earned in card.contents.values())
-    return sum(balance(parts, {}, card.total, card.filled.rounding).values(), Fraction(0))

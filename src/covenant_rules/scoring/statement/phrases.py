@@ -21,7 +21,7 @@ from covenant_rules.scoring.statement.numbers import (
     say_count,
 )
 from covenant_rules.scoring.statement.outcomes import Outcome, outcomes_of, value_at
-from covenant_rules.scoring.statement.titles import measure_title, without_full_stop
+from covenant_rules.scoring.statement.titles import bare_title, measure_title
 from covenant_rules.sheet.covenant import Covenant, Criterion, Effect, Line, Source
 from covenant_rules.sheet.switches import Role, at_period, role_of
 from covenant_rules.text.language import Language, say
@@ -44,7 +44,7 @@ def upper_first(text: str) -> str:
 def figure_title(covenant: Covenant, name: str, language: Language) -> str:
     """Return the title of a measure, or of an aggregate of the bloc, inside a sentence."""
     role, key = role_of(name)
-    title = lower_first(without_full_stop(measure_title(covenant, key[-1]).in_(language)))
+    title = lower_first(bare_title(measure_title(covenant, key[-1]).in_(language)))
     if role is Role.BLOC:
         return say("sentences.of_units", language, say(f"ledger.{key[0]}", language), title)
     return title
@@ -131,6 +131,14 @@ def _is_change_of(outcome: Outcome, pair: Outcome) -> bool:
     return outcome.result == gap
 
 
+def _continues(outcome: Outcome, earlier: Outcome) -> bool:
+    """Say whether an outcome only adds a comparison to a figure that *earlier* has given."""
+    figure = outcome.indicator.result
+    if isinstance(figure, Symbol) and figure == earlier.indicator.result:
+        return outcome.line.rule.wording is None
+    return _is_change_of(outcome, earlier)
+
+
 def _is_one_index(outcomes: Sequence[Outcome]) -> bool:
     """Say whether all is about one index, against its plan or the period before, which then needs no name."""
     indicators = [
@@ -175,6 +183,8 @@ class Phrases:
     def of(self, criterion: Criterion, *, brief: bool = False) -> str:
         """Return all results of *criterion*; *brief* leaves out what a heading above them says."""
         outcomes = outcomes_of(criterion, self.evidence, self.period)
+        if brief and len(outcomes) == 1 and (completion := self._completion(outcomes[0])):
+            return completion
         titled = not brief or len({outcome.indicator.result for outcome in outcomes}) > 1
         # Tables of offices list dozens of things that would cost points, and mostly none happened.
         idle = [outcome for outcome in outcomes if self._is_idle_penalty(outcome, criterion)]
@@ -194,7 +204,7 @@ class Phrases:
                 references = [] if outcome.reference is None else [outcome.reference]
                 limits = (Fraction(0), HUNDRED.value, *outcome.limits, *references)
                 result = rounded_beside(outcome.result, *limits)
-            lead = next((text for pair, text in leads if _is_change_of(outcome, pair)), None)
+            lead = next((text for earlier, text in leads if _continues(outcome, earlier)), None)
             if is_one_index:
                 lead = ""
             elif lead is None:
@@ -211,6 +221,22 @@ class Phrases:
         if idle and all(map(self._gives_nothing, penalties)):
             clauses[self._say("no_penalty")] = []
         return "; ".join(", ".join(filter(None, [lead, *rest])) for lead, rest in clauses.items())
+
+    def _completion(self, outcome: Outcome) -> str:
+        """Return a per cent that is itself a share of the target; bare, 121% would read as the rate."""
+        indicator = outcome.indicator
+        full = HUNDRED.value
+        if not isinstance(indicator.result, Symbol) or indicator.quantity.unit is not Unit.PERCENT:
+            return ""
+        if outcome.result is None or outcome.reference != full or indicator.quantity.high == full:
+            return ""
+        if indicator.basis is not Basis.TARGET or indicator.direction <= 0 or indicator.strict:
+            return ""
+        text = self._say("of_target", format_number(outcome.result, self.language))
+        if outcome.result == full:
+            return text
+        gap = format_number(abs(outcome.result - full), self.language)
+        return self._say("over_plan" if outcome.result > full else "under_plan", text, gap)
 
     def _gives_nothing(self, line: Line) -> bool:
         return value_at(line.formula, self.evidence, self.period) == 0
@@ -283,8 +309,11 @@ class Phrases:
         if isinstance(indicator.result, Symbol):
             title = self._title(indicator.result)
             titled = titled or not _needs_no_title(outcome)
-            if title == lower_first(without_full_stop(criterion.title.in_(self.language))):
+            if title == lower_first(bare_title(criterion.title.in_(self.language))):
                 title = self._say("result")
+            is_repeated = sum(line.rule is outcome.line.rule for line in criterion.lines) > 1
+            if own_wording and is_repeated and len(outcome.line.sources) == 1:
+                return f"{title}: {own_wording}"
             return own_wording or (f"{title}: {figure}" if titled else figure)
         computed = self._computed_title(indicator.result)
         if indicator.share is not None:

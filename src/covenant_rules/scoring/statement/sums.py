@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from fractions import Fraction
 from itertools import pairwise
+from typing import TYPE_CHECKING
 
 from covenant_rules.formula.interval import Interval
 from covenant_rules.scoring.compiled import compile_covenant
@@ -16,6 +17,9 @@ from covenant_rules.sheet.caps import CAPS
 from covenant_rules.sheet.covenant import Content, Covenant, Criterion, Rounding
 from covenant_rules.text.language import Language, say
 from covenant_rules.text.memo import once_per_value
+
+if TYPE_CHECKING:
+    from covenant_rules.scoring.scorecard import Scorecard
 
 ROUNDING = "rounding"
 STEP_ORDER = ("combine", "rescale", *CAPS, "not_applicable", "stated_in_period", ROUNDING)
@@ -51,6 +55,12 @@ def balance(
     if remainder:
         changes[ROUNDING] = remainder
     return changes
+
+
+def adjustment(card: Scorecard) -> Fraction:
+    """Return all that stands between the printed contents of a unit and its printed total, as one number."""
+    parts = (earned.points for earned in card.contents.values())
+    return sum(balance(parts, {}, card.total, card.filled.rounding).values(), Fraction(0))
 
 
 def steps_of(evidence: UnitEvidence, content: Content | None) -> dict[str, Interval]:

@@ -13,6 +13,8 @@ from covenant_rules.text.language import Text, word
 if TYPE_CHECKING:
     from covenant_rules.scoring.scorecard import Scorecard
 
+# As `import` spells the letters of a list, since ids have no accents.
+_LETTERS = {"dd": "đ", "DD": "Đ", "ee": "ê", "oo": "ô", "ow": "ơ", "uw": "ư"}
 _ROMAN = re.compile(r"\b[ivx]+\b")
 _WORD = re.compile(r"[a-z]{3}|[a-z]{2}[-_][a-z]")
 
@@ -20,10 +22,12 @@ _WORD = re.compile(r"[a-z]{3}|[a-z]{2}[-_][a-z]")
 def printed_number(node: str) -> str:
     """Return an id that numbers its row; nothing for one that is a name in a file.
 
-    >>> [printed_number(node) for node in ("A.I.2.c", "iii", "muc-1", "y-te-xa")]
-    ['A.I.2.c', 'iii', '', '']
+    >>> [printed_number(node) for node in ("A.I.2.dd", "iii", "muc-1", "y-te-xa")]
+    ['A.I.2.đ', 'iii', '', '']
     """
-    return "" if _WORD.search(_ROMAN.sub("", node)) else node
+    if _WORD.search(_ROMAN.sub("", node)):
+        return ""
+    return ".".join(_LETTERS.get(part, part) for part in node.split("."))
 
 
 def content_number(covenant: Covenant, content: str) -> str:
@@ -33,8 +37,9 @@ def content_number(covenant: Covenant, content: str) -> str:
     return content if printed_number(content) or position in ids else position
 
 
-def without_full_stop(title: str) -> str:
-    """Return a title without the punctuation that ended its cell in an office's table."""
+def bare_title(title: str) -> str:
+    """Return a title without the punctuation around it in the cell of an office's table."""
+    title = title.removeprefix("- ").removeprefix("+ ")
     return title if title.endswith("...") else title.rstrip(" .:;,") or title
 
 
@@ -42,7 +47,7 @@ def numbered(node: str, title: Text) -> Text:
     """Return a title after its number, if it has one."""
     number = printed_number(node)
     prefix = f"{number}. " if number else ""
-    return Text.each(lambda language: prefix + without_full_stop(title.in_(language)))
+    return Text.each(lambda language: prefix + bare_title(title.in_(language)))
 
 
 def measure_title(covenant: Covenant, name: str) -> Text:
