@@ -15,7 +15,6 @@ from tests.output.reading import number
 import covenant_rules as cr
 from covenant_rules.analysis.review import review
 from covenant_rules.output.terminal.review import print_review
-from covenant_rules.scoring.statement.notebook import standings_table
 from covenant_rules.testing import bloc_years
 
 EXAMPLES = 500 if os.environ.get("COVENANT_RULES_THOROUGH") else 8
@@ -90,8 +89,8 @@ def assert_review(standings):
 
 
 def assert_notebook(standings):
-    for row in lxml.html.fromstring(standings_table(standings, "en")).xpath("//tbody/tr"):
-        _, total, *parts = (cell.text for cell in row)
+    for row in lxml.html.fromstring(standings._repr_html_()).xpath("//tbody/tr"):
+        _, total, *parts = (cell.text.replace(",", ".") for cell in row)
         assert_sum([("", part) for part in parts], total, standings.covenant.rounding)
 
 

@@ -84,6 +84,7 @@ def test_the_covenant_says_where_a_bonus_starts():
 def test_why_a_unit_is_not_classified_is_shown_by_title():
     bloc = small_year([AGAINST_PLAN], [{"n_done": 1}, {"n_done": 1, "n_due": 3}], when_missing="not_classified")
     standings = cr.score(bloc)
+    assert standings["xa-an"].card.status_reason.vi == "thiếu số liệu bắt buộc của “Work”"
     assert "cong-viec" in standings["xa-an"].card.because.en
     for text in (paper(bloc), standings["xa-an"].ledger.text("en"), cr.render(standings, "html").decode()):
         assert "required evidence of “Work” is missing" in text
@@ -98,8 +99,8 @@ def test_an_awaited_figure_is_shown_by_title():
 
 
 def test_a_reason_does_not_round_a_miss_into_a_hit():
-    award = {"id": "co", "title": "Flag", "when": [{"points": {"of": "cong-viec", "is": ">= 90"}}], "quota": "none"}
-    policy = {"covenant": "k", "awards": [award]}
+    award = {"id": "co", "title": "Flag", "when": [{"points": {"of": "cong-viec", "is": ">= 90"}}], "quota": {"at_most": "none"}}
+    policy = {"covenant": "k", "compare": "exact", "awards": [award]}
     bloc = small_year([AGAINST_PLAN], [{"n_done": 26_999, "n_due": 30_000}], awards=policy)
     conclusions = cr.conclude(cr.score(bloc))
     verdict = conclusions.verdict("co", "xa-an")

@@ -19,6 +19,7 @@ from covenant_rules.scoring.evidence import BlocEvidence, UnitEvidence, evidence
 from covenant_rules.scoring.gaps import missing_evidence, slots_that_may_veto, why_unclassified
 from covenant_rules.scoring.parts import mean
 from covenant_rules.scoring.periods import terms_of
+from covenant_rules.scoring.statement.titles import status_reason
 from covenant_rules.scoring.whole import step_symbols, whole
 from covenant_rules.sheet.bloc import Bloc, Registration, Report, fill
 from covenant_rules.sheet.covenant import Covenant, Criterion
@@ -154,6 +155,17 @@ class Scorecard(_LazyDetails):
             KeyError: the covenant has no such node.
         """
         return self.contents[node] if node in self.contents else self.criteria[node]
+
+    @property
+    def status_reason(self) -> Text | None:
+        """`because` for people: criteria are named by title, not by id.
+
+        >>> import covenant_rules as cr
+        >>> card = cr.score(cr.load("specs/tien-giang/moi-truong/mau"))["huyen-c"].card
+        >>> card.status_reason.vi
+        'thiếu số liệu bắt buộc của “Báo cáo giải trình và phối hợp chấm điểm”'
+        """
+        return status_reason(self)
 
     def _repr_html_(self) -> str:
         """Return the card as a notebook shows it, in the language of the environment."""

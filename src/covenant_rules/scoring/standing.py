@@ -230,7 +230,8 @@ class Standings:
         """Return the standings as a notebook shows them, in the language of the environment."""
         from covenant_rules.scoring.statement.notebook import standings_table  # noqa: PLC0415
 
-        return standings_table(self, environment_language())
+        ranked = [(result.position.shown, result.card) for result in self]
+        return standings_table(self.covenant, ranked, environment_language())
 
 
 def choose_stage(bloc: Bloc, stage: str | None) -> str:

@@ -104,7 +104,7 @@ def _terms(year: Year, node: Covenant | Content | Criterion) -> str:
     language = year.language
     terms = [
         year.say("no_bonus")
-        if (name, cap) == ("bonus", 0)
+        if name == "bonus" and not cap
         else f"{say(f'caps.{name}', language)}: {format_points(cap, language)}"
         for name, cap in node.limits
     ]

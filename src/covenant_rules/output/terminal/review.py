@@ -38,7 +38,7 @@ def print_review(console: Console, found: Review, language: Language, unit: str 
         columns = [_say("unit"), *speaker.names, *own]
         print_table(console, language, columns, totals, numbers=len(columns) - 1)
     if unit is None and found.inflation:
-        rows = [
+        rows: list[list[Text | str]] = [
             [
                 numbered(one.node, one.title) if one.node else _say("total"),
                 speaker.delta(one.mean),

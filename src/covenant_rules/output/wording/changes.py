@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
-from functools import cached_property
+from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
 from attrs import frozen
@@ -137,7 +137,7 @@ class ChangeWording:
             meaning = word(f"minutes.exempt_{value.en}")
             return Text.each(lambda language: meaning.in_(language).partition(": ")[2])
         if difference.about == "source" or difference.name == word("changes.formula"):
-            return Text.each(lambda language: self._with_measures(value, language))
+            return Text.each(partial(self._with_measures, value))
         value = _choice(_CHOICES.get(difference.about, ()), value)
         if difference.about == "gate" and value.vi == value.en:
             return item_title(self._covenants(unit), value.en)

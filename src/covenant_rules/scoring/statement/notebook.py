@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from covenant_rules.formula.interval import Interval
@@ -13,7 +14,7 @@ from covenant_rules.text.language import Language, say
 
 if TYPE_CHECKING:
     from covenant_rules.scoring.scorecard import Scorecard
-    from covenant_rules.scoring.standing import Standings
+    from covenant_rules.sheet.covenant import Covenant
 
 
 def scorecard_table(card: Scorecard, language: Language) -> str:
@@ -34,22 +35,19 @@ def scorecard_table(card: Scorecard, language: Language) -> str:
     return table("scorecard", card.title.in_(language), rows, language)
 
 
-def standings_table(standings: Standings, language: Language) -> str:
+def standings_table(
+    covenant: Covenant, ranked: Sequence[tuple[str, Scorecard]], language: Language
+) -> str:
     """Return the total of each unit, followed by the parts that add up to it."""
-    covenant = standings.covenant
     head = [say("standings.unit", language), say("standings.total", language)]
     head += [content_number(covenant, content.id) for content in covenant.contents]
-    adjustments = [adjustment(result.card) for result in standings]
+    adjustments = [adjustment(card) for _, card in ranked]
     is_adjusted = any(adjustments)
     if is_adjusted:
         head.append(say("papers.adjusted", language))
     rows = []
-    for result, change in zip(standings, adjustments, strict=True):
-        card = result.card
-        cells = [
-            f"{result.position.shown} · {card.title.in_(language)}",
-            _points(card, card.total, language),
-        ]
+    for (rank, card), change in zip(ranked, adjustments, strict=True):
+        cells = [f"{rank} · {card.title.in_(language)}", _points(card, card.total, language)]
         cells += [_points(card, earned.points, language) for earned in card.contents.values()]
         if is_adjusted:
             cells.append(format_points(change, language, signed=True))

@@ -32,7 +32,9 @@ GRADED = "core.graded"
 def lower_first(title: str) -> str:
     """Return a title as it stands inside a sentence; abbreviations and proper names keep their capitals."""
     first, _, rest = title.partition(" ")
-    is_name = rest.partition(" ")[0].istitle() and first not in ("Số", "Điểm")
+    is_name = (
+        rest[:1].isalpha() and rest.partition(" ")[0].istitle() and first not in ("Số", "Điểm")
+    )
     return title[0].lower() + title[1:] if first[1:].islower() and not is_name else title
 
 
