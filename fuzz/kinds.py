@@ -78,6 +78,35 @@ def with_file(name: str) -> Sequence[Folder]:
 
 
 @cache
+def linked(file: str) -> Sequence[Folder]:
+    """Return drawn years with their sources, their links in `links.yaml` or in `covenant.xlsx`."""
+    from tempfile import TemporaryDirectory
+
+    from covenant_rules import Registry, definition
+    from covenant_rules.output.xlsx.covenant import bloc_workbook
+    from covenant_rules.testing.years.strategy import draw_year, seeded_tape
+
+    bases = []
+    for seed in range(6):
+        year = draw_year(seeded_tape(seed), Registry.of(), units=2, largest=1, linked=True)
+        with TemporaryDirectory() as name:
+            folder = year.write(Path(name, "bloc"))
+            paths = [path for path in sorted(folder.rglob("*")) if path.is_file()]
+            base = {path.relative_to(name).as_posix(): path.read_bytes() for path in paths}
+        if file not in base:
+            parts = {f"{name}.yaml": part for name, part in definition(year.load()).items() if part}
+            base = {name: data for name, data in base.items() if name.removeprefix("bloc/") not in parts}
+            base[file] = bloc_workbook(parts, year.registry, "vi")
+        bases.append(base)
+    return bases
+
+
+def _linked_kind(file: str, change: Callable[[Sequence[bytes], Random], bytes]) -> Kind:
+    commands = (SCORE, ("next-year", "bloc", "--out", "next", "--edition", "2"))
+    return Kind(file, commands, lambda: linked(file), change)
+
+
+@cache
 def workbooks() -> Sequence[Folder]:
     """Return bloc-years with a table of reports in a workbook, and with a filled form."""
     import tempfile
@@ -280,6 +309,8 @@ KINDS: Mapping[str, Kind] = {
     "editions": Kind(f"new/{COVENANT}", (("diff", "bloc", "new", "--format", "json"), ("diff", "new", "bloc")), editions),
     "scenarios": Kind("what-if.yaml", (("what-if", "bloc", "what-if.yaml", "--format", "json", "--out", "w.csv"),), scenarios),
     "awards": Kind(f"bloc/{AWARDS}", (CHECK, ("awards", "bloc", "--format", "json")), lambda: with_file(AWARDS)),
+    "links": _linked_kind("bloc/links.yaml", hostile_text),
+    "links.xlsx": _linked_kind("bloc/covenant.xlsx", hostile_zip),
     "records": Kind("R.json", (("verify", "R.json"), ("verify", "R.json", "--previous", "first.json")), records),
     "chains": Kind("chain/0001.json", (("record", "bloc", "--chain", "chain"), ("verify", "chain")), chains),
     "keys": Kind("key.pem", (("verify", "R.json", "--key", "key.pem"), ("record", "bloc", "--out", "N.json", "--sign", "key.pem")), keys),

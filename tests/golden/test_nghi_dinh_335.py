@@ -4,6 +4,7 @@ import csv
 import re
 from fractions import Fraction as F
 from pathlib import Path
+from shutil import copytree
 
 import pytest
 from docx import Document
@@ -40,7 +41,7 @@ def month_of(who: str, month: int) -> F:
     common = sum(F(said[f"1.{item}@t{month}"]) for item in range(1, 11))
     parts = shares(who, month)
     if who == HEAD or (who == "l1" and month >= 7):
-        parts.append(F(1) if said[f"failing@t{month}"] == "0" else F(1, 2))
+        parts.append(F(1))  # nobody of the example has a month under 50 points
         parts += [F(1) if said[f"{name}@t{month}"] == "yes" else F(1, 2) for name in ("organised", "united")]
     return common + 70 * sum(parts) / len(parts)
 
@@ -89,12 +90,40 @@ def test_quality_force_majeure_and_the_raised_share_of_bodies() -> None:
     with (folder / "reports.csv").open(encoding="utf-8") as file:
         reports = [row | {"faulty": int(row["unit"] == "so-e")} for row in csv.DictReader(file)]
     policy = (folder / "awards.yaml").read_text(encoding="utf-8").replace("khang: []", "khang: [phong-l]")
+    policy = policy.replace("decided: []", "decided: [{unit: phong-l, class: hoan-thanh, authority: UBND, because: bão}]")
     classes = cr.conclude(cr.score(cr.load(folder, reports=reports, awards=policy.encode()))).classes
-    assert (classes["so-e"], classes["phong-l"], classes["so-a"]) == ("hoan-thanh", None, "hoan-thanh-tot")
+    assert (classes["so-e"], classes["phong-l"], classes["so-a"]) == ("hoan-thanh", "hoan-thanh", "hoan-thanh-tot")
 
     policy += "  exceptions: [{quota: hoan-thanh-xuat-sac, percent: 25, authority: UBND, because: nổi trội}]\n"
     classes = cr.conclude(cr.score(cr.load(folder, reports=reports, awards=policy.encode()))).classes
     assert classes["so-a"] == "hoan-thanh-xuat-sac"
+
+
+@pytest.mark.slow
+def test_a_leader_s_month_follows_those_of_the_staff(tmp_path: Path) -> None:
+    """15.3 a: A2 does no task in August, so both leaders lose half of one share of six in that month alone."""
+    folder = copytree(YEAR, tmp_path / "2026") / "cong-chuc"
+    tasks = folder / "reports/nhiem-vu.csv"
+    others = re.sub("a2,t8,.*\n", "", tasks.read_text(encoding="utf-8"))
+    for august, least_loss in (("a2,t8,Hồ sơ,1,10,0,0,0,\n", F(35, 6)), ("", 0)):
+        tasks.write_text(others + august, encoding="utf-8")
+        standings = cr.score(cr.load(folder))
+        for who in (HEAD, "l1"):
+            points = sum(month_of(who, month) for month in MONTHS)
+            assert standings[who].card.unrounded == cr.Interval((points - F(35, 6)) / 12, (points - least_loss) / 12)
+
+
+def test_the_authority_s_class_counts_for_the_body_above() -> None:
+    """8.4 b, then 8.1 b: So A is excellent unless the authority fails its unit."""
+    parts = cr.definition(cr.load(YEAR / "to-chuc"))
+    parts["links"]["sources"]["cap-duoi"]["match"]["so-a"] = "phong-l"
+    facts = parts["awards"]["facts"]
+    facts["groups"]["bat-kha-khang"] = ["phong-l"]
+    decision = {"unit": "phong-l", "authority": "UBND tỉnh", "because": "bão lụt"}
+    for given, above in (("hoan-thanh", "hoan-thanh-xuat-sac"), ("khong-hoan-thanh", "hoan-thanh-tot"), (None, None)):
+        facts["decided"] = [decision | {"class": given}] if given else []
+        classes = cr.conclude(cr.score(cr.load(YEAR / "to-chuc", awards=parts["awards"], links=parts["links"]))).classes
+        assert (classes["phong-l"], classes["so-a"]) == (given, above)
 
 
 BODIES = [

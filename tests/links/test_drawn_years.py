@@ -2,20 +2,12 @@
 
 import pytest
 from attrs import evolve
-from tests.properties.invariants import Run, linked_ranges_hold
+from tests.properties.invariants import Run
 from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
-from covenant_rules.testing.years.strategy import seeded_tape
-from covenant_rules.testing.years.withholding import withhold
 
 pytestmark = [pytest.mark.slow, pytest.mark.parametrize("seed", range(5))]
-
-
-def test_ranges_hold_and_nothing_stays_open(seed):
-    source = year_of(seed, without=["forfeits"])
-    tape = seeded_tape(seed)
-    linked_ranges_hold(Run(source), withhold(tape, source), tape)
 
 
 def test_memory_folders_and_records_agree(seed, tmp_path):
@@ -23,7 +15,7 @@ def test_memory_folders_and_records_agree(seed, tmp_path):
     bloc = load_without_lints(year)
     from_folder = cr.load(year.write(tmp_path), registry=year.registry)
     source = cr.record(bloc.sources["source"].bloc, registry=year.registry)
-    verified = cr.verify(cr.record(bloc), sources={"source": source}, registry=year.registry)
+    verified = cr.verify(cr.record(bloc, registry=year.registry), sources={"source": source}, registry=year.registry)
     assert Run(year, bloc).outcome == Run(year, from_folder).outcome == Run(year, verified.standings.bloc).outcome
 
 

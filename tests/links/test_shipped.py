@@ -26,6 +26,11 @@ def edit(file, pattern, replacement):
     file.write_text(text, encoding="utf-8")
 
 
+def award_counts(province):
+    figures = cr.load(province / "thong-ke/2017-illustration").links.figures["tinh"]
+    return {name: figure.value.exact for name, figure in figures.items()}
+
+
 def test_the_demo(tmp_path, capsys):
     assert run(["demo", "province", "--lang", "en", "--out", str(tmp_path / "demo.html")]) == 0
     printed = " ".join(capsys.readouterr().out.split())
@@ -35,7 +40,8 @@ def test_the_demo(tmp_path, capsys):
 
 def test_one_figure_reaches_the_province_and_verify_notices(province, capsys):
     before = cr.score(cr.load(province / COUNCIL))
-    assert [award.unit for award in cr.conclude(before).awards] == ["cong-an-tinh"]
+    assert [award.unit for award in cr.conclude(before).awards] == ["cong-an-tinh", "p1", "p2", "p3", "p4"]
+    assert award_counts(province) == {"collectives": 4, "people": 4, "non_leaders": 3}
     assert cr.papers(before)["tong-hop.docx"].startswith(b"PK")
     record = province / "record.json"
     record.write_bytes(cr.record(before.bloc))
@@ -46,9 +52,10 @@ def test_one_figure_reaches_the_province_and_verify_notices(province, capsys):
     edit(bloc / "reports.csv", "final,police.solved_cases,796", "final,police.solved_cases,100")
 
     assert cr.conclude(cr.score(cr.load(province / COUNCIL))).of("cong-an-tinh") == ()
-    assert run(verify) == 1
+    assert award_counts(province)["people"] == 1
+    assert run(verify[:2]) == run(verify) == 1
     assert run([*verify[:3], "khoi-1"]) == 1
-    assert re.findall(r"\[(E\d+)\]", capsys.readouterr().err) == ["E474", "E471"]
+    assert re.findall(r"\[(E\d+)\]", capsys.readouterr().err) == ["E474", "E474", "E471"]
 
 
 def test_next_year_takes_its_baseline_from_the_folder_or_its_record(province, capsys):

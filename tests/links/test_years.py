@@ -82,3 +82,12 @@ def test_a_campaign_in_which_not_everybody_took_part():
     bloc = year(dict.fromkeys("abcd"), links=links, sources={"s": cr.load(**campaign)})
     assert {result.unit: result.total for result in cr.score(bloc)} == {"a": 80, "b": 60, "c": 0, "d": 0}
     assert [warning.values["units"].en for warning in bloc.warnings if warning.code == "W452"] == ["d"]
+
+
+def test_a_dissolved_commune_joins_no_province_and_lowers_no_share():
+    source = parts({"a": 90, "b": 10, "gone": None})
+    source["registrations"]["units"][2]["active"] = {"to": "2024-12-31"}
+    sources = {"s": cr.load(**source)}
+    links = links_to({"match": {"body": "all"}}, take="class", of="good", over="percent") | {"units": "s"}
+    record = cr.record(year({"body": None}, links=links, sources=sources))
+    assert {result.unit: result.total for result in cr.verify(record, sources=sources).standings} == {"a": 100, "body": 50, "b": 0}

@@ -69,6 +69,14 @@ def test_every_key_of_the_schemas_is_drawn(years):
     assert declared - drawn == set()
 
 
+def test_every_key_of_links_is_drawn():
+    schema = document_schema("links", cr.Registry.of(), "en")
+    declared = {key for place, definition in schema["$defs"].items() for key in declared_keys(definition, place)}
+    for seed in range(150):
+        declared -= set(drawn_keys(year_of(seed, linked=True).links, schema, "links", schema["$defs"]))
+    assert declared == {"linked_year.hash", "linked_year.key"}  # they refuse a source, and change no result
+
+
 def test_every_mark_of_a_report_is_drawn_for_the_year_and_for_a_period(years):
     keys = {row["measure"] for year in years for row in year.rows}
     marks = {(key.partition(":")[0], "@" in key) for key in keys}

@@ -1,6 +1,7 @@
 """Check the invariants on the bloc-years of a range of seeds.
 
     python -m tests.properties.campaign 0 10000
+    python -m tests.properties.campaign 0 500 --linked
     python -m tests.properties.campaign 512 513 --only 1 --keep failed
 
 A seed always gives the same year and the same changes, so a range can be split or resumed.
@@ -20,13 +21,13 @@ PROGRESS_EVERY = 250
 SHOWN_OF_A_KIND = 3
 
 
-def check_seed(seed, numbers, without=()):
+def check_seed(seed, numbers, without=(), *, linked=False):
     """Yield the number, the year and the error of each invariant that fails on *seed*."""
     runs = {}
     for number in numbers:
         check = INVARIANTS[number]
         forfeits = seed % 3 == 0 and check is not ranges_hold
-        year = runs[forfeits].year if forfeits in runs else year_of(seed, without=without if forfeits else [*without, "forfeits"])
+        year = runs[forfeits].year if forfeits in runs else year_of(seed, linked=linked, without=without if forfeits else [*without, "forfeits"])
         try:
             if forfeits not in runs:
                 runs[forfeits] = Run(year)
@@ -41,12 +42,13 @@ def main(arguments=None):
     parser.add_argument("stop", type=int, help="the seed after the last one")
     parser.add_argument("--only", type=int, nargs="+", choices=INVARIANTS, default=list(INVARIANTS))
     parser.add_argument("--without", nargs="+", default=[], help="features that are not drawn")
+    parser.add_argument("--linked", action="store_true", help="years that draw on another year")
     parser.add_argument("--keep", type=Path, help="a folder for the years that fail")
     options = parser.parse_args(arguments)
 
     kinds = Counter()
     for seed in range(options.start, options.stop):
-        for number, year, error in check_seed(seed, options.only, options.without):
+        for number, year, error in check_seed(seed, options.only, options.without, linked=options.linked):
             message = error.text("en") if hasattr(error, "diagnostics") else str(error)
             kind = f"invariant {number}, {type(error).__name__}, {message.partition(':')[0][:60]}"
             kinds[kind] += 1

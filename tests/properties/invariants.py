@@ -12,7 +12,9 @@ from random import Random
 from tempfile import TemporaryDirectory
 
 import polars as pl
+import pytest
 from attrs import evolve
+from tests.properties import linked_years
 from tests.support.years import load_without_lints
 
 import covenant_rules as cr
@@ -22,7 +24,7 @@ from covenant_rules.files.loader import Files, inspect
 from covenant_rules.output.xlsx.covenant import bloc_workbook
 from covenant_rules.scoring.scorecard import reach
 from covenant_rules.testing.years.covenant import nodes_of
-from covenant_rules.testing.years.links import draw_linked_year
+from covenant_rules.testing.years.links import SOURCE_NAME
 from covenant_rules.testing.years.reports import existed
 from covenant_rules.testing.years.withholding import withhold
 from covenant_rules.testing.years.year import report_row, write_rows
@@ -42,6 +44,10 @@ class Run:
     @cached_property
     def conclusions(self):
         return cr.conclude(self.standings)
+
+    @cached_property
+    def source(self):
+        return Run(self.year.sources[SOURCE_NAME], self.bloc.sources[SOURCE_NAME].bloc)
 
     @property
     def units(self):
@@ -90,25 +96,9 @@ def assessed_units(run):
 
 def ranges_hold(run, tape):
     """1. The year must be drawn without `forfeits`, by which a covenant settles what is missing."""
-    withheld = withhold(tape, run.year)
-    assert_within(run, Run(withheld))
-    if tape.chance(3):
-        linked_ranges_hold(run, withheld, tape)
-
-
-def linked_ranges_hold(complete, withheld, tape):
-    """1 and 2 for a year that draws on another: open as far as its source is, and no longer."""
-    final = Run(draw_linked_year(tape, complete.year))
-    if "open" not in complete.decisions.values():  # a policy may leave ties and classes to the body
-        assert all(result.total is not None for result in final.standings), "linked total stays open"
-    early = Run(evolve(final.year, sources={"source": withheld}))
-    # A report that is still out may say that a unit has no such result at all.
-    if units_with_results(early) == units_with_results(final):
-        assert_within(final, early)
-
-
-def units_with_results(run):
-    return {key: set(column.values) for key, column in run.bloc.links.extracts["source"].columns.items()}
+    early = Run(withhold(tape, run.year))
+    if linked_years.units_with_results(early) == linked_years.units_with_results(run):
+        assert_within(run, early)
 
 
 def assert_within(run, early):
@@ -126,6 +116,8 @@ def assert_within(run, early):
 
 def nothing_stays_open(run, tape):
     """2. Only what the policy itself leaves to the body may be open."""
+    if run.year.links and "open" in run.source.decisions.values():
+        return
     for result in run.standings:
         if result.card.is_classified:
             assert result.total is not None, f"open total: {result} {result.card.missing}"
@@ -148,6 +140,9 @@ def values_are_validated(run, tape):
         for result in run.standings:
             if result.card.is_classified:
                 assert result.card.total.within(possible), f"total outside the covenant: {result} {possible}"
+    if run.year.links:
+        with pytest.raises(cr.SpecError, match="E463"):
+            load_without_lints(linked_years.with_impossible_link(run.year))
     changes = dict(impossible_values(run))
     if changes:
         kind = tape.of(list(changes))
@@ -198,8 +193,7 @@ def with_award(year, condition, **keys):
     return evolve(year, awards=awards)
 
 
-def bystanders_change_nothing(run, tape):
-    """4. A unit is added that is on leave all year, exempt from everything, or gone before the year."""
+def with_bystander(run, tape):
     year = run.year
     signed = {key: value for key, value in run.units[0].items() if key in ("slots", "targets", "profile", "bloc", "post")}
     bystander = {"unit": "bystander", "title": "Ngoài cuộc", **signed}
@@ -218,37 +212,53 @@ def bystanders_change_nothing(run, tape):
         awards["facts"]["groups"]["north"].append("bystander")
         awards["facts"]["violations"].append({"unit": "bystander", "kind": "ky-luat"})
     registrations = year.registrations | {"units": [bystander, *run.units]}
-    larger = Run(evolve(year, registrations=registrations, awards=awards))
+    return evolve(year, registrations=registrations, awards=awards)
+
+
+def bystanders_change_nothing(run, tape):
+    """4. A unit is added that is on leave all year, exempt from everything, or gone before the year."""
+    if run.year.links:
+        year = linked_years.with_source(run.year, with_bystander(run.source, tape))
+        assert_same(run.outcome, Run(year).outcome, "bystander at the source changed others")
+    larger = Run(with_bystander(run, tape))
     assert larger.standings["bystander"].position.best is None, "bystander has a rank"
     states = {state for (who, _), state in larger.decisions.items() if who == "bystander"}
     assert states <= {"refused"}, "bystander has a class or an award"
     assert_same(run.outcome, larger.outcome, "bystander changed others")
 
 
-def order_changes_nothing(run, tape):
-    """5. Lists keep their order only where the files say that it decides."""
-    dice = Random(tape.below(256))
-
+def in_another_order(year, dice):
     def shuffled(items):
         return dice.sample(list(items), len(items))
 
-    year = run.year
-    if year.awards and tape.chance(2):
-        awards = deepcopy(year.awards)
-        awards["facts"]["groups"]["overlap"] = [run.units[0]["unit"]]
-        quota = {"at_most": 1, "within": "group", "order": "points", "ties": "none", "unused": "lost"}
-        year = with_award(evolve(year, awards=awards), {"rank": ">= 1"}, quota=quota)
-        run = Run(year)
+    units = year.registrations["units"]
     awards = deepcopy(year.awards)
     if awards:
         groups = awards["facts"]["groups"]
         awards["facts"]["groups"] = {name: shuffled(groups[name]) for name in reversed(groups)}
         awards["awards"].reverse()
     is_listed = "'listed'" in str((year.covenant["ranking"], awards))
-    registrations = year.registrations | {"units": run.units if is_listed else shuffled(run.units)}
-    rows = shuffled(year.rows)
+    registrations = year.registrations | {"units": units if is_listed else shuffled(units)}
+    sources = {name: in_another_order(source, dice) for name, source in year.sources.items()}
+    year = evolve(year, links=linked_years.reversed_links(year.links), sources=sources)
+    return evolve(year, registrations=registrations, awards=awards, rows=shuffled(year.rows), tasks=shuffled(year.tasks))
+
+
+def order_changes_nothing(run, tape):
+    """5. Lists keep their order only where the files say that it decides."""
+    year = run.year
+    if year.awards and tape.chance(2):
+        awards = deepcopy(year.awards)
+        awards["facts"]["groups"]["overlap"] = [run.units[0]["unit"]]
+        quota = {"at_most": 1, "within": "group", "order": "points", "ties": "none", "unused": "lost"}
+        if run.bloc.links.groups:
+            quota["except_groups"] = list(run.bloc.links.groups)
+        year = with_award(evolve(year, awards=awards), {"rank": ">= 1"}, quota=quota)
+        run = Run(year)
+    year = in_another_order(year, Random(tape.below(256)))
+    rows = year.rows
     cut = tape.below(len(rows) + 1)
-    year = evolve(year, registrations=registrations, awards=awards, rows=rows[:cut], tasks=shuffled(year.tasks))
+    year = evolve(year, rows=rows[:cut])
     with TemporaryDirectory() as name:
         folder = year.write(Path(name))
         write_rows(folder / "reports" / tape.of(("a.csv", "z.csv")), rows[cut:])
@@ -261,7 +271,7 @@ def routes_agree(run, tape, route=None):
     route = route or tape.of(list(ROUTES))
     if tape.chance(3):
         run = Run(withhold(tape, run.year))
-    if run.year.reports:
+    if run.year.reports or (run.year.links and route in ("folder", "workbook")):
         with TemporaryDirectory() as name:
             ROUTES[route](run, Path(name))
 
@@ -271,8 +281,17 @@ def by_folder(run, folder):
     assert_same(run.outcome, Run(run.year, bloc).outcome, "folder differs")
     if "bloc" in run.units[0]:
         by_bloc_column(run)
+    if run.year.links:
+        by_records(run)
     if "corrects" in run.year.covenant:
         by_corrections(run)
+
+
+def by_records(run):
+    registry = run.year.registry
+    sources = {SOURCE_NAME: cr.record(run.source.bloc, registry=registry)}
+    verified = cr.verify(cr.record(run.bloc, registry=registry), sources=sources, registry=registry)
+    assert_same(run.outcome, Run(run.year, verified.standings.bloc).outcome, "record differs")
 
 
 def by_corrections(run):
@@ -357,6 +376,8 @@ def stray_input(run):
     """Yield the year with one piece of input that can have no effect, by its kind."""
     year = run.year
     first = run.units[0]["unit"]
+    if year.links:
+        yield from linked_years.stray_links(run)
     yield "unknown measure", with_rows(year, report_row(first, "nowhere", "1"))
     numeric = [(name, measure["low"]) for name, measure in year.covenant["measures"].items() if "low" in measure]
     for unit in run.units:

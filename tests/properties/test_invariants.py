@@ -60,6 +60,13 @@ def test_input_is_never_ignored(year, tape):
     invariants.input_is_never_ignored(Run(year), tape)
 
 
+@pytest.mark.parametrize("number", invariants.INVARIANTS)
+@settings(SEEDED, max_examples=examples(200) // 2)
+@given(year=bloc_years(linked=True, without=["forfeits"]), tape=TAPES)
+def test_linked_years(number, year, tape):
+    invariants.INVARIANTS[number](Run(year), tape)
+
+
 @pytest.mark.parametrize(("key", "route"), [("juror", "form"), ("posts", "workbook")])
 def test_rare_features_go_by_their_hardest_route(key, route, tmp_path):
     year = next(year for year in map(year_of, range(1000)) if repr(key) in str(year.covenant))

@@ -15,6 +15,7 @@ from covenant_rules.scoring.standing import Standings, score
 from covenant_rules.text.language import Language, say
 
 COUNCIL = "hoi-dong/2017-illustration"
+COUNTS = "thong-ke/2017-illustration"
 SECOND_YEAR = "cum-1/2018-illustration"
 
 
@@ -35,6 +36,8 @@ def show_province(province: Path, language: Language) -> Standings:
     for member in council.bloc.sources.values():
         print_year("links.demo_member", member)
     print_year("links.demo_council", council)
+    counts = score(load(province / COUNTS, sources={**council.bloc.sources, "hoi-dong": council}))
+    print_text(counts["tinh"].ledger.text(language))
     second_year = score(
         load(province / SECOND_YEAR, sources={"last-year": council.bloc.sources["cum-1"]})
     )
@@ -47,5 +50,5 @@ def print_links(province: Path, language: Language) -> None:
     """Print which files in the folder *province* link its years."""
     console = output()
     console.print("\n" + escape(say("links.demo_files", language)))
-    for folder in (COUNCIL, SECOND_YEAR):
+    for folder in (COUNCIL, COUNTS, SECOND_YEAR):
         console.print(escape(f"  {province / folder / LINKS}"), soft_wrap=True)

@@ -10,6 +10,7 @@ from functools import cache
 from attrs import evolve
 from cattrs import Converter
 from cattrs.errors import BaseValidationError
+from cattrs.gen import make_dict_unstructure_fn, override
 
 from covenant_rules.files.covenant.shapes import structure
 from covenant_rules.files.documents.problems import Problems
@@ -80,6 +81,8 @@ def compare_source(
     finder = source_finder(Files(None, sources={name: source}), registry)
     expected = bloc.links.extracts[name]
     actual, _ = finder.extract(shape, name, problems)
+    if actual is not None and not expected.idle:  # the first records of linked years lack this list
+        actual = evolve(actual, idle=())
     if actual is not None and actual.hash != expected.hash:
         yield diagnostic(OTHER_SOURCE, source=name, stated=cut(expected.hash), hash=actual.hash)
     elif actual is not None and _results(actual) != _results(expected):
@@ -91,7 +94,15 @@ def _results(extract: Extract) -> object:
     """Return an extract without the wording, which a later release may change."""
     values = {key: column.values for key, column in extract.columns.items()}
     history = {evolve(held, origin="") for held in extract.history}
-    return extract.title, extract.edition, extract.year, extract.units, values, history
+    return (
+        extract.title,
+        extract.edition,
+        extract.year,
+        extract.units,
+        extract.idle,
+        values,
+        history,
+    )
 
 
 @cache
@@ -99,6 +110,8 @@ def _converter() -> Converter:
     converter = Converter()
     converter.register_unstructure_hook(Fraction, str)
     converter.register_structure_hook(Fraction, _read_fraction)
+    hook = make_dict_unstructure_fn(Extract, converter, idle=override(omit_if_default=True))
+    converter.register_unstructure_hook(Extract, hook)
     return converter
 
 

@@ -40,12 +40,13 @@ class EarlierAward:
 
 
 @frozen
-class Extract:
+class Extract(AddedFields):
     """As much of a source as a year asks for. A record holds it, and so is recomputed without the source.
 
     Attributes:
         hash: of the inputs that these results follow from; a folder and its record have the same.
         columns: the results, by what was asked.
+        idle: the units with nothing to assess, which join no province and count in no sum or share.
     """
 
     title: Text
@@ -57,6 +58,7 @@ class Extract:
     units: Mapping[str, Text]
     columns: Mapping[str, ResultColumn]
     history: tuple[EarlierAward, ...]
+    idle: tuple[str, ...] = ()
 
     @property
     def label(self) -> Text:

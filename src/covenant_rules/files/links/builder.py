@@ -139,7 +139,7 @@ def _with_members(
     homes: dict[str, str] = {}
     for source in shape.units:
         titles = extracts[source].units
-        for unit in sorted(titles.keys() - _renamed(shape, source)):
+        for unit in sorted(titles.keys() - _renamed(shape, source) - {*extracts[source].idle}):
             if homes.setdefault(unit, source) != source:
                 problems.add(
                     UNIT_IN_TWO_SOURCES, ("units",), unit=unit, first=homes[unit], second=source
@@ -315,8 +315,11 @@ class LinkBuilder:
         columns = {name: self.extracts[name].columns[column_key(link)] for name in link.from_}
         counterparts = defaultdict[str, list[tuple[str, str]]](list)
         for source, column in columns.items():
+            taking_part = column.values.keys() - self.extracts[source].idle
             for unit, names in self.counterparts[source].items():
-                counterparts[unit] += [(source, name) for name in names if name in column.values]
+                is_combined = link.over is not None and unit in self.shape.sources[source].match
+                counted = taking_part if is_combined else column.values
+                counterparts[unit] += [(source, name) for name in names if name in counted]
         merged = dict(self._merged(link, merge)) if merge else {}
         yield from merged.items()
         # Of a leader's staff nobody may have worked in a month; then none of them failed.

@@ -79,7 +79,13 @@ def extract_results(standings: Standings, shape: Links, name: str, problems: Pro
         units={result.unit: result.title for result in standings},
         columns=extract_columns(standings, conclusions, shape, name, problems),
         history=history,
+        idle=idle_units(standings),
     )
+
+
+def idle_units(standings: Standings) -> tuple[str, ...]:
+    """Return the units that have nothing to assess."""
+    return tuple(sorted(Numbers(Policy(standings.covenant.id, rounded=True), standings).bystanders))
 
 
 def extract_columns(

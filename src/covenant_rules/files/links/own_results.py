@@ -15,7 +15,7 @@ from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.files.documents.problems import Places, Problems
 from covenant_rules.files.links import shapes
 from covenant_rules.files.links.builder import LinkBuilder, check_names, has_errors, with_unit_ids
-from covenant_rules.files.links.extraction import extract_columns, needs_decisions
+from covenant_rules.files.links.extraction import extract_columns, idle_units, needs_decisions
 from covenant_rules.files.reports.mergers import check_merged_values
 from covenant_rules.formula.interval import Interval
 from covenant_rules.scoring.evidence import evidence_of
@@ -176,6 +176,7 @@ def _extracts(
             units={registration.unit: registration.title for registration in bloc.registrations},
             columns=extract_columns(standings, conclusions, shape, name, problems),
             history=(),
+            idle=idle_units(standings),
         )
         for name in shape.sources
     }

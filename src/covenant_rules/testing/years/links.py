@@ -2,35 +2,62 @@
 
 from __future__ import annotations
 
+from attrs import evolve
+
 from covenant_rules.testing.samples import Tape
-from covenant_rules.testing.years.year import BlocYear, Document
+from covenant_rules.testing.years.year import BlocYear, Document, report_row
 
 SOURCE_NAME = "source"
+REPORTED = "reported"
 LIMIT = 10**15
 AGGREGATES = ("sum", "mean", "minimum", "maximum")
 
 
 def draw_linked_year(tape: Tape, source: BlocYear) -> BlocYear:
-    """Draw the year after *source*, which reports nothing itself."""
+    """Draw a year that takes its evidence from *source*, which must be complete."""
+    measures = sorted(
+        {row["measure"].partition("@")[0] for row in source.rows if ":" not in row["measure"]}
+    )
+    # A merged figure may have more decimals than its measure.
+    has_mergers = any("merged_from" in unit for unit in source.registrations["units"])
+    if measures and not has_mergers and tape.chance(2):
+        return _twin(source, measures[:: tape.of((1, 2, 3))])
+    return _draw_council(tape, source)
+
+
+def _twin(source: BlocYear, measures: list[str]) -> BlocYear:
+    """Return *source* with *measures* linked instead of reported, so that links meet all its features."""
+    link = {"from": SOURCE_NAME, "take": "figure"}
+    if source.covenant.get("periods"):
+        link["period"] = "each"
+    links = {
+        "sources": {SOURCE_NAME: {"path": SOURCE_NAME, "mergers": True}},
+        "figures": {measure: link | {"of": measure} for measure in measures},
+    }
+    rows = [row for row in source.rows if row["measure"].partition("@")[0] not in measures]
+    return evolve(source, rows=rows, links=links, sources={SOURCE_NAME: source})
+
+
+def _draw_council(tape: Tape, source: BlocYear) -> BlocYear:
+    """Draw the year after *source*, with its units and a body above them."""
     units = [unit["unit"] for unit in source.registrations["units"]]
     results = _results_of(source)
-    figures = {f"m{number}": _draw_link(tape, results) for number in range(3)}
-    figures = {name: link | {"rounding": "half_up"} for name, link in figures.items()}
-    if tape.chance(3):
-        figures["m0"] |= {"stages": "final"}
-    match = {"body": tape.of(("all", units[:2], units[:1] + units[-1:]))}
-    group = tape.of(results) | {"from": SOURCE_NAME, "is": ">= 1", "over": "maximum"}
-    links = {
-        "sources": {SOURCE_NAME: {"path": SOURCE_NAME, "stage": "final", "match": match}},
-        "units": SOURCE_NAME,
-        "figures": figures,
-        "groups": {"chosen": group},
-    }
-    covenant = _draw_covenant(tape, list(figures))
+    links = _draw_links(tape, units, results)
+    registered = ["body", "head"]
+    rows = []
+    if tape.chance(2):
+        links["units"] = SOURCE_NAME
+    else:
+        registered += units
+        rows = [report_row(unit, REPORTED, str(tape.below(4))) for unit in registered]
+    if tape.chance(2):
+        staff = tape.of(("all", ["body"]))
+        links["sources"]["staff"] = {"path": ".", "match": {"head": staff}}
+        own_link = _draw_link(tape, [{"take": "points"}, {"take": "award", "of": "a0"}])
+        links["figures"]["staff"] = own_link | {"from": "staff"}
+    covenant = _draw_covenant(tape, [*links["figures"], *([REPORTED] if rows else [])])
     conditions: list[Document] = [{"group": "chosen"}, {"not": {"group": "chosen"}}, {"rank": 1}]
-    if first_day := source.covenant.get("year", {}).get("from"):
-        year = int(str(first_day)[:4]) + 1
-        covenant["year"] = {"from": f"{year}-01-01", "to": f"{year}-12-31"}
+    if source.covenant.get("year", {}).get("from"):
         links["earlier"] = SOURCE_NAME
         conditions += [
             {"earlier": {"award": result["of"], "within": 3, "times": tape.of((1, 1, 2))}}
@@ -41,16 +68,22 @@ def draw_linked_year(tape: Tape, source: BlocYear) -> BlocYear:
         {"id": f"a{number}", "title": "Cờ", "when": [condition], "quota": {"at_most": "none"}}
         for number, condition in enumerate(conditions)
     ]
+    veto = {"id": "grave", "title": "Kỷ luật", "when": [{"violation": "ky-luat"}]}
+    facts = {"groups": {"chosen": [], "north": []}, "violations": []}
+    members = [
+        {"unit": unit, "title": f"Đơn vị {unit}", "signed": "2027-01-05"} for unit in registered
+    ]
     return BlocYear(
         covenant,
-        {"covenant": "linked", "units": [{"unit": "body", "title": "Cơ quan"}]},
+        {"covenant": "linked", "units": members},
         {
             "covenant": "linked",
             "compare": "rounded",
             "awards": rules,
-            "facts": {"groups": {"chosen": []}},
+            "vetoes": [veto],
+            "facts": facts,
         },
-        rows=[],
+        rows=rows,
         tasks=[],
         registry=source.registry,
         links=links,
@@ -58,11 +91,26 @@ def draw_linked_year(tape: Tape, source: BlocYear) -> BlocYear:
     )
 
 
+def _draw_links(tape: Tape, units: list[str], results: list[Document]) -> Document:
+    figures = {f"m{number}": _draw_link(tape, results) for number in range(3)}
+    if tape.chance(3):
+        figures["m0"] |= {"stages": "final"}
+    match = {"body": tape.of(("all", units[:2], units[:1] + units[-1:])), "head": []}
+    group = tape.of(results) | {"from": SOURCE_NAME, "is": ">= 1", "over": "maximum"}
+    return {
+        "sources": {SOURCE_NAME: {"path": SOURCE_NAME, "stage": "final", "match": match}},
+        "figures": figures,
+        "groups": {"chosen": group},
+    }
+
+
 def _results_of(source: BlocYear) -> list[Document]:
     content = source.covenant["contents"][0]["id"]
     results: list[Document] = [{"take": "points"}, {"take": "rank"}]
     results += [{"take": take, "of": content} for take in ("points", "percent")]
-    if not source.covenant.get("periods"):
+    if periods := source.covenant.get("periods"):
+        results.append({"take": "points", "period": periods[0]["id"]})
+    else:
         measures = list(source.covenant.get("measures", {}))[:2]
         results += [{"take": "figure", "of": name, "is": "> 1"} for name in measures]
     policy = source.awards or {}
@@ -77,7 +125,11 @@ def _results_of(source: BlocYear) -> list[Document]:
 
 
 def _draw_link(tape: Tape, results: list[Document]) -> Document:
-    link = {"from": SOURCE_NAME, "over": tape.of(AGGREGATES)} | tape.of(results)
+    link = {"from": SOURCE_NAME, "over": tape.of(AGGREGATES), "rounding": "half_up"} | tape.of(
+        results
+    )
+    if tape.chance(3):
+        link["default"] = tape.below(3)
     if tape.chance(4):
         link |= {"is": tape.of(("1", "< 2", ">= 5")), "over": tape.of((*AGGREGATES, "percent"))}
     return link
@@ -93,6 +145,9 @@ def _draw_covenant(tape: Tape, measures: list[str]) -> Document:
             "rule": "core.banded",
             "with": {"table": {"< 1": tape.below(4), "1 .. 2": tape.below(4), "> 2": 3}},
             "from": {"value": measure},
+            # A unit may have no such result at the source.
+            "when_missing": "pending" if measure == REPORTED else "zero",
+            "when_invalid": "pending",
         }
         for measure in measures
     ]
@@ -102,7 +157,7 @@ def _draw_covenant(tape: Tape, measures: list[str]) -> Document:
         "title": "Hội đồng",
         "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
         "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
-        "when_missing": "zero",  # for a unit that has no such result at the source
+        "year": {"from": "2027-01-01", "to": "2027-12-31"},
         "measures": {measure: {"title": measure, **quantity} for measure in measures},
         "contents": [
             {"id": "1", "title": "Kết quả", "points": 3 * len(measures), "criteria": criteria}

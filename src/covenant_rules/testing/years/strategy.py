@@ -89,9 +89,9 @@ def draw_year(
     if drawing.uses("awards", 2):
         awards = draw_policy(drawing, covenant, registrations["units"])
     year = BlocYear(covenant, registrations, awards, rows, tasks, registry)
-    if not complete:
-        year = withhold(tape, year)
-    return draw_linked_year(tape, year) if linked else year
+    if linked:
+        year = draw_linked_year(tape, year)
+    return year if complete else withhold(tape, year)
 
 
 def seeded_tape(seed: int | str) -> Tape:

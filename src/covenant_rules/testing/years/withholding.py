@@ -36,7 +36,10 @@ def withhold(tape: Tape, year: BlocYear) -> BlocYear:
     awards = year.awards
     if awards is not None and tape.chance(3):
         awards = awards | {"facts": awards["facts"] | {"ballots": {}}}
-    return evolve(year, registrations=registrations, rows=rows, tasks=tasks, awards=awards)
+    sources = {name: withhold(tape, source) for name, source in year.sources.items()}
+    return evolve(
+        year, sources=sources, registrations=registrations, rows=rows, tasks=tasks, awards=awards
+    )
 
 
 def _withhold_registration(tape: Tape, unit: Document, once_in: int) -> None:
