@@ -60,8 +60,9 @@ def test_a_record_may_go_through_json(bloc):
     assert cr.verify(values).record.hash == json.loads(first)["hash"]
     assert cr.record(bloc, previous=values) == cr.record(bloc, previous=first)
     deep = functools.reduce(lambda inner, _: [inner], range(3000), "")
-    for wrong in (1.5, "\ud800", deep):
-        with pytest.raises(cr.CovenantError, match="E701"):
+    # How deep JSON may nest depends on the version of Python.
+    for wrong, codes in ((1.5, "E701"), ("\ud800", "E701"), (deep, "E701|E704")):
+        with pytest.raises(cr.CovenantError, match=codes):
             cr.verify(values | {"signature": wrong})
 
 
