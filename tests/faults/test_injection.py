@@ -14,7 +14,7 @@ from fuzz.blocs import UNITS, put_bloc
 from fuzz.kinds import KINDS
 
 from covenant_rules.cli import run
-from covenant_rules.output.data.standings import safe
+from covenant_rules.output.data.standings_csv import safe
 from covenant_rules.records.record import read, write
 
 pytestmark = pytest.mark.slow

@@ -28,6 +28,7 @@ from covenant_rules.text.diagnostics import NumberError
 from covenant_rules.text.language import Text, word
 
 HALVES = 10  # so many of the numbers between two results of a rounding are looked for
+MAX_EVERY_TIE = 20  # units; each case holds them all, so a case for each size of a tie is quadratic
 CLOSE = Fraction(1, 10**6)  # doubles that differ by less give the same answer
 Figures = Mapping[str, Fraction]
 Turn = tuple[Node, Node]  # where points begin to be counted otherwise: a value meets a limit
@@ -38,13 +39,18 @@ def golden_cases(bloc: Bloc) -> Iterator[tuple[Bloc, Mapping[str, Text]]]:
     units = bloc.registrations or tuple(Registration(one, Text.same(one)) for one in "abc")
     bloc = evolve(bloc, registrations=units, reports=())
     trials = [Trial.of(bloc, one) for one in units]
-    for turn in dict.fromkeys(turn for trial in trials for turn in trial.turns):
-        able = [trial.own for trial in trials if turn in trial.turns]
+    takers: dict[Turn, list[list[Turn]]] = {}
+    for trial in trials:
+        for turn in trial.turns:
+            takers.setdefault(turn, []).append(trial.own)
+    for turn, able in takers.items():
         min(able, key=len).append(turn)
     found = [[*trial.rows()] for trial in trials]
     best, worst = [rows.pop() for rows in found], [rows.pop() for rows in found]
     cases = [[a or b for a, b in zip(rows, best, strict=True)] for rows in zip_longest(*found)]
-    cases += [best[:equals] + worst[equals:] for equals in range(1, len(trials) + 1)]
+    count = len(trials)
+    tie_sizes = range(1, count + 1) if count <= MAX_EVERY_TIE else (1, 2, 3, count // 2, count)
+    cases += [best[:equals] + worst[equals:] for equals in tie_sizes]
     for case in cases:
         reports = tuple(report for report, _ in case)
         yield evolve(bloc, reports=reports), {report.unit: about for report, about in case}

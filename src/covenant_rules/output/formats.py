@@ -84,7 +84,7 @@ FORMATS: Mapping[str, Format] = FrozenDict(
         ),
         "docx": Format("covenant_rules.output.docx.minutes:minutes", printed=False, official=True),
         "json": Format("covenant_rules.output.data.standings:json_text"),
-        "csv": Format("covenant_rules.output.data.standings:csv_text", concludes=False),
+        "csv": Format("covenant_rules.output.data.standings_csv:csv_text", concludes=False),
     }
 )
 

@@ -623,7 +623,6 @@ def lint_limits(bloc: Bloc, problems: Problems) -> None:
     if policy is None or not bloc.registrations:
         return
     plausibility.check_decided_classes(bloc, policy, problems)
-    ends = reach(bloc)
     bands: list[tuple[PathKey, Band]] = [
         (("classes", number, "points"), one.points) for number, one in enumerate(policy.classes)
     ]
@@ -646,6 +645,9 @@ def lint_limits(bloc: Bloc, problems: Problems) -> None:
                     if MOSTLY <= most < 1:
                         here = (*path, "when", place)
                         problems.add("W876", here, value=most, meant=most * 100)
+    if not bands:
+        return
+    ends = reach(bloc)
     for path, band in bands:
         if not band.meets(ends):
             low, high = (("…" if e is None else exact_text(e)) for e in (ends.low, ends.high))

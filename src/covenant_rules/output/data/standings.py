@@ -33,9 +33,10 @@ from covenant_rules.files.tabular.cells import (
 from covenant_rules.files.tabular.csv_reader import DIGITS
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Quantity, Unit, day_text, unmistakable_text
-from covenant_rules.scoring.scorecard import Earned, Scorecard, Status
+from covenant_rules.output.data.standings_csv import KNOWN
+from covenant_rules.scoring.scorecard import Earned, Scorecard
 from covenant_rules.scoring.subtotals import subtotals
-from covenant_rules.text.language import LIVE, Language, Text, exact_text
+from covenant_rules.text.language import Language, Text, exact_text
 from covenant_rules.text.progress import tracked
 from covenant_rules.text.stages import corrected_stages, stage_key
 
@@ -47,7 +48,6 @@ if TYPE_CHECKING:
 
 _LISTED = ("stated", "missing", "vetoes", "open_vetoes", "because")
 MAX_TIE_LISTED = 50
-KNOWN = (Status.FINAL, Status.EXCLUDED)  # units whose total counts as such
 
 
 def json_document(document: object) -> str:
@@ -245,38 +245,6 @@ def awards_recorded(found: Conclusions) -> dict[str, Any]:
         ],
         "shares": [f"{one.rule.id}: {one.part}/{one.whole} {one.state}" for one in found.shares],
     }
-
-
-def safe(text: str) -> str:
-    """Return *text* so that a spreadsheet takes it as text, whatever it begins with.
-
-    >>> safe("=1+1")
-    "'=1+1"
-    """
-    return f"'{text}" if text.startswith(tuple(LIVE)) else text
-
-
-def csv_text(standings: Standings, _language: Language = "vi") -> str:
-    """Return the standings as CSV, a row for each unit and a column for each content."""
-    contents = [content.id for content in standings.covenant.contents]
-    stream = StringIO()
-    writer = csv.writer(stream, lineterminator="\n")
-    head = ["unit", "title_vi", "status", "rank", "total", "low", "high", "bonus", "penalty"]
-    blocs = [BLOC] if any(result.card.bloc for result in standings) else []
-    writer.writerow([*head, *(f"content_{name}" for name in contents), "stated", "vetoes", *blocs])
-    for result in standings:
-        card, total = result.card, result.card.total
-        points = [card.bonus, card.penalty, *(card.contents[name].points for name in contents)]
-        numbers = [total.exact if card.status in KNOWN else None, total.low, total.high]
-        writer.writerow(  # csv writes None as nothing
-            [
-                *(safe(card.unit), safe(card.title.vi), card.status, result.position.rank),
-                *map(plain, [*numbers, *(one.exact for one in points)]),
-                *(safe(" ".join(card.stated)), safe(" ".join(card.vetoes))),
-                *([safe(card.bloc or "")] if blocs else []),
-            ]
-        )
-    return stream.getvalue()
 
 
 def reports_csv(bloc: Bloc) -> str:
