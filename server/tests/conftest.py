@@ -1,5 +1,6 @@
 """Django in a database of its own: SQLite, or PostgreSQL with `--postgresql NAME`."""
 
+import runpy
 import shutil
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -19,6 +20,7 @@ FOLDER = ROOT / "specs/kien-giang/khoi-1/2017-illustration"
 DECREE = ROOT / "specs/nghi-dinh-335/2026/cong-chuc"
 # Half a point for each per cent of `rate`; 40 from 1,000 `trees`, else 10; 10 for a `plan`. Totals: 95, 90, 45.
 SMALL = Path(__file__).parent / "data/small"
+shared_file = runpy.run_path(str(ROOT / "tests/support/shared.py"))["shared_file"]
 
 
 def pytest_addoption(parser):

@@ -10,7 +10,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect, sync_playwright
 
-from .conftest import DECREE
+from .conftest import SMALL, shared_file
 from .pages import PASSWORD
 from .people import word_table
 from .processes import program
@@ -39,8 +39,8 @@ def enter(any_database, pytestconfig):
         person = Person(context.new_page(), keyboard, pytestconfig.getoption("pictures"))
         person.page.on("dialog", lambda dialog: dialog.accept())
         person.page.goto(link)
-        if name == "thu-ky":
-            person.look("first-run")
+        if name in ("thu-ky", "so-a"):
+            person.look("first-run" if name == "thu-ky" else "invitation")
         person.write("Họ và tên", name.title()).write("Tên đăng nhập", name)
         return person.write("Mật khẩu mới", PASSWORD).write("Nhập lại mật khẩu", PASSWORD).press("Vào")
 
@@ -49,7 +49,7 @@ def enter(any_database, pytestconfig):
         browser = driver.chromium.launch(executable_path=chromium, args=["--no-sandbox", "--disable-gpu", "--disable-background-networking"])
         yield enter
         browser.close()
-    assert [line for line in noise if "ERR_INTERNET_DISCONNECTED" not in line] == []
+    assert [line for line in noise if not re.search("ERR_INTERNET_DISCONNECTED|status of 40[349]", line)] == []
 
 
 class Person:
@@ -111,7 +111,7 @@ class Person:
         for size in (WIDE, NARROW) if is_wanted else (NARROW,):
             self.page.set_viewport_size(size)
             if is_wanted:
-                self.page.screenshot(path=self.pictures / f"{name}-{size['width']}.png", full_page=True)
+                self.page.screenshot(path=self.pictures / f"{name}-{size['width']}.png", full_page=True, clip={"x": 0, "y": 0, **size, "height": 2000})
             assert self.page.evaluate("document.documentElement.scrollWidth") <= size["width"], name
         self.page.set_viewport_size(own)
         return self
@@ -194,8 +194,8 @@ def test_from_an_empty_server_to_the_board(enter, installation, tmp_path):
 
 
 def test_a_month_of_decree_335_on_a_phone(enter, installation, tmp_path):
-    covenant = (DECREE / "covenant.yaml").read_bytes().replace(b"2026-", b"2025-")  # so that its months have begun
-    head = enter(installation().start().first_run_link(), "lanh-dao", **PHONE).open_bloc("Văn phòng", "covenant.yaml", covenant)
+    head = enter(installation().start().first_run_link(), "lanh-dao", **PHONE).press("Mở khối mới", "Đánh giá công chức theo Nghị định 335")
+    head.write("Tên cơ quan", "Văn phòng").write("Năm", "2025").look("starter").press("Tiếp tục", "Thêm đơn vị").look("add-units")
     head.write("Tên các đơn vị", "Công chức A\nCông chức B").choose("Vị trí", "chuyen-mon").press("Lưu")
     official = enter(head.invite()[0], "cong-chuc-a", **PHONE).press("Tháng 5").look("month").press("Phiếu của mình")
     page = official.page
@@ -222,8 +222,42 @@ def test_a_month_of_decree_335_on_a_phone(enter, installation, tmp_path):
 
     head.press("Bảng chung", "Tháng 5", "Công chức B").click("Nghỉ cả kỳ, không đánh giá").choose("Tháng 5", "có")
     head.write("Lý do: Tháng 5", "nghỉ ốm").press("Lưu và xác nhận đã thẩm định").approve("Tháng 5").press("Công bố kết quả")
-    official.press("Kết quả", "Văn phòng · 2026 · Tháng 5").see("82,75")
+    official.press("Kết quả", "Văn phòng · 2025 · Tháng 5").see("82,75")
     assert "Công chức B" not in page.content()
     standings = head.export(tmp_path / "export")
     assert standings["cong-chuc-a"].card.periods["t5"].exact == Fraction("82.75")
     assert standings["cong-chuc-b"].card.periods["t5"] is None
+
+
+def test_from_a_bloc_to_the_province_by_forms(enter, installation):
+    server = installation().start()
+    head = enter(server.first_run_link(), "thu-ky").open_bloc("Khối 1", "covenant.yaml", (SMALL / "covenant.yaml").read_bytes())
+    head.write("Tên các đơn vị", "Xã A\nXã B\nXã Cũ").press("Lưu", "Sáp nhập").field("Xã Cũ").check()
+    head.choose("Số cây", "Cộng lại").examine("merger").press("Lưu").see("Sáp nhập: Xã Cũ")
+    head.press("Xếp loại").write("Tên", "Tốt").write("Từ điểm", "tám").page.fill("[name=name-1]", "Khá")
+    head.press("Lưu").examine("classes").write("Từ điểm", "8").press("Lưu", "Xã B").look("unit").press("Quay lại", "Làm tròn, xếp hạng")
+    head.choose("Khi thiếu", "Mục ấy được 0 điểm").look("ranking").press("Lưu", "1.3 Kế hoạch")
+    head.choose("Cách tính điểm", "Các đơn vị chấm chéo, lấy trung bình").press("Lưu")
+    clerk = enter(head.invite()[0], "so-a").look("unit-home").press("Chấm chéo").write("Kế hoạch", "8,5").examine("cross-scores").press("Lưu")
+    clerk.press("Các khối", "Đổi mật khẩu").look("password")
+    for name, path in (("forbidden", "board"), ("not-found", "nothing")):
+        clerk.page.goto(f"{server.url}/{path}")
+        clerk.see("Chưa thực hiện được").look(name)
+    head.press("Gỡ vai trò").see("người cuối cùng").examine("refused").press("Về trang đầu", "Khối 1 · 2026", "Tổng kết", "Xã B")
+    head.write("Tỷ lệ hồ sơ", "90").write("Lý do: Tỷ lệ hồ sơ", "theo sổ").press("Lưu").approve("Tổng kết").press("Công bố kết quả").see("Xã B 45 Tốt")
+    head.press("Các khối", "Theo dõi mọi khối", "Xét chung các khối").write("Tên cơ quan", "Toàn tỉnh").write("Năm", "2026").press("Tiếp tục")
+    head.field("Khối 1").check()
+    head.look("member-blocs").press("Lưu", "Thêm hình thức khen thưởng").write("Tên", "Cờ").choose("Thuộc nhóm", "Đơn vị dẫn đầu khối, cụm")
+    head.press("Lưu", "Cờ").look("edit-award").press("Quay lại", "Bỏ hình thức khen thưởng").look("remove-award")
+    head.press("Quay lại", "Kết quả lấy từ nơi khác").look("links").press(head.page.inner_text(".links a")).look("new-link")
+    head.press("Bảng chung").click("Chọn cả trang").press("Phê duyệt các đơn vị đã chọn", "Công bố kết quả").see("1 Xã B 45 Cờ")
+
+
+def test_the_largest_real_table_is_sent_whole(enter, installation):
+    table = shared_file("tables/tien-giang-bang-diem.docx")
+    head = enter(installation().start().first_run_link(), "thu-ky").open_bloc("Môi trường", table.name, table.read_bytes())
+    head.write("Tên các đơn vị", "Huyện A").press("Lưu").look("real-setup").press("Xác nhận các dòng chưa rõ").look("open-rows")
+    clerk = enter(*head.invite(), "huyen-a").press("Phiếu của mình").look("real-form")
+    count = clerk.page.locator("section > div > .field > input").evaluate_all("inputs => inputs.map(input => input.value = '0').length")
+    assert count > 50
+    clerk.press("Lưu và nộp phiếu").see(f"Đã lưu {count} mục")

@@ -99,3 +99,21 @@ def test_no_link_opens_what_is_private(bloc, folder):
     assert both.get(page).status == 404
     other.set(rates_persons="on")
     assert both.get(page).status == 200
+
+
+def test_a_superior_follows_the_units_under_it(database, folder):
+    """Xã D has the mean rate of Xã A (90) and Xã B (80)."""
+    edit(folder / "registrations.yaml", "units:\n", "units:\n  - {unit: xa-d, title: Xã D}\n")
+    links = "sources: {duoi: {path: ., match: {xa-d: [xa-a, xa-b]}}}\nfigures: {rate: {from: duoi, take: figure, of: rate, over: mean}}"
+    (folder / "links.yaml").write_text(links, "utf-8")
+    bloc = Bloc.from_folder(folder)
+    head, superior = map(bloc.enter, ("@head", "xa-d"))
+    superior.fill("xa-d", {"trees": "1", "plan": "không"})
+    assert bloc.total("xa-d") == 42.5 + 10
+    bloc.enter("xa-b").fill("xa-b", {"rate": "70"})
+    assert superior.client.post("/units/xa-d/points", {"value:plan": "có"}).json()["total"] == "60"
+    head.change("setup/links")
+    head.change("setup/units/xa-b", {"remove": "on"}, {"units:xa-b": "~"})
+    assert (bloc.total("xa-d"), totals(head)["Xã D"]) == (55, 55)
+    head.post("next-year")
+    assert Snapshot.of(Year.objects.get(edition="2027").final_round()).rules.superiors == {"xa-d"}

@@ -37,6 +37,11 @@ def test_the_migrations_match_the_models(database):
     call_command("makemigrations", "--check", "--dry-run")
 
 
+@pytest.mark.slow
+def test_the_command_names_both_versions(any_database, installation):
+    assert re.fullmatch(rf"covenant-rules-server \S+, covenant-rules {cr.__version__}\n", installation().run("--version").stdout)
+
+
 def lay_out_release(server):
     """Give an installation the data that release dc4eef3e stored, in the tables of its migration."""
     server.data.mkdir()

@@ -1,6 +1,5 @@
 """Scoring tables that offices published, from the upload to the papers. The totals are those that they print."""
 
-import runpy
 from io import BytesIO
 from zipfile import ZipFile
 
@@ -10,11 +9,10 @@ from covenant_rules_server.services.editions import draft_of
 from covenant_rules_server.state.questions import questionnaire
 from covenant_rules_server.state.snapshots import Snapshot
 
-from .conftest import ROOT
+from .conftest import shared_file
 from .people import account, upload
 
 pytestmark = pytest.mark.slow
-shared_file = runpy.run_path(str(ROOT / "tests/support/shared.py"))["shared_file"]
 
 SCALES = {
     "da-nang.xlsx": 100,

@@ -133,3 +133,16 @@ def test_last_year_is_the_baseline_of_the_year_end_only(database, folder):
     bloc.round = bloc.year.rounds.get(kind="midyear")
     bloc.enter("xa-a").fill("xa-a", {"rate": "60", "plan": "có", "trees_before": "700"})
     assert (bloc.total("xa-a"), head.at(bloc.round).verified()["xa-a"].total) == (50, 50)
+
+
+def test_columns_are_chosen_on_the_page(secretary):
+    table = "Điểm;Nội dung;TT\n4;Dự họp;1\n6;Gửi báo cáo;2"
+    assert "--" not in secretary.submit("setup/upload", {"covenant": upload("bang.csv", table), "tables": "2"}).text
+    page = secretary.change("setup/upload", {"covenant": upload("bang.csv", table), "text_column": "2", "points_column": "1"})
+    assert "Cộng các nội dung: 10." in page.text
+
+
+@pytest.mark.parametrize("cell", ["", "#DIV/0!", "khoảng 4"])
+def test_a_row_without_readable_points_is_not_lost_silently(secretary, cell):
+    table = f"TT;Nội dung;Điểm\n1;Dự họp;{cell}\n2;Gửi báo cáo;6\n;Tổng cộng;10"
+    assert "dòng chưa rõ" in secretary.change("setup/upload", {"covenant": upload("bang.csv", table)}).text

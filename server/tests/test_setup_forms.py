@@ -179,6 +179,8 @@ def test_levels_are_shown_in_words(database, folder):
         "1\nXã A\n2\nPhường 3",
         "01 Xã A\n02 Phường 3",
         "Xã A; Phường 3",
+        "STT;Tên đơn vị;Ghi chú\n1;Xã A;mới\n2;Phường 3;",
+        "1,Xã A\n2,Phường 3",
         "Danh sách các đơn vị\nTên đơn vị\n– Xã\u00a0A\n– Phường 3\nTổng cộng: 2",
         'UBND TỈNH\t\t\nSTT\tMã\tCơ quan, đơn vị\n1\tXA\t"Xã\nA"\n2\tP3\tPhường 3\n\tTổng\t2 đơn vị',
         "\tTên đơn vị\tLoại\n\tXã A\tXã\n\tPhường 3\tPhường",
@@ -193,3 +195,5 @@ def test_names_that_look_like_something_else_stay():
     assert read_names("\n".join(names)) == names
     with pytest.raises(ValidationError, match="nhiều cột"):
         read_names("1\tXã A\tKhối trưởng")
+    with pytest.raises(ValidationError, match="để trống cột tên"):
+        read_names("TT\tTên\tGhi chú\n1\t\tKhối trưởng")

@@ -6,6 +6,7 @@ import io
 import os
 import sys
 from argparse import ArgumentParser, ArgumentTypeError, RawDescriptionHelpFormatter
+from importlib.metadata import version
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -91,6 +92,8 @@ def _serve(arguments: list[str]) -> None:
         default=os.environ.get("COVENANT_RULES_PUBLIC_URL") or None,
         help="địa chỉ mà người dùng mở, khi có proxy / the address behind a proxy",
     )
+    versions = (f"{package} {version(package)}" for package in ("covenant-rules-server", "covenant-rules"))
+    parser.add_argument("--version", action="version", version=", ".join(versions))
     options = parser.parse_args(arguments)
     bloc = cr.load(options.folder) if options.folder else None
     default = f"{bloc.covenant.id}-{bloc.covenant.edition}" if bloc else DEFAULT_DATA

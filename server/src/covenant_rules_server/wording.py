@@ -9,11 +9,17 @@ from typing import Literal
 
 import covenant_rules as cr
 from django.utils.translation import get_language
-from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as _
 
 Language = Literal["vi", "en"]
 POINTS = cr.Quantity("points", decimals=None)
 MAX_DIAGNOSTICS = 30
+CHOOSE_COLUMNS = _("đặt tên cột là “TT”, “Nội dung”, “Điểm chuẩn”; hoặc ghi ở mục “Chọn bảng, cột và tệp khác”")
+USE_OWN_FORM = _("bấm “Tải phiếu Excel” trên phiếu của đơn vị, chép số liệu sang rồi tải lên lại")
+# Remedies for the browser, where those of the library name its command line.
+REMEDIES = dict.fromkeys(("E941", "E950"), CHOOSE_COLUMNS) | dict.fromkeys(
+    ("E622", "E905", "E907", "E909"), USE_OWN_FORM
+)
 
 
 def language() -> Language:
@@ -66,7 +72,7 @@ def explain(diagnostics: Iterable[cr.Diagnostic], *, located: bool = False) -> s
     """Return a line for each diagnostic with its remedy, and with its place if the reader has that file."""
     lines: dict[str, None] = {}
     for diagnostic in diagnostics:
-        parts = (diagnostic.message(language()), diagnostic.help(language()))
+        parts = (diagnostic.message(language()), str(REMEDIES.get(diagnostic.code) or diagnostic.help(language())))
         line = " ".join(f"{part[:1].upper()}{part[1:]}." for part in parts)
         if located and diagnostic.span:
             line = f"{diagnostic.span.noted}: {line}"

@@ -13,7 +13,8 @@ from covenant_rules_server.forms.classes import NO_VIOLATION
 from covenant_rules_server.forms.drafts import DraftForm, new_id, retitled, vietnamese
 from covenant_rules_server.forms.fields import AMOUNT, COUNT, PERCENT, ValueField, choices_of, keeping_choice
 from covenant_rules_server.services.editions import Draft
-from covenant_rules_server.state.facts import as_list, group_title
+from covenant_rules_server.state.facts import group_title
+from covenant_rules_server.state.rules import as_list
 from covenant_rules_server.wording import spoken
 
 SHARES = {

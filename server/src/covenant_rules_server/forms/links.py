@@ -9,11 +9,11 @@ from attrs import evolve
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.forms.drafts import DraftForm, put
+from covenant_rules_server.forms.drafts import DraftForm
 from covenant_rules_server.models import Publication, Year
 from covenant_rules_server.services.editions import Draft
-from covenant_rules_server.state.facts import as_list, group_title
-from covenant_rules_server.state.rules import load_rules
+from covenant_rules_server.state.facts import group_title
+from covenant_rules_server.state.rules import as_list, load_rules
 from covenant_rules_server.state.sources import newer_publications, publication_title, record_text
 from covenant_rules_server.wording import spoken
 
@@ -32,8 +32,8 @@ class LinkingForm(DraftForm):
 
     def use_publication(self, name: str, publication: Publication) -> dict[str, Any]:
         """Let a source be a publication, and return its entry. A path, stage or hash was of the source before."""
-        entry: dict[str, Any] = {}
-        put(entry, "match", (self.links["sources"].get(name) or {}).get("match"))
+        before = self.links["sources"].get(name) or {}
+        entry = {key: before[key] for key in ("match", "mergers") if key in before}
         self.links["sources"][name] = entry
         self.records[name] = record_text(publication)
         return entry
@@ -85,6 +85,7 @@ class LinksForm(LinkingForm):
     def _uses(self) -> Iterator[tuple[str, str]]:
         bloc = self.draft.rules.bloc
         labels = {name: spoken(extract.label) for name, extract in bloc.links.extracts.items()}
+        labels |= dict.fromkeys(self.draft.rules.own_sources, self.year.title)
         for name in as_list(self.links.get("earlier")):
             yield f"earlier:{name}", f"{_('Khen thưởng các năm trước')} ← {labels[name]}"
         for section in LINK_SECTIONS:

@@ -12,8 +12,8 @@ from covenant_rules_server.forms.fields import choices_of
 from covenant_rules_server.forms.links import LinkingForm, all_links
 from covenant_rules_server.models import Publication
 from covenant_rules_server.services.editions import Draft
-from covenant_rules_server.state.facts import LEADERS, as_list
-from covenant_rules_server.state.rules import recorded_standings
+from covenant_rules_server.state.facts import LEADERS
+from covenant_rules_server.state.rules import as_list, recorded_standings
 from covenant_rules_server.state.sources import is_year_end, publication_title, source_rounds
 from covenant_rules_server.wording import spoken
 

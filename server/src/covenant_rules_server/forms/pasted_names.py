@@ -43,11 +43,18 @@ def read_names(text: str) -> list[str]:
 
 
 def _read_rows(text: str) -> list[list[str]]:
+    delimiter = _delimiter(text)
     try:  # Excel puts a cell with a line break in quotes
-        rows = list(csv.reader(StringIO(text, newline=None), delimiter="\t", strict=True))
+        rows = list(csv.reader(StringIO(text, newline=None), delimiter=delimiter, strict=True))
     except csv.Error:
-        rows = [line.split("\t") for line in text.splitlines()]
+        rows = [line.split(delimiter) for line in text.splitlines()]
     return [[" ".join(cr.read_value(cell).split()) for cell in row] for row in rows if any(map(str.strip, row))]
+
+
+def _delimiter(text: str) -> str:
+    """Return the tab, unless the text of a CSV file begins with a column of numbers. Names have commas, too."""
+    first_cell = re.match(rf'\W*(?:{NUMBER_HEADER.pattern}|0?1)"?([,;])(?! )', text, re.IGNORECASE)
+    return first_cell[0][-1] if first_cell and "\t" not in text else "\t"
 
 
 def _name_column(row: list[str]) -> int | None:
@@ -69,6 +76,10 @@ def _name_in(row: list[str], column: int | None) -> str:
         return ""
     if column is not None and column < len(row) and row[column] in texts:
         return row[column]
+    if column is not None and texts and not any(row[column : column + 1]):
+        raise forms.ValidationError(
+            _("Dòng “{}” để trống cột tên: ghi tên, hoặc bỏ dòng ấy.").format(" | ".join(texts))
+        )
     if len(texts) > 1:
         message = _("Dòng “{}” có nhiều cột. Xin chỉ dán cột tên, hoặc dán kèm dòng tiêu đề có ô “Tên đơn vị”.")
         raise forms.ValidationError(message.format(" | ".join(texts)))

@@ -14,7 +14,7 @@ from covenant_rules_server.forms.fields import DayInput, ValueField, keeping_cho
 from covenant_rules_server.forms.pasted_names import read_names
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.facts import rename_units
-from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.state.rules import Rules, as_list
 from covenant_rules_server.wording import spoken
 
 
@@ -82,9 +82,13 @@ class RegistrationForm(DraftForm):
         if gone and awards.get("facts"):
             awards["facts"] = rename_units(awards["facts"], lambda unit: None if unit in gone else unit)
         links = self.draft.rules.definition("links")
-        for source in links.get("sources", {}).values():
-            for unit in gone:
-                source.get("match", {}).pop(unit, None)
+        for name, source in links.get("sources", {}).items():
+            match = {unit: others for unit, others in source.get("match", {}).items() if unit not in gone}
+            if gone and name in self.draft.rules.own_sources:
+                match = {
+                    unit: [other for other in as_list(staff) if other not in gone] for unit, staff in match.items()
+                }
+            put(source, "match", match)
         registrations = {**self.registrations, "units": units} if units else {}
         edited = self.with_parts(registrations=registrations, awards=awards, links=links, **parts)
         if any(registration.unit in gone for registration in edited.rules.bloc.registrations):

@@ -18,6 +18,7 @@ from covenant_rules_server.state.rules import PARTS
 from covenant_rules_server.wording import both_languages
 
 NO_COVENANT_IN_WORKBOOK = "E943"
+SELDOM = ("tables", "text_column", "points_column", "registrations", "awards")
 OPEN_ROW = "W951"
 # No table says these, so they stay when another one is uploaded.
 KEPT_KEYS = ("covenant", "edition", "title", "year", "periods", "rounding", "ranking", "when_missing")
@@ -39,8 +40,20 @@ class TableFields(forms.Form):
         required=False,
         strip=True,
     )
+    text_column = forms.IntegerField(label=_("Nội dung ở cột thứ mấy"), min_value=1, max_value=1_000, required=False)
+    points_column = forms.IntegerField(
+        label=_("Điểm chuẩn ở cột thứ mấy"), min_value=1, max_value=1_000, required=False
+    )
     registrations = forms.FileField(label=_("Tệp registrations.yaml, nếu có"), required=False)
     awards = forms.FileField(label=_("Tệp awards.yaml, nếu có"), required=False)
+
+    def visible_fields(self) -> list[forms.BoundField]:
+        """Return the fields that most tables need."""
+        return [field for field in super().visible_fields() if field.name not in SELDOM]
+
+    def seldom_fields(self) -> list[forms.BoundField]:
+        """Return the others, which the page collapses."""
+        return [self[name] for name in SELDOM]
 
     def read_parts(self, identity: dict[str, Any]) -> tuple[dict[str, Any], list[dict[str, Any]]]:
         """Return the uploaded parts, and the rows that an imported table leaves open; it gets this *identity*."""
@@ -53,7 +66,12 @@ class TableFields(forms.Form):
             del parts["covenant"]
             return texts | parts, []
         tables = [int(number) for number in self.cleaned_data["tables"].replace(",", " ").split()]
-        imported = cr.import_table(parts["covenant"], name=name, tables=tables, rules=not self.cleaned_data["entered"])
+        columns = cr.TableColumns(
+            text=self.cleaned_data["text_column"] or 0, points=self.cleaned_data["points_column"] or 0
+        )
+        imported = cr.import_table(
+            parts["covenant"], name=name, tables=tables, columns=columns, rules=not self.cleaned_data["entered"]
+        )
         open_rows = [
             {"row": "", "title": name, "questions": [warning.to_dict()["message"]]}
             for warning in imported.diagnostics

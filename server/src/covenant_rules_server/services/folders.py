@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from hashlib import sha256
 from pathlib import Path
+from typing import Any
 
 import covenant_rules as cr
 from attrs import evolve
@@ -75,7 +76,14 @@ def _digests(rules: Rules) -> dict[str, str]:
 def _rules_of(bloc: cr.Bloc) -> Rules:
     """Return the rules of a folder. Where its reports name the blocs of units, the registrations say so instead."""
     sources = {name: cr.record(source.bloc, stage=source.stage).decode() for name, source in bloc.sources.items()}
-    rules = load_rules({part: bloc.texts.get(f"{part}.yaml") for part in PARTS}, sources)
+    parts: dict[str, Any] = {part: bloc.texts.get(f"{part}.yaml") for part in PARTS}
+    if sources:
+        # The signers were checked when the folder was loaded; the records that are kept here are made anew.
+        links = cr.definition(bloc)["links"]
+        keys = [source.pop("key", None) for source in links["sources"].values()]
+        if any(keys):
+            parts["links"] = links
+    rules = load_rules(parts, sources)
     blocs = {report.unit: report.bloc for report in bloc.reports if report.bloc}
     if not blocs or not rules.titles:
         return rules

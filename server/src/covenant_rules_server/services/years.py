@@ -30,7 +30,7 @@ from covenant_rules_server.services.acts import Actor, writing
 from covenant_rules_server.services.editions import Draft, text_fields
 from covenant_rules_server.services.rounds import add_rounds, possible_rounds
 from covenant_rules_server.state import results
-from covenant_rules_server.state.rules import Rules, load_rules
+from covenant_rules_server.state.rules import Rules, as_list, load_rules
 from covenant_rules_server.state.snapshots import FINAL, SELF, Snapshot
 from covenant_rules_server.state.sources import LAST_YEAR
 
@@ -125,19 +125,21 @@ def _next_rules(year: Year) -> Rules:
     record = bytes(publication.record) if publication else cr.record(bloc, stage=stage)
     if bloc.links.member_blocs:  # its units came from blocs that it is no longer linked to
         parts["registrations"] = rules.registrations_with(registration.unit for registration in bloc.registrations)
-    parts["links"] = _links_to_last_year(parts["links"] or {})
-    return load_rules(parts, {LAST_YEAR: record.decode()} if parts["links"] else {})
+    parts["links"] = _lasting_links(parts["links"] or {}, {LAST_YEAR, *rules.own_sources})
+    return load_rules(parts, {LAST_YEAR: record.decode()} if LAST_YEAR in parts["links"].get("sources", {}) else {})
 
 
-def _links_to_last_year(links: dict[str, Any]) -> dict[str, Any]:
-    """Drop the links to other blocs, which have no results for the new year yet."""
-    if LAST_YEAR not in links.get("sources", {}):
-        return {}
-    kept: dict[str, Any] = {"sources": {LAST_YEAR: links["sources"][LAST_YEAR]}, "earlier": links.get("earlier")}
+def _lasting_links(links: dict[str, Any], lasting: set[str]) -> dict[str, Any]:
+    """Keep the links to the *lasting* sources; other blocs have no results for the new year yet."""
+    sources = {name: source for name, source in links.get("sources", {}).items() if name in lasting}
+    kept: dict[str, Any] = {"sources": sources, "earlier": links.get("earlier")}
     for section in ("figures", "groups"):
-        kept[section] = {name: link for name, link in links.get(section, {}).items() if link["from"] == LAST_YEAR}
+        kept[section] = {
+            name: link for name, link in links.get(section, {}).items() if lasting.issuperset(as_list(link["from"]))
+        }
     for link in kept["figures"].values():
-        link["stages"] = [SELF, FINAL]  # half a year is not compared with a whole one
+        if link["from"] == LAST_YEAR:
+            link["stages"] = [SELF, FINAL]  # half a year is not compared with a whole one
     return {section: content for section, content in kept.items() if content}
 
 

@@ -9,7 +9,7 @@ import covenant_rules as cr
 from attrs import frozen
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.state.rules import Rules, as_list
 from covenant_rules_server.wording import readable_id
 
 Row = dict[str, Any]
@@ -117,8 +117,3 @@ def violation_kinds(value: Any) -> Iterator[str]:
 def group_title(group: str) -> str:
     """Return the name of a group, which the rules of awards know by its id only."""
     return str(GROUP_TITLES.get(group) or readable_id(group))
-
-
-def as_list(value: Any) -> list[Any]:
-    """Return what the texts may write as one name or as a list."""
-    return [value] if isinstance(value, str) else list(value or [])

@@ -124,7 +124,7 @@ def _questionnaire(rules: Rules, unit: str, period: str, in_language: Language) 
                 yield evolve(question, spare=True) if row.key in unused or row.key in linked else question
                 if figure := linked.get(row.key):
                     exact = figure.value.exact
-                    value = points(figure.value) if exact is None else row.quantity.format(exact, in_language)
+                    value = _("tự động tính") if exact is None else row.quantity.format(exact, in_language)
                     yield Question(f"#{row.key}", "remark", f"{row.title}: {value} ({spoken(figure.origin)})")
             if row.kind == "criterion" and not period:
                 title = _("Điểm đơn vị tự cho (chỉ để so sánh)")

@@ -24,7 +24,7 @@ def group_of(snapshot: Snapshot, unit: str) -> tuple[Answers, ...]:
 
 def scorecard(snapshot: Snapshot, unit: str, stage: str = FINAL) -> cr.Scorecard:
     """Return the points of a unit, or of the one into which it was merged."""
-    if snapshot.rules.compares_units:
+    if snapshot.rules.compares_units or unit in snapshot.rules.superiors:
         return _standings_at(snapshot, stage)[snapshot.rules.registrations[unit].unit].card
     group = group_of(snapshot, unit)
     is_decided = any(answers.decided for answers in group)
@@ -36,11 +36,11 @@ def trial_scorecard(snapshot: Snapshot, unit: str, stage: str, reports: cr.Bloc)
     rules = snapshot.rules
     together = rules.scored_together(unit)
     parts = [reports]
-    if rules.compares_units:
+    if rules.compares_units or unit in rules.superiors:
         saved = _all_reports(snapshot)
         parts.append(evolve(saved, reports=[report for report in saved.reports if report.unit not in together]))
     bloc = join_reports(bloc_of_period(rules, snapshot.round.period), parts)
-    return cr.score_unit(scorable(bloc, stage), together[0], stage=stage)
+    return cr.score_unit(scorable(_with_facts(bloc, snapshot), stage), together[0], stage=stage)
 
 
 def node_points(card: cr.Scorecard) -> dict[str, str]:
@@ -154,4 +154,12 @@ def _all_reports(snapshot: Snapshot) -> cr.Bloc:
 
 @cached(16)
 def _standings_at(snapshot: Snapshot, stage: str) -> cr.Standings:
-    return cr.score(scorable(_all_reports(snapshot), stage), stage=stage, period=snapshot.round.period or None)
+    bloc = _with_facts(_all_reports(snapshot), snapshot)
+    return cr.score(scorable(bloc, stage), stage=stage, period=snapshot.round.period or None)
+
+
+def _with_facts(bloc: cr.Bloc, snapshot: Snapshot) -> cr.Bloc:
+    """Add the entered facts where points may follow the classes of other units."""
+    if snapshot.rules.superiors and snapshot.round.kind == Round.Kind.FINAL:
+        return evolve(bloc, awards=snapshot.rules_with_facts.bloc.awards)
+    return bloc

@@ -15,6 +15,7 @@ from covenant_rules_server.state.caching import MAX_YEARS, cached
 from covenant_rules_server.wording import both_languages
 
 PARTS = ("covenant", "registrations", "awards", "links")
+THIS_YEAR = (".", "./", ".\\")
 HALF_YEAR = "half-year"  # the library's name for the stage of a mid-year review
 
 
@@ -87,6 +88,18 @@ class Rules:
                 registrations["units"].append({"unit": unit, "title": both_languages(self.titles[unit])})
         return registrations
 
+    @cached_property
+    def own_sources(self) -> frozenset[str]:
+        """The sources that are the year itself, as where a leader's points follow those of the staff."""
+        sources = self.definition("links").get("sources", {})
+        return frozenset(name for name, source in sources.items() if (source or {}).get("path") in THIS_YEAR)
+
+    @cached_property
+    def superiors(self) -> frozenset[str]:
+        """The units that take figures from other units of the year."""
+        sources = self.definition("links").get("sources", {})
+        return frozenset(unit for name in self.own_sources for unit in sources[name].get("match", {}))
+
     def scored_together(self, unit: str) -> tuple[str, ...]:
         """Return the units whose figures make one result with those of *unit*, itself among them."""
         registration = self.registrations[unit]
@@ -101,6 +114,11 @@ class Rules:
         if not sections or not self.bloc.awards:
             return self
         return self.replace(awards={**self.definition("awards"), "facts": {**self.facts(), **sections}})
+
+
+def as_list(value: Any) -> list[Any]:
+    """Return what the texts may write as one name or as a list."""
+    return [value] if isinstance(value, str) else list(value or [])
 
 
 def load_rules(parts: Mapping[str, Any], sources: Mapping[str, str]) -> Rules:
@@ -149,7 +167,11 @@ def rules_of_round(rules: Rules, kind: str) -> Rules:
 def without_awards(rules: Rules) -> Rules:
     """Return the rules of a round that gives no awards."""
     links = rules.definition("links")
-    if links.pop("groups", None):
+    links.pop("groups", None)
+    for name, link in list(links.get("figures", {}).items()):
+        if link["take"] in ("class", "award") and rules.own_sources.intersection(as_list(link["from"])):
+            del links["figures"][name]
+    if links != rules.definition("links"):
         return rules.replace(awards="", links=links)
     return rules.replace(awards="") if rules.bloc.awards else rules
 
