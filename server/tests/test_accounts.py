@@ -5,7 +5,7 @@ from copy import deepcopy
 from django.utils import timezone
 
 from covenant_rules_server import middleware
-from covenant_rules_server.models import Invitation, Member, Membership
+from covenant_rules_server.models import Invitation, Member, Membership, Token
 from covenant_rules_server.services import accounts
 from covenant_rules_server.throttle import Throttle
 
@@ -82,9 +82,11 @@ def test_a_head_gives_no_role_of_the_installation_and_leaves_no_invitation(bloc)
     head = account("truong", (bloc.year, "head", "")).at(bloc.round)
     assert head.post("members", {"role": "admin"}).secrets() == {}
     (link,) = head.post("members", {"role": "head"}).secrets().values()
+    head.post("members", {"program": "x"})
+    assert Token.objects.count() == 1
     remaining = bloc.enter("@head")
     remaining.post("members", {"membership": Membership.objects.get(member__name="truong").pk})
-    assert Person().get(link).status == 404
+    assert (Person().get(link).status, Token.objects.count()) == (404, 0)
     assert "người cuối cùng" in remaining.post("members", {"name": "@head", "off": ""}).text
 
 

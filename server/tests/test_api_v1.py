@@ -1,5 +1,6 @@
 """`/api/v1`, and that both versions answer as their descriptions say."""
 
+import doctest
 import json
 import subprocess
 import sys
@@ -10,7 +11,7 @@ from django.test import Client, override_settings
 
 from covenant_rules_server.models import Token
 
-from .conftest import SMALL
+from .conftest import ROOT, SMALL
 from .people import UNITS, Bloc, account, edit
 from .processes import Remote
 
@@ -61,6 +62,7 @@ def test_a_token_reads_what_its_year_published(bloc, folder):
     own, foreign = (person.post("members", {"program": "x"}).secrets()["x"] for person in (head, Bloc.from_folder(folder).enter("@head")))
     general = account("quan-tri", (None, "admin", "")).post("/admin/people", {"program": "x"}).secrets()["x"]
     head.approve(*UNITS)
+    assert own not in str(list(Token.objects.values()))
     path = head.publish().url[1:]
     assert [unit["total"]["exact"] for unit in read(own, path).json()["units"]] == ["95", "90", "45"]
     assert [read(token, path).status_code for token in (general, foreign, "guessed")] == [200, 404, 401]
@@ -72,15 +74,38 @@ def test_a_token_reads_what_its_year_published(bloc, folder):
     assert read(own).status_code == 401
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("prefix", ["", "/api/v1"])
-def test_schemathesis_finds_nothing(any_database, installation, tmp_path, prefix):
-    """Every check is on. No schema can say that a string is a covenant or a record, so four routes may answer 422."""
+def test_a_request_over_the_limit_is_answered_in_json():
+    response = post("score", {"covenant": "x" * 13 * 2**20})
+    assert (response.status_code, response.json()) == (400, {"detail": "Bad Request"})
+
+
+@pytest.fixture
+def published(any_database, installation):
+    """A running server that has published the small bloc, and a token for it."""
     server = installation().start(SMALL)
     head = server.enter("@head")
     head.approve(*UNITS)
     head.publish()
-    token = head.submit("members", {"program": "x"}, having="program").secrets()["x"]
+    return server, head.submit("members", {"program": "x"}, having="program").secrets()["x"]
+
+
+@pytest.mark.slow
+def test_the_examples_of_the_manual(published, monkeypatch):
+    server, token = published
+    for name, value in {"SERVER": server.url, "TOKEN": token, "no_proxy": "127.0.0.1"}.items():
+        monkeypatch.setenv(name, value)
+    monkeypatch.chdir(ROOT)
+    page = (ROOT / "docs/http-api.md").read_text("utf-8").replace("```", "")
+    failures = []
+    outcome = doctest.DocTestRunner(verbose=False).run(doctest.DocTestParser().get_doctest(page, {}, "http-api", None, 0), out=failures.append)
+    assert (failures, outcome.attempted) == ([], page.count(">>> "))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("prefix", ["", "/api/v1"])
+def test_schemathesis_finds_nothing(published, tmp_path, prefix):
+    """Every check is on. No schema can say that a string is a covenant or a record, so four routes may answer 422."""
+    server, token = published
     description = json.loads(Remote(server.url).get(f"{prefix}/openapi.json").content)
     year = YEAR if prefix else YEAR | {"reports": TABLES[0]}
     examples = {"explain": year | {"unit": "xa-a"}, "verify": {"record": cr.record(cr.load(SMALL)).decode()}}

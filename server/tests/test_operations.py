@@ -9,6 +9,7 @@ import ssl
 import subprocess
 import sys
 from contextlib import closing, suppress
+from importlib.metadata import version
 from time import sleep
 from urllib.request import HTTPSHandler
 
@@ -39,7 +40,7 @@ def test_the_migrations_match_the_models(database):
 
 @pytest.mark.slow
 def test_the_command_names_both_versions(any_database, installation):
-    assert re.fullmatch(rf"covenant-rules-server \S+, covenant-rules {cr.__version__}\n", installation().run("--version").stdout)
+    assert re.fullmatch(rf"covenant-rules-server \S+, covenant-rules {version('covenant-rules')}\n", installation().run("--version").stdout)
 
 
 def lay_out_release(server):

@@ -32,6 +32,7 @@ def test_pasted_units_are_scored_from_their_filled_tables(secretary):
     titles = Snapshot.of(secretary.bloc.round).rules.titles
     assert {unit: title.vi for unit, title in titles.items()} == {"xa-tan-thanh": "Xã Tân Thạnh", "xa-tan-thanh-2": "Xã Tân Thành", "phuong-3": "Phường 3"}
     assert "có hai lần" in secretary.submit("setup/units", {"names": "phường 3"}).text
+    assert "có hai lần" in secretary.submit("setup/units", {"names": "Xã Tân Hòa\nXã Tân Hoà"}).text
     hand_in_table(secretary, "phuong-3", SCORES)
     secretary.submit(secretary.submit("setup/units/phuong-3", {"name": "Phường Ba", "because": "mới lập", "first": "2026-03-01"}))
     result = secretary.verified()["phuong-3"]
@@ -46,6 +47,8 @@ def test_pasted_units_are_scored_from_their_filled_tables(secretary):
         ({"way": "percent"}, "85", "8,5"),
         ({"way": "declining", "each": "1,5"}, "2", "7"),
         ({"way": "bonus", "each": "2", "at_most": "5", "points": "0"}, "3", "5"),
+        ({"way": "rising", "each": "4"}, "0", "0"),
+        ({"way": "rising", "each": "4"}, "3", "10"),
         ({"way": "penalty", "each": "2"}, "3", "4"),
     ],
 )
@@ -53,6 +56,10 @@ def test_ways_to_settle_a_criterion(secretary, typed, answer, points):
     assert "Đã lưu" in secretary.submit("setup/criteria/2.2", typed).text
     (line,) = Snapshot.of(secretary.bloc.round).rules.bloc.covenant.nodes["2.2"].items[-1:]
     assert f"Chế độ báo cáo {points} /" in secretary.fill("phuong-3", {line.measures[0]: answer}, "theo sổ").text
+
+
+def test_a_bonus_gives_no_standard_points_for_nothing(secretary):
+    assert secretary.submit("setup/criteria/2.2", {"way": "bonus", "each": "1", "at_most": "10"}).main.xpath(".//*[@id='id_points_error']")
 
 
 def test_an_edit_over_an_unseen_one_is_refused(secretary):
@@ -140,6 +147,7 @@ def test_columns_are_chosen_on_the_page(secretary):
     assert "--" not in secretary.submit("setup/upload", {"covenant": upload("bang.csv", table), "tables": "2"}).text
     page = secretary.change("setup/upload", {"covenant": upload("bang.csv", table), "text_column": "2", "points_column": "1"})
     assert "Cộng các nội dung: 10." in page.text
+    assert page.main.find(".//h3/a").text.strip() == "Các tiêu chí"
 
 
 @pytest.mark.parametrize("cell", ["", "#DIV/0!", "khoảng 4"])

@@ -50,6 +50,11 @@ def readable_id(name: str) -> str:
     return re.sub("[-_]", " ", name).capitalize() if is_id else name
 
 
+def printed_number(node: str) -> str:
+    """Return the number of a criterion; nothing where its table printed none, so that the import made an id up."""
+    return "" if node.startswith("muc-") else node
+
+
 def spoken(text: cr.Text | Mapping[str, str] | str) -> str:
     """Return a title in the language of this request."""
     if isinstance(text, cr.Text):

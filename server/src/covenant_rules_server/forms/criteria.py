@@ -21,8 +21,9 @@ WAYS = {
     "yes_no": _("Đạt thì đủ điểm, không đạt thì 0"),
     "percent": _("Theo phần trăm hoàn thành"),
     "declining": _("Đủ điểm, mỗi trường hợp bị trừ"),
-    "bonus": _("Điểm thưởng cho mỗi trường hợp"),
-    "penalty": _("Điểm trừ cho mỗi trường hợp"),
+    "rising": _("Mỗi trường hợp được cộng, đến điểm chuẩn"),
+    "bonus": _("Điểm thưởng cho mỗi trường hợp, ngoài điểm chuẩn"),
+    "penalty": _("Điểm trừ cho mỗi trường hợp, có thể xuống dưới 0"),
     "registered": _("Theo chỉ tiêu do từng đơn vị đăng ký"),
     "crossed": _("Các đơn vị chấm chéo, lấy trung bình"),
     "removed": _("Bỏ tiêu chí này"),
@@ -37,7 +38,7 @@ NOT_APPLICABLE = {
 }
 COMBINE = {"": _("Cộng lại"), "mean": _("Lấy trung bình"), "best_of": _("Lấy số lớn nhất")}
 MIN_JURORS = 2
-COUNTED = ("declining", "bonus", "penalty")
+COUNTED = ("declining", "rising", "bonus", "penalty")
 KEPT_KEYS = ("id", "title", "points", "weight", "not_applicable", "owner", "source")
 
 
@@ -95,10 +96,7 @@ class CriterionForm(DraftForm):
         """Change the node, and settle the marked rows."""
         typed = self.cleaned_data
         way = typed.get("way")
-        if bool(typed.get("each")) != (way in COUNTED):
-            raise forms.ValidationError({"each": _("Ghi ô này khi và chỉ khi chọn cách tính theo trường hợp.")})
-        if typed.get("at_most") and way not in ("bonus", "penalty", "registered"):
-            raise forms.ValidationError({"at_most": _("Cách tính đã chọn không dùng ô này.")})
+        self._check_numbers(way)
         if "name" in self.changed_data:
             self.node["title"] = retitled(self.node["title"], typed["name"])
         self.node["points"] = typed["points"]
@@ -114,6 +112,17 @@ class CriterionForm(DraftForm):
             self.node |= self._scoring(way)
         return evolve(self.with_parts(covenant=self.covenant), open_rows=_unmarked_rows(self))
 
+    def _check_numbers(self, way: str | None) -> None:
+        typed = self.cleaned_data
+        if bool(typed.get("each")) != (way in COUNTED):
+            raise forms.ValidationError({"each": _("Ghi ô này khi và chỉ khi chọn cách tính theo trường hợp.")})
+        repeats_points = way in ("declining", "rising") and typed["at_most"] == typed["points"]
+        if typed.get("at_most") and way not in ("bonus", "penalty", "registered") and not repeats_points:
+            raise forms.ValidationError({"at_most": _("Cách tính đã chọn không dùng ô này.")})
+        if way == "bonus" and typed["points"] != "0":
+            message = _("Mục điểm thưởng có điểm chuẩn là 0. Nếu điểm này nằm trong tổng điểm chuẩn, chọn “{}”.")
+            raise forms.ValidationError({"points": message.format(WAYS["rising"])})
+
     def _drop_scoring(self) -> None:
         """Remove the lines of the criterion, and the measures that no other line uses."""
         own: set[str] = set()
@@ -127,7 +136,6 @@ class CriterionForm(DraftForm):
             del self.node[key]
 
     def _scoring(self, way: str) -> dict[str, Any]:
-        each = {"each": self.cleaned_data["each"]}
         at_most = self.cleaned_data["at_most"]
         if way == "entered":
             return {"graded": "0.01"}
@@ -140,7 +148,14 @@ class CriterionForm(DraftForm):
         if way == "percent":
             actual = self._measure("percent", low=0, high=10_000, decimals=2)
             return {"rule": "core.proportional", "with": {"target": 100, "exceed": "stop"}, "from": {"actual": actual}}
+        return self._scoring_by_cases(way)
+
+    def _scoring_by_cases(self, way: str) -> dict[str, Any]:
+        each = {"each": self.cleaned_data["each"]}
+        at_most = self.cleaned_data["at_most"]
         cases = {"count": self._measure("count", low=0, high=100_000)}
+        if way == "rising":
+            return {"lines": [{"award": "core.per_case", "with": each, "from": cases, "at_most": self.node["points"]}]}
         if way == "declining":
             return {"rule": "core.declining", "with": each, "from": cases}
         standard = [] if self.node["points"] == "0" else [{"award": "core.full"}]

@@ -12,12 +12,13 @@ from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.forms.drafts import new_id, put
 from covenant_rules_server.forms.links import LinkingForm
+from covenant_rules_server.forms.pasted_names import name_key
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.facts import group_title
 from covenant_rules_server.state.rules import as_list, recorded_standings
 from covenant_rules_server.state.snapshots import FINAL, SELF
 from covenant_rules_server.state.sources import LAST_YEAR, is_year_end, publication_title, source_rounds
-from covenant_rules_server.wording import spoken
+from covenant_rules_server.wording import printed_number, spoken
 
 NEW_GROUP = "groups:"
 ALL_UNITS = "all"
@@ -105,8 +106,8 @@ class NewLinkForm(LinkingForm):
     def _add_matches(self) -> None:
         """Ask about each unit without a namesake. Ids say nothing here: Tân Thạnh and Tân Thành get the same."""
         theirs = {registration.unit: registration.title for registration in self.source.registrations}
-        times = Counter(title.vi.casefold() for title in theirs.values())
-        namesakes = {title.vi.casefold(): [unit] for unit, title in theirs.items() if times[title.vi.casefold()] == 1}
+        times = Counter(name_key(title.vi) for title in theirs.values())
+        namesakes = {name_key(title.vi): [unit] for unit, title in theirs.items() if times[name_key(title.vi)] == 1}
         stored = (self.links["sources"].get(self.name) or {}).get("match") or {}
         same_ids = theirs.keys() - {as_list(names)[0] for names in stored.values() if len(as_list(names)) == 1}
         choices = {"": _("Không có"), ALL_UNITS: _("Tất cả"), **{unit: spoken(theirs[unit]) for unit in theirs}}
@@ -114,7 +115,7 @@ class NewLinkForm(LinkingForm):
         fields = {}
         for registration in self.draft.rules.bloc.registrations:
             unit = registration.unit
-            namesake = namesakes.get(registration.title.vi.casefold(), [])
+            namesake = namesakes.get(name_key(registration.title.vi), [])
             matched = namesake
             if self.name in self.records:
                 matched = as_list(stored.get(unit, unit if unit in same_ids else None))
@@ -149,7 +150,7 @@ def _results_of(source: cr.Bloc) -> dict[str, str]:
         results |= {f"class:{rule.id}": spoken(rule.title) for rule in policy.classes}
         results |= {f"award:{rule.id}": spoken(rule.title) for rule in policy.awards if not rule.to_people}
     for name, node in covenant.nodes.items():
-        results[f"points:{name}"] = _("Điểm của {} {}").format(name, spoken(node.title))
+        results[f"points:{name}"] = _("Điểm của {} {}").format(printed_number(name), spoken(node.title))
     periods = {f"@{period.id}": f", {spoken(period.title)}" for period in covenant.periods} or {"": ""}
     for name, measure in covenant.measures.items():
         for suffix, period in periods.items():

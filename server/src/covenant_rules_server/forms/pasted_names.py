@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import csv
 import re
+import unicodedata
 from io import StringIO
 
 import covenant_rules as cr
@@ -11,6 +12,7 @@ from django import forms
 from django.utils.translation import gettext as _
 
 LIST_MARK = re.compile(r"^(\(?\d{1,4}(?:[.)/]| ?[-–] )(?!\d)|[a-zđ][)/]\s|[-–+•*·]\s?)\s*")
+TONES = "\u0300\u0301\u0303\u0309\u0323"
 ROW_NUMBER = re.compile(r"\d{1,4}[.)/]?|[IVX]{1,4}\.?|[a-zđ][.)/]|[-–+•*·]")
 NUMBER_HEADER = re.compile(r"s?tt|số (tt|thứ tự)|no\.?", re.IGNORECASE)
 PERSON_HEADER = re.compile(r"họ,? (và )?tên", re.IGNORECASE)
@@ -40,6 +42,12 @@ def read_names(text: str) -> list[str]:
     if len(names) > 1 and all(re.match(rf"0?{number} ", name) for number, name in enumerate(names, start=1)):
         return [name.partition(" ")[2] for name in names]
     return names
+
+
+def name_key(name: str) -> str:
+    """Return what two spellings of a name share: case and the vowel that bears the tone, as in Hòa and Hoà, vary."""
+    words = unicodedata.normalize("NFD", name.casefold()).split()
+    return " ".join("".join(sorted(word, key=TONES.__contains__)) for word in words)
 
 
 def _read_rows(text: str) -> list[list[str]]:

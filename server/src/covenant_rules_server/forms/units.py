@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.forms.drafts import DraftForm, new_id, put, retitled
 from covenant_rules_server.forms.fields import DayInput, ValueField, keeping_choice
 from covenant_rules_server.forms.pasted_names import read_names
+from covenant_rules_server.forms.pasted_names import name_key
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.facts import rename_units
 from covenant_rules_server.state.rules import Rules, as_list
@@ -39,14 +40,14 @@ class PastedUnitsForm(DraftForm):
 
     def clean_names(self) -> list[str]:
         """Return the names; one that the bloc would have twice is refused."""
-        known = {title.vi.casefold() for title in self.draft.rules.titles.values()}
+        known = {name_key(title.vi) for title in self.draft.rules.titles.values()}
         names = read_names(self.cleaned_data["names"])
         if not names:
             raise forms.ValidationError(_("Không thấy tên nào. Xin ghi mỗi dòng một tên."))
         for name in names:
-            if name.casefold() in known:
+            if name_key(name) in known:
                 raise forms.ValidationError(_("“{}” có hai lần: bỏ bớt, hoặc ghi thêm để phân biệt.").format(name))
-            known.add(name.casefold())
+            known.add(name_key(name))
         return names
 
     def edit(self) -> Draft:

@@ -78,7 +78,11 @@ class TableFields(forms.Form):
             if warning.code != OPEN_ROW
         ]
         open_rows += _open_rows(imported)
-        covenant = imported.definition() | identity
+        covenant = imported.definition()
+        for content in covenant["contents"]:
+            if content["title"] == covenant["title"]:  # a table without sections is named after its file
+                content["title"] = {"vi": "Các tiêu chí", "en": "Criteria"}
+        covenant |= identity
         if not covenant.get("scale") and imported.perfect_total:  # a province compares shares of it
             covenant["scale"] = imported.perfect_total
         return {**parts, "covenant": covenant}, open_rows

@@ -15,6 +15,7 @@ from covenant_rules_server.state.tasks import value_text
 register = template.Library()
 register.filter(wording.open_question)
 register.filter(wording.points)
+register.filter(wording.printed_number)
 register.filter(wording.spoken)
 register.filter(wording.written)
 register.filter(key_title)
