@@ -63,14 +63,14 @@ SAID = {  # the line, its measure and effect, and what a person would say of it
         {"effect": "bonus"}, "mỗi 1 % vượt 80 % cộng 0,2 điểm", "1 % above 80 %: plus 0.2 points each",
     ),
     "core.exceed_points, with: {target: 20, per: 3, each: 1, better: lower, steps_of: part}, from: {actual: x}": (
-        {"effect": "bonus"}, "mỗi 3 % dưới 20 % cộng 1 điểm", "3 % below 20 %: plus 1 points each",
+        {"effect": "bonus"}, "mỗi 3 % dưới 20 % cộng 1 điểm", "3 % below 20 %: plus 1 point each",
     ),
     "core.graded, with: {step: 0.5}, from: {given: x}": (
         {"unit": "points, low: 0, high: 10, decimals: 1"}, "tính theo điểm được chấm", "the points that were given",
     ),
     "core.stepped, with: {over: 80, first: 0, step: 0.5, each: 1}, from: {value: x}": (
         {"effect": "bonus"}, "mỗi 0,5 % vượt 80 % cộng 1 điểm (phần lẻ không tính)",
-        "0.5 % above 80 %: plus 1 points each (parts of it do not count)",
+        "0.5 % above 80 %: plus 1 point each (parts of it do not count)",
     ),
     "core.proportional, with: {target: 6000, exceed: stop}, from: {actual: x}": (  # its title says whether these are millions
         {"unit": "money, low: 0, high: 99999"}, "từ 6000 trở lên: 10 điểm, thấp hơn thì theo tỷ lệ", "6000 or more: 10 points, below that in proportion",

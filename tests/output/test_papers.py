@@ -1,6 +1,7 @@
 """The papers of a year: their figures, their heading, their templates, and the command."""
 
 import re
+import shutil
 from functools import cache
 from io import BytesIO
 from pathlib import Path
@@ -149,7 +150,7 @@ def test_the_proposal_names_only_what_is_decided():
 
 def test_the_summary_counts_over_blocs():
     tables = word_tables(cr.papers([scored(BLOC), scored(CLUSTER)])["tong-hop.docx"])
-    assert [row[2:] for row in tables[1][1:]] == [["6", "Công an tỉnh Kiên Giang", "981,25"], ["5", "Huyện An Biên", "892,50"], ["11", "", ""]]
+    assert [row[2:] for row in tables[1][1:]] == [["6", "Công an tỉnh Kiên Giang", "981,25/1000"], ["5", "Huyện An Biên", "892,50/1000"], ["11", "", ""]]
     assert [row[1] for row in tables[2][1:]] == ["2", "2", "4"]
 
 
@@ -316,3 +317,65 @@ def test_the_demo_leaves_a_folder_to_edit_and_keeps_the_edits(tmp_path, capsys):
     assert run(["demo", "cum-1", "--out", str(tmp_path / "demo.html")]) == 0
     assert str(folder) in capsys.readouterr().out
     assert "CỤM 9" in word_text(cr.papers(cr.score(cr.load(folder)), office=folder)["bien-ban.docx"])
+
+
+def test_members_are_found_by_name_and_only_once():
+    standings = revenue({"Xã Tân Thành": (1, 1), "Xã Tân Thạnh": (1, 2)})
+    members = {"xã Tân Thạnh": {"title": "Chủ tịch"}}
+    attendance = word_tables(cr.papers(standings, office={"members": members})["bien-ban.docx"])[1]
+    assert [row[2] for row in attendance[1:]] == ["", "Chủ tịch"]
+    with pytest.raises(cr.SpecError, match="E569"):
+        cr.papers(standings, office={"members": {**members, "u1": {}}})
+
+
+def test_the_command_warns_of_papers_without_figures(tmp_path, capsys):
+    folder = shutil.copytree(SPECS / "bac-giang/noi-chinh/2019", tmp_path / "year")
+    command = ["papers", str(folder), "--out", str(tmp_path), "--replace", "--only"]
+    assert run([*command, "bien-ban"]) == 0
+    (folder / "reports.csv").unlink()
+    assert run([*command, "giao-uoc"]) == 0
+    assert run([*command, "bien-ban"]) == 0
+    assert re.findall(r"W57\d", capsys.readouterr().err) == ["W571", "W570"]
+
+
+def test_a_proposal_for_several_blocs_gives_each_unit_its_own_rank():
+    police = "Công an tỉnh Kiên Giang: đạt 981,25 điểm, xếp thứ nhất trong 6 đơn vị của Khối thi đua số 1"
+    text = word_text(cr.papers([scored(BLOC), scored(CLUSTER)])["to-trinh.docx"])
+    assert text.index(police) < text.index("Huyện An Biên: đạt 892,50") < text.index("2. Bằng khen")
+    assert police in paper("kien-giang/hoi-dong/2017-illustration", "to-trinh.docx")
+
+
+def test_the_check_code_of_a_province_follows_the_reports_of_its_blocs(tmp_path):
+    def footer():
+        standings = cr.score(cr.load(tmp_path / "kien-giang/hoi-dong/2017-illustration"))
+        return docx.Document(BytesIO(cr.papers(standings)["bien-ban.docx"])).sections[0].footer.paragraphs[0].text
+
+    shutil.copytree(SPECS / "kien-giang", tmp_path / "kien-giang")
+    before = footer()
+    reports = tmp_path / CLUSTER / "reports.csv"
+    reports.write_bytes(reports.read_bytes().replace(b"jobs_found,1882", b"jobs_found,1881"))
+    assert footer() != before
+
+
+def test_the_covenant_states_classes_and_awards():
+    text = paper("nam-dinh/noi-chinh/2023-illustration", "giao-uoc.docx")
+    assert "Xếp loại “Tốt”: tổng điểm từ 80 đến dưới 90." in text
+    assert "Cờ thi đua của UBND tỉnh: hạng 1; tối đa 1 suất." in text
+
+
+def test_an_account_shows_the_factor_of_its_scaling():
+    standings = scored("kien-giang/tinh/2018-illustration")
+    (result,) = (result for result in standings if result.title.vi == "Khối thi đua số 1")
+    assert "(26,69 × 70/30): +62,28" in result.ledger.text("vi")  # 17,85 and 8,84 of the 30 points that apply
+
+
+def test_a_head_is_told_the_class_of_the_body_that_limits_theirs():
+    text = paper(STAFF, "mau-02-ba-mai.docx")
+    assert re.search("Xã An Bình.*Hoàn thành tốt nhiệm vụ", text)
+    assert "to-chuc" not in text
+
+
+def test_the_minutes_say_why_a_unit_is_classed_under_its_points():
+    text = paper("nghi-dinh-335/2026/to-chuc", "bien-ban.docx")
+    assert "Tỷ lệ nhiệm vụ vượt mức: ≥ 30 % (thực tế: 25 %)" in text
+    assert re.search("Chi cục N.*vi phạm “Kết luận sai phạm", text)

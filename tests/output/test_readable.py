@@ -56,7 +56,7 @@ def test_a_year_with_periods_has_the_sums_of_each():
 
     text = paper(year((30, 20, 10, 20), (30, 30, 35, 30)), previous=cr.score(year((20, 20, 9, 9), (20, 20, 9, 9))))
     assert "done (Spring): 60, reaching 120 % of the plan (50)" in text
-    assert "60, up 20 (50 %)" in text
+    assert "That is up 20 (50 %) on last year (40)." in text
     assert "done (Autumn): 45, reaching 90 % of the plan (50)" in text
     assert "1/2 units met and exceeded the target." in text
     assert "An: Spring: done: 30" in text
@@ -151,3 +151,48 @@ def test_the_shares_of_scenarios_add_up_and_hide_none(counts):
     for percent, share in zip(rounded, shares, strict=True):
         assert percent > 0
         assert abs(percent - 100 * share) < Fraction(1, 10)
+
+
+def beyond_target(effect, better, rule="core.exceed_points"):
+    settings = {"target": 200, "per": 2, "each": 1, "better": better, "steps_of": "whole"}
+    return {effect: rule, "with": settings, "from": {"actual": "n_done"}, "at_most": 50}
+
+
+def test_a_target_of_bonus_and_penalty_alone_is_still_a_target():
+    lines = [FULL, beyond_target("bonus", "higher", "core.exceed_relative"), beyond_target("penalty", "lower")]
+    bloc = small_year(lines, [{"n_done": done} for done in (210, 200, 199)])
+    assert "2/3 units met the target, and 1 of them exceeded it." in paper(bloc)
+    assert "Work: done: 210" in paper(bloc, "to-trinh.docx")
+    covenant = paper(bloc, "giao-uoc.docx")
+    assert "4 cases above 200 cases: plus 1 point each" in covenant
+    assert "2 cases below 200 cases: minus 1 point each" in covenant
+
+
+def test_the_threshold_of_a_bonus_is_no_missed_target():
+    settings = {"over": 92, "first": 1, "step": 1, "each": 1}
+    bonus = {"bonus": "core.stepped", "with": settings, "from": {"value": "n_done"}, "at_most": 5}
+    text = paper(small_year([FULL, bonus], [{"n_done": 80}]))
+    assert "short of the bonus threshold of 92" in text
+    assert "target" not in text
+
+
+def test_a_report_does_not_recite_the_rules_of_an_imported_table():
+    measures = {"n_late": {"title": "Mỗi báo cáo chậm trừ 2 điểm.", "unit": "count", "low": 0, "high": 9}}
+    text = paper(small_year([FULL, per_case("n_late", 2)], [{"n_late": 0}, {"n_late": 3}], measures=measures))
+    assert "mỗi báo cáo" not in text.lower()
+    assert text.count("An scored 100; Bình scored 94") == 2
+
+
+def test_the_loser_of_a_tie_learns_to_whom_and_why():
+    ranking = {"method": "competition", "precision": "rounded", "ties": "shared", "tie_breakers": ["penalty"]}
+    rows = [{"n_done": done, "n_due": 100, "n_late": late} for done, late in ((93, 3), (91, 1), (80, 0))]
+    bloc = small_year([AGAINST_PLAN, per_case("n_late", 1)], rows, ranking=ranking)
+    assert re.findall(".*same total.*", paper(bloc, "bien-ban.docx")) == [
+        "An has the same total as Bình, and follows it by the penalty (3 against 1)"
+    ]
+    assert "Equal totals are decided in turn by: the penalty." in paper(bloc, "giao-uoc.docx")
+
+
+def test_papers_name_a_shared_rank_and_a_missing_figure():
+    assert "first of 2 (shared)" in paper(small_year([AGAINST_PLAN], [{"n_done": 1, "n_due": 1}] * 2), "to-trinh.docx")
+    assert "An, Bình: the total is a range, for lack of “Due”" in paper(small_year([AGAINST_PLAN], [{"n_done": 1}] * 2))

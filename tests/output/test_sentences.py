@@ -60,7 +60,7 @@ def target(actual, value, better="higher"):
         ({"award": "core.reduction", "with": {"target": 15}, "from": {"actual": "wait"}}, {"wait": 20},
          "Wait: 20 min, which is 5 min (33.33 %) above the target of 15 min and misses it; earns 6.67 points."),
         ({"award": "core.banded", "with": {"table": {">= 90": 10, "< 90": 4}}, "from": {"value": SHARE}}, {"done": 89_999, "due": 100_000},
-         "Done out of due: 89,999/100,000, or 89.999 %, in the band under 90 %; earns 4 points."),
+         "Done out of due: 89,999/100,000, or 89.999 %, in the band of less than 90 %; earns 4 points."),
         ({"award": "core.stepped", "with": {"over": 5, "first": 1, "step": 1, "each": 1}, "at_most": 10, "from": {"value": "done"}}, {"done": 5},
          "Done: 5, only equal to the threshold of 5, which is not enough; earns 0 points."),
         ({"award": "core.per_case", "with": {"each": 3}, "at_most": 10, "from": {"count": "done"}}, {"done": 4},

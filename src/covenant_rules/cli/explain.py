@@ -25,6 +25,7 @@ from covenant_rules.output.wording.advice import (
     reasons_sections,
     render,
 )
+from covenant_rules.output.wording.ties import broken_ties
 from covenant_rules.scoring.gaps import awaited
 from covenant_rules.scoring.standing import Standings, score
 from covenant_rules.sheet.bloc import Bloc, called, unknown_unit
@@ -130,7 +131,7 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
         account = ledger.text if format == "text" else ledger.markdown
         told = account(language, criterion, arithmetic=arithmetic)
         notes = [word("sentences.arithmetic")] if arithmetic else []
-        notes += awaited(bloc, [result.card])
+        notes += [*broken_ties(standings, unit), *awaited(bloc, [result.card])]
         told += "".join(f"{note.in_(language)}\n" for note in notes)
         told += render(sections, format, language)
         write(fitted(told) if format == "text" else told)

@@ -6,16 +6,20 @@ from pathlib import Path
 
 from covenant_rules.cli.blocs import installed_rules, ready, show_unread
 from covenant_rules.cli.options import Folder, Lang, Reports, Stage
-from covenant_rules.cli.screen import CLEAN, document_language, language_of, write
+from covenant_rules.cli.screen import CLEAN, document_language, language_of, show, write
 from covenant_rules.files.loader import Files, Seen, inspect
 from covenant_rules.files.office import office_beside
 from covenant_rules.output.atomic_write import make_folder, write_whole
+from covenant_rules.scoring.scorecard import Status
 from covenant_rules.scoring.standing import Standings, score
 from covenant_rules.text.diagnostics import ReportError, diagnostic, unknown
+from covenant_rules.text.language import Language
 from covenant_rules.text.progress import tracked
 
 UNKNOWN_PAPER = "E566"
 WOULD_REPLACE = "E567"
+NO_REPORTS = "W570"
+MISSING_FIGURES = "W571"
 
 
 def papers_command(  # noqa: PLR0913  (each is an option of the command)
@@ -64,6 +68,8 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
         standings = score(ready(loaded), stage=at, period=period)
         show_unread(loaded, language_of(lang))
         snapshot.check()
+        if not only.startswith("giao"):  # the covenant holds no results
+            _warn_of_gaps(standings, files.covenant.parent, language_of(lang))
         return standings
 
     first = scored(Files.of(path, reports=reports), stage)
@@ -103,6 +109,14 @@ def templates_command(*, out: Path, replace: bool = False, lang: Lang = None) ->
         template = template_builder.default_template(name, document_language(lang))
         _write(out / f"{name}.docx", template, replace=replace)
     return CLEAN
+
+
+def _warn_of_gaps(standings: Standings, folder: Path, language: Language) -> None:
+    pending = sum(result.status is Status.PENDING for result in standings)
+    if not standings.bloc.reports and not standings.bloc.sources:
+        show([diagnostic(NO_REPORTS, folder=folder)], language)
+    elif pending:
+        show([diagnostic(MISSING_FIGURES, folder=folder, count=pending)], language)
 
 
 def _write(path: Path, data: bytes, *, replace: bool) -> None:

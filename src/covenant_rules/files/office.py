@@ -2,23 +2,26 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Mapping
 from enum import StrEnum
 from os import PathLike
 from pathlib import Path
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 from covenant_rules.files.covenant.shapes import structure
 from covenant_rules.files.documents.in_memory import written
 from covenant_rules.files.documents.problems import Problems
 from covenant_rules.files.documents.yaml_parser import parse_yaml, read_yaml
 from covenant_rules.sheet.bloc import Bloc
-from covenant_rules.text.diagnostics import SpecError, unknown
+from covenant_rules.text.diagnostics import SpecError, diagnostic, unknown
 from covenant_rules.text.language import Text
+from covenant_rules.text.names import name_key
 
 OFFICE = "office.yaml"
 UNKNOWN_UNIT = "E550"
+MEMBER_TWICE = "E569"
 
 
 class Body(StrEnum):
@@ -90,11 +93,18 @@ def read_office(source: OfficeSource, *blocs: Bloc) -> Office:
     office = structure(document, Office, problems)
     if office is None:
         raise SpecError(problems.found)
-    units = dict.fromkeys(
-        registration.unit for bloc in blocs for registration in bloc.registrations
-    )
-    for unit in office.members:
-        if unit not in units:
-            location = document.places.of(("members", unit), key=True)
-            raise SpecError(unknown(UNKNOWN_UNIT, location, unit=unit, units=units))
-    return office
+    units = {signed.unit: signed.title for bloc in blocs for signed in bloc.registrations}
+    by_name = defaultdict[str, set[str]](set)
+    for unit, title in units.items():
+        for name in (title.vi, title.en):
+            by_name[name_key(name)].add(unit)
+    members: dict[str, Member] = {}
+    for name, member in office.members.items():
+        named = {name} if name in units else by_name[name_key(name)]
+        location = document.places.of(("members", name), key=True)
+        if len(named) != 1:
+            raise SpecError(unknown(UNKNOWN_UNIT, location, unit=name, units=units))
+        if named <= members.keys():
+            raise SpecError(diagnostic(MEMBER_TWICE, location, unit=name))
+        members |= dict.fromkeys(named, member)
+    return evolve(office, members=members)

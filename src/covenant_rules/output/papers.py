@@ -45,7 +45,7 @@ def papers(
     """Return the papers of a year by file name; each is written when it is looked up.
 
     Args:
-        standings: what `score` returned. Those of several covenants give the province's summary alone.
+        standings: what `score` returned. Those of several covenants give the province's summary and proposal.
         office: the heading and the signers: `office.yaml`, the folder that holds it, or its values.
         previous: the standings of the year before, which the report compares with; by default the linked one.
         templates: a folder of Word templates that replace those of the same name.
@@ -85,6 +85,8 @@ def papers(
     if not writers or (len(blocs) > 1 and years[0].body is not Body.STAFF):
         council = evolve(years[0], office=evolve(issuer, kind=Body.COUNCIL))
         writers["tong-hop.docx"] = partial(write_summary, council, blocs)
+        if not council.is_interim:
+            writers["to-trinh.docx"] = partial(write_proposal, council, blocs)
     elif members := _member_blocs(years[0]):
         writers["tong-hop.docx"] = partial(write_summary, years[0], members, with_own_awards=True)
     return _Papers(writers)

@@ -379,7 +379,7 @@ def rank(cards: Sequence[Scorecard], covenant: Covenant) -> tuple[Position, ...]
 
 def _places(ranked: Sequence[Scorecard], covenant: Covenant) -> dict[str, Position]:
     """Return the positions of the ranked units of one bloc."""
-    totals = [_compared(card, covenant) for card in ranked]
+    totals = [compared_total(card, covenant) for card in ranked]
     having = Counter(total.exact for total in totals)
     keys = []
     for card, total in zip(ranked, totals, strict=True):
@@ -394,7 +394,7 @@ def _places(ranked: Sequence[Scorecard], covenant: Covenant) -> dict[str, Positi
     return _possible(units, totals, covenant.ranking)
 
 
-def _compared(card: Scorecard, covenant: Covenant) -> Interval:
+def compared_total(card: Scorecard, covenant: Covenant) -> Interval:
     """Return the total as ranks compare it."""
     found = card.total if covenant.ranking.rounded else card.unrounded
     decimals, mode = covenant.ranking.decimals, covenant.rounding.mode

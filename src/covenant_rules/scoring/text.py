@@ -85,7 +85,7 @@ def _rows(
         return
     for row in statement(ledger, language, named):
         amount = row.amount(language)
-        if row.standard is not None and row.points is not None:
+        if row.standard and row.points is not None:
             amount = say("ledger.of", language, amount, points_number(row.standard, language))
         title = f"{row.id} {row.title}".lstrip()
         if row.kind is RowKind.TOTAL:  # it is always the last line

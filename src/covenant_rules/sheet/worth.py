@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 
@@ -31,6 +32,7 @@ from covenant_rules.sheet.switches import Role, role_of, switch
 from covenant_rules.text.language import Language, decimal_places, number_text, say, word
 
 MOST_DECIMALS = 4  # of what one case is worth; more of them are told as a proportion
+EXCESS_RULES = ("core.exceed_points", "core.exceed_relative")
 LONGEST = 300  # letters of a formula that people still read
 
 
@@ -73,7 +75,11 @@ def line_text(
     if any(role_of(one.name)[0] is Role.TARGET for one in symbols(formula)):
         told = teller.say("unsigned", rule)
     else:
-        told = teller.of(at_most(formula, line.at_most)) or rule.in_(language)
+        told = (
+            teller.whole_excess(line, signed)
+            or teller.of(at_most(formula, line.at_most))
+            or rule.in_(language)
+        )
     if line.round_to is not None:
         told = teller.say("rounded", told, teller.number(line.round_to))
     if line.only_if == "full":
@@ -100,7 +106,8 @@ class _Teller:
     language: Language
 
     def say(self, key: str, *values: object) -> str:
-        return say(f"worth.{key}", self.language, *values)
+        text = say(f"worth.{key}", self.language, *values)
+        return re.sub(r"(?<![\d.])1 points", "1 point", text) if "1" in values else text
 
     def number(self, value: Fraction) -> str:
         if decimal_places(value) is None and (rounded := round(value, MOST_DECIMALS)):
@@ -145,9 +152,45 @@ class _Teller:
                 told = self.say("of", self.condition(condition), self.amount(met))
                 if unmet or self.effect is Effect.AWARD:
                     told += "; " + self.say("of", self.say("otherwise"), self.amount(unmet))
+            case Apply(Op.MINIMUM, (Apply(Op.WHEN) as uncapped, Constant(value=cap))) if (
+                text := self.of(uncapped)
+            ):
+                told = self.say("at_most", text, self.number(cap))
             case _:
                 told = self.described(formula)
         return told if len(told) <= LONGEST else ""
+
+    def whole_excess(self, line: Line, targets: Mapping[str, Fraction]) -> str:
+        """Return what each whole step beyond a target is worth; nothing for a line of another kind."""
+        if line.rule.id not in EXCESS_RULES or line.bound["steps_of"] != "whole":
+            return ""
+        settings = []
+        for key in ("target", "per", "each"):
+            match line.bound[key]:
+                case Constant(value=number):
+                    settings.append(number)
+                case Symbol(name=name) if name in targets:
+                    settings.append(targets[name])
+                case _:
+                    return ""
+        target, step, points = settings
+        if line.rule.id == "core.exceed_relative":
+            step *= target / 100
+        source = line.sources["actual"]
+        quantity = source.quantity
+        unit = self.unit(Quantity(Unit.DAY) if quantity.unit is Unit.DATE else quantity)
+        key = "each_above" if line.bound["better"] == "higher" else "each_below"
+        text = self.say(
+            key, f"{self.number(step)} {unit}", self.amount(points), self.value(target, quantity)
+        )
+        text = self.say("whole_steps", text)
+        if line.at_most is not None:
+            text = self.say("at_most", text, self.number(line.at_most))
+        return (
+            text
+            if isinstance(source.node, Symbol)
+            else self.say("of", self.named(source.node)[0], text)
+        )
 
     def steps(self, above: Node, then: Node) -> str:
         """Return what each whole step above a limit is worth; nothing where that is not what a formula gives."""

@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from covenant_rules.output.docx.tables import Row, number_width, table
 from covenant_rules.output.docx.year import Year
+from covenant_rules.output.wording.letterhead import text_or
+from covenant_rules.output.wording.standings import total_text
+from covenant_rules.output.wording.ties import broken_ties
 from covenant_rules.scoring.statement.numbers import format_points
 from covenant_rules.scoring.statement.rows import RowKind, statement
 from covenant_rules.scoring.statement.titles import printed_number
@@ -35,8 +38,14 @@ def write_account(year: Year, unit: str) -> bytes:
         "giai-trinh",
         name=year.names[unit],
         account=table(
-            heads, rows, [number_width(rows), 0, 16, 20], "clrr", together=False, signed=True
+            heads, rows, [number_width(rows), 0, 19, 20], "clrr", together=False, signed=True
         ),
         rating=policy.title(given).in_(language) if policy and given else "",
-        reasons=year.class_reasons(unit),
+        reasons=[
+            *(tie.in_(language) for tie in broken_ties(year.standings, unit)),
+            *year.class_reasons(unit),
+        ],
+        representative=text_or(year.member(unit).name, "", language),
+        total=total_text(year.standings[unit].card, year.standings.covenant.rounding, language),
+        rank=year.standings[unit].rank or "",
     )

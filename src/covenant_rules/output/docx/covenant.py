@@ -7,13 +7,19 @@ from collections.abc import Iterator
 from fractions import Fraction
 
 from covenant_rules.output.docx.tables import Row, number_width, table
+from covenant_rules.output.docx.terms import agreed_terms
 from covenant_rules.output.docx.year import Year
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.statement.indicators import Basis
 from covenant_rules.scoring.statement.numbers import format_figure, format_points
 from covenant_rules.scoring.statement.outcomes import outcomes_of
 from covenant_rules.scoring.statement.phrases import GRADED, upper_first
-from covenant_rules.scoring.statement.titles import bare_title, content_number, printed_number
+from covenant_rules.scoring.statement.titles import (
+    bare_title,
+    content_number,
+    printed_number,
+    states_points,
+)
 from covenant_rules.sheet.bloc import Registration
 from covenant_rules.sheet.covenant import Combine, Content, Covenant, Criterion, Effect
 from covenant_rules.sheet.switches import Role
@@ -71,7 +77,7 @@ def write_covenant(year: Year) -> bytes:
         criteria=table(
             [number, title, points, how],
             criteria,
-            [number_width(criteria), _title_width(criteria), 16, 0],
+            [number_width(criteria), _title_width(criteria), 19, 0],
             "clcl",
             together=False,
         ),
@@ -86,6 +92,7 @@ def write_covenant(year: Year) -> bytes:
             year.say(f"at_{covenant.rounding.at}"),
         ),
         registered=[f"{award}: {'; '.join(names)}" for award, names in year.registered_awards()],
+        decisions=list(agreed_terms(year)),
         targets=targets,
         receipt=year.say("covenant_digest", covenant.edition, covenant.digest[7:19]),
         **year.signatures(),
@@ -134,8 +141,12 @@ def _method(year: Year, criterion: Criterion, registration: Registration) -> str
         measure = measures.get(line.measures[0]) if len(line.measures) == 1 else None
         if measure is not None and measure.title != criterion.title:
             title = bare_title(measure.title.in_(year.language))
-            text = text if title in text else f"{title}: {text}"
-        if line.rule.id == GRADED and line.points and line.points != criterion.points:
+            if states_points(title):
+                text = f"{title} ({text})"
+            elif title not in text:
+                text = f"{title}: {text}"
+        is_standard = line.effect is Effect.AWARD and line.points == criterion.points
+        if line.rule.id == GRADED and line.points and not is_standard:
             key = "graded_penalty" if line.effect is Effect.PENALTY else "graded_at_most"
             text = year.say(key, text, format_points(line.points, year.language))
         lines.append(upper_first(text))
@@ -205,7 +216,7 @@ def _target_rows(year: Year, evidence: UnitEvidence) -> Iterator[Row]:
             [
                 printed_number(criterion.id),
                 criterion.title.in_(year.language),
-                "; ".join(targets[:1] if len(set(targets)) == 1 else targets)
+                "\n".join(targets[:1] if len(set(targets)) == 1 else targets)
                 or year.say("see_method"),
                 f"{method}\n{_terms(year, criterion)}".strip(),
             ]

@@ -9,9 +9,12 @@ from covenant_rules.files.office import BLANK_OFFICE, Body, Office
 from covenant_rules.output.docx.ranking import ranking_values
 from covenant_rules.output.docx.tables import Row, table
 from covenant_rules.output.docx.year import Year
+from covenant_rules.output.wording.standings import MAX_NOTED
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.scoring.statement.numbers import format_share
 from covenant_rules.text.language import Language
+
+MAX_UNDER_TEXT = 7  # more signatures take the proposals to a third page, and leave the second empty
 
 
 def minutes(standings: Standings, language: Language, office: Office = BLANK_OFFICE) -> bytes:
@@ -28,7 +31,7 @@ def write_minutes(year: Year) -> bytes:
         rows.append(Row([str(number), year.names[registration.unit], person]))
     classes = year.decisions("class")
     for unit, name in year.classes.items():
-        if name is None and unit in year.standings:
+        if unit in year.standings and (name is None or len(year.standings) <= MAX_NOTED):
             classes += [f"{year.names[unit]}: {reason}" for reason in year.class_reasons(unit)]
     return year.write(
         "bien-ban",
@@ -39,7 +42,7 @@ def write_minutes(year: Year) -> bytes:
         ballots=[*_ballots(year), *year.decisions("election")],
         classes=classes,
         awards=year.decisions("award"),
-        **year.signatures(),
+        **year.signatures(MAX_UNDER_TEXT),
         **ranking_values(year),
     )
 

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+
+from attrs import evolve
 
 from covenant_rules.output.docx.year import Year
 from covenant_rules.output.wording.overview import Overview
@@ -19,34 +21,65 @@ from covenant_rules.text.language import say
 MAX_LEADERS = 3  # where more units share the first rank, it singles out nobody
 
 
-def write_proposal(year: Year) -> bytes:
-    """Return the proposal; an award that is not decided has a blank for the name.
+def write_proposal(issuer: Year, blocs: Sequence[Year] = ()) -> bytes:
+    """Return the proposal of *issuer* for its own units, or for those of several *blocs*.
 
-    A year without a policy has the results of the first unit, under a blank for the award.
+    An award that is not decided has a blank for the name. A year without a policy has the results of its first
+    unit, under a blank for the award.
     """
+    nominees: dict[str, list[dict[str, object]]] = {}
+    undecided = set()
+    for year in blocs or [issuer]:
+        described: set[str] = set()
+        for rule, given, is_open in _proposed(year):
+            title = year.say("blank_award") if rule is None else rule.title.in_(year.language)
+            nominees.setdefault(title, [])
+            for who in given:
+                nominees[title].append(
+                    _nominee(year, rule, who, issuer, is_first=who not in described)
+                )
+                described.add(who)
+            if is_open:
+                undecided.add(title)
+    awards = [
+        {"title": title, "nominees": listed, "open": title in undecided}
+        for title, listed in nominees.items()
+    ]
+    titles = dict.fromkeys(
+        year.standings.covenant.title.in_(year.language) for year in blocs or [issuer]
+    )
+    return issuer.write(
+        "to-trinh", awards=awards, title="”, “".join(titles), **issuer.provenance(blocs or [issuer])
+    )
+
+
+def _proposed(year: Year) -> Iterator[tuple[AwardRule | None, list[str], bool]]:
+    """Yield each award with those who get it, and whether it is open for somebody."""
     policy = year.standings.bloc.awards
-    awards = []
-    described: set[str] = set()
-    for rule in policy.awards if policy else ():
-        given, undecided = year.receivers(rule)
-        if not rule.elected and (given or undecided):
-            nominees = [_nominee(year, rule, who, is_first=who not in described) for who in given]
-            described.update(given)
-            awards.append(
-                {
-                    "title": rule.title.in_(year.language),
-                    "nominees": nominees,
-                    "open": bool(undecided),
-                }
-            )
     if policy is None:
         leaders = [
             result.unit for result in year.standings if result.rank == 1 and not result.card.vetoes
         ]
         if 0 < len(leaders) <= MAX_LEADERS:
-            nominees = [_nominee(year, None, unit, is_first=True) for unit in leaders]
-            awards.append({"title": year.say("blank_award"), "nominees": nominees, "open": False})
-    return year.write("to-trinh", awards=awards)
+            yield None, leaders, False
+        return
+    for rule in policy.awards:
+        given, undecided = year.receivers(rule)
+        if not rule.elected and (given or undecided):
+            yield rule, given, bool(undecided)
+
+
+def _result(year: Year, unit: str) -> str:
+    """Return the total and the rank of a unit."""
+    result = year.standings[unit]
+    text = year.say("reached", total_text(result.card, result.card.filled.rounding, year.language))
+    if result.rank is not None:
+        ranked = sum(
+            other.rank is not None and other.card.bloc == result.card.bloc
+            for other in year.standings
+        )
+        text += year.say("ranked_first" if result.rank == 1 else "ranked", result.rank, ranked)
+    return text
 
 
 def _scored_in(year: Year, unit: str) -> list[Standings]:
@@ -82,14 +115,23 @@ def _grounds(year: Year, rule: AwardRule, who: str) -> Iterator[str]:
     """Yield the facts behind an award, without those that the proposal has just stated."""
     assert year.conclusions is not None
     for fact, text in year.grounds.of(year.conclusions.verdict(rule.id, who)).items():
-        is_rank = fact.what == "rank" and fact.who == who
+        is_rank = (
+            fact.what == "rank" and fact.who == who and not year.standings.bloc.links.member_blocs
+        )
         if fact.what == "proposed" or (is_rank and fact.value.exact == year.standings[who].rank):
             continue
         yes = say("links.member", year.language, "")
-        yield lower_first(text.in_(year.language)).removeprefix(yes)
+        ground = lower_first(text.in_(year.language)).removeprefix(yes)
+        yield (
+            ground.replace(": ", " ", 1)
+            if fact.what in ("award", "class", "registered")
+            else ground
+        )
 
 
-def _nominee(year: Year, rule: AwardRule | None, who: str, *, is_first: bool) -> dict[str, object]:
+def _nominee(
+    year: Year, rule: AwardRule | None, who: str, issuer: Year, *, is_first: bool
+) -> dict[str, object]:
     language = year.language
     achievements: list[str] = []
     contents = []
@@ -100,17 +142,20 @@ def _nominee(year: Year, rule: AwardRule | None, who: str, *, is_first: bool) ->
         )
         result = year.say("works_at", year.names[person.unit])
     else:
-        card = year.standings[who].card
-        result = year.say("reached", total_text(card, card.filled.rounding, language))
-        rank = year.standings[who].rank
-        if rank is not None:
-            result += year.say(
-                "ranked_first" if rank == 1 else "ranked",
-                rank,
-                sum(other.rank is not None for other in year.standings),
-            )
-        if card.is_classified and is_first:
-            contents = list(_content_points(year, who))
+        # The total that a province gives a unit compares different covenants; that of its own bloc is named.
+        own = _scored_in(year, who)[0]
+        home = (
+            year
+            if own is year.standings
+            else evolve(year, standings=own, bloc=own[who].card.bloc or "")
+        )
+        result = _result(home, who)
+        if home is not issuer:
+            result += year.say("in_bloc", home.bloc_name)
+        if own[who].position.tied:
+            result += year.say("shared")
+        if own[who].card.is_classified and is_first:
+            contents = list(_content_points(home, who))
             for standings in _scored_in(year, who):
                 achievements += Overview(standings, language).achievements(standings[who].card)
     return {

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Sequence
 from fractions import Fraction
@@ -11,10 +10,8 @@ from covenant_rules.output.docx.ranking import ranking_values
 from covenant_rules.output.docx.tables import Row, table
 from covenant_rules.output.docx.year import Year
 from covenant_rules.output.wording.standings import total_text
-from covenant_rules.scoring.statement.numbers import format_share
-from covenant_rules.scoring.statement.phrases import upper_first
-
-_BEFORE_NAME = re.compile(r"^(giao ước thi đua năm|emulation covenant of) \d{4}, ", re.IGNORECASE)
+from covenant_rules.scoring.statement.numbers import format_points, format_share
+from covenant_rules.sheet.covenant import Combine
 
 
 def write_summary(council: Year, blocs: Sequence[Year], *, with_own_awards: bool = False) -> bytes:
@@ -23,25 +20,26 @@ def write_summary(council: Year, blocs: Sequence[Year], *, with_own_awards: bool
     details = []
     for number, bloc in enumerate(blocs, 1):
         covenant = bloc.standings.covenant
-        name = bloc.bloc or upper_first(_BEFORE_NAME.sub("", covenant.title.in_(bloc.language)))
+        name = bloc.bloc_name
         first = [result for result in bloc.standings if result.rank == 1]
         names = "; ".join(bloc.names[result.unit] for result in first) or bloc.say("undecided")
         total = total_text(first[0].card, covenant.rounding, bloc.language) if first else "—"
+        if first and (covenant.scale or covenant.combine is Combine.SUM):
+            scale = covenant.scale or sum(
+                (content.points for content in covenant.contents), Fraction(0)
+            )
+            total += f"/{format_points(scale, bloc.language)}"
         leaders.append(Row([str(number), name, str(len(bloc.standings)), names, total]))
         details.append({"name": name, "awards": bloc.decisions("award"), **ranking_values(bloc)})
     units = sum(len(bloc.standings) for bloc in blocs)
     leaders.append(Row(["", council.say("sum"), str(units), "", ""], bold=True))
     heads = [council.say(key) for key in ("no", "blocs", "unit_count", "leader", "leader_total")]
-    digests = dict.fromkeys(bloc.standings.receipt.reports[7:19] for bloc in blocs)
     return council.write(
         "tong-hop",
-        leaders=table(heads, leaders, [10, 0, 16, 52, 24], "clclr"),
+        leaders=table(heads, leaders, [10, 0, 16, 50, 28], "clclr"),
         blocs=details,
         awards=council.decisions("award") if with_own_awards else [],
-        illustrative=council.say("made_up")
-        if any(bloc.standings.bloc.illustrative for bloc in blocs)
-        else "",
-        receipt=council.say("computed", council.standings.receipt.engine, ", ".join(digests)),
+        **council.provenance(blocs),
         **_award_counts(council, blocs),
     )
 

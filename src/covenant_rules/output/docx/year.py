@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 
@@ -16,8 +17,9 @@ from covenant_rules.output.docx.template_renderer import fill_template
 from covenant_rules.output.wording.awards import receivers
 from covenant_rules.output.wording.grounds import Grounds
 from covenant_rules.output.wording.letterhead import body_of, letterhead, text_or
-from covenant_rules.output.wording.standings import stage_name, total_text
+from covenant_rules.output.wording.standings import check_code, stage_name, total_text
 from covenant_rules.scoring.standing import Standings
+from covenant_rules.scoring.statement.phrases import upper_first
 from covenant_rules.scoring.statement.titles import status_reason
 from covenant_rules.sheet.bloc import Registration
 from covenant_rules.sheet.conditions import Measured
@@ -25,6 +27,9 @@ from covenant_rules.sheet.policy import AwardRule, ClassRule
 from covenant_rules.text.language import Language, Text, say
 
 HALF_YEAR = ("half_year", "half-year")
+_BEFORE_NAME = re.compile(
+    r"(?i)^(giao ước thi đua|emulation covenant)( (năm|of) \d{4})?,? (của )?(?=khối|cụm|bloc|cluster)"
+)
 
 
 @frozen(eq=False)
@@ -48,6 +53,12 @@ class Year:
     def body(self) -> Body:
         """Who meets."""
         return body_of(self.office, self.standings.covenant, self.bloc)
+
+    @property
+    def bloc_name(self) -> str:
+        """The name of the bloc, as far as the title of its covenant gives it."""
+        title = self.standings.covenant.title.in_(self.language)
+        return self.bloc or upper_first(_BEFORE_NAME.sub("", title))
 
     @property
     def is_partial(self) -> bool:
@@ -148,7 +159,7 @@ class Year:
                     return [self.say(f"unrated_{verdict.state}", "; ".join(barring))]
                 # Its points are in the band, whatever else keeps it from being considered.
                 band = condition_text(policy, Measured("points", rule.points))
-                causes = [self.grounds.reason(reason) for reason in unmet if reason.says != band]
+                causes = [self.grounds.obstacle(reason) for reason in unmet if reason.says != band]
                 if causes:
                     reasons.append(
                         self.say(f"class_{verdict.state}", rule.title, Text.joined("; ", causes))
@@ -169,17 +180,26 @@ class Year:
         """Return what the office says of a unit."""
         return self.office.members.get(unit, Member())
 
-    def signatures(self) -> dict[str, str]:
+    def signatures(self, max_under_text: int = MAX_KEPT_TOGETHER) -> dict[str, str]:
         """Return room for every unit to sign: under the text, or in a list where that would fill pages."""
         units = [registration.unit for registration in self.registrations]
         signers = [
             (self.names[unit], text_or(self.member(unit).name, "", self.language)) for unit in units
         ]
-        if len(signers) <= MAX_KEPT_TOGETHER:
+        if len(signers) <= max_under_text:
             return {"signatures": signature_grid(signers), "signature_list": ""}
         rows = [Row([str(number), *signer, "\n\n"]) for number, signer in enumerate(signers, 1)]
         heads = [self.say(key) for key in ("no", "unit", "person", "signature")]
         return {"signatures": "", "signature_list": table(heads, rows, [12, 0, 50, 40], "cllc")}
+
+    def provenance(self, blocs: Sequence[Year]) -> dict[str, str]:
+        """Return the footer of a paper about *blocs*, and the notice that figures are made up."""
+        codes = dict.fromkeys(check_code(bloc.standings) for bloc in blocs)
+        is_made_up = any(bloc.standings.bloc.illustrative for bloc in blocs)
+        return {
+            "illustrative": self.say("made_up") if is_made_up else "",
+            "receipt": self.say("computed", self.standings.receipt.engine, ", ".join(codes)),
+        }
 
     def write(self, template: str, **values: object) -> bytes:
         """Return a paper: its template filled with *values* and those that all papers have."""
@@ -197,6 +217,9 @@ class Year:
         standings = self.standings
         covenant = standings.covenant
         days = (covenant.year.first, covenant.year.last)
+        years = "–".join(dict.fromkeys(str(day.year) for day in days if day))
+        if self.language == "vi" and "–" in years and "năm học" in covenant.title.vi.lower():
+            years = f"học {years}"  # templates put "năm" before it
         units = [
             {
                 "name": self.names[result.unit],
@@ -208,13 +231,10 @@ class Year:
         return {
             "office": letterhead(self.office, self.body, self.language, self.bloc),
             "title": covenant.title.in_(self.language),
-            "year": "–".join(dict.fromkeys(str(day.year) for day in days if day)) or "………",
+            "year": years or "………",
             "stage": stage_name(standings.stage).in_(self.language),
             "interim": self.is_interim,
             "staff": self.body is Body.STAFF,
-            "illustrative": self.say("made_up") if standings.bloc.illustrative else "",
-            "receipt": self.say(
-                "computed", standings.receipt.engine, standings.receipt.reports[7:19]
-            ),
+            **self.provenance([self]),
             "units": units,
         }

@@ -32,13 +32,13 @@ from covenant_rules.output.wording.advice import (
 from covenant_rules.output.wording.grounds import Grounds, names_of
 from covenant_rules.output.wording.missing import missing
 from covenant_rules.output.wording.review import Speaker
-from covenant_rules.output.wording.standings import line_titles, node_names, notes
+from covenant_rules.output.wording.standings import node_names, notes
 from covenant_rules.output.wording.tables import MAX_ACCOUNTS, by_bloc, ranking_table
 from covenant_rules.scoring.ledger import Accounts
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.statement.numbers import printed_points
 from covenant_rules.scoring.statement.rows import statement
-from covenant_rules.scoring.statement.titles import status_reason
+from covenant_rules.scoring.statement.titles import line_titles, status_reason
 from covenant_rules.text.language import Language, Text, word
 
 if TYPE_CHECKING:

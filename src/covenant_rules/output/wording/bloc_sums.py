@@ -15,7 +15,12 @@ from covenant_rules.scoring.standing import Standings
 from covenant_rules.scoring.statement.indicators import Basis
 from covenant_rules.scoring.statement.numbers import format_number, format_share
 from covenant_rules.scoring.statement.outcomes import Outcome
-from covenant_rules.scoring.statement.phrases import figure_title, format_change, format_plan
+from covenant_rules.scoring.statement.phrases import (
+    figure_title,
+    format_change,
+    format_gap,
+    format_plan,
+)
 from covenant_rules.sheet.covenant import Effect
 from covenant_rules.sheet.switches import at_period
 from covenant_rules.text.language import Language, say
@@ -140,13 +145,15 @@ class BlocSums:
         if not before:
             return ""
         now = sum((figures[unit][0] for unit in before), Fraction(0))
-        change = format_change(
-            now, sum(before.values(), Fraction(0)), measure.quantity, self.language
-        )
+        earlier = sum(before.values(), Fraction(0))
+        language = self.language
+        change = say("overview.as_last_year", language)
+        if now != earlier:
+            gap = format_gap(now, earlier, measure.quantity, language)
+            key = "overview.above_last_year" if now > earlier else "overview.below_last_year"
+            change = say(key, language, gap, format_number(earlier, language))
+        if len(before) == len(figures):
+            return say("overview.this_sum", language, change)
         return say(
-            "overview.last_year",
-            self.language,
-            len(before),
-            format_number(now, self.language),
-            change,
+            "overview.last_year", language, len(before), format_number(now, language), change
         )

@@ -10,6 +10,8 @@ from typing import TYPE_CHECKING
 
 from attrs import frozen
 
+from covenant_rules.sheet.conditions import Marked
+from covenant_rules.text.language import id_of
 from covenant_rules.scoring.statement.numbers import format_points, rounded_beside
 from covenant_rules.scoring.statement.titles import printed_number, status_reason
 from covenant_rules.sheet.covenant import Effect
@@ -51,20 +53,50 @@ class Grounds:
         return names_of(self.conclusions)
 
     @cached_property
-    def _vetoes(self) -> Mapping[str, Text]:
+    def _quoted_ids(self) -> Mapping[str, Text]:
         lines = self.conclusions.standings.covenant.lines
-        return {line.id: line.title for line in lines if line.effect is Effect.VETO}
+        titles: dict[str, Text] = {
+            line.id: Text.same("“{}”").filled(line.title)
+            for line in lines
+            if line.effect is Effect.VETO
+        }
+        for group, members in self.conclusions.standings.bloc.links.groups.items():
+            origins = dict.fromkeys(member.origin for member in members.values())
+            if origins:
+                titles[group] = Text.joined(", ", origins)
+        return titles
 
     def reason(self, reason: Reason) -> Text:
         """Return what a reason asks for."""
         for fact in reason.facts:
             if fact.says == reason.says:
                 return self._fact(fact, reason)
-        return self._titled(Text.each(lambda language: self._with_rivals(reason, language)))
+        return self.titled(Text.each(lambda language: self._with_rivals(reason, language)))
 
     def change(self, reason: Reason) -> Text:
         """Return what would change a reason that is not met."""
-        return self._titled(reason.change or reason.says)
+        return self.titled(reason.change or reason.says)
+
+    def obstacle(self, reason: Reason) -> Text:
+        """Return a reason that is not met, with what is the case instead."""
+        asked = self.reason(reason)
+        linked = self.conclusions.standings.bloc.links.groups
+        origins = [
+            linked[fact.name][fact.who].origin
+            for fact in reason.facts
+            if fact.what == "group" and fact.value.low and fact.who in linked.get(fact.name, ())
+        ]
+        if origins and all(fact.what == "group" for fact in reason.facts):
+            return word("sentences.bound_by").filled(Text.joined("; ", origins))
+        facts = self.facts_of(reason)
+        if facts is None:
+            return asked
+
+        def without_subject(language: Language) -> str:
+            subject, colon, _ = asked.in_(language).rpartition(": ")
+            return facts.in_(language).removeprefix(subject + colon)
+
+        return word("minutes.in_fact").filled(asked, Text.each(without_subject))
 
     def facts_of(self, reason: Reason) -> Text | None:
         """Return the facts behind a reason with their sources; None where they say no more than it does."""
@@ -90,7 +122,9 @@ class Grounds:
         result = self.conclusions.standings.get(fact.who)
         if result is not None and fact.says == result.card.because:
             return status_reason(result.card) or fact.says
-        text = self._titled(fact.says)
+        if fact.what == "violation" and fact.name == id_of(fact.name):
+            return self._violation(fact)
+        text = self.titled(fact.says)
         for value in dict.fromkeys((fact.value.low, fact.value.high)):
             if value is not None and decimal_places(value) is None:
                 # 89.9967 must not be printed as the 90 that it misses.
@@ -98,19 +132,41 @@ class Grounds:
                 text = _with_decimal(text, value, rounded_beside(value, *limits))
         return text
 
-    def _titled(self, text: Text) -> Text:
-        """Return *text* with titles for the ids of vetoes, and of items that have no number."""
+    def _violation(self, fact: Fact) -> Text:
+        """Return a violation whose kind is an id under the title of the veto that is about it, if there is one."""
+        for veto in self.conclusions.policy.vetoes:
+            match veto.when:
+                case [Marked("violation", (kind,))] if kind == fact.name:
+                    return Text(
+                        vi=fact.says.vi.replace(f" {kind}", f" “{veto.title.vi}”", 1),
+                        en=fact.says.en.replace(f" {kind}", f" “{veto.title.en}”", 1),
+                    )
+        return fact.says
+
+    def titled(self, text: Text) -> Text:
+        """Return *text* with titles for the ids of vetoes and linked groups, and of items that have no number."""
         nodes = self.conclusions.standings.covenant.nodes
 
-        def titled(language: Language) -> str:
+        def _violation(self, fact: Fact) -> Text:
+        """Return a violation whose kind is an id under the title of the veto that is about it, if there is one."""
+        for veto in self.conclusions.policy.vetoes:
+            match veto.when:
+                case [Marked("violation", (kind,))] if kind == fact.name:
+                    return Text(
+                        vi=fact.says.vi.replace(f" {kind}", f" “{veto.title.vi}”", 1),
+                        en=fact.says.en.replace(f" {kind}", f" “{veto.title.en}”", 1),
+                    )
+        return fact.says
+
+    def titled(language: Language) -> str:
             def node_title(name: re.Match[str]) -> str:
                 if name[0] not in nodes or printed_number(name[0]):
                     return name[0]
                 return f"“{nodes[name[0]].title.in_(language)}”"
 
             words = text.in_(language)
-            for line, title in self._vetoes.items():
-                words = words.replace(f"“{line}”", f"“{title.in_(language)}”")
+            for name, title in self._quoted_ids.items():
+                words = words.replace(f"“{name}”", title.in_(language))
             openings = [say("awards.points_of", language, "")]
             openings += [
                 say(f"awards.weakest_{level}", language) + " ("

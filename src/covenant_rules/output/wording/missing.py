@@ -6,10 +6,9 @@ from collections.abc import Iterator, Mapping
 
 from attrs import frozen
 
-from covenant_rules.output.wording.standings import line_titles
 from covenant_rules.scoring.evidence import measures_of
 from covenant_rules.scoring.scorecard import Scorecard
-from covenant_rules.scoring.statement.titles import measure_title
+from covenant_rules.scoring.statement.titles import line_titles, measure_title
 from covenant_rules.sheet.bloc import FACTS, Report
 from covenant_rules.sheet.switches import Role, role_of
 from covenant_rules.text.language import Text, word

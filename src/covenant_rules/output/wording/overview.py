@@ -12,12 +12,13 @@ from covenant_rules.output.wording.bloc_sums import BlocSums
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.scoring.statement.numbers import format_points, printed_points
+from covenant_rules.scoring.statement.indicators import Basis
+from covenant_rules.scoring.statement.numbers import MINUS, format_points, printed_points
 from covenant_rules.scoring.statement.outcomes import Outcome, outcomes_of
-from covenant_rules.scoring.statement.phrases import Phrases
+from covenant_rules.scoring.statement.phrases import GRADED, Phrases
 from covenant_rules.scoring.statement.rows import applies
-from covenant_rules.scoring.statement.titles import bare_title
-from covenant_rules.sheet.covenant import Content, Criterion, Effect
+from covenant_rules.scoring.statement.titles import bare_title, measure_title, states_points
+from covenant_rules.sheet.covenant import Content, Covenant, Criterion, Effect
 from covenant_rules.text.language import Language, say
 
 MAX_LISTED = 15  # units whose results are all named
@@ -46,17 +47,8 @@ class Overview:
         )
         if flawless and len(criteria) > 1:
             sentences.append(self._say("all_criteria", flawless, len(cards), len(criteria)))
-        scored = [card for card in cards if card.contents[content.id].points.exact is not None]
         sentences += self._distribution(content, cards)
-        listed = _listed(scored, content)
-        points = []
-        for amount, equals in groupby(listed, lambda card: self._points(card, content)):
-            names = [card.title.in_(self.language) for card in equals]
-            key = "unit_points" if len(names) == 1 else "equal_points"
-            points.append(self._say(key, ", ".join(names), amount))
-        if points:
-            key = "points" if len(listed) == len(scored) else "highest"
-            sentences.append(self._say(key, "; ".join(points)))
+        sentences += self._points_of_units(cards, content)
         return " ".join(sentences)
 
     def of_criterion(self, content: Content, criterion: Criterion) -> tuple[str, list[str]]:
@@ -69,6 +61,9 @@ class Overview:
             sentences += self._at_standard(criterion, cards)
         if len(cards) < len(taking_part):
             sentences.append(self._say("stated", len(taking_part) - len(cards)))
+        has_goals = any(map(_goals, outcomes.values()))
+        if not has_goals and _reads_as_rules(self.standings.covenant, criterion):
+            return " ".join([*sentences, *self._points_of_units(cards, criterion)]), []
         sums = [] if criterion.slot is not None else list(self._sums(cards, criterion))
         if not self.standings.covenant.periods:
             sentences += sums
@@ -105,6 +100,31 @@ class Overview:
         return format_points(
             printed_points(card.score(node.id).points, card.filled.rounding), self.language
         )
+
+    def _points_of_units(
+        self, cards: Sequence[Scorecard], node: Content | Criterion
+    ) -> Iterator[str]:
+        """Yield the sentence that names the points of the units, the highest first."""
+        scored = [card for card in cards if card.score(node.id).points.exact is not None]
+        if not node.points:
+            scored = [card for card in scored if card.score(node.id).points.exact]
+        elif all(card.score(node.id).points.exact == node.points for card in cards):
+            return
+        listed = _listed(scored, node)
+        clauses = []
+        for amount, equals in groupby(listed, lambda card: self._points(card, node)):
+            names = [card.title.in_(self.language) for card in equals]
+            key = "unit_points" if len(names) == 1 else "equal_points"
+            if amount.startswith(MINUS) and not node.points:
+                clauses.append(
+                    self._say("lost_points", ", ".join(names), amount.removeprefix(MINUS))
+                )
+            else:
+                clauses.append(self._say(key, ", ".join(names), amount))
+        if clauses:
+            yield self._say(
+                "points" if len(listed) == len(scored) else "highest", "; ".join(clauses)
+            )
 
     def _periods(self, card: Scorecard, criterion: Criterion) -> dict[str | None, Criterion]:
         """Return the criterion as the unit signed it, for each period in which evidence decides it."""
@@ -251,10 +271,22 @@ def _listed(cards: Sequence[Scorecard], node: Content | Criterion) -> list[Score
 
 
 def _goals(outcomes: Sequence[Outcome]) -> list[Outcome]:
-    """Return the goals of the awards; that of a bonus may lie higher, and is no target to meet."""
-    return [
-        outcome for outcome in outcomes if outcome.has_goal and outcome.line.effect is Effect.AWARD
-    ]
+    """Return what must be met for the standard points; only without that, the target of a bonus counts."""
+    goals = [outcome for outcome in outcomes if outcome.has_goal]
+    required = [goal for goal in goals if goal.line.effect in (Effect.AWARD, Effect.PENALTY)]
+    return required or [goal for goal in goals if goal.indicator.basis is not Basis.THRESHOLD]
+
+
+def _reads_as_rules(covenant: Covenant, criterion: Criterion) -> bool:
+    """Say whether the figures of a criterion are titled by their scoring rule, as in imported tables."""
+    for line in criterion.lines:
+        if line.rule.id == GRADED and line.effect is not Effect.AWARD:
+            return True
+        for name in line.measures:
+            title = measure_title(covenant, name)
+            if title != criterion.title and states_points(title.vi):
+                return True
+    return False
 
 
 def _verdict(outcomes: Sequence[Outcome]) -> int | None:

@@ -21,18 +21,13 @@ from covenant_rules.analysis.review import (
     review_of,
 )
 from covenant_rules.formula.interval import Interval
-from covenant_rules.output.wording.standings import (
-    interval_text,
-    line_titles,
-    node_names,
-    signed,
-    stage_name,
-)
+from covenant_rules.output.wording.standings import interval_text, node_names, signed, stage_name
 from covenant_rules.scoring.statement.numbers import format_figure, format_points, printed_points
 from covenant_rules.scoring.statement.titles import (
     content_number,
     item_title,
     line_title,
+    line_titles,
     measure_title,
     printed_number,
 )

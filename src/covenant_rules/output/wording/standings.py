@@ -2,23 +2,31 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from fractions import Fraction
+from hashlib import sha256
 from typing import TYPE_CHECKING
 
 from covenant_rules.formula.interval import Interval
+from covenant_rules.output.wording.missing import missing
+from covenant_rules.output.wording.ties import broken_ties
 from covenant_rules.scoring.gaps import awaited
 from covenant_rules.scoring.scorecard import Scorecard, Status
-from covenant_rules.scoring.standing import LISTED, Standings
+from covenant_rules.scoring.standing import Standings
 from covenant_rules.scoring.statement.numbers import format_points, printed_points
-from covenant_rules.scoring.statement.titles import content_number, printed_number, status_reason
-from covenant_rules.sheet.bloc import every_measure
-from covenant_rules.sheet.caps import OF_MEASURES
+from covenant_rules.scoring.statement.titles import (
+    content_number,
+    line_titles,
+    printed_number,
+    status_reason,
+)
 from covenant_rules.text.language import Language, Text, word, words
 
 if TYPE_CHECKING:
     from covenant_rules.sheet.covenant import Covenant, Rounding
 
+MAX_MISSING_NAMED = 3
 MAX_NOTED = 60  # units that each get a note of the same kind
 
 
@@ -79,28 +87,42 @@ def notes(standings: Standings, *, with_advice: bool = False) -> Iterator[Text]:
     pending = sum(result.status is Status.PENDING for result in standings)
     if pending > MAX_NOTED:
         yield word("standings.many_pending").filled(pending)
+    elif not with_advice:
+        yield from _missing_figures(standings)
     for result in standings:
-        if result.status is Status.PENDING and pending <= MAX_NOTED:
+        if with_advice and result.status is Status.PENDING and pending <= MAX_NOTED:
             yield word("standings.pending").filled(result.title, len(result.card.missing))
         yield from _note(result.card)
-        by = result.position.broken_by
-        if by is not None:
-            shown = word("standings.listed") if by == LISTED else _breaker(by, standings.covenant)
-            yield word("standings.broken").filled(result.card.title, shown)
+    yield from broken_ties(standings)
     if with_advice:
         yield from awaited(standings.bloc, (result.card for result in standings))
     if standings.bloc.illustrative:
         yield word("standings.illustrative")
 
 
-def _breaker(name: str, covenant: Covenant) -> Text:
-    """Return a tie-breaker in words, such as `penalty 1.2`."""
-    what, _, of = name.partition(" ")
-    titles = {name: node.title for name, node in covenant.nodes.items()}
-    if what in OF_MEASURES:
-        titles = {name: one.title for name, one in every_measure(covenant).items()}
-    title = titles.get(of, Text.same(of))
-    return word(f"standings.by_{what}{'_of' if of else ''}").filled(title)
+def _missing_figures(standings: Standings) -> Iterator[Text]:
+    """Yield what is missing, once for all units that lack the same; many figures are only counted."""
+    units = defaultdict[Text, list[Text]](list)
+    for result in standings:
+        if result.status is Status.PENDING:
+            gaps = word("standings.figures").filled(len(result.card.missing))
+            if 0 < len(result.card.missing) <= MAX_MISSING_NAMED:
+                titles = (Text.same("“{}”").filled(gap.title) for gap in missing(result.card, {}))
+                gaps = Text.joined(", ", titles)
+            units[gaps].append(result.title)
+    for gaps, names in units.items():
+        yield word("standings.lacking").filled(Text.joined(", ", names), gaps)
+
+
+def check_code(standings: Standings) -> str:
+    """Return the short digest of the reports; a year that takes results from others has theirs in it."""
+    sources = standings.bloc.sources
+    if not sources:
+        return standings.receipt.reports[7:19]
+    parts = [standings.receipt.reports]
+    for name in sorted(sources):
+        parts += [sources[name].receipt.covenant, check_code(sources[name])]
+    return sha256(" ".join(parts).encode()).hexdigest()[:12]
 
 
 def _note(card: Scorecard) -> Iterator[Text]:
@@ -108,11 +130,3 @@ def _note(card: Scorecard) -> Iterator[Text]:
         yield word(f"standings.{card.status}").filled(card.title, status_reason(card))
     if card.vetoes:
         yield word("standings.veto").filled(card.title, line_titles(card.filled, card.vetoes))
-
-
-def line_titles(covenant: Covenant, ids: Iterable[str]) -> Text:
-    """Return the titles of lines, or of the slots that stand for them."""
-    titles = {criterion.id: criterion.title for criterion in covenant.criteria}
-    titles |= {line.id: line.title for line in covenant.lines}
-    quoted = (Text.same("“{}”").filled(titles.get(name, name)) for name in ids)
-    return Text.joined(", ", dict.fromkeys(quoted))

@@ -18,7 +18,7 @@ from covenant_rules.output.wording.awards import SIGNS
 from covenant_rules.output.wording.grounds import Grounds
 from covenant_rules.output.wording.letterhead import body_of, letterhead
 from covenant_rules.output.wording.review import Speaker
-from covenant_rules.output.wording.standings import node_names, notes, stage_name
+from covenant_rules.output.wording.standings import check_code, node_names, notes, stage_name
 from covenant_rules.output.wording.tables import (
     MAX_ACCOUNTS,
     Cell,
@@ -106,7 +106,7 @@ class _Writer:
         return None if points is None else printed_points(points, self.standings.covenant.rounding)
 
     def _finish(self, table: Table) -> None:
-        table.finish(f"{self._title()} · {self.standings.receipt.reports[7:19]}")
+        table.finish(f"{self._title()} · {check_code(self.standings)}")
 
     def standings_sheet(self, bloc: str, standings: Standings, heading: Mapping[str, str]) -> None:
         """Write the ranking of one bloc, ready to sign."""

@@ -60,6 +60,9 @@ def outcomes_of(criterion: Criterion, evidence: UnitEvidence, period: str | None
             earlier = outcomes.get(key)
             if earlier is not None:
                 relative = earlier.indicator.relative or indicator.relative
+                if (earlier.line.effect, line.effect) == (Effect.BONUS, Effect.PENALTY) and basis:
+                    # What costs points if missed is a goal; a bonus alone may be none.
+                    earlier = evolve(earlier, line=line, indicator=indicator)
                 merged = evolve(earlier.indicator, relative=relative)
                 outcomes[key] = evolve(earlier, indicator=merged, limits=earlier.limits + limits)
                 continue

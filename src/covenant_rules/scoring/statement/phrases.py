@@ -21,7 +21,7 @@ from covenant_rules.scoring.statement.numbers import (
     say_count,
 )
 from covenant_rules.scoring.statement.outcomes import Outcome, outcomes_of, value_at
-from covenant_rules.scoring.statement.titles import bare_title, measure_title
+from covenant_rules.scoring.statement.titles import bare_title, measure_title, states_points
 from covenant_rules.sheet.covenant import Covenant, Criterion, Effect, Line, Source
 from covenant_rules.sheet.switches import Role, at_period, role_of
 from covenant_rules.text.language import Language, say
@@ -293,7 +293,10 @@ class Phrases:
 
     def _goal(self, outcome: Outcome, reference: Fraction) -> str:
         figure = format_figure(reference, outcome.indicator.quantity, self.language)
-        return self._say("goal", self._say(str(outcome.indicator.basis)), figure)
+        name = str(outcome.indicator.basis)
+        if outcome.indicator.basis is Basis.THRESHOLD and outcome.line.effect is Effect.BONUS:
+            name = "bonus_threshold"
+        return self._say("goal", self._say(name), figure)
 
     def _lead(
         self,
@@ -313,6 +316,8 @@ class Phrases:
             titled = titled or not _needs_no_title(outcome)
             if title == lower_first(bare_title(criterion.title.in_(self.language))):
                 title = self._say("result")
+            if indicator.quantity.unit is Unit.COUNT and states_points(title):
+                figure = say_count("sentences.cases", self.language, figure)
             is_repeated = sum(line.rule is outcome.line.rule for line in criterion.lines) > 1
             if own_wording and is_repeated and len(outcome.line.sources) == 1:
                 return f"{title}: {own_wording}"
@@ -376,16 +381,16 @@ class Phrases:
             return ""
         band = row.bands[0]
         ends = {
-            "from" if band.with_low else "over": band.low,
-            "up_to" if band.with_high else "under": band.high,
+            "from" if band.with_low else "above": band.low,
+            "to" if band.with_high else "below": band.high,
         }
-        limits = [
-            self._say(f"band_{key}", format_figure(end, quantity, self.language))
+        limits = {
+            key: format_figure(end, quantity, self.language)
             for key, end in ends.items()
             if end is not None
-        ]
+        }
         return self._say(
-            "in_band", self._say("band_between", *limits) if len(limits) > 1 else limits[0]
+            "in_band", say(f"worth.{'_'.join(limits)}", self.language, *limits.values())
         )
 
     def _comparison(self, outcome: Outcome, result: Fraction) -> str:

@@ -14,17 +14,19 @@ from attrs import frozen
 from covenant_rules.formula.interval import Interval
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.periods import terms_of
-from covenant_rules.scoring.statement.numbers import format_points, printed_points
+from covenant_rules.scoring.statement.numbers import MIN_DECIMALS, format_points, printed_points
 from covenant_rules.scoring.statement.phrases import upper_first
 from covenant_rules.scoring.statement.sentences import Sentences
 from covenant_rules.scoring.statement.sums import balance
 from covenant_rules.scoring.statement.titles import status_reason
-from covenant_rules.sheet.covenant import Content, Covenant, Heading
+from covenant_rules.sheet.covenant import Content, Covenant, Heading, NotApplicable
 from covenant_rules.text.language import Language, say
 
 if TYPE_CHECKING:
     from covenant_rules.scoring.ledger import Chapter, Entry, Ledger
     from covenant_rules.scoring.scorecard import Scorecard
+
+MAX_FACTOR_DECIMALS = 6
 
 
 class RowKind(StrEnum):
@@ -171,8 +173,46 @@ def _step_rows(
     steps = {entry.kind: entry.points for entry in entries if entry.kind != "settled"}
     for kind, change in balance(parts, steps, total, sentences.card.filled.rounding).items():
         title = upper_first(sentences.step(kind, node, entries))
+        if kind == "rescale":
+            title += _scaling(sentences, node, steps[kind])
         depth = 1 if isinstance(node, Content) else 0
         yield StatementRow(RowKind.STEP, "", title, Interval.point(change), depth=depth)
+
+
+def _scaling(sentences: Sentences, node: Covenant | Content, added: Interval) -> str:
+    """Return how the added points come about, where one factor gives them."""
+    card = sentences.card
+    parts = node.criteria if isinstance(node, Content) else node.contents
+    exempt = [part for part in parts if not card.score(part.id).applies]
+    if card.filled.periods or any(
+        part.not_applicable is not NotApplicable.RESCALE for part in exempt
+    ):
+        return ""
+    if isinstance(node, Covenant):
+        criteria = (
+            criterion
+            for content in node.contents
+            if content not in exempt
+            for criterion in content.criteria
+        )
+        if not all(card.criteria[criterion.id].applies for criterion in criteria):
+            return ""
+    removed = sum((part.points for part in exempt), Fraction(0))
+    kept = sum(part.points for part in parts) - removed
+    if added.exact is None or not removed or not kept:
+        return ""
+    rounding = card.filled.rounding
+    # As many decimals as it takes for a calculator to give the printed step.
+    for decimals in range(MIN_DECIMALS, MAX_FACTOR_DECIMALS + 1):
+        base = round(added.exact * kept / removed, decimals)
+        if printed_points(Interval.point(base * removed / kept), rounding) == printed_points(
+            added, rounding
+        ):
+            break
+    else:
+        return ""
+    numbers = (format_points(number, sentences.language) for number in (base, removed, kept))
+    return " ({} \N{MULTIPLICATION SIGN} {}/{})".format(*numbers)
 
 
 def _total(card: Scorecard, language: Language) -> StatementRow:

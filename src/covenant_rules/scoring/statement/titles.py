@@ -16,6 +16,7 @@ if TYPE_CHECKING:
 # As `import` spells the letters of a list, since ids have no accents.
 _LETTERS = {"dd": "đ", "DD": "Đ", "ee": "ê", "oo": "ô", "ow": "ơ", "uw": "ư"}
 _ROMAN = re.compile(r"\b[ivx]+\b")
+_POINTS = re.compile(r"(?i)\b(trừ|cộng|thưởng)\b.{0,20}?\d ?điểm|^điểm (trừ|cộng|thưởng) được")
 _WORD = re.compile(r"[a-z]{3}|[a-z]{2}[-_][a-z]")
 
 
@@ -41,6 +42,11 @@ def bare_title(title: str) -> str:
     """Return a title without the punctuation around it in the cell of an office's table."""
     title = title.removeprefix("- ").removeprefix("+ ")
     return title if title.endswith("...") else title.rstrip(" .:;,") or title
+
+
+def states_points(title: str) -> bool:
+    """Say whether a title is a scoring rule, such as "mỗi báo cáo chậm trừ 2 điểm"."""
+    return bool(_POINTS.search(title))
 
 
 def numbered(node: str, title: Text) -> Text:
@@ -115,3 +121,11 @@ def status_reason(card: Scorecard) -> Text | None:
         if blockers & {criterion.id, *(line.id for line in criterion.lines)}
     )
     return wording.filled(Text.joined(", ", titles))
+
+
+def line_titles(covenant: Covenant, ids: Iterable[str]) -> Text:
+    """Return the titles of lines, or of the slots that stand for them."""
+    titles = {criterion.id: criterion.title for criterion in covenant.criteria}
+    titles |= {line.id: line.title for line in covenant.lines}
+    quoted = (Text.same("“{}”").filled(titles.get(name, name)) for name in ids)
+    return Text.joined(", ", dict.fromkeys(quoted))

@@ -1,0 +1,61 @@
+"""Why one of two units with the same total is ranked after the other."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from fractions import Fraction
+from itertools import pairwise
+
+from covenant_rules.formula.quantity import ANY, Quantity
+from covenant_rules.scoring.standing import Result, Standings, compared_total
+from covenant_rules.scoring.statement.numbers import format_figure, rounded_beside
+from covenant_rules.sheet.bloc import every_measure
+from covenant_rules.sheet.caps import OF_MEASURES
+from covenant_rules.sheet.covenant import Covenant
+from covenant_rules.text.language import Text, word
+
+LESS_IS_BETTER = ("penalty", "lowest")  # a card holds these negated
+
+
+def broken_ties(standings: Standings, unit: str | None = None) -> Iterator[Text]:
+    """Yield a sentence for each two neighbours that a tie-breaker parted, or those about one *unit*."""
+    covenant = standings.covenant
+    for ahead, behind in pairwise(standings):
+        if behind.position.broken_by is None or unit not in (None, ahead.unit, behind.unit):
+            continue
+        if ahead.rank == behind.rank or ahead.card.bloc != behind.card.bloc:
+            continue
+        if compared_total(ahead.card, covenant) == compared_total(behind.card, covenant):
+            yield word("standings.broken").filled(
+                behind.title, ahead.title, _cause(ahead, behind, covenant)
+            )
+
+
+def breaker_title(name: str, covenant: Covenant) -> Text:
+    """Return a tie-breaker such as `penalty 1.2` in words."""
+    what, _, of = name.partition(" ")
+    if not of:
+        return word(f"standings.by_{what}")
+    named = every_measure(covenant).get(of) if what in OF_MEASURES else covenant.nodes.get(of)
+    return word(f"standings.by_{what}_of").filled(of if named is None else named.title)
+
+
+def _cause(ahead: Result, behind: Result, covenant: Covenant) -> Text:
+    for breaker, better, worse in zip(
+        covenant.ranking.tie_breakers, ahead.card.ties, behind.card.ties, strict=True
+    ):
+        if better == worse or better.exact is None or worse.exact is None:
+            continue
+        sign = -1 if breaker.what in LESS_IS_BETTER else 1
+        between = sign * (better.exact + worse.exact) / 2
+        quantity = ANY if breaker.source is None else breaker.source.quantity
+        figures = (
+            _figure(rounded_beside(sign * value, between), quantity)
+            for value in (worse.exact, better.exact)
+        )
+        return word("standings.against").filled(breaker_title(breaker.name, covenant), *figures)
+    return word("standings.listed")
+
+
+def _figure(value: Fraction, quantity: Quantity) -> Text:
+    return Text.each(lambda language: format_figure(value, quantity, language))
