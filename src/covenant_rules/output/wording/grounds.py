@@ -10,15 +10,15 @@ from typing import TYPE_CHECKING
 
 from attrs import frozen
 
-from covenant_rules.sheet.conditions import Marked
-from covenant_rules.text.language import id_of
 from covenant_rules.scoring.statement.numbers import format_points, rounded_beside
 from covenant_rules.scoring.statement.titles import printed_number, status_reason
+from covenant_rules.sheet.conditions import Marked
 from covenant_rules.sheet.covenant import Effect
 from covenant_rules.text.language import (
     Language,
     Text,
     decimal_places,
+    id_of,
     number_text,
     say,
     spoken_text,
@@ -147,18 +147,7 @@ class Grounds:
         """Return *text* with titles for the ids of vetoes and linked groups, and of items that have no number."""
         nodes = self.conclusions.standings.covenant.nodes
 
-        def _violation(self, fact: Fact) -> Text:
-        """Return a violation whose kind is an id under the title of the veto that is about it, if there is one."""
-        for veto in self.conclusions.policy.vetoes:
-            match veto.when:
-                case [Marked("violation", (kind,))] if kind == fact.name:
-                    return Text(
-                        vi=fact.says.vi.replace(f" {kind}", f" “{veto.title.vi}”", 1),
-                        en=fact.says.en.replace(f" {kind}", f" “{veto.title.en}”", 1),
-                    )
-        return fact.says
-
-    def titled(language: Language) -> str:
+        def titled(language: Language) -> str:
             def node_title(name: re.Match[str]) -> str:
                 if name[0] not in nodes or printed_number(name[0]):
                     return name[0]
