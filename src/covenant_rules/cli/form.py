@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import cache
 from pathlib import Path
 
 from covenant_rules.cli.blocs import installed_rules, ready
@@ -9,23 +10,29 @@ from covenant_rules.cli.options import Folder, Lang, Registrations
 from covenant_rules.cli.screen import CLEAN, document_language, write
 from covenant_rules.files.loader import Files, inspect
 from covenant_rules.files.reports.form_layout import reporters
+from covenant_rules.files.reports.stored_forms import stored_form
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
-from covenant_rules.output.atomic_write import make_folder
+from covenant_rules.output.atomic_write import make_folder, write_whole
 from covenant_rules.output.file_names import file_stems
+from covenant_rules.output.wording.standings import stage_name
 from covenant_rules.sheet.bloc import unknown_unit
 from covenant_rules.text.diagnostics import ReportError, diagnostic
+from covenant_rules.text.language import id_of
 from covenant_rules.text.progress import tracked
+from covenant_rules.text.stages import stage_key
 
 KIND = ".xlsx"
+WOULD_REPLACE = "E567"
 
 
-def form_command(
+def form_command(  # noqa: PLR0913  (one for each option)
     path: Folder,
     *,
     out: Path,
     unit: str | None = None,
     stage: str = DEFAULT_STAGE,
     prefill: str | None = None,
+    replace: bool = False,
     registrations: Registrations = None,
     lang: Lang = None,
 ) -> int:
@@ -45,12 +52,15 @@ def form_command(
         The stage that the form reports, such as self or final.
     prefill
         Fill in what was reported at this stage, such as self for an appraisal.
+    replace
+        Also overwrite forms that were filled in.
     """
     files = Files.of(path, registrations=registrations)
     if prefill is None:  # what was reported before does not matter, whatever is wrong with it
         files = files.without_reports
     bloc = ready(inspect(files, installed_rules()))
     known = reporters(bloc)
+    stored = cache(stored_form)
     if out.suffix.lower() == KIND:
         wanted = {out: unit}
     elif out.suffix[1:].isalpha() and not out.is_dir():
@@ -60,11 +70,21 @@ def form_command(
             raise ReportError(unknown_unit(unit, {one: known[one].title for one in known}))
         make_folder(out)
         stems = file_stems(known)
-        wanted = {out / f"{stems[one]}{KIND}": one for one in known if unit in (None, one)}
-    from covenant_rules.output.xlsx.form import write_form  # noqa: PLC0415  (needs an extra)
+        stages = (stored(out / f"{stem}{KIND}").stage for stem in stems.values())
+        is_shared = any(other and stage_key(other) != stage_key(stage) for other in stages)
+        ending = f"-{id_of(stage_name(stage).vi)}{KIND}" if is_shared else KIND
+        wanted = {out / f"{stems[one]}{ending}": one for one in known if unit in (None, one)}
+    from covenant_rules.output.xlsx.form import form  # noqa: PLC0415  (needs an extra)
 
     language = document_language(lang)
+    kept = []
     for file, one in tracked(wanted.items(), "writing"):
-        write_form(bloc, file, unit=one, stage=stage, language=language, prefill=prefill)
+        data = form(bloc, unit=one, stage=stage, language=language, prefill=prefill)
+        if not replace and stored(file).has_entries and file.read_bytes() != data:
+            kept.append(diagnostic(WOULD_REPLACE, file=file))
+            continue
+        write_whole(file, data)
         write(f"{file}\n")
+    if kept:
+        raise ReportError(kept)
     return CLEAN

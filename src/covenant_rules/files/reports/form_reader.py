@@ -106,7 +106,7 @@ def parted(note: str) -> tuple[str, str]:
 
 def is_form(grids: Sequence[Grid]) -> bool:
     """Say whether a workbook was made as a form, even where its hidden sheet is gone."""
-    return any(_version(grid) is not None or _columns(grid) is not None for grid in grids)
+    return any(_version(grid) is not None or marked_columns(grid) is not None for grid in grids)
 
 
 def _version(grid: Grid) -> str | None:
@@ -114,7 +114,7 @@ def _version(grid: Grid) -> str | None:
     return grid.text(2, 2) if grid.text(1, 1) == FORM else None
 
 
-def _columns(grid: Grid) -> tuple[int, dict[str, list[int]]] | None:
+def marked_columns(grid: Grid) -> tuple[int, dict[str, list[int]]] | None:
     """Return the row that names the columns of a form, and where each name stands."""
     for row in islice(grid.values, MAX_ROWS_ABOVE):
         named: dict[str, list[int]] = {}
@@ -209,7 +209,7 @@ class _Reader:
         """
         loose = []
         for grid in grids:
-            if named := _columns(grid):
+            if named := marked_columns(grid):
                 self._take_page(grid, *named)
             elif grid.values:
                 loose.append(grid)
