@@ -23,6 +23,7 @@ WORDS = [
 POINTS = ["", "5", "10", "0", "1.000", "x", "-1", "+2", "1/lần"]
 CELLS = ["", "+1", "-0,5", "(không xếp loại)", "-"]
 WAYS = ["", "Đạt 100%: 5 điểm; dưới 100%: 0 điểm", "Mỗi vụ trừ 1 điểm, tối đa 3 điểm", "Có: 5 điểm\nKhông: 0 điểm", "Hội đồng chấm"]
+WAYS += ["Đạt chỉ tiêu đăng ký: 5 điểm; cứ giảm 1% trừ 1 điểm", "Thực hiện/kế hoạch x 10", "Mỗi mô hình cộng 1 điểm"]
 HEAD = ("TT", "Nội dung", "Điểm chuẩn", "Thưởng", "Trừ", "Cách chấm")
 ROWS = st.lists(st.tuples(*map(st.sampled_from, (NUMBERS, WORDS, POINTS, CELLS, CELLS, WAYS))), min_size=1, max_size=15)
 

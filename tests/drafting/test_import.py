@@ -94,7 +94,7 @@ KEPT = (("I", "Họp", "", "40", ""), ("1", "Dự họp", "", "40", "Khối ch�
         ("", "Mỗi vụ trừ 1 điểm, không quá 50% số điểm", "penalty: core.graded", 1),
         ("5 hoặc 10", "Khối chấm", "", 1),
         ("20", "Tốt: 15-20 điểm; khá: dưới 15 điểm", "core.graded", 0),
-        ("20", "Đạt 100%: 20 điểm; cứ giảm 1% trừ 0,5 điểm", "{award: core.full}", 0),
+        ("20", "Đạt 100%: 20 điểm; cứ giảm 1% trừ 0,5 điểm", "{award: core.full}", 1),
     ],
 )
 def test_points_are_read_as_meant_or_told(points, how, line, open_):

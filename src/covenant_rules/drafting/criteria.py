@@ -12,6 +12,7 @@ from attrs import define, evolve, field, frozen
 
 from covenant_rules.drafting.arithmetic import are_levels, choice_runs, is_proved
 from covenant_rules.drafting.items import Item, Question, ask
+from covenant_rules.drafting.targets import Comparison, comparison_of
 from covenant_rules.drafting.words import (
     PARTS,
     PATTERNS,
@@ -20,9 +21,11 @@ from covenant_rules.drafting.words import (
     amounts,
     band,
     cap,
+    count_title,
     has_more,
     number,
     says,
+    sign_of,
 )
 from covenant_rules.files.covenant.band_tables import in_words
 from covenant_rules.files.tabular.scoring_tables.numbering import Label
@@ -40,6 +43,7 @@ EXCEEDED = 1000  # per cent, where a target may be passed: `từ 100% trở lên
 PERCENT = Quantity(Unit.PERCENT, low=NOTHING, high=ALL, decimals=2)
 COUNTED: Body = {"unit": "count", "low": 0, "high": 100}
 SHARE: Body = {"unit": "percent", "low": 0, "high": 100, "decimals": 2}
+RESULT: Body = {"unit": "number", "low": 0, "high": 10**9, "decimals": 2}
 # The rules that a draft uses, what their evidence is called, and how it is reported.
 RULES: Mapping[str, tuple[str, Body]] = FrozenDict(
     {
@@ -93,6 +97,17 @@ class Criterion:
             self.questions.append(ask(item, "stacked", item.worth))
         if not is_proved(item):
             self.questions.append(ask(item, "parts", item.worth, item.parts_sum))
+        if says("exempt", item.text):
+            self.questions.append(ask(item, "exempt"))
+        if reads_rules and (comparison := comparison_of(item)):
+            self.lines = [*self._compared(comparison)]
+            return
+        if reads_rules and (rate := _earning_rate(item)):
+            most = {"at_most": item.worth}
+            title = count_title(rate.text, item.title)
+            each = {"each": rate.points}
+            self.lines = [self._line("award", "core.per_case", [item], each, most, title=title)]
+            return
         self.reads_words = reads_rules and self._words_are_clear()
         if item.is_cut:
             self.questions.append(ask(item, "too_long"))
@@ -141,13 +156,20 @@ class Criterion:
         around, title = about.under, title or about.title
         if around is not None and about is not self.item is not around:
             title = f"{around.title.rstrip(':')}: {title}"
-        name, count = self.id if about is self.item else about.label.id, 1
-        while not name or name in self.measures:
-            name, count = f"{self.id}-{count}", count + 1
         evidence, reported = RULES[rule]
-        self.measures[name] = {**reported, **quantity, "title": title}
+        name = self._declare(about, {**reported, **quantity, "title": title})
         given = {"with": settings} if settings else {}
         return Line({effect: rule, **more, **given, "from": {evidence: name}}, tuple(items))
+
+    def _declare(self, about: Item, measure: Body) -> str:
+        """Add a measure under a free id, and return that."""
+        name = self.id if about is self.item else about.label.id
+        count = 1
+        while not name or name in self.measures:
+            name = f"{self.id}-{count}"
+            count += 1
+        self.measures[name] = measure
+        return name
 
     def _judged(self, effect: str, item: Item, points: Fraction, question: Question | None) -> Line:
         """Return a line of which a person states the points."""
@@ -167,7 +189,7 @@ class Criterion:
             title = one.title.replace("..", "…")  # two points would be a range
             given = one.points if effect == "award" else number(getattr(one, effect))
             named[f"{title} ({one.row})" if title in named else title] = given or NOTHING
-        if NOTHING not in named.values():
+        if NOTHING not in named.values() and not any(says("rest", title) for title in named):
             named[say("drafting.none_of_them", "vi")] = NOTHING
         levels = dict(sorted(named.items(), key=itemgetter(1)))
         about = run[0].under or self.item
@@ -176,6 +198,43 @@ class Criterion:
         )
 
     # Standard points
+
+    def _compared(self, comparison: Comparison) -> Iterator[Line]:
+        """Yield the lines that score one reported result against its target."""
+        item = self.item
+        is_registered = comparison.target is None
+        is_relative = is_registered and not comparison.is_rate
+        is_of_plan = not (is_registered or comparison.is_rate)
+        title = say("drafting.against_plan", "vi", item.title) if is_of_plan else item.title
+        quantity = RESULT if is_relative else {**SHARE, "high": EXCEEDED}
+        source = {"from": {"actual": self._declare(item, {**quantity, "title": title})}}
+        target = {"target": "registered" if is_registered else comparison.target}
+        if is_registered:
+            self.questions.append(ask(item, "registered"))
+        if not comparison.steps:
+            share = {"award": "core.proportional", "with": {**target, "exceed": "stop"}}
+            yield Line({**share, **source}, tuple(item.items))
+            return
+        self.questions.append(ask(item, "whole_steps"))
+        if is_registered and comparison.is_rate:
+            self.questions.append(ask(item, "percentage_points"))
+        self.limits["floor"] = NOTHING
+        yield Line({"award": "core.full"}, tuple(item.scoring))
+        rule = "core.exceed_relative" if is_relative else "core.exceed_points"
+        for step in comparison.steps:
+            amount = step.amount
+            settings = {
+                **target,
+                "per": step.percent,
+                "each": amount.points,
+                "better": "higher" if step.is_above else "lower",
+                "steps_of": "whole",
+            }
+            if amount.effect == "bonus":
+                self.questions.append(ask(item, "on_top", item.worth))
+            most = {"at_most": amount.at_most} if amount.at_most else {}
+            body = {amount.effect: rule, **most, "with": settings, **source}
+            yield Line(body, (Item(item.row, amount.text),))
 
     def _awards(self, penalties: set[object]) -> Iterator[Line]:
         """Yield the lines that give the standard points, beside *penalties* by these rules."""
@@ -191,7 +250,7 @@ class Criterion:
         elif runs:
             for run in runs:
                 yield self._award(run, {"points": run[0].worth} if len(runs) > 1 else {}, penalties)
-        elif is_share and not any("%" in text for text in texts):
+        elif is_share and not any(re.search(r"\d\s*%", text) for text in texts):
             yield self._line("award", "core.percentage", [item], {})
         elif penalties and not is_share and not any(says("judged", text) for text in texts):
             yield Line({"award": "core.full"})
@@ -366,7 +425,13 @@ class Criterion:
             rule, settings = "core.per_case", {"each": points}
         elif said.effect == "bonus":
             rule, settings = "core.yes_no", {"yes": points, "no": 0}
-        return self._line(said.effect, rule, [item], settings, {**more, **most}, title=said.text)
+        title = said.text
+        # A row of its own keeps its words: filled tables are matched by them.
+        if item.is_how and rule == "core.per_case":
+            title = count_title(title, self.item.title)
+        line = self._line(said.effect, rule, [item], settings, {**more, **most}, title=title)
+        is_clause = item.is_how and said.text
+        return evolve(line, items=(Item(item.row, said.text),)) if is_clause else line
 
     # Limits
 
@@ -406,6 +471,20 @@ def _rules(lines: Sequence[Line]) -> Mapping[str, set[object]]:
     return {
         effect: {one[effect] for one in bodies if effect in one} for effect in ("bonus", "penalty")
     }
+
+
+def _earning_rate(item: Item) -> Amount | None:
+    """Return what each case earns, in a section of bonuses that the scale includes."""
+    if not any(sign_of(row.title) == "bonus" for row in item.ancestry()) or item.scoring:
+        return None
+    if any(row.cells or _has_more(row) or _unexplained(row, item.worth) for row in item.walk()):
+        return None
+    spoken = [amount for row in item.walk() for amount in amounts(row.text)]
+    if len(spoken) != 1:
+        return None
+    (rate,) = spoken
+    is_by_case = rate.effect == "bonus" and rate.each and "%" not in rate.text
+    return rate if is_by_case and rate.at_most in (None, item.worth) else None
 
 
 def _alike(item: Item) -> tuple[str, str]:

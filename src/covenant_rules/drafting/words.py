@@ -17,6 +17,11 @@ N = r"(?<![\d/])(?<!\d[.,])((?<!\d )[13]/[24](?!\d)|\d{1,9}+(?:[.,]\d{1,6}+)?+)"
 _OF_POINTS = (
     r"\s*(?:điểm|đ\b)(?<!/\d điểm(?= (?:chuẩn|của|tối|tiêu|mục|nội)))"  # not `1/2 điểm chuẩn`
 )
+# What may follow an amount without changing its meaning.
+CAP_AFTER = (
+    r"(?:,? \(?(?:nhưng )?(?:trừ |cộng )?(?:tối đa(?: không quá)?|không (?:vượt )?quá)"
+    rf" {N} ?(?:điểm|đ)\)?)?\.?"
+)
 _THOUSANDS = re.compile(r"\d{1,3}[.,]\d{3}")
 
 Effect = Literal["bonus", "penalty"]
@@ -106,8 +111,12 @@ PATTERNS = FrozenDict(
             "xếp loại khá",
         ),
         "exempt": Pattern(
-            r"không (?:đánh giá|áp dụng) (?:chấm điểm )?(?:nội dung|tiêu chí|mục)", "không đánh giá nội dung này"
+            r"không (?:đánh giá|áp dụng) (?:chấm điểm )?(?:nội dung|tiêu chí|mục)"
+            r"|không áp dụng (?:đối )?(?:với|cho) (?:các |những )?"
+            r"(?:đơn vị|cơ quan|trường(?! hợp)|xã|phường|huyện|sở|phòng|khối|cụm)\b",
+            "không đánh giá nội dung này"
         ),
+        "rest": Pattern(r"^(?:các )?(?:(?:trường hợp|đơn vị) )?còn lại$", "các trường hợp còn lại"),
         "conditions": Pattern(r"%[^(]{0,80}?\b(?:nhưng|hoặc|đồng thời|và không|và có)\b", "đạt 90% nhưng nộp chậm"),
         "overall": Pattern(r"= ?[(\[]* ?\w{1,3}\)? ?\+ ?\(?\w{1,3}\b", "Điểm đánh giá = (a+b+c)/3"),
         "note": Pattern(r"^\(?(?:ghi chú|lưu ý|chú ý)\b", "Ghi chú: chấm vào tháng 12"),
@@ -201,6 +210,33 @@ def amounts(text: str) -> Iterator[Amount]:
             before = evolve(before, at_most=cap(part))
     if before is not None:
         yield before
+
+
+def count_title(clause: str, criterion: str) -> str:
+    """Name what is counted for an amount; a clause that says more stays as it is.
+
+    >>> count_title("Vắng 01 buổi trừ 2 điểm", "Dự họp")
+    'Số buổi vắng'
+    """
+    match = re.fullmatch(
+        rf"(?P<case>.{{0,120}}?)[:,]? ?(?:thì )?(?:bị |được )?(?:trừ|cộng) {N} ?(?:điểm|đ)"
+        rf"(?: ?/ ?(?P<unit>[^\W\d]+(?: [^\W\d]+)??))?{CAP_AFTER}",
+        clause.lstrip("-+ "),
+        re.IGNORECASE,
+    )
+    if match is None:
+        return clause
+    case = match["case"][:1].lower() + match["case"][1:] if match["case"][1:2].islower() else ""
+    if says("falls", case) and case.startswith("cứ "):
+        return f"{criterion}: số lần {case.removeprefix('cứ ')}"
+    counted = re.fullmatch(r"(?:cứ |có )?([^\d,:]*?)\b(?:mỗi(?: một)?|0?1) ([^\d,:%]+)", case)
+    if counted and not match["unit"]:
+        # A verb reads well only after a short noun.
+        is_plain = not counted[1] or counted[2].count(" ") <= 1
+        return f"Số {counted[2]} {counted[1]}".strip() if is_plain else clause
+    if match["unit"] and not match["case"]:
+        return f"{criterion}: số {match['unit']}"
+    return f"Số {match['unit']} {case}" if match["unit"] and case and not counted else clause
 
 
 def has_more(text: str) -> bool:
