@@ -455,7 +455,13 @@ class _Unit:
             return self._row(key, kind, *self._node(node, kind).texts, quantity=unit)
         if kind is Kind.WAIVER and name in lines:
             title, rule = lines[name].title.in_(self.language), lines[name].rule.title
-            return self._row(key, kind, name, f"{title} ({rule.in_(self.language)})")
+            # Two penalties of one criterion may differ in nothing but what they count.
+            counted = "; ".join(
+                self._title(m) for m in lines[name].measures if m in self.sheet.measures
+            )
+            return self._row(
+                key, kind, name, f"{title} ({rule.in_(self.language)})", "", "", counted
+            )
         measure = self.sheet.measures.get(name.partition("@")[0])
         quantity = None if measure is None or kind in CHOICES else measure.quantity
         return self._row(key, kind, "", self._title(name), quantity=quantity)

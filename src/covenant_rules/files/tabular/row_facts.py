@@ -75,6 +75,7 @@ def _read_facts(
     if name := texts.get(PERIOD):
         label = header.labels[roles[PERIOD]][-1]  # `3` under `Tháng` is `Tháng 3`
         period = vocabulary.period(name) or vocabulary.period(f"{label} {name}")
+        period = period or vocabulary.month(name)
     if period is None:
         span = table.grid.span(row, roles[PERIOD])
         titles = ", ".join(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from calendar import monthrange
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from fractions import Fraction
 from functools import cache, cached_property
@@ -21,7 +22,10 @@ from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import NameIndex, clean_name
 
 MAX_NAME_LENGTH = 2_000
-_OFFICE = re.compile(r"^(ubnd|(ủy|uỷ) ban nhân dân) ", re.IGNORECASE)
+_OFFICE = re.compile(
+    r"^(ubnd|(ủy|uỷ) ban nhân dân|trường(?= (?:th|thcs|thpt|tiểu học|mầm non|mẫu giáo) )) ",
+    re.IGNORECASE,
+)
 _KIND_OF_PLACE = re.compile(
     r"^(xã|phường|thị trấn|thị xã|huyện|tỉnh|thành phố) (?=\D)", re.IGNORECASE
 )
@@ -112,7 +116,7 @@ class Vocabulary:
             return units
         place = _OFFICE.sub("", _POST_IN_BLOC.sub("", _undecorated(name)))
         index = self._short_unit_index
-        return index.matches(place) or index.matches(_unabbreviated(place))
+        return index.matches(place) or index.matches(_unabbreviated(place).replace("&", " và "))
 
     def unit(self, name: str) -> str | None:
         """Return the one registered unit that *name* means, or None."""
@@ -123,6 +127,25 @@ class Vocabulary:
         """Return the period that *name* means, or None."""
         index = self._period_index
         return index.find(name) or index.find(re.sub(r"\b0(?=[1-9])", "", name))
+
+    def month(self, name: str) -> str | None:
+        """Return the period whose days are the month `03/2026`, which Excel stores as its first day."""
+        written = re.sub(r"^(?:tháng ?|t)?0?", "", clean_name(name).casefold())
+        written = re.sub(r" ?(?:[/.-]|năm) ?", "/", written)
+        periods = self._months.get(written, ())
+        return periods[0] if len(periods) == 1 else None
+
+    @cached_property
+    def _months(self) -> Mapping[str, Sequence[str]]:
+        months: dict[str, list[str]] = {}
+        for period in self.covenant.periods:
+            first = period.valid.first
+            if first is None or first.day != 1:
+                continue
+            if period.valid.last == first.replace(day=monthrange(first.year, first.month)[1]):
+                for name in (f"{first.month}/{first.year}", f"{first:%Y/%m/%d}"):
+                    months.setdefault(name, []).append(period.id)
+        return months
 
     def measure(self, name: str) -> str | None:
         """Return the key of a report that *name* means, such as `ho_so@h1` or `points:1.2`."""
