@@ -283,6 +283,7 @@ def province(folder: Path, scale: float) -> Iterator[Comparison]:
     names = [f"cum-{number}" for number in range(_scaled(20, scale))]
     own_units = [registration.unit for registration in cr.load(cluster).registrations]
     parts = cr.definition(cr.load(specs / "hoi-dong/2017-illustration"))
+    parts["awards"]["facts"] |= {"people": [], "proposed": {}}
     links = parts["links"]
     links["units"] = names
     links["sources"] = {}

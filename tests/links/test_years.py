@@ -1,5 +1,7 @@
 """Several years of communes that are renamed, merged and divided."""
 
+import json
+
 import pytest
 
 import covenant_rules as cr
@@ -21,7 +23,7 @@ def following(bloc, figures, units=None, match=None):
     if match:
         new["links"]["sources"]["last-year"]["match"] = match
     rows = [{"unit": unit, "x": value} for unit, value in figures.items()]
-    return cr.load(new.pop("covenant"), **new, reports=rows, sources={"last-year": cr.record(bloc)})
+    return cr.load(new.pop("covenant"), **new, reports=rows, sources={"last-year": json.loads(cr.record(bloc))})
 
 
 @pytest.mark.parametrize(

@@ -6,6 +6,10 @@ from covenant_rules import model as m
 criterion = cr.Criterion("1.1", "Dự họp", 4, graded=1, limits=m.Limits(bonus=1))
 m.AwardRule("co", "Cờ", [m.Measured("rank", 1), m.Not(m.Marked("violation", "any"))], None)
 cr.Awards("khoi", m.Compare.ROUNDED, classes=[cr.ClassRule("tot", "Tốt", ">= 70")])
+m.Ranking(m.Method.DENSE, precision=1, ties="shared")
+m.Slot(m.Unknown.ZERO, floors={"target": 70})
+m.Registration("x", "X", merged_from=["y"], shares={"y": 40}, former_names={"y": "Cũ"})
+m.Facts(registered={"co": ["a"]}, groups={"bac": ["a"]}, staff={"a": 12})
 m.Links(sources={"s": m.Source()}, figures={"x": m.Link(from_="s", take=m.Take.RANK)})
 
 cr.Criterium("1.1", "Dự họp", 4)  # type: ignore[attr-defined]

@@ -9,6 +9,7 @@ from contextvars import copy_context
 from functools import cached_property
 from html import escape
 from typing import Any
+from warnings import warn
 
 from attrs import evolve, field, frozen
 
@@ -130,6 +131,10 @@ class Conclusions(AddedFields):
         >>> conclusions.of("so-a"), conclusions.of("so-a", with_class=True)
         ((), ('hoan-thanh-xuat-sac',))
         """
+        if who not in self._by_subject and who not in self.standings:
+            people = (person.person for person in self.policy.year.people)
+            if who not in people:  # released programs get no error here
+                warn(f"no unit or person has the id {who!r}", stacklevel=2)
         return tuple(
             verdict.name
             for sort in (("class", "award") if with_class else ("award",))

@@ -213,7 +213,7 @@ def considered(policy: Policy, rule: ClassRule) -> Condition:
     above = policy.classes[: policy.classes.index(rule)]
     taken = (Measured("points", one.points) for one in above)
     free = Not(AnyOf((Marked("unclassified", (ANY,)), VETOED, *taken)))
-    own = AllOf((Measured("points", rule.points), free))
+    own: Condition = AllOf((Measured("points", rule.points), free))
     if policy.year.decided:
         own = AnyOf((AllOf((own, Not(DECIDED))), Marked("decided", (rule.id,))))
     return AnyOf((own, Marked("fallen", (rule.id,))))

@@ -3,25 +3,28 @@
 from __future__ import annotations
 
 import os
+from collections.abc import Iterator
 from pathlib import Path
 
 from covenant_rules.cli.blocs import installed_rules, opened
 from covenant_rules.cli.options import Folder, Lang
-from covenant_rules.cli.screen import CLEAN, document_language, fitted, language_of, write
+from covenant_rules.cli.screen import CLEAN, document_language, fitted, language_of, show, write
 from covenant_rules.files.conversion import read
 from covenant_rules.files.documents.in_memory import written
 from covenant_rules.files.documents.problems import read_data
 from covenant_rules.files.documents.yaml_parser import MAX_UNIT_VALUES
 from covenant_rules.files.links.shapes import Links
+from covenant_rules.files.links.sources import NO_REPORTS, lacks_reports
 from covenant_rules.files.loader import LINKS, WORKBOOK, Files, is_workbook
 from covenant_rules.files.next_year import LAST_YEAR, next_path, next_year
 from covenant_rules.files.office import office_beside
 from covenant_rules.output.atomic_write import make_folder, write_whole
 from covenant_rules.sheet.bloc import Bloc
-from covenant_rules.text.diagnostics import CovenantError, diagnostic
+from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic
 from covenant_rules.text.language import say
 
 NOT_EMPTY = "E477"
+NO_HISTORY = "W457"
 
 
 def next_year_command(
@@ -75,7 +78,16 @@ def next_year_command(
         write(f"{out / name}\n")
     for notice in notices:
         write(fitted(notice + "\n"))
+    if warnings := list(_warnings(bloc, is_linked=LAST_YEAR in sources)):
+        show(warnings, language)
     return CLEAN
+
+
+def _warnings(bloc: Bloc, *, is_linked: bool) -> Iterator[Diagnostic]:
+    if is_linked and lacks_reports(bloc):
+        yield diagnostic(NO_REPORTS, source=LAST_YEAR)
+    if bloc.awards is not None and bloc.covenant.year.first is None:
+        yield diagnostic(NO_HISTORY)
 
 
 def _moved_path(bloc: Bloc, source: str, folder: Path, out: Path) -> str | None:

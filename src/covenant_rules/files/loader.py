@@ -224,7 +224,7 @@ class Loaded:
 
 
 Part: TypeAlias = str | PathLike[str] | Text | Values
-GivenSource: TypeAlias = Bloc | Standings | bytes | memoryview | str | PathLike[str]
+GivenSource: TypeAlias = Bloc | Standings | bytes | memoryview | Values | str | PathLike[str]
 
 
 def load(

@@ -56,6 +56,10 @@ def unstructure(value: object) -> object:
 def _written_fields(value: object) -> Mapping[str, object]:
     written = {}
     for key, field in keys(type(value)).items():
+        if key in ("id", "like", "edition") and isinstance(getattr(value, field.name), float):
+            raise TypeError(
+                f"`{key}` is a float, which cannot tell 2.10 from 2.1; write it as a str"
+            )
         default: Any = field.default
         if hasattr(default, "factory"):
             default = default.factory()

@@ -229,7 +229,7 @@ def verify(
 
 
 def replay_source(
-    record: bytes | Path, registry: Registry, name: str
+    record: bytes | Path | Mapping[str, Json], registry: Registry, name: str
 ) -> tuple[Standings, str | None]:
     """Return the standings of a record that is the source of another year, and who signed it.
 

@@ -47,6 +47,30 @@ def to_optional_number(value: ExactNumber | None) -> Fraction | None:
     return None if value is None else to_number(value)
 
 
+def to_numbers(values: Mapping[str, ExactNumber]) -> Mapping[str, Fraction]:
+    """Return `to_number` of each of *values*, by name."""
+    if type(values) is dict:
+        return {name: to_number(value) for name, value in values.items()}
+    return cast("Mapping[str, Fraction]", values)
+
+
+def to_optional_numbers(values: Mapping[str, ExactNumber] | None) -> Mapping[str, Fraction] | None:
+    """Return `to_numbers`, or None."""
+    return None if values is None else to_numbers(values)
+
+
+def to_optional_texts(values: Mapping[str, str | Text] | None) -> Mapping[str, Text] | None:
+    """Return `to_text` of each of *values*, by name, or None."""
+    if isinstance(values, Mapping):
+        return {name: to_text(value) for name, value in values.items()}
+    return values
+
+
+def to_word(value: str | int) -> str:
+    """Return a word that may be given as a whole number."""
+    return str(value) if isinstance(value, int) else value
+
+
 def to_tuple(items: Iterable[T]) -> tuple[T, ...]:
     """Return *items* as a tuple; a `str` is not split into letters."""
     if (

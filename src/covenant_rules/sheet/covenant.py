@@ -21,7 +21,7 @@ from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.rounding import RoundingMode  # read by cattrs
 from covenant_rules.formula.tree import Node, Symbol, symbols
 from covenant_rules.sheet.caps import NO_LIMITS, Limits
-from covenant_rules.sheet.converters import to_number, to_text
+from covenant_rules.sheet.converters import to_number, to_numbers, to_text
 from covenant_rules.sheet.switches import Role, role_of
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import SpecError, diagnostic
@@ -310,7 +310,7 @@ class Slot(AddedFields):
     """
 
     unfilled: Unknown
-    floors: Mapping[str, Fraction] = field(factory=FrozenDict, hash=False)
+    floors: Mapping[str, Fraction] = field(factory=FrozenDict, converter=to_numbers, hash=False)
     bounded: bool = False
 
 

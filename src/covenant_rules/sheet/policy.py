@@ -493,14 +493,14 @@ class Decided:
 class Facts(AddedFields):
     """The facts of the year. A section that is given is taken as complete; None means not given."""
 
-    registered: Mapping[Annotated[str, "award"], tuple[Who, ...]] | None = None
+    registered: Mapping[Annotated[str, "award"], Items[Who]] | None = None
     violations: Items[Violation] | None = None
     earlier: Items[Earlier] | None = None
     reports: Mapping[Annotated[str, "report"], Days] | None = None
-    groups: Mapping[str, tuple[Who, ...]] = field(factory=dict)
+    groups: Mapping[str, Items[Who]] = field(factory=dict)
     staff: Mapping[Annotated[str, "unit"], Whole] = field(factory=dict)
     people: Items[Person] = ()
-    proposed: Mapping[Annotated[str, "award"], tuple[Who, ...]] | None = None
+    proposed: Mapping[Annotated[str, "award"], Items[Who]] | None = None
     ballots: Mapping[Annotated[str, "ballot"], Count] = field(factory=dict)
     withdrawn: Items[Gone] = ()
     disqualified: Items[Gone] = ()

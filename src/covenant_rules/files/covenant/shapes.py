@@ -41,8 +41,11 @@ from covenant_rules.sheet.converters import (
     freeze_items,
     to_number,
     to_optional_number,
+    to_optional_numbers,
     to_optional_text,
+    to_optional_texts,
     to_text,
+    to_word,
 )
 from covenant_rules.sheet.covenant import (
     ALWAYS,
@@ -92,7 +95,7 @@ class Ranking:
     """How ranks are taken: `precision` is `exact`, `rounded`, or a number of decimals."""
 
     method: Method
-    precision: str
+    precision: str = field(converter=to_word)
     ties: str
     tie_breakers: tuple[Free, ...] = field(default=(), converter=to_plain_tuple)
 
@@ -259,7 +262,7 @@ class Covenant:
     periods: Items[Period] = ()
     tasks: dict[str, TaskList] | None = None
     corrects: dict[str, str] | None = None
-    posts: dict[str, tuple[Id, ...]] | None = None
+    posts: Mapping[str, Items[Id]] | None = None
     measures: dict[str, Measure] | None = None
 
 
@@ -292,8 +295,8 @@ class Registration:
     targets: dict[str, dict[str, Free]] | None = field(default=None, converter=to_settings)
     active: Dates = ALWAYS
     merged_from: Items[Id] = ()
-    former_names: dict[str, Text] | None = None
-    shares: dict[str, Fraction] | None = None
+    former_names: Mapping[str, Text] | None = field(default=None, converter=to_optional_texts)
+    shares: Mapping[str, Fraction] | None = field(default=None, converter=to_optional_numbers)
     bloc: str | None = None
     post: Free | None = field(default=None, converter=to_optional_plain)
 

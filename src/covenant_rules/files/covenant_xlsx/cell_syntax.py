@@ -21,12 +21,12 @@ from covenant_rules.text.names import name_key
 
 CLOSED = (
     "rounding.mode", "rounding.at", "ranking.method", "ranking.ties", "combine", "when_missing", "unit", "merge",
-    "ranked", "quota.rounding", "quota.order", "quota.ties",
+    "ranked", "not_applicable", "quota.rounding", "quota.order", "quota.ties",
 )  # fmt: skip
 """The keys of which only the choices may stand in a cell."""
 LISTED = ("when", "ranking.tie_breakers")
 """The keys whose cells hold a line for each entry of a list."""
-NAMES = ("merged_from", "registered")
+NAMES = ("merged_from", "registered", "member_of")
 """Those whose cells hold names with commas between them."""
 OWN_WORDS = ("id", "title.vi", "title.en", "title", "source", "note", "because", "authority")
 SHALLOW = ("with", "from")  # below their keys stand names that people gave
@@ -40,6 +40,23 @@ _COUNT = (
     "source",
 )  # of a ballot
 _DECISION = ("class", "authority", "because")
+_REGISTERED = ("đăng ký", "theo đăng ký", "tự đăng ký", "đã đăng ký", "do đơn vị đăng ký")
+_TIE_BREAKERS = {
+    "points": r"điểm (?:của )?(?:nội dung|tiêu chí|mục|phần) (\S+)(?: cao hơn)?",
+    "bonus": "nhiều điểm (?:thưởng|cộng) hơn|điểm (?:thưởng|cộng) (?:cao|nhiều) hơn",
+    "penalty": "ít điểm trừ hơn|điểm trừ (?:ít|thấp) hơn",
+}
+_SHARE_KEYS = ("passes", "quorum/share", "non_leaders")
+_SHARES = (
+    ("(?:trên|quá|hơn) {}", ">"),
+    ("(?:từ|ít nhất|tối thiểu) {}(?: trở lên)?", ">="),
+    ("{} trở lên", ">="),
+)
+_PAPERS = r"([0-9]+)(?: ?/ ?([0-9]+))?(?: (?:phiếu|người|thành viên|đơn vị|votes?))?"
+_YEARS = re.compile(
+    r"(?P<award>.+?),? (?:0?(?P<running>[0-9]) năm (?:liền|liên tục|liên tiếp)"
+    r"|(?:0?(?P<times>[0-9]) lần )?trong 0?(?P<within>[0-9]) năm)"
+)
 _LINE = re.compile(r"(.+?)\s*:\s*(.+)")
 _BAND = re.compile(r"(.+?)\s*:\s*([^:]+|[{\[].+)")  # what comes before the points may have a colon
 _LIMIT = re.compile(r"(:\s*)([<>][^,}\]]*)")
@@ -98,9 +115,45 @@ def meant(value: Any, key: str, *, awards: bool = False) -> Any:
         if text != one or not awards  # `Any` may be somebody's id
     }
     bands = awards or key == "with.table"
+    if key == "with":
+        ids |= dict.fromkeys(map(name_key, _REGISTERED), "registered")
+    if key == "ranking.tie_breakers" and isinstance(value, list):
+        value = list(map(_tie_breaker, value))
+    if awards and isinstance(value, dict):
+        value = {
+            name: _share(inner) if ids.get(name_key(name), name) in _SHARE_KEYS else inner
+            for name, inner in value.items()
+        }
     return renamed(
         value, lambda text: ids.get(name_key(text)) or (band(text) if bands else text), key
     )
+
+
+def _tie_breaker(value: Any) -> Any:
+    """Return a tie-breaker that is said in Vietnamese as the files write it."""
+    for kind, pattern in _TIE_BREAKERS.items():
+        if match := re.fullmatch(pattern, str(value), re.IGNORECASE):
+            return {kind: match[1]} if match.groups() else kind
+    return value
+
+
+def _share(value: Any) -> Any:
+    """Return a share that is said in Vietnamese as the files write it.
+
+    >>> _share("trên 50%"), _share("từ 2/3 trở lên"), _share("quá nửa")
+    ('> 50%', '>= 2/3', '> 1/2')
+    """
+    text = re.sub("(một )?nửa|bán", "1/2", str(value).lower()).replace(",", ".")
+    for pattern, sign in _SHARES:
+        if match := re.fullmatch(pattern.format("([0-9.]+ ?%|[0-9]+/[0-9]+)"), text):
+            return f"{sign} {match[1]}"
+    return value
+
+
+def _counted(value: Any, present: object) -> Any:
+    """Return the number in `3 phiếu`, or in `6/9` where nine are present."""
+    match = re.fullmatch(_PAPERS, str(value), re.IGNORECASE)
+    return match[1] if match and match[2] in (None, present) else value
 
 
 def _known(key: str, *, awards: bool, prefix: str = "") -> list[tuple[str, Text]]:
@@ -160,6 +213,12 @@ def _nested_text(value: object) -> str:
 def _nested(line: str, at: Span) -> Any:
     """Return what a line says, such as `not: award: flag`."""
     parts = None if line.startswith(_YAML) else _LINE.fullmatch(line)
+    if (
+        parts
+        and meant(parts[1], "when", awards=True) == "earlier"
+        and (years := _YEARS.fullmatch(parts[2]))
+    ):
+        return {"earlier": {key: text for key, text in years.groupdict().items() if text}}
     return cell_value(line, at) if parts is None else {parts[1]: _nested(parts[2], at)}
 
 
@@ -187,7 +246,7 @@ def cell_value(text: str, at: Span, key: str = "") -> Any:
     if text in (word("worksheets.nothing").vi, word("worksheets.nothing").en):
         return []
     if key in NAMES:
-        return [one.strip() for one in re.split("[,;\n]", text) if one.strip()]
+        return _names(text)
     lines = [line.strip() for line in text.split("\n") if line.strip()]
     if key in LISTED:
         return [_nested(line, at) for line in lines]
@@ -201,6 +260,12 @@ def cell_value(text: str, at: Span, key: str = "") -> Any:
             raise SpecError(diagnostic("E113", at, key=name))
         found[name] = cell_value(value, at) if value.startswith(_YAML) else canonical_number(value)
     return found
+
+
+def _names(text: str) -> list[str]:
+    nothing = word("worksheets.nothing")
+    names = map(str.strip, re.split("[,;\n]", text))
+    return [name for name in names if name not in ("", nothing.vi, nothing.en)]
 
 
 def _in_brackets(text: str, at: Span) -> Any:
@@ -253,9 +318,19 @@ def facts_in_lines(section: str, value: Any) -> Any:
 def facts_from_lines(section: str, value: Any) -> Any:
     """Return facts as `awards.yaml` has them; the words for a violation are a note beside its id."""
     if section == "ballots" and isinstance(value, dict):
+        present = _counted(value.get("present"), None)
+        value = {
+            key: inner if key in OWN_WORDS else _counted(inner, present)
+            for key, inner in value.items()
+        }
         count = {key: one for key, one in value.items() if key in _COUNT}
         votes = {key: one for key, one in value.items() if key not in _COUNT}
         return {**count, "votes": {**count.get("votes", {}), **votes}} if votes else count
+    if section in ("groups", "proposed") and isinstance(value, dict):
+        return {
+            name: _names(members) if isinstance(members, str) else members
+            for name, members in value.items()
+        }
     if section == "decided" and isinstance(value, dict):
         return [{"unit": unit, **_decision(entry)} for unit, entry in value.items()]
     if section == "violations" and isinstance(value, dict):

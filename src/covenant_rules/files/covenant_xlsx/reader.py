@@ -31,6 +31,13 @@ from covenant_rules.files.covenant_xlsx.cell_syntax import (
     renamed,
 )
 from covenant_rules.files.covenant_xlsx.links import COLUMNS, LINKS, ROW_KIND, Entry, read_link_row
+from covenant_rules.files.covenant_xlsx.membership import (
+    MEMBER_OF,
+    groups_of,
+    join_groups,
+    resolve_post,
+)
+from covenant_rules.files.covenant_xlsx.targets import is_target_header, target_columns
 from covenant_rules.files.documents.in_memory import written
 from covenant_rules.files.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
 from covenant_rules.files.tabular.grid import Box, CellNumber, Grid
@@ -59,11 +66,12 @@ KIND, UNIT, KEY, VALUE, MORE = "kind", "unit", "key", "value", "more"
 MERGED, SORT, RESULT, AWARDS = "merged_from", "sort", "result", "awards"
 CRITERIA = (
     "id", "title.vi", KIND, "points", "rule", "with.table", "with.levels", "with", "from", "at_most", "only_if",
-    "limits.bonus", "limits.penalty", "limits.floor", MORE, "title.en",
+    "limits.bonus", "limits.penalty", "limits.floor", MORE, "title.en", "not_applicable",
 )  # fmt: skip
 MEASURES = ("id", "title.vi", UNIT, "low", "high", "decimals", "names", "merge", MORE, "title.en")
 UNITS = (
     "title.vi", "active.from", "active.to", MERGED, "ranked", "because", "signed", "id", MORE, "title.en",
+    "post", MEMBER_OF,
 )  # fmt: skip
 POLICY = (
     SORT, "title.vi", "points", "when", "otherwise", "quota.at_most", "quota.percent", "quota.of", "quota.rounding",
@@ -78,10 +86,12 @@ WORKSHEETS = {  # by the key that only they have
     SORT: (AWARDS, POLICY),
     KEY: ("head", HEAD),
 }
+TARGET = "target:"  # before the header of such a column, which has no hidden key
+UNKNOWN_TARGET = "W456"
 EXACT_POINTS = "W623"
 STRUCTURED = {
     "with.table", "with.levels", "with", "from", MORE, "names", "periods", "tasks", *LISTED, *NAMES, "ballots",
-    "reports", "quota.of", "posts",
+    "reports", "quota.of", "posts", "post",
 }  # fmt: skip
 """The keys whose cells hold lines such as `>= 90: 5`, or YAML in brackets or quotes."""
 
@@ -193,6 +203,18 @@ def _keys_by_title(grid: Grid, row: int, mark: str) -> dict[int, str]:
     return keys if is_header else {}
 
 
+def _target_keys(grid: Grid, top: int) -> dict[int, str]:
+    """Return a key for each column whose visible header names a target; a title may follow it."""
+    rows = islice(grid.values, MAX_TITLE_ROWS)
+    head = next((row for row in rows if row > top and _keys_by_title(grid, row, MERGED)), top)
+    headers = {column: grid.text(head, column) for column in grid.filled_columns(head)}
+    return {
+        column: TARGET + re.split(r"[\n:(]", text)[0].strip()
+        for column, text in headers.items()
+        if is_target_header(text)
+    }
+
+
 @cache
 def _header_index(mark: str) -> NameIndex:
     sheet, keys = WORKSHEETS[mark]
@@ -219,6 +241,7 @@ class _Reader:
     values: dict[str, Any] = field(factory=dict)
     cells: dict[PathKey, Span] = field(factory=dict)
     lines: list[dict[str, Any]] = field(factory=list)
+    targets: list[tuple[int, str, Box]] = field(factory=list)  # unit, header, cell
     links: list[Entry] = field(factory=list)
     found: list[Diagnostic] = field(factory=Findings)
     named: dict[str, set[str]] = field(factory=dict)  # ids by the names of what has them
@@ -276,8 +299,36 @@ class _Reader:
             of = rule.get("quota", {}).get("of")
             if isinstance(of, dict):
                 rule["quota"]["of"] = " ".join(part for pair in of.items() for part in pair)
+        for unit in units:
+            join_groups(unit, policy, id_for)
+            if "post" in unit:
+                unit["post"] = resolve_post(unit["post"], self.values)
+        self._put_targets()
         self._put_links(id_for, policy)
+        if self.found:
+            raise SpecError(self.found)
         return {**self.values, AWARDS: policy}
+
+    def _put_targets(self) -> None:
+        """Give each unit the targets in its row, once the criteria are known."""
+        columns = {
+            column.header.vi: column for column in target_columns(self.values.get("contents"))
+        }
+        headers = {name: column.header for name, column in columns.items()}
+        index = NameIndex(headers)
+        unknown: dict[str, Span] = {}
+        for number, header, box in self.targets:
+            column = columns.get(index.find(header) or "")
+            if column is None:
+                unknown.setdefault(header, box.span)
+                continue
+            value = _value(box, VALUE, awards=False)
+            for line in column.lines:
+                keys = ("targets", line, column.setting)
+                self._put(self.values["units"][number], ("units", number), keys, value, box.span)
+        known = Text.joined("; ", headers.values()) if headers else "—"
+        for header, cell in unknown.items():
+            self.warnings.append(diagnostic(UNKNOWN_TARGET, cell, header=header, headers=known))
 
     def _put_links(self, id_for: Callable[[str], str], policy: dict[str, Any]) -> None:
         """Add the rows of links, once the measures and units that they may call by title are known."""
@@ -296,12 +347,8 @@ class _Reader:
             keys[0] = (sources.find if section == "sources" else id_for)(keys[0]) or keys[0]
             keys[2:] = map(id_for, keys[2:])
             self._put(links, (LINKS,), (section, *keys), value, at)
-            if section == "groups" and isinstance(facts := policy.setdefault("facts", {}), dict):
-                groups = facts.setdefault("groups", {})
-                if isinstance(groups, dict):  # the loader reports anything else
-                    groups.setdefault(keys[0], [])
-        if self.found:
-            raise SpecError(self.found)
+            if section == "groups":
+                groups_of(policy).setdefault(keys[0], [])
 
     def read(self, grid: Grid) -> Iterator[str]:
         """Read a worksheet; yield the key that tells what it holds, nothing for one that is no part of the sheet."""
@@ -313,6 +360,8 @@ class _Reader:
         if header is None:
             return
         mark, top, keys = header
+        if mark == MERGED:
+            keys = {**_target_keys(grid, top), **keys}
         if hidden := [row for row in grid.hidden_rows if row > top]:
             self.warnings.append(
                 diagnostic(HIDDEN_CELLS, grid.span(hidden[0], 1), count=len(hidden))
@@ -420,7 +469,16 @@ class _Reader:
 
     def _units(self, rows: Iterator[_Row]) -> None:
         units = self.values.setdefault("units", [])
-        entries = [dict(row) for row in rows]
+        entries: list[dict[str, Box]] = []
+        for row in rows:
+            number = len(units) + len(entries)
+            if cells := {key: box for key, box in row if not key.startswith(TARGET)}:
+                entries.append(cells)
+                self.targets += [
+                    (number, key.removeprefix(TARGET), box) for key, box in row if key not in cells
+                ]
+            else:
+                self.warnings.append(skipped_rows([row[0][1]]))
         titled = [cells for cells in entries if "id" not in cells and "title.vi" in cells]
         ids = distinct_ids([cells["title.vi"].text for cells in titled])
         for cells in titled:

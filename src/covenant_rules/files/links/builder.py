@@ -167,8 +167,7 @@ def check_names(
                     )
     for path, link in links_of(shape):
         for source in link.from_:
-            is_there = column_key(link) in extracts[source].columns
-            if not is_there and link.period != shapes.EACH_PERIOD:  # only in a forged record
+            if column_key(link) not in extracts[source].columns:  # only in a forged record
                 problems.add(NOT_GIVEN, path, source=source)
 
 
@@ -220,6 +219,10 @@ class LinkBuilder:
             matched: set[str] = set()
             for single, periods in self._by_period(link, periods_of[name], path):
                 values = dict(self._values(single, path, covenant.measures[measure].merge))
+                if single is not link:
+                    values = {
+                        unit: self._in_any_period(link, unit, values[unit]) for unit in values
+                    }
                 matched.update(values)
                 for unit, figure in self._fitted(single, values, covenant.measures[measure], path):
                     figures[unit].update({at_period(measure, period): figure for period in periods})
@@ -279,6 +282,15 @@ class LinkBuilder:
                 remedy = word("links.fix_period")
                 self.problems.add(MISFITTING_KEY, (*path, "period"), name="period", remedy=remedy)
                 return
+
+    def _in_any_period(self, link: Link, unit: str, figure: LinkedValue) -> LinkedValue:
+        """Return *figure* with an origin that is the same in all periods."""
+        pairs = [
+            (source, name)
+            for source in link.from_
+            for name in self.counterparts[source].get(unit, ())
+        ]
+        return evolve(figure, origin=self._origin(link, unit, pairs)) if pairs else figure
 
     def _fitted(
         self, link: Link, figures: Mapping[str, LinkedValue], measure: Measure, path: PathKey
@@ -346,7 +358,7 @@ class LinkBuilder:
                 results[name].append((self.extracts[source].units[name], value))
         for unit, registration in self.units.items():
             formers = registration.merged_from
-            is_new = formers and (unit not in results or unit in formers)
+            is_new = formers and unit not in results
             if not is_new or any(len(results.get(name, ())) != 1 for name in formers):
                 continue
             titles, values = zip(*(results[name][0] for name in formers), strict=True)

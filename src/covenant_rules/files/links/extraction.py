@@ -112,6 +112,12 @@ def extract_columns(
             for period in periods:
                 single = evolve(link, period=period)
                 columns[column_key(single)] = _scores(standings, single, name)
+            if link.period == EACH_PERIOD:  # a title for all periods, so that accounts name it once
+                is_figure = link.take is Take.FIGURE
+                title = (
+                    columns[column_key(single)].title if is_figure else word(f"links.{link.take}")
+                )
+                columns[column_key(link)] = ResultColumn(word("links.each").filled(title), {})
     return columns
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 from collections.abc import Callable, Mapping
 from pathlib import Path
+from typing import Any
 
 from attrs import frozen
 
@@ -26,6 +27,7 @@ OTHER_HASH = "E458"
 OTHER_STAGE = "E459"
 OTHER_SIGNER = "E478"
 UNKNOWN_SIGNER = "W454"
+NO_REPORTS = "W455"
 NOT_FINAL = "W450"
 
 MAX_DEPTH = 50  # folders that each name the next
@@ -41,6 +43,12 @@ class Recorded:
 
 # By folder, and whether its awards are read. None stands for a year that is still being loaded.
 Visited = dict[tuple[Path, bool], Recorded | Bloc | CovenantError | None]
+
+
+def lacks_reports(bloc: Bloc) -> bool:
+    """Say whether *bloc* has no reports, though its figures do not all come from links."""
+    linked = {key.partition("@")[0] for figures in bloc.links.figures.values() for key in figures}
+    return not bloc.reports and not bloc.covenant.measures.keys() <= linked
 
 
 @frozen
@@ -81,6 +89,8 @@ class SourceFinder:
                 problems.take(error, path, key=True)
                 return None, None
             extract = extract_results(standings, shape, name, problems)
+            if lacks_reports(standings.bloc):
+                problems.add(NO_REPORTS, path, key=True, source=name)
         if source.hash not in (None, extract.hash):
             problems.add(OTHER_HASH, (*path, "hash"), source=name, hash=extract.hash)
         if source.stage is None and stage_key(extract.stage) != FINAL:
@@ -101,6 +111,8 @@ class SourceFinder:
             year = self._open(Path(year), name, concludes=concludes)
         if isinstance(year, bytes | memoryview):
             year = self._replay(bytes(year), name)
+        if isinstance(year, Mapping):  # what JSON gives of a record
+            year = self._replay(year, name)
         signer = year.signer if isinstance(year, Recorded) else None
         if source.key is not None and signer not in source.key.split():  # it may be the whole PEM
             problems.add(OTHER_SIGNER, ("sources", name, "key"), source=name)
@@ -143,7 +155,7 @@ class SourceFinder:
             raise year
         return year
 
-    def _replay(self, record: bytes | Path, name: str) -> Recorded:
+    def _replay(self, record: bytes | Path | Mapping[str, Any], name: str) -> Recorded:
         from covenant_rules.records.replay import replay_source  # noqa: PLC0415  (it needs the loader)
 
         return Recorded(*replay_source(record, self.registry, name))

@@ -262,6 +262,9 @@ class _Checks:
     def known(self, sort: str, name: str, known: Collection[str], path: PathKey) -> None:
         """Say so where *name* is none of those that there are."""
         if name not in known:
+            if self.problems.places.cells:  # a workbook calls units by their titles
+                titles = {unit.unit: unit.title.vi for unit in self.bloc.registrations}
+                known = [titles.get(other, other) for other in known]
             what, key = word(f"files.what_{WHAT.get(sort, sort)}"), path[-1] == name
             self.problems.unknown("E870", path, key=key, name=name, names=list(known), what=what)
 

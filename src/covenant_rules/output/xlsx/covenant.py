@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from copy import deepcopy
 from datetime import date
+from textwrap import shorten
 from typing import TYPE_CHECKING, Any
 
 from covenant_rules.files.covenant_xlsx import reader as layout
@@ -13,10 +15,13 @@ from covenant_rules.files.covenant_xlsx.cell_syntax import (
     cell_text,
     choices,
     facts_in_lines,
+    meant,
+    renamed,
     spread,
     told,
 )
 from covenant_rules.files.covenant_xlsx.links import COLUMNS, LINKS, link_rows
+from covenant_rules.files.covenant_xlsx.membership import MEMBER_OF, move_groups_to_rows
 from covenant_rules.files.covenant_xlsx.reader import (
     AWARDS,
     DAYS,
@@ -31,6 +36,7 @@ from covenant_rules.files.covenant_xlsx.reader import (
     STRUCTURED,
     VALUE,
 )
+from covenant_rules.files.covenant_xlsx.targets import TargetColumn, take_target, target_columns
 from covenant_rules.files.policy.shapes import KINDS
 from covenant_rules.output.xlsx.writer import DIGITS, LONGEST_TEXT, Book, fit, page
 from covenant_rules.text.diagnostics import ReportError, diagnostic
@@ -58,8 +64,10 @@ WIDTHS = {
     MORE: 24, KIND: 18, "meaning": 56, VALUE: 46, KEY: 22, "points": 9, REMARK: 30, NOTE: 44, MERGED: 30, "because": 30,
     SORT: 16, "when": 34, "otherwise": 16, "quota.of": 20, "quota.order": 14, "quota.ties": 18, "quota.unused": 16,
     "quota.rounding": 18, RESULT: 30, "link.kind": 22, "link.from": 14, "link.path": 28, "link.name": 26,
-    "link.take": 16, "link.of": 28,
+    "link.take": 16, "link.of": 28, "not_applicable": 22, "post": 18, MEMBER_OF: 22,
 }  # fmt: skip
+TARGET_WIDTH = 22
+MAX_HEADER_TITLE = 60
 SPARE = 300  # rows below the last in which there is a list to choose from
 _NUMBER = re.compile(r"-?(0|[1-9][0-9]*)(\.[0-9]*[1-9])?")
 _STYLES = (
@@ -89,6 +97,8 @@ def bloc_workbook(
     for name, one in measures:
         _titled(one)
         titles[name] = one["title"].get(language) or next(iter(one["title"].values()))
+    targets = {f"target_{number}": column for number, column in enumerate(target_columns(contents))}
+    headers = {key: _target_header(column, language) for key, column in targets.items()}
     rows = []
     for depth, kind, one in _rows(contents):
         used = re.findall(r"[\w.-]+", " ".join(map(cell_text, (one.get("from") or {}).values())))
@@ -99,12 +109,17 @@ def bloc_workbook(
     columns = (*layout.CRITERIA[:beside], REMARK, NOTE, *layout.CRITERIA[beside:])
     book.table("criteria", columns, rows)
     units = [(2, _unit(one)) for one in signed.get("units", ())]
-    book.table("units", layout.UNITS, units)
+    other_titles = [_title(row["title"], "vi") for _, row in (*units, *measures)]
+    for _, unit in units:
+        unit.update({key: take_target(unit, column) for key, column in targets.items()})
     policy = files.get("awards.yaml", {})
+    move_groups_to_rows(policy.get("facts", {}).get("groups", {}), [unit for _, unit in units])
+    book.table("units", (*layout.UNITS, *targets), units, headers)
     decided = [
         (2, {SORT: say(f"worksheets.sort_{section}", language), **one})
         for section, one in _policy(policy)
     ]
+    _call_by_titles([rule for _, rule in decided], other_titles)
     book.table(AWARDS, layout.POLICY, decided)
     _titled(body)
     given = dict.fromkeys(SETTINGS) | dict(_leaves(body, ""))
@@ -120,6 +135,31 @@ def bloc_workbook(
     book.table(LINKS, COLUMNS, [(2, {"link": row}) for row in links])
     book.rules()
     return book.data()
+
+
+def _title(title: str | Mapping[str, str], language: Language) -> str:
+    return title if isinstance(title, str) else title.get(language) or next(iter(title.values()))
+
+
+def _target_header(column: TargetColumn, language: Language) -> str:
+    title = shorten(_title(column.title, language), MAX_HEADER_TITLE, placeholder="…")
+    return f"{column.header.in_(language)}: {title}"
+
+
+def _call_by_titles(rules: Sequence[dict[str, Any]], other_titles: Sequence[str]) -> None:
+    """Put back into conditions the titles that ids were made from, where they read the same."""
+    titles = [_title(rule["title"], "vi") for rule in rules]
+    counts = Counter([*titles, *other_titles])
+    names = {
+        rule["id"]: title
+        for rule, title in zip(rules, titles, strict=True)
+        if rule["id"] == id_of(title)
+        and counts[title] == 1
+        and meant(title, "when", awards=True) == title
+    }
+    for rule in rules:
+        if "when" in rule:
+            rule["when"] = renamed(rule["when"], lambda name: names.get(name, name))
 
 
 def _unit(unit: dict[str, Any]) -> dict[str, Any]:
@@ -232,16 +272,23 @@ class _Book(Book):
         return rule if known is None else f"{known.title.in_(self.language)} — {rule}"
 
     def table(
-        self, name: str, keys: Sequence[str], rows: Sequence[tuple[int, dict[str, Any]]]
+        self,
+        name: str,
+        keys: Sequence[str],
+        rows: Sequence[tuple[int, dict[str, Any]]],
+        targets: Mapping[str, str] | None = None,
     ) -> None:
         """Write a worksheet: the keys, which are hidden, the heads, and *rows* with how deep each stands."""
         sheet = self.sheet(say(f"worksheets.{name}", self.language))
-        widths = [WIDTHS.get(key, 11) for key in keys]
-        heads = [layout.heading(name, key).in_(self.language) for key in keys]
+        targets = targets or {}
+        widths = [TARGET_WIDTH if key in targets else WIDTHS.get(key, 11) for key in keys]
+        heads = [targets.get(key) or layout.heading(name, key).in_(self.language) for key in keys]
         last = len(rows) + SPARE
         for column, (key, head, width) in enumerate(zip(keys, heads, widths, strict=True)):
             sheet.set_column(column, column, width, self.style("plain", _format(key)))
-            sheet.write_string(0, column, "" if key in (REMARK, NOTE) else key, self.style("plain"))
+            sheet.write_string(
+                0, column, "" if key in (REMARK, NOTE, *targets) else key, self.style("plain")
+            )
             sheet.write_string(1, column, head, self.style("head"))
             if source := self.choices(key):
                 sheet.data_validation(2, column, last, column, source)

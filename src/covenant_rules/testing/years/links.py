@@ -125,9 +125,11 @@ def _results_of(source: BlocYear) -> list[Document]:
 
 
 def _draw_link(tape: Tape, results: list[Document]) -> Document:
-    link = {"from": SOURCE_NAME, "over": tape.of(AGGREGATES), "rounding": "half_up"} | tape.of(
-        results
-    )
+    link: Document = {
+        "from": SOURCE_NAME,
+        "over": tape.of(AGGREGATES),
+        "rounding": "half_up",
+    } | tape.of(results)
     if tape.chance(3):
         link["default"] = tape.below(3)
     if tape.chance(4):
