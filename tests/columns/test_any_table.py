@@ -15,7 +15,7 @@ from tests.links.years import links_to, year
 
 import covenant_rules as cr
 from covenant_rules.cli import run
-from covenant_rules.columns import batch, plan, sources, tables
+from covenant_rules.columns import batch, plan, sources, tables, titles
 
 pytestmark = pytest.mark.slow
 
@@ -262,3 +262,35 @@ def test_linked_figures_count_beside_reported_ones(run_batch):
     both = [("new", 60, 2), ("b", 70, 1)]
     assert standings(cr.score(bloc, {"unit": ["new"], "x": [60]}).table) == both
     assert run_batch(bloc, "unit,x\nnew,60\nb,")[0] == both
+
+
+@pytest.mark.parametrize(
+    ("text", "as_columns"),
+    [
+        ("STT;Đơn vị;Tỷ lệ giải quyết (%)\n1;Xã An Hòa;95,5\n2;Xã Bình Minh;80", True),
+        ("STT,unit,rate\n1,xa-1,95.5\n2,xa-2,180", True),
+        ("Họ và tên,Khối,rate\nLê An,Bắc,95.5\nVũ Bình,Nam,80", True),
+        ("unit,rate,agreed:1.1,note\nxa-1,70,95.5,Hội nghị\nxa-2,80,,", True),
+        ("unit,rate,agreed:1.1,note\nxa-1,70,chín,Hội nghị\nxa-2,80,,", True),
+        ("unit,rate,agreed:1.1,note\nxa-1,70,195,Hội nghị\nxa-2,80,,", False),
+        ("unit,rate,agreed:1.1,note\nxa-1,70,95.5,\nxa-2,80,,", False),
+        ("Đơn vị,rate\nXã An,95.5\nXã Bình,80\nBình quân,87.8", False),
+        ("Đơn vị,rate\n1. Xã An,95.5\n2. Xã Bình,80", False),
+        ("Đơn vị,rate\nKhối xã,\nXã An,95.5\nXã Bình,80", False),
+        ("Đơn vị,rate,budget\nXã Hòa,95.5,\nxã Hoà,,7", False),
+        ("STT,Đơn vị,rate\nI,Miền núi,90\n1,Xã An,95.5\n2,Xã Bình,80", False),
+        ("Đơn vị,rate,Thu ngân sách (tỷ đồng)\nXã An,95.5,200\nXã Bình,80,2", False),
+    ],
+)
+def test_titles_and_agreed_points_stay_in_columns_where_that_is_safe(run_batch, monkeypatch, text, as_columns):
+    def results(encoding):
+        scores, done = run_batch(load(None, COVENANT.replace("ngân sách", "ngân sách (triệu đồng)")), text, encoding)
+        return scores, codes(done.warnings), done.bad and done.bad.read_bytes()
+
+    by_unit = results("utf-16")
+    for module in (sources, titles):
+        monkeypatch.setattr(module, "MANY_ROWS", 0)
+    monkeypatch.setattr(tables, "MAX_NAMES", 0)
+    if as_columns:
+        monkeypatch.setattr(batch, "score_by_unit", None)
+    assert results("utf-8") == by_unit

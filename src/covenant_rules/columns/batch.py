@@ -38,6 +38,7 @@ from covenant_rules.columns.sources import (
     scan,
 )
 from covenant_rules.columns.tables import Table, has_self_scores, table_of
+from covenant_rules.columns.titles import with_ids
 from covenant_rules.files.documents.in_memory import Given
 from covenant_rules.files.tabular.cells import STAGE
 from covenant_rules.files.tabular.formats import SUFFIXES
@@ -125,7 +126,7 @@ def _score(
     if has_corrections or request.signed.links.figures:
         return score_by_unit(request, original)
     try:
-        table = table_of(source, request.roll, request.stage)
+        table = table_of(with_ids(source, request.signed), request.roll, request.stage)
         outcome = _score_columns(request, table, watch, folder)
     except NotPlainError as refusal:
         # A folder knows no column of targets, so it could not say which one is meant.

@@ -233,7 +233,7 @@ def _numbers(cells: pl.Series, unit: Unit, decimals: int) -> pl.Series | None:
     if kind.is_integer():
         return _shifted(cells.cast(pl.Int64, strict=False), decimals)
     if kind.is_float():
-        return _nearest(cells, 10**decimals)
+        return _from_floats(cells, decimals)
     if isinstance(kind, pl.Decimal):
         digits = cells.to_physical()
         if kind.scale > decimals:
@@ -251,9 +251,21 @@ def _from_text(cells: pl.Series, decimals: int) -> pl.Series:
     if not decimals:
         return cells.cast(pl.Int64, strict=False)
     is_plain = cells.str.contains(rf"^-?[0-9]{{1,{DIGITS}}}(\.[0-9]{{1,{decimals}}})?$")
-    if decimals >= GROUP:
-        is_plain &= ~cells.str.contains(MAY_BE_THOUSANDS)
-    return _nearest(only(cells, is_plain).cast(pl.Float64), 10**decimals)
+    if decimals < GROUP:  # floats are parsed twice as fast, and have room for so few decimals
+        return _nearest(only(cells, is_plain).cast(pl.Float64), 10**decimals)
+    is_plain &= ~cells.str.contains(MAY_BE_THOUSANDS)
+    exact = only(cells, is_plain).cast(pl.Decimal(scale=decimals), strict=False)
+    return exact.to_physical().cast(pl.Int64, strict=False)
+
+
+def _from_floats(cells: pl.Series, decimals: int) -> pl.Series:
+    numbers = _nearest(cells, 10**decimals)
+    # The larger a float, the fewer of its decimals are sure: a billion has five.
+    for fewer in reversed(range(decimals)):
+        if numbers.null_count() == cells.null_count():
+            break
+        numbers = numbers.fill_null(_shifted(_nearest(cells, 10**fewer), decimals - fewer))
+    return numbers
 
 
 def _shifted(numbers: pl.Series, decimals: int) -> pl.Series:

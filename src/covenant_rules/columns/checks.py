@@ -16,7 +16,7 @@ from covenant_rules.columns.names import Kind, Word
 from covenant_rules.columns.plan import Plan
 from covenant_rules.columns.program import BeyondError, Mask
 from covenant_rules.columns.roll import ID, MEMBER, Roll
-from covenant_rules.columns.situations import report_of
+from covenant_rules.columns.situations import NO_REASON, report_of
 from covenant_rules.files.reports.computed_values import checks_of
 from covenant_rules.files.reports.consistency import check_reports
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE, UNIT
@@ -121,7 +121,9 @@ def judge_rows(
                 line, _, setting = words[name].key.rpartition(".")
                 targets[line, setting] = value
         member = evolve(member, unit=row[ID], targets=targets, bloc=None)
-        bloc = Bloc(roll.bloc.covenant, (member,), (report_of(member.unit, cells),))
+        agreed = {words[name].key: NO_REASON for name in cells if words[name].is_agreed}
+        report = evolve(report_of(member.unit, cells), agreed=agreed)
+        bloc = Bloc(roll.bloc.covenant, (member,), (report,))
         for (kind, measure), ranges in of_bloc.items():
             evidence_of(bloc, DEFAULT_STAGE).aggregates[None, kind, measure] = ranges[number]
         problems: list[Diagnostic] = []

@@ -15,6 +15,7 @@ from fractions import Fraction
 from attrs import evolve, frozen
 
 from covenant_rules.files.tabular.cells import (
+    AGREED,
     BLOC,
     INVALID,
     MEASURE,
@@ -76,6 +77,12 @@ class Word:
     quantity: Quantity
     title: str = ""
     standard: Fraction = Fraction(0)
+    is_agreed: bool = False
+
+    @property
+    def heading(self) -> str:
+        """The name under which the table has it."""
+        return f"{AGREED}:{self.key}" if self.is_agreed else self.name
 
     @property
     def name(self) -> str:

@@ -216,7 +216,10 @@ class Scorer:
         if self.table.bad:
             is_refused |= chunk[ROW].is_in(list(self.table.bad)).to_numpy()
             cells = [cell for row in chunk[ROW].filter(is_refused) for cell in self.table.bad[row]]
-        for at, column, problem in sorted(findings, key=lambda finding: finding[:2]):
+        headings = {name: word.heading for name, word in self.table.words.items() if word.is_agreed}
+        chunk = chunk.rename(headings)
+        for at, name, problem in sorted(findings, key=lambda finding: finding[:2]):
+            column = headings.get(name, name)
             value = chunk[column][at] if column in chunk else None
             cells.append(BadCell(_row_of(chunk, at, column), column, value, problem))
             is_refused[at] |= problem.severity is Severity.ERROR

@@ -20,6 +20,7 @@ from covenant_rules.files.documents.in_memory import scalar_text
 from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, OPTIONAL, STAGE, UNIT
 from covenant_rules.files.tabular.csv_reader import DIGITS, WHOLE, find_delimiter
 from covenant_rules.files.tabular.frame_reader import plain, unmixed
+from covenant_rules.files.tabular.labels import PERSON, column_role
 from covenant_rules.text.diagnostics import CovenantError, ReportError, diagnostic, did_you_mean
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import normalise
@@ -27,6 +28,9 @@ from covenant_rules.text.language import normalise
 WRONG_ROW_LENGTH = "E504"
 PARTED_NUMBER = "E507"
 ROW = "#row"  # the row of the frame or file, counted from 0; with the name of a column, that of its cell
+SERIAL = "#serial"  # the column in which a table numbers its own rows
+SERIAL_ID = "^([a-z]+[-_]?)?[0-9]+$"  # a name that has one spelling, and is no total or signature
+MANY_ROWS = 5000  # from here on, scoring unit by unit takes seconds
 ENDINGS = {"Parquet": ("parquet", "pq"), "CSV": ("csv",), "Arrow": ("arrow", "ipc", "feather")}
 KINDS = FrozenDict({end: kind for kind, ends in ENDINGS.items() for end in ends})
 UNREADABLE = (
@@ -197,9 +201,12 @@ def _scan_csv(path: Path) -> Source:
     names = [normalise(name.strip()) for name in next(csv.reader([head], delimiter=delimiter), [])]
     while names and not names[-1]:  # spreadsheets leave empty columns at the end
         names.pop()
-    if UNIT not in names or len(set(names)) < len(names) or head.endswith("\r"):
+    has_units = any(column_role(name) in (UNIT, PERSON) for name in names)
+    if not has_units or len(set(names)) < len(names) or head.endswith("\r"):
         raise NotPlainError
     lines, is_regular = _count_lines(path, delimiter, len(names))
+    if UNIT not in names and (lines < MANY_ROWS or not is_regular):
+        raise NotPlainError
     rows = pl.scan_csv(  # every cell stays the text that it is
         path,
         separator=delimiter,

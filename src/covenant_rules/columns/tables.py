@@ -12,15 +12,17 @@ from covenant_rules.columns.cells import BadCell, Wrong
 from covenant_rules.columns.names import MARKS, Kind, NotPlainError, Vocabulary, Word, read_header
 from covenant_rules.columns.ranking import BlocNumbers
 from covenant_rules.columns.roll import Roll
-from covenant_rules.columns.sources import ROW, Bad, Source
+from covenant_rules.columns.sources import ROW, SERIAL, SERIAL_ID, Bad, Source
 from covenant_rules.files.reports.corrected_stages import NOTHING_TO_CORRECT
 from covenant_rules.files.tabular.cells import (
+    AGREED,
     BLOC,
     DEFAULT_STAGE,
     MEASURE,
     NOTE,
     SELF_SCORE,
     STAGE,
+    STATED,
     UNIT,
     VALUE,
 )
@@ -118,10 +120,9 @@ def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
     """
     names = {name: normalise(name.strip()) for name in source.rows.collect_schema() if name != ROW}
     heads = tuple(names.values())
-    words = read_header(
-        [name for name in heads if not name.startswith(f"{SELF_SCORE}:")], roll.known
-    )
-    source = evolve(source, rows=source.rows.rename(names))
+    words = _words_of(heads, roll.known)
+    source = evolve(source, rows=source.rows.rename(names).drop(SERIAL, strict=False))
+    source = _agreed_as_stated(source, words)
     if _may_be_month_first(source, roll):
         raise NotPlainError  # its dates are held against each other
     rows, findings = _at_stage(source.rows.lazy(), stage)
@@ -146,6 +147,36 @@ def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
     table = Table(source, wide, words, heads, bad, has_blocs)
     located = (evolve(why, span=table.place(row + 1, column)) for row, column, why in findings)
     return evolve(table, warnings=tuple(located))
+
+
+def _words_of(heads: Sequence[str], known: Vocabulary) -> dict[str, Word]:
+    """Return the meaning of the columns that count. Agreed points are stated ones that are checked otherwise."""
+    stated = {
+        name: STATED + name.removeprefix(AGREED) for name in heads if name.startswith(f"{AGREED}:")
+    }
+    counting = [
+        stated.get(name, name) for name in heads if not name.startswith((f"{SELF_SCORE}:", SERIAL))
+    ]
+    words = read_header(counting, known)
+    return words | {name: evolve(words[name], is_agreed=True) for name in stated.values()}
+
+
+def _agreed_as_stated(source: Source, words: Mapping[str, Word]) -> Source:
+    """Return *source* with its agreed points under the names of *words*.
+
+    Raises:
+        NotPlainError: some lack the note that says who agreed.
+    """
+    names = {word.heading: name for name, word in words.items() if word.is_agreed}
+    if not names:
+        return source
+    if NOTE not in source.rows.collect_schema():
+        raise NotPlainError
+    has_points = pl.any_horizontal(pl.col(*names).cast(pl.String).fill_null("") != "")
+    has_note = pl.col(NOTE).cast(pl.String).fill_null("").str.contains(r"\w")
+    if source.rows.lazy().select((has_points & ~has_note).any()).collect().item():
+        raise NotPlainError
+    return evolve(source, rows=source.rows.rename(names))
 
 
 def has_self_scores(table: Table) -> bool:
@@ -187,7 +218,7 @@ def _check_names(rows: pl.DataFrame, *, is_long: bool) -> Iterator[Wrong]:
         NotPlainError: a row is a total or a signature, or a long table spells a unit in two ways.
     """
     names = rows[UNIT].cast(pl.String).fill_null("")
-    if not names.str.contains("^[a-z]*[0-9]+$").all():
+    if not names.str.contains(SERIAL_ID).all():
         if any(
             is_total(name) or is_signature(name) or name in (UNIT, "(1)", "(A)") for name in names
         ):
