@@ -36,7 +36,7 @@ def stored_form(path: Path) -> StoredForm:
     except CovenantError:
         return StoredForm(None, has_entries=True)
     hidden = next((grid for grid in grids if grid.text(1, 1) == FORM), None)
-    passport = hidden and Passport.of(hidden)
+    passport = None if hidden is None else Passport.of(hidden)
     if passport is None:
         return StoredForm(None, has_entries=True)
     pages = (grid for grid in grids if grid is not hidden)
