@@ -454,6 +454,7 @@ def test_one_rule_is_told(capsys):
         "  with: each (points, 0..…)",
         "  = smallest(greatest(points − each × count; 0); points)",
         "  Take the same from the standard for every case or day, down to nothing (R18).",
+        "  in covenant.xlsx: each = each time",
     ]
 
 

@@ -11,6 +11,7 @@ from attrs import frozen
 from cyclopts import App, CycloptsError
 
 from covenant_rules.cli.screen import USAGE, asked_language
+from covenant_rules.cli.usage import usage_message
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import CATALOGUE, Language, Text, say
 from covenant_rules.version import engine
@@ -76,7 +77,9 @@ def call(arguments: Sequence[str]) -> int:
         from cyclopts import CycloptsPanel  # noqa: PLC0415  (only wrong usage waits for the drawing)
         from rich.console import Console  # noqa: PLC0415
 
-        Console(stderr=True, highlight=False).print(CycloptsPanel(error))
+        console = Console(stderr=True, highlight=False)
+        console.print(CycloptsPanel(error))  # has the choices, and what was probably meant
+        console.out(usage_message(error, asked_language(arguments)))
         return USAGE
     return result if isinstance(result, int) else 0
 

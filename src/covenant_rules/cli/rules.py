@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.options import Lang
 from covenant_rules.cli.screen import CLEAN, fitted, language_of, write
+from covenant_rules.files.covenant_xlsx.cell_syntax import choices
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.reading import Parameter
 from covenant_rules.formula.words import describe
@@ -29,7 +30,7 @@ def rules_command(name: str | None = None, *, lang: Lang = None) -> int:
         rule = registry[name]
         sector = registry.sectors[rule.id.partition(".")[0]]
         told = (f"{sector.id}: {sector.title.in_(language)}", *rule_lines(rule, language))
-        write(fitted("\n".join(told) + "\n"))
+        write(fitted("\n".join([*told, *_workbook_names(rule, language)]) + "\n"))
         return CLEAN
     for sector in registry.sectors.values():
         write(f"{sector.id}: {sector.title.in_(language)}\n")
@@ -52,6 +53,15 @@ def rule_lines(rule: Rule, language: Language) -> Iterator[str]:
         chosen = f"{', '.join(words)} " if words else ""
         yield f"  {chosen}= {describe(formula, language)}"
     yield from (f"  {line}".rstrip() for line in rule.doc.splitlines())
+
+
+def _workbook_names(rule: Rule, language: Language) -> Iterator[str]:
+    """Yield a line with the labels that covenant.xlsx has for the rule's settings, if any."""
+    labels = choices("with")
+    names = [setting.name for setting in rule.settings if setting.name in labels]
+    if names:
+        pairs = ", ".join(f"{name} = {labels[name].in_(language)}" for name in names)
+        yield "  " + say("commands.in_workbook", language, pairs)
 
 
 def _values(parameter: Parameter, rule: Rule, language: Language) -> str:
