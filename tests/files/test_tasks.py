@@ -129,3 +129,14 @@ def test_what_is_wrong_in_a_list_is_told(before: str, after: str, code: str) -> 
     except cr.CovenantError as error:
         found = error.diagnostics
     assert code in [one.code for one in found]
+
+
+@pytest.mark.parametrize("table", [list, pl.DataFrame])
+def test_check_keeps_the_warnings_of_rows_and_frames(table) -> None:
+    task = {"unit": "lan", "task": "Hồ sơ", "coefficient": 1, "assigned": 2, "done": 2, "defects": 0, "late": 0}
+    tasks = [task, task | {"task": "Đề án", "done": None}]
+    points = [{"unit": "lan", "stage": "self", "points:2.1": 60}, {"unit": "minh", "stage": None, "points:2.1": 50}]
+
+    for rows, code in ((tasks, "W507"), (points, "W512")):
+        problems = cr.check(SHEET.encode(), registrations=UNITS.encode(), reports=table(rows))
+        assert code in [problem.code for problem in problems]

@@ -69,7 +69,7 @@ def test_a_named_example_says_once_how_to_install_each_sector(without_sectors, c
 
 def test_nothing_installs_by_an_unpublished_name():
     patterns = ("*.md", "docs/*.md", "docs/vi/*.md", "plugins/*/*.md", "server/*.md", "src/**/*.toml", "src/**/*.py", "server/src/**/*.py")
-    by_name = re.compile(r"pip\s+install\s+(-\S+\s+)*['\"]?covenant[-_]rules")
+    by_name = re.compile(r"pip\s+install\s+(-\S+\s+)*['\"]?covenant[-_]rules|covenant-rules\[")
     files = [file for pattern in patterns for file in ROOT.glob(pattern)]
 
     assert [file for file in files if by_name.search(file.read_text(encoding="utf-8"))] == []
