@@ -6,6 +6,7 @@ import pickle
 import pytest
 
 import covenant_rules as cr
+from covenant_rules import model
 from covenant_rules.text.diagnostics import Span, catalogue, diagnostic
 
 FOLDER = "specs/kien-giang/khoi-1/2017-illustration"
@@ -34,13 +35,14 @@ def detailed_values(tmp_path):
     """Return the public values whose `repr` shows all their fields."""
     bloc = cr.load("specs/nghi-dinh-335/2026/to-chuc")
     criterion = cr.Criterion("1.1", "Dự họp", 4, graded=1)
+    awards = model.read(cr.Awards, "specs/kien-giang/khoi-1/2017/awards.yaml")
     steps = []
     batch = cr.batch(bloc, "specs/nghi-dinh-335/2026/to-chuc/reports.csv", tmp_path / "scores.csv", watch=lambda step: steps.append(step))  # noqa: PLW0108
     return [
         criterion, cr.Content("1", "Một", 4, [criterion]), cr.Line(award="core.graded"), cr.Measure("Số vụ"),
         bloc.awards, cr.questions(bloc, "so-a")[0], cr.compare_editions(bloc, bloc), cr.TableColumns(), steps[0],
         cr.import_table("TT;Nội dung;Điểm\n1;Dự họp;4\n2;Gửi báo cáo;6".encode()),
-        batch,
+        batch, awards, awards.awards[0], awards.awards[0].quota, awards.ballots[0], awards.elections[0], bloc.awards.classes[0],
     ]  # fmt: skip
 
 

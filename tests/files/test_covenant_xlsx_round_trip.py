@@ -20,7 +20,7 @@ from covenant_rules.rules.registry import Registry
 
 ROOT = Path(__file__).parents[2]
 BLOCS = sorted(path.parent for path in (ROOT / "specs").rglob("covenant.yaml"))
-PARTS = ("covenant.yaml", "registrations.yaml", "awards.yaml")
+PARTS = ("covenant.yaml", "registrations.yaml", "awards.yaml", "links.yaml")
 
 
 def read(path, registry):
@@ -30,7 +30,7 @@ def read(path, registry):
     bloc, policy = loaded.bloc, loaded.bloc.awards
     units = tuple(evolve(one, places={}) for one in bloc.registrations)
     return (
-        evolve(bloc.covenant, digest=""), units, policy and evolve(policy, digest=""),
+        evolve(bloc.covenant, digest=""), units, policy and evolve(policy, digest=""), bloc.links,
     ), bloc.texts  # fmt: skip
 
 
@@ -57,9 +57,9 @@ def there_and_back(texts, registry, folder, language="vi"):
     ids=lambda value: str(value).removeprefix(f"{ROOT / 'specs'}/"),
 )
 def test_every_real_bloc_is_the_same_in_a_workbook(bloc, language, tmp_path):
-    if bloc.parts[-2:] == ("cum-1", "2018-illustration"):
-        pytest.skip("its awards need links.yaml; tests/links has it beside a workbook")
     texts = {name: (bloc / name).read_text(encoding="utf-8") for name in PARTS if (bloc / name).exists()}
+    if "links.yaml" in texts:
+        texts["links.yaml"] = texts["links.yaml"].replace("path: ..", f"path: {bloc.as_posix()}/..")
     first, second, third = there_and_back(texts, Registry.discover(), tmp_path, language)
     assert first == second == third
 
