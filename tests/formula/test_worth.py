@@ -51,7 +51,7 @@ SAID = {  # the line, its measure and effect, and what a person would say of it
         {}, "100 %: 10 điểm, thấp hơn thì theo tỷ lệ", "100 %: 10 points, below that in proportion",
     ),
     "core.none_allowed, from: {count: x}": (
-        {"unit": COUNT}, "0 trường hợp: 10 điểm; từ 1 trường hợp trở lên: 0 điểm", "0 cases: 10 points; 1 cases or more: 0 points",
+        {"unit": COUNT}, "0 trường hợp: 10 điểm; từ 1 trường hợp trở lên: 0 điểm", "0 cases: 10 points; 1 case or more: 0 points",
     ),
     "core.declining, with: {each: 2}, from: {count: x}": (
         {"unit": COUNT}, "10 điểm, mỗi trường hợp bớt 2 điểm, ít nhất 0 điểm", "10 points, cases: 2 points fewer for each, at least 0 points",

@@ -12,17 +12,19 @@ from covenant_rules.plugin import Amount, Number, Points, Quantity, Sector, mini
 
 Count = Annotated[Number, Quantity("count", low=0, high=1_000_000)]
 Goal = Annotated[Number, Quantity("count", low=1, high=1_000_000)]
+YesNo = Annotated[Number, Quantity("yes_no", low=0, high=1)]
 SHARE = {"ratio": {"of": "done", "to": "due", "if_zero": 100}, "low": 0, "high": 100}
 MEASURES = {
     "done": {"title": "Done", "unit": "count", "low": 0, "high": 1_000_000},
     "due": {"title": "Due", "unit": "count", "low": 0, "high": 1_000_000},
+    "grave": {"title": "Grave", "unit": "yes_no"},
     "wait": {"title": "Wait", "unit": "min", "low": 0, "high": 100},
     "sent": {"title": "Sent", "unit": "date", "low": "2026-01-01", "high": "2026-12-31"},
 }
 
 
 def ledger(line, figures, registry=None):
-    criterion = {"id": "1.1", "title": "Work", "points": 10, "lines": [line]}
+    criterion = {"id": "1.1", "title": "Work", "points": 10, "lines": line if isinstance(line, list) else [line]}
     covenant = {
         "covenant": "k", "edition": "1", "title": "K", "when_missing": "pending", "measures": MEASURES,
         "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
@@ -88,6 +90,14 @@ def tourism(wording=None):
     def groups(guests: Count, /, *, size: Goal) -> Amount:
         return minimum(guests / size, 10)
 
+    @sector.rule(vi="Công suất", en="Occupancy")
+    def occupancy(guests: Count, /, *, least: Goal, most: Goal, points: Points) -> Points:
+        return when(guests < least, 0, when(guests > most, points / 2, points))
+
+    @sector.rule(vi="Quá tải", en="Crowding")
+    def crowding(guests: Count, grave: YesNo, /) -> Amount:
+        return minimum(guests * when(grave > 0, 2, 1), 5)
+
     return cr.Registry.of(sector)
 
 
@@ -112,6 +122,17 @@ def test_a_wrong_wording_is_refused_when_the_rule_is_read(wording):
     with pytest.raises(cr.CovenantError) as refused:
         ledger(line, {"done": 1}, tourism(wording))
     assert "`wording`" in refused.value.text("en")
+
+
+def test_both_ends_of_a_corridor_are_compared_with_the_result():
+    line = {"award": "tourism.occupancy", "with": {"least": 50, "most": 80}, "from": {"guests": "done"}}
+    assert "threshold of 50, and 20 (25 %) above the threshold of 80" in sentence(ledger(line, {"done": 100}, tourism()))
+
+
+def test_the_formula_of_a_plugin_says_what_it_does_to_the_points():
+    lines = [{"award": "core.full"}, {"penalty": "tourism.crowding", "from": {"guests": "done", "grave": "grave"}}]
+    (page, *_) = cr.questions(ledger(lines, {"done": 1}, tourism()).bloc, "a")
+    assert re.search("Quá tải: trừ số điểm bằng .*nếu “Grave” là có", " ".join(row.how for row in page.rows))
 
 
 def test_a_stored_ledger_still_speaks():

@@ -20,6 +20,7 @@ from covenant_rules.formula.tree import (
     arrange,
     at_most,
     put_in,
+    rewrite,
     substitute,
     symbols,
 )
@@ -33,6 +34,7 @@ from covenant_rules.text.language import Language, decimal_places, number_text, 
 
 MOST_DECIMALS = 4  # of what one case is worth; more of them are told as a proportion
 EXCESS_RULES = ("core.exceed_points", "core.exceed_relative")
+_ONE_IN_PLURAL = re.compile(r"(?<![\d.,])(1 (?:percentage point|point|case|day))s\b")
 LONGEST = 300  # letters of a formula that people still read
 
 
@@ -67,7 +69,7 @@ def line_text(
     own = {key for role, key in line.roles if role is Role.TARGET}
     targets = [(key, value) for key, value in registration.targets.items() if key in own]
     signed = {switch(Role.TARGET, *key).name: value for key, value in targets}
-    teller = _Teller(line.effect, measures, language)
+    teller = _Teller(line.effect, measures, language, line.rule.title.in_(language))
     settled: dict[Node, Node] = {}
     shown = _with_juries_named(line, language)
     put_in(arrange([shown]), signed, settled)
@@ -78,7 +80,7 @@ def line_text(
         told = (
             teller.whole_excess(line, signed)
             or teller.of(at_most(formula, line.at_most))
-            or rule.in_(language)
+            or teller.say(f"rule_{line.effect}", rule)
         )
     if line.round_to is not None:
         told = teller.say("rounded", told, teller.number(line.round_to))
@@ -104,10 +106,11 @@ class _Teller:
     effect: Effect
     measures: Mapping[str, Measure]
     language: Language
+    rule: str
 
     def say(self, key: str, *values: object) -> str:
         text = say(f"worth.{key}", self.language, *values)
-        return re.sub(r"(?<![\d.])1 points", "1 point", text) if "1" in values else text
+        return _ONE_IN_PLURAL.sub(r"\1", text)
 
     def number(self, value: Fraction) -> str:
         if decimal_places(value) is None and (rounded := round(value, MOST_DECIMALS)):
@@ -157,7 +160,7 @@ class _Teller:
             ):
                 told = self.say("at_most", text, self.number(cap))
             case _:
-                told = self.described(formula)
+                told = self.say(f"formula_{self.effect}", self.rule, self.described(formula))
         return told if len(told) <= LONGEST else ""
 
     def whole_excess(self, line: Line, targets: Mapping[str, Fraction]) -> str:
@@ -283,8 +286,16 @@ class _Teller:
 
     def described(self, node: Node) -> str:
         """Return a formula as it is, with the titles of its measures."""
+
+        def answered(part: Node) -> Node:
+            match part:
+                case Apply(Op.MORE, (Symbol() as answer, Constant(value=0))):
+                    if answer.quantity.unit is Unit.YES_NO:
+                        return Symbol(self.say("is_yes", self.title(answer.name)))
+            return part
+
         titles = {one.name: Symbol(self.title(one.name)) for one in symbols(node)}
-        return describe(substitute(node, titles), self.language)
+        return describe(substitute(rewrite(node, answered), titles), self.language)
 
     def bracketed(self, node: Node) -> str:
         name, _ = self.named(node)

@@ -27,6 +27,7 @@ from covenant_rules.sheet.switches import Role, at_period, role_of
 from covenant_rules.text.language import Language, say
 
 GRADED = "core.graded"
+RELATIVE = "which is "  # a second one would seem to be about the target before it
 
 
 def lower_first(title: str) -> str:
@@ -218,7 +219,10 @@ class Phrases:
             comparison = self._comparison(outcome, result)
             if not brief and not comparison:
                 comparison = self._against_standard(outcome, criterion)
-            clauses.setdefault(lead, []).append(comparison)
+            comparisons = clauses.setdefault(lead, [])
+            if comparisons and comparisons[-1].startswith(RELATIVE):
+                comparison = comparison.replace(RELATIVE, "and ", 1)
+            comparisons.append(comparison)
         penalties = (line for line in criterion.lines if line.effect is Effect.PENALTY)
         if idle and all(map(self._gives_nothing, penalties)):
             clauses[self._say("no_penalty")] = []
