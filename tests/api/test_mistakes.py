@@ -57,7 +57,7 @@ def test_what_is_no_frame_is_an_error_of_the_data(bloc):
     mixed = pd.DataFrame({"unit": ["cong-an-tinh", "toa-an"], "emulation_plan": [1, "x"]}, dtype=object)
     with pytest.raises(cr.CovenantError, match=r"`x` is .*\n.*\[1\].emulation_plan"):
         cr.with_frame(bloc, mixed)
-    for frame in (pa.chunked_array([mixed["unit"]]), {"unit": "cong-an-tinh", "emulation_plan": 3}):
+    for frame in (pa.chunked_array([mixed["unit"]]), {"unit": ["cong-an-tinh"], "emulation_plan": 3}):
         with pytest.raises(cr.CovenantError, match="E801"):
             cr.with_frame(bloc, frame)
 

@@ -26,6 +26,7 @@ from covenant_rules.analysis.editions import (
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.scoring.standing import Standings, choose_stage, score
 from covenant_rules.sheet.bloc import Bloc, fill
+from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Text, word
 
@@ -135,6 +136,8 @@ def impact(old: Bloc, new: Bloc, *, stage: str | None = None) -> Impact:
     >>> len(cr.compare_editions(old, new).steps)
     1
     """
+    expect(old, Bloc, "old")
+    expect(new, Bloc, "new")
     chosen = choose_stage(new, stage)
     first = score(old, stage=choose_stage(old, chosen))
     last = score(new, stage=chosen)

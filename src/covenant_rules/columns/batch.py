@@ -14,6 +14,7 @@ from functools import partial
 from pathlib import Path
 from shutil import move
 from tempfile import TemporaryDirectory
+from typing import cast
 
 import polars as pl
 import pyarrow as pa
@@ -39,10 +40,11 @@ from covenant_rules.columns.sources import (
 )
 from covenant_rules.columns.tables import Table, has_self_scores, table_of
 from covenant_rules.columns.titles import with_ids
-from covenant_rules.files.documents.in_memory import Given
+from covenant_rules.files.documents.in_memory import Given, Readable
 from covenant_rules.files.tabular.cells import STAGE
 from covenant_rules.files.tabular.formats import SUFFIXES
 from covenant_rules.files.tabular.limits import MAX_CELLS
+from covenant_rules.files.tabular.row_objects import holds_rows, named_rows
 from covenant_rules.text.diagnostics import (
     CovenantError,
     Diagnostic,
@@ -101,6 +103,10 @@ class ScoredFrame:
 
 def score_frame(request: Request, frame: object) -> ScoredFrame:
     """Score every row of *frame* and rank the units of each bloc; see `covenant_rules.score`."""
+    if isinstance(frame, bytes) or callable(getattr(frame, "read", None)):
+        frame = Given("frame", cast("Readable", frame)).data
+    elif holds_rows(frame) and not hasattr(frame, "ndim"):  # polars reads arrays of numpy whole
+        frame = list(named_rows(frame, "frame"))
     if polars_hangs():
         # A stream cannot be pickled. pandas can, and may hold mixed columns that Arrow refuses.
         is_stream = hasattr(frame, "__arrow_c_stream__") and not hasattr(frame, "iloc")
@@ -112,9 +118,12 @@ def score_frame(request: Request, frame: object) -> ScoredFrame:
 
 
 def _score_frame(request: Request, frame: object) -> ScoredFrame:
-    rows = as_frame(frame)
-    original = Given("frame", frame if isinstance(frame, list | tuple) else rows)
-    outcome = _score(request, Source.of(rows), original, as_watch(None), None)
+    if isinstance(frame, bytes):
+        outcome = score_by_unit(request, Given("frame", frame))
+    else:
+        rows = as_frame(frame)
+        original = Given("frame", frame if isinstance(frame, list | tuple) else rows)
+        outcome = _score(request, Source.of(rows), original, as_watch(None), None)
     return ScoredFrame(outcome.ranked().collect(), outcome.bad, outcome.warnings)
 
 

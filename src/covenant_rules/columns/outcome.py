@@ -16,6 +16,7 @@ from covenant_rules.files.tabular.cells import BLOC, UNIT
 from covenant_rules.scoring.periods import for_period
 from covenant_rules.sheet.bloc import Bloc, Registration
 from covenant_rules.sheet.covenant import Covenant
+from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 
 UNITS_WITHOUT_ROW = "W770"
@@ -64,8 +65,9 @@ class Request:
 
 def signed_bloc(covenant: Bloc | Covenant, registrations: Sequence[Registration]) -> Bloc:
     """Return as much of a bloc as the scoring of a table needs."""
-    if not isinstance(covenant, Bloc):
+    if isinstance(covenant, Covenant):
         return Bloc(covenant, tuple(registrations))
+    expect(covenant, Bloc, "covenant")
     registrations = tuple(registrations) or covenant.registrations
     if covenant.links.figures:
         return evolve(covenant, registrations=registrations, reports=())

@@ -19,8 +19,9 @@ from covenant_rules.columns.names import HEADS, NotPlainError
 from covenant_rules.files.documents.in_memory import scalar_text
 from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, OPTIONAL, STAGE, UNIT
 from covenant_rules.files.tabular.csv_reader import DIGITS, WHOLE, find_delimiter
-from covenant_rules.files.tabular.frame_reader import plain, unmixed
+from covenant_rules.files.tabular.frame_reader import normalise_frame, plain
 from covenant_rules.files.tabular.labels import PERSON, column_role
+from covenant_rules.files.tabular.row_objects import NAMELESS_ROW
 from covenant_rules.text.diagnostics import CovenantError, ReportError, diagnostic, did_you_mean
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import normalise
@@ -83,8 +84,11 @@ def as_frame(frame: object) -> pl.DataFrame:
     Raises:
         ReportError: it is no frame.
     """
+    if isinstance(frame, list) and frame and isinstance(frame[0], tuple | list):
+        reason = NAMELESS_ROW.format(shown="frame", kind=type(frame[0]).__name__)
+        raise ReportError(diagnostic("E801", reason=reason))
     try:
-        frame = unmixed(frame)
+        frame = normalise_frame(frame)
         if isinstance(frame, pa.Table | pa.RecordBatch | pa.RecordBatchReader):
             return _from_arrow(pa.table(frame))
         if isinstance(frame, Sequence) and all(isinstance(row, Mapping) for row in frame):

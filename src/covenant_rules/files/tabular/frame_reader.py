@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from io import BytesIO
 from itertools import chain, islice
-from types import GeneratorType
 from typing import Any
 
+from covenant_rules.files.tabular.cells import LONG, OPTIONAL, UNIT
 from covenant_rules.files.tabular.grid import TOO_MANY_CELLS, Grid
 from covenant_rules.files.tabular.limits import (
     MAX_CELLS,
@@ -17,10 +17,15 @@ from covenant_rules.files.tabular.limits import (
     MAX_TEXT_BYTES,
     MEGABYTE,
 )
+from covenant_rules.files.tabular.row_objects import (
+    FRAME_PROTOCOLS,
+    NAMELESS_ROW,
+    holds_rows,
+    named_rows,
+)
 from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
 
 TOO_MANY_VALUES = "E108"
-SPENT_GENERATOR = "E612"
 
 
 def read_frame(frame: object, shown: str = "frame") -> Grid:
@@ -29,20 +34,15 @@ def read_frame(frame: object, shown: str = "frame") -> Grid:
     Raises:
         ReportError: it is too large, or a generator that was read before.
     """
-    frame = unmixed(frame)
-    if isinstance(frame, Mapping) or any(hasattr(frame, name) for name in _FRAMES):
+    frame = normalise_frame(frame)
+    if isinstance(frame, Mapping) or any(hasattr(frame, name) for name in FRAME_PROTOCOLS):
         return read_arrow(frame, shown)
-    if not isinstance(frame, Iterable):
+    if not holds_rows(frame):
         raise TypeError(f"{shown} is neither a data frame nor rows: {type(frame).__name__}")
-    if isinstance(frame, GeneratorType) and frame.gi_frame is None:
-        raise ReportError(diagnostic(SPENT_GENERATOR, Span(shown, 1, 1)))
-    rows = [*islice(frame, MAX_ROWS + 1)]
+    rows = [*islice(named_rows(frame, shown), MAX_ROWS + 1)]
     for row in rows:
         if not isinstance(row, Mapping):
-            kind = type(row).__name__
-            raise TypeError(
-                f"{shown} has a row of type {kind}; wanted are mappings, such as `dict(row)`"
-            )
+            raise TypeError(NAMELESS_ROW.format(shown=shown, kind=type(row).__name__))
     keys = dict.fromkeys(chain.from_iterable(rows))
     _check_size(len(rows), len(keys), shown)
     header = tuple(map(str, keys))
@@ -58,13 +58,35 @@ def _check_size(rows: int, columns: int, shown: str) -> None:
             raise ReportError(diagnostic(TOO_MANY_VALUES, Span(shown, 1, 1), limit=limit))
 
 
+def normalise_frame(frame: Any) -> Any:
+    """Return *frame* in a form that Arrow and polars read alike."""
+    library = type(frame).__module__.partition(".")[0]
+    if library == "polars" and hasattr(frame, "collect"):
+        return frame.collect()
+    if library == "pandas" and hasattr(frame, "columns"):
+        return unmixed(_index_as_columns(frame))
+    if isinstance(frame, Mapping) and frame and all(map(_is_single_value, frame.values())):
+        return [frame]
+    return frame
+
+
+def _is_single_value(value: object) -> bool:
+    return isinstance(value, str) or not hasattr(value, "__iter__")
+
+
+def _index_as_columns(frame: Any) -> Any:
+    """Return a frame of pandas with the levels of its index that say whose figures a row has."""
+    levels = [name for name in frame.index.names if name is not None and name not in frame.columns]
+    if UNIT in frame.columns:  # any other level numbers the rows, like the key of a database
+        levels = [name for name in levels if name in (*LONG, *OPTIONAL)]
+    return frame.reset_index(levels) if levels else frame
+
+
 def unmixed(frame: Any) -> Any:
     """Return a frame of pandas as rows where a column holds values of several kinds, as one read from Excel may.
 
     Arrow refuses such a column, or makes a date of a number in it.
     """
-    if type(frame).__module__.partition(".")[0] != "pandas" or not hasattr(frame, "columns"):
-        return frame
     kind_of = sys.modules["pandas"].api.types.infer_dtype
     kinds = [kind_of(column) for _, column in frame.items() if column.dtype == object]
     if not any(kind.startswith("mixed") for kind in kinds):
@@ -86,12 +108,6 @@ def plain(value: Any) -> Any:
     if value.dtype.kind == "f":
         return float(str(value))  # 90.1 is the shortest decimal of its single float only
     return value.astype("M8[us]").item() if value.dtype.kind == "M" else value.item()
-
-
-_FRAMES = (
-    "__arrow_c_stream__",
-    "__dataframe__",
-)  # what data frames have, and lists of rows have not
 
 
 def read_arrow(frame: object, shown: str = "frame") -> Grid:

@@ -1,0 +1,64 @@
+"""Turn the rows of database drivers, and objects with fields, into mappings."""
+
+from __future__ import annotations
+
+import dataclasses
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from types import GeneratorType
+from typing import Any
+
+import attrs
+
+from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
+
+COLUMN_TWICE = "E502"
+SPENT_GENERATOR = "E612"
+NAMELESS_ROW = (
+    "{shown} has a row of type {kind}; wanted are rows that name their columns, "
+    "such as `dict(row)` or a named tuple, or the cursor itself"
+)
+FRAME_PROTOCOLS = ("__arrow_c_stream__", "__arrow_c_array__", "__dataframe__")
+
+
+def holds_rows(source: object) -> bool:
+    """Say whether *source* gives one row after another, unlike a frame or a mapping of columns."""
+    if isinstance(source, Mapping) or any(hasattr(source, name) for name in FRAME_PROTOCOLS):
+        return False
+    return isinstance(source, Iterable) or hasattr(source, "fetchone")
+
+
+def named_rows(source: Any, shown: str) -> Iterator[Any]:
+    """Yield each row as a mapping, or unchanged if nothing names its columns.
+
+    Raises:
+        ReportError: two columns have one name, or *source* is a generator that was read before.
+    """
+    start = Span(shown, 1, 1)
+    if isinstance(source, GeneratorType) and source.gi_frame is None:
+        raise ReportError(diagnostic(SPENT_GENERATOR, start))
+    rows = source if isinstance(source, Iterable) else iter(source.fetchone, None)
+    cursor_columns = None
+    for row in rows:
+        if isinstance(row, dict | Mapping):
+            yield row
+            continue
+        if cursor_columns is None:  # a server-side cursor knows them only after its first row
+            cursor_columns = [column[0] for column in getattr(source, "description", None) or ()]
+        yield _as_mapping(row, cursor_columns, start)
+
+
+def _as_mapping(row: Any, cursor_columns: Sequence[str], start: Span) -> object:
+    if dataclasses.is_dataclass(row):
+        return {field.name: getattr(row, field.name) for field in dataclasses.fields(row)}
+    if attrs.has(type(row)):
+        return attrs.asdict(row, recurse=False)
+    names = cursor_columns or getattr(row, "_fields", ())
+    if not names and hasattr(row, "keys"):
+        names = list(row.keys())
+    if not names:
+        return row
+    if len(set(names)) < len(names):
+        repeated = next(name for name in names if names.count(name) > 1)
+        raise ReportError(diagnostic(COLUMN_TWICE, start, column=repeated))
+    values = row if isinstance(row, Sequence) else [row[name] for name in names]
+    return dict(zip(names, values, strict=True))
