@@ -24,7 +24,7 @@ from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.rule import POINTS_SETTING, Rule, bind
 from covenant_rules.sheet.covenant import Source
 from covenant_rules.testing.subject import registry_with
-from covenant_rules.text.diagnostics import CovenantError, SpecError, diagnostic
+from covenant_rules.text.diagnostics import CovenantError, SpecError, UnknownRuleError, diagnostic
 from covenant_rules.text.language import exact_text
 
 
@@ -142,7 +142,11 @@ def read_cases(path: Path) -> tuple[Case, ...]:
     if shape is None:
         raise SpecError(problems.found)
     registry = registry_with(shape.rule.partition(".")[0])
-    rule = registry[shape.rule]
+    try:
+        rule = registry[shape.rule]
+    except UnknownRuleError as error:
+        problems.take(error, ("rule",))
+        raise UnknownRuleError(problems.found) from None
     return tuple(
         Case(rule, case, document, ("cases", number), registry)
         for number, case in enumerate(shape.cases)

@@ -31,6 +31,7 @@ from covenant_rules.rules.rule import Better, Rule, build, keeps
 from covenant_rules.rules.sector import IDENTIFIER
 from covenant_rules.testing.samples import Call, quantity_of, samples, written
 from covenant_rules.testing.schemas import disagreements
+from covenant_rules.testing.slips import hidden_bands, inexact_constants, reversed_clamps
 from covenant_rules.testing.subject import Subject, beside_broken, elsewhere, forbidden_imports
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Language, Text, exact_text, word
@@ -85,6 +86,7 @@ def words(subject: Subject, rule: Rule) -> Failures:
 
 def faithful(_: Subject, rule: Rule) -> Failures:
     """Check that calling the author's function on exact numbers equals folding the formula."""
+    yield from inexact_constants(rule)
     for call in _samples(rule):
         by_function, by_formula = call.by_function(), call.by_formula()
         if by_function != by_formula:
@@ -229,6 +231,8 @@ MOST_EDGES = 12
 
 def edges(_: Subject, rule: Rule) -> Failures:
     """Check that on and beside each threshold the function and the formula are on the same side."""
+    yield from hidden_bands(rule)
+    yield from reversed_clamps(rule)
     for call in _samples(rule)[:12]:
         for name in call.evidence:
             for value in _near(call, rule, name):

@@ -25,8 +25,13 @@ class CaseFile(pytest.File):
     def collect(self) -> Iterator[pytest.Item]:
         """Return an item for each case."""
         from covenant_rules.testing.cases import read_cases  # noqa: PLC0415  (pytest starts without it)
+        from covenant_rules.text.diagnostics import CovenantError  # noqa: PLC0415
 
-        for case in read_cases(self.path):
+        try:
+            cases = read_cases(self.path)
+        except CovenantError as error:
+            raise self.CollectError(str(error)) from error
+        for case in cases:
             yield CaseItem.from_parent(self, name=case.shape.name, case=case)
 
 
