@@ -86,7 +86,7 @@ ELSEWHERE = {
     "E897": "speaks of the award asked for on the command line",
     "E599": "the last guard of the command line, for defects of the program",
     **dict.fromkeys(
-        ("E701", "E702", "E703", "E704", "E705", "E706", "E707", "E708", "E709", "E710", "E711", "E712", "E713", "E714", "E715", "E716", "E717", "E718", "E719", "E720", "E721", "E722", "E723", "E724", "E725", "E726"),
+        ("E701", "E702", "E703", "E704", "E705", "E706", "E707", "E708", "E709", "E710", "E711", "E712", "E713", "E714", "E715", "E716", "E717", "E718", "E719", "E720", "E721", "E722", "E723", "E724", "E725", "E726", "E739"),
         "speaks of a decision record or its keys: made in the tests of records",
     ),
     **dict.fromkeys(

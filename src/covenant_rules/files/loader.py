@@ -165,6 +165,8 @@ def _part(name: str, given: Part | Shape | Iterable[Values] | Frame | None) -> P
         return Path(given)
     if given is None:
         return None
+    if name != "reports" and isinstance(given, list | tuple):
+        raise TypeError(f"`{name}` is a list; wanted is one `model.{name.title()}`, or its dict")
     is_object = (
         name != "reports"
         and has(type(given))
@@ -337,6 +339,7 @@ def inspect(
     Points and ranks need neither awards nor doubts about the sheet: without *concludes* or *doubts* nobody
     waits for them.
     """
+    expect(registry, Registry, "registry")
     try:
         return _inspected(files, registry, Findings(), concludes=concludes, doubts=doubts)
     except TooManyError as error:

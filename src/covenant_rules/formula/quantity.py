@@ -56,6 +56,7 @@ class Unit(StrEnum):
     LEVEL = "level"
 
 
+NO_SUCH_CHOICE = "P131"
 IN_WORDS = (Unit.DATE, Unit.LEVEL, Unit.YES_NO)  # people write and read words, not numbers
 # Units that are not said beside a value; the title of an amount says whether it is given in millions.
 BARE = (Unit.ANY, Unit.NUMBER, Unit.MONEY, *IN_WORDS)
@@ -74,6 +75,17 @@ LONGEST_NUMBER = 40
 SURE_DIGITS = 15  # of a decimal number that every float keeps
 
 Exact = int | str | Decimal | Fraction
+
+
+def _unit(name: str) -> Unit:
+    try:
+        return Unit(name)
+    except ValueError:
+        raise RuleError(diagnostic(NO_SUCH_CHOICE, used=name, word=", ".join(Unit))) from None
+
+
+def _limit(value: Exact | date | None) -> Fraction | None:
+    return Fraction(value.toordinal()) if isinstance(value, date) else _exact_or_open(value)
 
 
 def _exact_or_open(value: Exact | None) -> Fraction | None:
@@ -199,9 +211,9 @@ class Quantity:
     Fraction(35, 2)
     """
 
-    unit: Unit = field(converter=Unit)
-    low: Fraction | None = field(default=None, converter=_exact_or_open)
-    high: Fraction | None = field(default=None, converter=_exact_or_open)
+    unit: Unit = field(converter=_unit)
+    low: Fraction | None = field(default=None, converter=_limit)
+    high: Fraction | None = field(default=None, converter=_limit)
     decimals: int | None = 0
     step: Fraction | None = field(default=None, converter=_exact_or_open)
     names: tuple[str, ...] = field(default=(), converter=_normalised)

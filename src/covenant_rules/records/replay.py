@@ -43,6 +43,7 @@ from covenant_rules.text.diagnostics import Diagnostic, SpecError, diagnostic
 from covenant_rules.text.semantics import SEMANTICS
 from covenant_rules.version import engine
 
+SECTOR_NOT_GIVEN = "E739"
 REPORTS = INPUTS[2]
 Kept: TypeAlias = bytes | memoryview | Mapping[str, Json]  # a record, or what JSON gives of it
 
@@ -114,6 +115,9 @@ def make(
     previous: Record | None = None,
 ) -> Record:
     """Return the decision on *bloc*, computed from the texts that the record holds; see `record`."""
+    for name in applied_rules(bloc):
+        if sector := registry.sector_missing(name):
+            raise SpecError(diagnostic(SECTOR_NOT_GIVEN, sector=sector))
     needed = needed_registry(bloc, registry)
     texts, reloaded = _faithful_texts(bloc, needed)
     standings = score(reloaded, stage=stage)

@@ -16,6 +16,7 @@ from covenant_rules.formula.quantity import Measure
 from covenant_rules.rules.loading import Claim, Plugin, PluginStatus, find_claims
 from covenant_rules.rules.rule import Origin, Rule
 from covenant_rules.rules.sector import IDENTIFIER, LoadedSector, Sector, load_sector
+from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import (
     PluginError,
     UnknownRuleError,
@@ -68,6 +69,8 @@ class Registry:
         Raises:
             CovenantError: a sector is wrong.
         """
+        for sector in sectors:
+            expect(sector, Sector, "sector")
         loaded = (load_sector(sector, Origin(sector.package, "?")) for sector in sectors)
         return cls((Plugin.of(_core()), *map(Plugin.of, loaded)))
 

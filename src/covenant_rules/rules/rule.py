@@ -5,6 +5,7 @@ from __future__ import annotations
 import inspect
 import re
 from collections.abc import Callable, Mapping
+from datetime import date
 from enum import StrEnum
 from fractions import Fraction
 from functools import cached_property
@@ -102,7 +103,7 @@ class Rule(AddedFields):
         known = {p.name: p.quantity for p in self.evidence}
         return known.get(evidence, self.evidence[0].quantity)
 
-    def points(self, *evidence: Exact, **settings: Exact | Table) -> Fraction:
+    def points(self, *evidence: Exact | date, **settings: Exact | date | Table) -> Fraction:
         """Return the exact points for *evidence*; choices, days, levels and answers are given as words.
 
         A rule over as many pieces of evidence as a sheet names takes them in the order of the
@@ -135,13 +136,17 @@ class Rule(AddedFields):
         return evaluate([bind(self, given, bound)], {})[0]
 
 
-def _number(quantity: Quantity, value: Exact) -> Fraction:
+def _number(quantity: Quantity, value: Exact | date) -> Fraction:
     """Return the exact number that *value* is; a day, a named level and an answer may be words."""
+    if isinstance(value, date) and quantity.unit is Unit.DATE:
+        return Fraction(value.toordinal())
+    if isinstance(value, bool) and quantity.unit is Unit.YES_NO:
+        return Fraction(value)
     words = isinstance(value, str) and (quantity.names or quantity.unit in (Unit.DATE, Unit.YES_NO))
     return quantity.read(str(value)) if words else exact(value)
 
 
-def _bound(rule: Rule, parameter: Parameter, value: Exact) -> Node | str:
+def _bound(rule: Rule, parameter: Parameter, value: Exact | date) -> Node | str:
     """Return the value of a setting that is no table, or refuse it."""
     if parameter.kind is ParameterKind.CHOICE:
         if value not in parameter.choices:

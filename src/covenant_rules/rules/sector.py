@@ -15,11 +15,12 @@ from functools import cache, partial
 from itertools import accumulate
 from typing import Any, ParamSpec, TypeVar
 
-from attrs import field
+from attrs import field, has
 
-from covenant_rules.formula.quantity import Measure, Quantity, Unit
+from covenant_rules.formula.quantity import NO_SUCH_CHOICE, Measure, Quantity, Unit
 from covenant_rules.rules.lazy import LazyRules
 from covenant_rules.rules.rule import Better, Origin, Rule, build
+from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, RuleError, diagnostic
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text, word
@@ -95,6 +96,19 @@ def declared_name(function: Callable[..., object]) -> str:
     return name
 
 
+def _with_names(value: Any) -> Any:
+    """Return part of a profile with names in place of rules and measures, as a record must hold it."""
+    if isinstance(value, Mapping):
+        return {_with_names(key): _with_names(inner) for key, inner in value.items()}
+    if isinstance(value, list):
+        return [_with_names(inner) for inner in value]
+    if isinstance(value, tuple):
+        return tuple(map(_with_names, value))
+    if isinstance(value, Measure):
+        return value.id
+    return declared_name(value) if callable(value) else value
+
+
 def day_text(day: date) -> Text:
     """Return a day as reports write it."""
     return Quantity(Unit.DATE).text(Fraction(day.toordinal()))
@@ -154,6 +168,8 @@ class Sector:
             RuleError: the sector belongs to another package.
         """
         self._check_owner(_caller())
+        if better not in (None, *Better):
+            raise RuleError(diagnostic(NO_SUCH_CHOICE, used=better, word=", ".join(Better)))
 
         def declare(function: Callable[P, R]) -> Callable[P, R]:
             read = partial(
@@ -162,7 +178,7 @@ class Sector:
                 title=Text(vi=vi, en=en),
                 better=None if better is None else Better(better),
                 edition=edition,
-                formerly=tuple(formerly),
+                formerly=(formerly,) if isinstance(formerly, str) else tuple(formerly),
                 wording=wording,
             )
             name = function.__name__.rstrip("_")
@@ -179,6 +195,7 @@ class Sector:
     ) -> Measure:
         """Declare a measure, which covenants know as `sector.name`."""
         self._check_owner(_caller())
+        expect(quantity, Quantity, "quantity")
         found = Measure(f"{self.id}.{name}", Text(vi=vi, en=en), quantity, merge)
         self.measures.append(found)
         return found
@@ -194,8 +211,11 @@ class Sector:
     ) -> Profile:
         """Declare a profile: ready fillings of slots that a unit signs and then adjusts."""
         self._check_owner(_caller())
+        slots = tuple(slots)
+        if any(has(type(slot)) and not isinstance(slot, Mapping) for slot in slots):
+            raise TypeError("a slot of a profile is a dict; write `model.to_dict(filling)`")
         until = until or self.until
-        found = Profile(name, _dated(Text(vi=vi, en=en), until), tuple(slots), until)
+        found = Profile(name, _dated(Text(vi=vi, en=en), until), _with_names(slots), until)
         self.profiles.append(found)
         return found
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 WHENCE = {
     "Bloc": " (`load` returns one)",
     "Standings": " (`score` returns them)",
+    "Registry": " (`Registry.of(sector)` returns one)",
     "Report": " (`with_frame` takes rows)",
 }
 

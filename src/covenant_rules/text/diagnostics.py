@@ -95,12 +95,14 @@ def column_letters(column: int) -> str:
 class Template:
     """What the catalogue says of one code: its message and its remedy, as templates.
 
-    For those who write into a workbook the remedy may be another one, *in_cells*.
+    For those who write into a workbook the remedy may be another one, *in_cells*; for a program's dicts and
+    objects, *in_values*.
     """
 
     message: Text
     help: Text
     in_cells: Text | None = None
+    in_values: Text | None = None
 
 
 def catalogue() -> Mapping[str, Template]:
@@ -117,7 +119,8 @@ def template_of(code: str) -> Template:
     _, _, rest = _messages().partition(f"\n[{code}]\n")
     found = tomllib.loads(rest.partition("\n[")[0])
     cells = Text(**found["in_cells"]) if "in_cells" in found else None
-    return Template(Text(vi=found["vi"], en=found["en"]), Text(**found["help"]), cells)
+    values = Text(**found["in_values"]) if "in_values" in found else None
+    return Template(Text(vi=found["vi"], en=found["en"]), Text(**found["help"]), cells, values)
 
 
 @cache
@@ -162,7 +165,8 @@ class Diagnostic:
         """Return how to fix it, in *language*; a similar name is suggested where one was found."""
         template = template_of(self.code)
         in_cells = template.in_cells if self.span and self.span.sheet else None
-        text = self._filled(in_cells or template.help, language)
+        in_values = template.in_values if self.span and self.span.path is not None else None
+        text = self._filled(in_cells or in_values or template.help, language)
         if self.suggestion is None:
             return text
         near = Text(vi="có phải là `{}`?", en="did you mean `{}`?").in_(language)

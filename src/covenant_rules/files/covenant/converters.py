@@ -11,6 +11,7 @@ from typing import Any, cast
 
 from covenant_rules.files.documents.in_memory import scalar_text
 from covenant_rules.files.documents.values import Plain, Scalar
+from covenant_rules.formula.quantity import Measure
 from covenant_rules.rules.rule import Rule
 from covenant_rules.rules.sector import declared_name
 from covenant_rules.sheet.converters import ExactNumber, to_tuple
@@ -20,6 +21,8 @@ def to_plain(value: object) -> Plain:
     """Return a value as a file would have written it."""
     if isinstance(value, Scalar):
         return value
+    if isinstance(value, Measure):
+        return Scalar(value.id)
     if isinstance(value, Mapping):
         return {_key_text(key): to_plain(inner) for key, inner in value.items()}
     if isinstance(value, list | tuple):
@@ -31,6 +34,8 @@ def to_plain(value: object) -> Plain:
 
 
 def _key_text(key: object) -> str:
+    if isinstance(key, Measure):
+        return key.id
     return ("no", "yes")[key] if isinstance(key, bool) else str(key)
 
 

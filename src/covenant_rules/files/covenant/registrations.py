@@ -259,14 +259,18 @@ def plain(value: Any) -> Plain:
     return Scalar(str(value).lower() if isinstance(value, bool) else str(value))
 
 
+# An unknown rule, edition, measure, source or profile leaves out the lines that name it.
+LOST_LINES = ("E204", "E206", "E230", "E234", "E406")
+
+
 def _targets(
     shape: shapes.Registration, path: PathKey, asked: Targets, problems: Problems
 ) -> dict[tuple[str, str], Fraction]:
     found: dict[tuple[str, str], Fraction] = {}
     for line, settings in (shape.targets or {}).items():
         here, opened = (*path, "targets", line), asked.get(line)
-        if not opened and any(problem.code == "E406" for problem in problems.found):
-            continue  # the line may be one of the unknown profile
+        if not opened and any(problem.code in LOST_LINES for problem in problems.found):
+            continue  # the line may be one of those
         if not opened:
             lines = [name for name, targets in asked.items() if targets]
             problems.unknown("E408", here, key=True, line=line, lines=lines)
