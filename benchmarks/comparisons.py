@@ -15,7 +15,7 @@ import polars as pl
 import covenant_rules as cr
 from benchmarks import workloads
 from benchmarks.peers import queries, script
-from benchmarks.timing import Comparison, time_call, time_command
+from benchmarks.timing import Comparison, time_call, time_command, time_in_turns
 from covenant_rules import model
 
 COMMUNES = 3321
@@ -236,10 +236,9 @@ def commands(folder: Path, scale: float) -> Iterator[Comparison]:
     unpack_archive(archive, folder)
     ours = workloads.ROOT
     theirs = folder
-    for command in ("score", "check", "score --lang en"):  # only an option needs the parser
+    for command in ("score", "score --lang en", "score --format json", "check", "check --lang en"):
         words = [*command.split(), folder / "specs/kien-giang/khoi-1/2017"]
-        seconds, _ = time_command(words, ours)
-        release_seconds, _ = time_command(words, theirs)
+        seconds, release_seconds = time_in_turns(words, ours, theirs)
         yield Comparison(
             f"command `{command}`, bloc of 2017",
             seconds,

@@ -17,6 +17,7 @@ from attrs import frozen
 Result = TypeVar("Result")
 MAX_ROUNDS = 3
 ENOUGH_SECONDS = 4
+TURNS = 7
 # A child starts with the peak memory of its parent, so a small process stands between.
 _METER = """
 import resource, subprocess, sys
@@ -56,6 +57,20 @@ def time_call(call: Callable[..., Result], *arguments: object) -> tuple[float, R
 
 def time_command(words: Sequence[object], checkout: Path) -> tuple[float, float]:
     """Return the median seconds and the megabytes of `covenant-rules`, run from the code in *checkout*."""
+    rounds = []
+    while len(rounds) < MAX_ROUNDS and sum(rounds) < ENOUGH_SECONDS:
+        seconds, megabytes = _run(words, checkout)
+        rounds.append(seconds)
+    return median(rounds), megabytes
+
+
+def time_in_turns(words: Sequence[object], *checkouts: Path) -> list[float]:
+    """Return the median seconds of a short command in each checkout; taking turns evens out a machine's moods."""
+    turns = [[_run(words, checkout)[0] for checkout in checkouts] for _ in range(TURNS)]
+    return [median(seconds) for seconds in zip(*turns, strict=True)]
+
+
+def _run(words: Sequence[object], checkout: Path) -> tuple[float, float]:
     sources = os.pathsep.join(map(str, [checkout / "src", *checkout.glob("plugins/*")]))
     environment = {**os.environ, "PYTHONPATH": sources, "PYTHONDONTWRITEBYTECODE": ""}
     command = [
@@ -67,11 +82,8 @@ def time_command(words: Sequence[object], checkout: Path) -> tuple[float, float]
         "covenant_rules",
         *map(str, words),
     ]
-    rounds = []
-    while len(rounds) < MAX_ROUNDS and sum(rounds) < ENOUGH_SECONDS:
-        done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)  # noqa: S603
-        if done.returncode:
-            raise RuntimeError(done.stderr[:2000])
-        seconds, megabytes = map(float, done.stdout.split())
-        rounds.append(seconds)
-    return median(rounds), megabytes
+    done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)  # noqa: S603
+    if done.returncode:
+        raise RuntimeError(done.stderr[:2000])
+    seconds, megabytes = map(float, done.stdout.split())
+    return seconds, megabytes

@@ -199,8 +199,6 @@ def real_folders() -> list[Path]:
         folder
         for folder in folders
         if folder.with_name(f"{folder.name}-illustration") not in folders
-        # The linked illustrations are made up, and columns refuse their figures.
-        and not (folder.name.endswith("-illustration") and (folder / "links.yaml").exists())
     ]
 
 
@@ -211,7 +209,7 @@ def enlarged(bloc: cr.Bloc, units: int) -> tuple[cr.Bloc, pl.DataFrame]:
         for first in bloc.registrations[:1]
         for n in range(units)
     ]
-    large = evolve(bloc, registrations=tuple(copies), reports=())
+    large = cr.Bloc(bloc.covenant, tuple(copies))  # without links, so every figure is in the table
     dice = np.random.default_rng(SEED)
     marks = [f"@{period.id}" for period in bloc.covenant.periods] or [""]
     steps = {
