@@ -34,7 +34,7 @@ class Page:
         fields = {}
         for field in form.inputs:
             kind = field.get("type")
-            if kind == "file" or (kind == "checkbox" and not field.checked):
+            if not field.name or kind == "file" or (kind == "checkbox" and not field.checked):
                 continue
             value = field.value or ""
             fields[field.name] = value.removeprefix("\n").replace("\n", "\r\n" if field.tag == "textarea" else "")

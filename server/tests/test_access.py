@@ -32,7 +32,7 @@ RIGHTS = [
     ("board new_year", {"board", "admin"}, {"board", "admin"}),
     ("administrators installation_log backups", {"admin"}, {"admin"}),
     ("restore", None, {"admin"}),
-    ("home papers page minutes record", MEMBERS, MEMBERS),
+    ("home papers page minutes record account", MEMBERS, MEMBERS),
     ("summary", MEMBERS | {"admin"}, {"head"}),
     ("unit", MEMBERS, WRITERS | {"peer"}),
     ("hand_in", MEMBERS, {"owner"}),
@@ -47,7 +47,7 @@ RIGHTS = [
     ("members", {"head", "admin"}, {"head", "admin"}),
     ("approve publish next_year remove_year", None, {"head"}),
     ("setup settings changes add_units add_award remove_award", {"head"}, {"head"}),
-    ("edit_ranking edit_classes edit_award edit_merger add_link edit_member_blocs", {"head"}, {"head"}),
+    ("edit_ranking edit_classes edit_award edit_merger edit_staff add_link edit_member_blocs", {"head"}, {"head"}),
     ("edit_upload edit_open_rows edit_criterion edit_unit edit_texts edit_links", {"head"}, {"head"}),
 ]
 ALLOWED = {name: {"get": get, "post": post} for names, get, post in RIGHTS for name in names.split()}
@@ -121,7 +121,7 @@ def test_no_unit_reaches_another(bloc):
     statuses = set()
     for unit, other in zip(UNITS, (*UNITS[1:], UNITS[0]), strict=True):
         for name, route in routes():
-            if ":unit>" in route or name == "evidence":
+            if (":unit>" in route and name != "account") or name == "evidence":
                 url = address(route, round_id=bloc.round.pk, unit=other, number=files[other])
                 statuses |= {clerks[unit].get(url).status, clerks[unit].post(url, fields).status}
     assert statuses == {403, 405}

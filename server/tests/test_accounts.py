@@ -2,9 +2,12 @@
 
 from copy import deepcopy
 
+import pytest
+from django.core.management import call_command
 from django.utils import timezone
 
 from covenant_rules_server import middleware
+from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Invitation, Member, Membership, Token
 from covenant_rules_server.services import accounts
 from covenant_rules_server.throttle import Throttle
@@ -39,6 +42,7 @@ def test_an_invitation_serves_once_and_an_account_several_blocs(bloc, folder):
     head.post("members", {"invitation": Invitation.objects.get(unit="xa-b").pk})
     Invitation.objects.filter(unit="xa-c").update(expires=timezone.now())
     assert {Person().get(link).status for link in links.values()} == {404}
+    assert Person().sign_in("can-bo", door=links["Xã A"]).url == "/years"
 
     edit(folder / "covenant.yaml", 'edition: "2026"', 'edition: "2027"')
     other = Bloc.from_folder(folder)
@@ -119,3 +123,26 @@ def test_who_asks_too_often_waits_alone(bloc, monkeypatch):
     refused = [Person().client.get("/api/v1/results") for _ in range(3)][-1]
     assert (refused.json(), refused["Retry-After"]) == ({"detail": "Too Many Requests"}, "60")
     assert bloc.enter("xa-b").get().status == 200
+
+
+def test_who_leaves_is_named_in_other_years_and_can_be_locked_out(bloc):
+    clerk = account("can-bo", (bloc.year, "unit", "xa-a"))
+    role = Membership.objects.get(member__name="can-bo")
+    head = bloc.enter("@head")
+    head.post("next-year")
+    assert "vẫn có vai trò ở năm 2027" in head.post("members", {"membership": role.pk}).text
+    assert head.post("members", {"close": role.member_id}).status == 400
+    admin = account("quan-tri", (None, "admin", ""))
+    assert admin.post("/admin/people", {"close": Member.objects.get(name="quan-tri").pk}).status == 409
+    admin.post("/admin/people", {"close": role.member_id})
+    assert (is_signed_in(clerk), role.member.memberships.count()) == (False, 0)
+    assert "không đúng" in clerk.sign_in("can-bo").text
+
+
+def test_the_command_sets_a_password(database, monkeypatch):
+    account("quantri", (None, "admin", ""))
+    monkeypatch.setattr("getpass.getpass", lambda prompt: "câu mới dài hơn")
+    with pytest.raises(RefusedError, match="Administrators: quantri"):
+        call_command("changepassword", "admin")
+    call_command("changepassword", "QuanTri")
+    assert Person().sign_in("quantri", "câu mới dài hơn").url == "/years"

@@ -224,6 +224,8 @@ def test_a_month_of_decree_335_on_a_phone(enter, installation, tmp_path):
     head.write("Lý do: Tháng 5", "nghỉ ốm").press("Lưu và xác nhận đã thẩm định").approve("Tháng 5").press("Công bố kết quả")
     official.press("Kết quả", "Văn phòng · 2025 · Tháng 5").see("82,75")
     assert "Công chức B" not in page.content()
+    official.press("Diễn giải điểm: Công chức A").see("82,75").look("account")
+    head.press("Thiết lập", "Cấp dưới").look("staff").press("Các khối", "Thành viên").look("administrators").press("Các khối", "Văn phòng · 2025")
     standings = head.export(tmp_path / "export")
     assert standings["cong-chuc-a"].card.periods["t5"].exact == Fraction("82.75")
     assert standings["cong-chuc-b"].card.periods["t5"] is None
@@ -236,7 +238,7 @@ def test_from_a_bloc_to_the_province_by_forms(enter, installation):
     head.choose("Số cây", "Cộng lại").examine("merger").press("Lưu").see("Sáp nhập: Xã Cũ")
     head.press("Xếp loại").write("Tên", "Tốt").write("Từ điểm", "tám").page.fill("[name=name-1]", "Khá")
     head.press("Lưu").examine("classes").write("Từ điểm", "8").press("Lưu", "Xã B").look("unit").press("Quay lại", "Làm tròn, xếp hạng")
-    head.choose("Khi thiếu", "Mục ấy được 0 điểm").look("ranking").press("Lưu", "1.3 Kế hoạch")
+    head.choose("Khi thiếu", "Mục ấy được 0 điểm").look("ranking").press("Lưu", "1.2 Trồng cây").look("bands").press("Quay lại", "1.3 Kế hoạch")
     head.choose("Cách tính điểm", "Các đơn vị chấm chéo, lấy trung bình").press("Lưu")
     clerk = enter(head.invite()[0], "so-a").look("unit-home").press("Chấm chéo").write("Kế hoạch", "8,5").examine("cross-scores").press("Lưu")
     clerk.press("Các khối", "Đổi mật khẩu").look("password")

@@ -31,13 +31,15 @@ def test_values_are_read_as_people_write_them(bloc, key, typed, total):
 def test_two_readings_are_asked_about(database, folder):
     edit(folder / "covenant.yaml", "unit: count, low: 0,", "unit: number, decimals: 3, low: 0,")
     page = Bloc.from_folder(folder).enter("xa-a").fill("xa-a", {"rate": "60.5", "trees": "1.234"})
-    assert "1234" in page.text
+    assert "“1234”" in page.text
+    assert "“1,2340”" in page.text
     assert "1 mục chưa lưu được" in page.text
 
 
 def test_a_wrong_figure_stays_in_its_field_and_the_others_are_saved(bloc):
     page = bloc.enter("xa-a").fill("xa-a", {"rate": "101", "points:1.3": "99", "trees": "5"}, "theo sổ", then="hand-in")
     assert "2 mục chưa lưu được" in page.text
+    assert "Ghi số trong khoảng ấy" in page.text
     assert page.form("seen")[1].items() >= {"value:rate": "101", "note:rate": "theo sổ", "value:points:1.3": "99"}.items()
     assert (bloc.total("xa-a"), bloc.progress("xa-a").status) == (65, "draft")
 
@@ -45,7 +47,8 @@ def test_a_wrong_figure_stays_in_its_field_and_the_others_are_saved(bloc):
 def test_a_figure_that_contradicts_a_saved_one_is_named(bloc):
     clerk = bloc.enter("xa-a")
     clerk.fill("xa-a", {"points:1.1": "45"})
-    assert "1 mục chưa lưu được" in clerk.fill("xa-a", {"rate": "10", "trees": "5"}).text
+    page = clerk.fill("xa-a", {"rate": "10", "trees": "5"})
+    assert ("1 mục chưa lưu được" in page.text, page.text.count("Điểm ghi thẳng") > 1) == (True, True)
     assert bloc.total("xa-a") == 65
 
 

@@ -43,6 +43,17 @@ def test_the_command_names_both_versions(any_database, installation):
     assert re.fullmatch(rf"covenant-rules-server \S+, covenant-rules {version('covenant-rules')}\n", installation().run("--version").stdout)
 
 
+@pytest.mark.slow
+def test_no_backup_is_made_of_a_file_that_postgresql_replaced(installation):
+    server = installation()
+    server.run("upgrade").check_returncode()
+    if not server.postgresql:
+        (server.data / "postgresql.txt").write_text("thi_dua")
+    server.environment["COVENANT_RULES_DATABASE"] = ""
+    refusal = server.run("--data", server.data, "backup")
+    assert (refusal.returncode, f"add --postgresql {server.postgresql or 'thi_dua'}" in refusal.stderr) == (1, True)
+
+
 def lay_out_release(server):
     """Give an installation the data that release dc4eef3e stored, in the tables of its migration."""
     server.data.mkdir()
@@ -111,7 +122,7 @@ def test_backup_and_restore_by_button_and_a_clean_stop(installation):
     assert link.removeprefix("?name=") in admin.get("admin/history?kind=restore").text
     server.process.terminate()
     assert server.process.wait() == 0
-    assert {path.name for path in server.data.iterdir()} <= {"backups", "secret.key", "year.sqlite3"}
+    assert {path.name for path in server.data.iterdir()} <= {"backups", "secret.key", "postgresql.txt" if server.postgresql else "year.sqlite3"}
 
 
 @pytest.mark.slow

@@ -90,10 +90,13 @@ def test_results_are_for_members_until_the_head_says_otherwise(bloc):
     assert (opened(stranger), opened(peer)) == ([""], [""])
     assert "1 Xã A 99,5" in stranger.get(url).text
     assert SECRET not in stranger.get(url).text
+    assert [peer.get(path).status for path in (f"{url}/units/xa-a", "papers?name=giao-uoc.docx", "papers?name=bien-ban.docx")] == [403, 200, 404]
+    assert "Hồ sơ" in peer.get(f"{url}/units/xa-b").text
     bloc.set(rates_persons="on")
     assert (opened(stranger), Publication.objects.get().audience) == ([], "members")
     head.post(url, {"audience": "withdrawn"})
     assert (opened(peer), len(opened(head))) == ([], 4)
+    assert peer.get(f"{url}/units/xa-b").status == 403
 
 
 def test_only_what_the_head_saw_is_published(bloc):

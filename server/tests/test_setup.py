@@ -154,3 +154,27 @@ def test_columns_are_chosen_on_the_page(secretary):
 def test_a_row_without_readable_points_is_not_lost_silently(secretary, cell):
     table = f"TT;Nội dung;Điểm\n1;Dự họp;{cell}\n2;Gửi báo cáo;6\n;Tổng cộng;10"
     assert "dòng chưa rõ" in secretary.change("setup/upload", {"covenant": upload("bang.csv", table)}).text
+
+
+def test_what_can_be_entered_follows_the_points(secretary):
+    secretary.change("setup/criteria/2.1", {"points": "25"})
+    secretary.change("setup/criteria/2.2", {"points": "5"})
+    page = secretary.fill("phuong-3", {"2.1": "24", "2.2": "6"}, "theo sổ")
+    assert ("24 / 25" in page.text, "1 mục chưa lưu được" in page.text) == (True, True)
+
+
+def test_a_target_keeps_its_unit_of_measure_and_its_criterion_for_one_year(secretary):
+    bloc = secretary.bloc
+    secretary.change("setup/criteria/1.1", {"way": "registered"})
+    secretary.at(bloc.year.rounds.get(kind="targets"))
+    secretary.fill("phuong-3", {"slot:1.1:title": "Thu (triệu đồng)", "slot:1.1:target": "1200 triệu", "slot:1.1:way": "proportional"}, "x")
+    assert "1 200 000" in secretary.fill("xa-tan-thanh", {"slot:1.1:target": "1200000"}, "x").text + secretary.get("history").text
+    page = secretary.approve("phuong-3", "xa-tan-thanh", "xa-tan-thanh-2")
+    assert all(words in page.text for words in ("Thạnh, tiêu chí 1.1: ghi đủ", "Thành chưa ghi chỉ tiêu", "Đã phê duyệt: 1"))
+    assert "30 / 40" in secretary.at(bloc.round).fill("phuong-3", {"ket-qua-1.1": "900 triệu"}, "x").text
+    assert bloc.figure("phuong-3", "ket-qua-1.1").value == "900"
+    secretary.change("setup/upload", {"covenant": upload("moi.docx", word_table(first=[("Giảm nghèo", 20)]))})
+    assert secretary.verified()["phuong-3"].card.criteria["1.2"].points.exact == 15
+    secretary.change("setup/units/xa-tan-thanh", {"because": "mới lập"})
+    assert "Vẫn không xếp hạng" in secretary.post("next-year").text
+    assert not Snapshot.of(Year.objects.get(edition="2027").final_round()).rules.registrations["phuong-3"].slots

@@ -36,6 +36,41 @@ def test_classes_in_any_order(bloc, typed, expected):
     assert classes(bloc) == expected
 
 
+def test_a_unit_that_comes_or_goes_takes_no_class_away(bloc):
+    head = bloc.enter("@head")
+    head.change("setup/classes", CLASSES | {"percent-2": "40"})
+    head.approve("xa-a", "xa-b", "xa-c")
+    head.change("setup/units", {"names": "Xã D"})
+    assert bloc.statuses() == ["approved"] * 3 + ["draft"]
+    bloc.set(**{f"{bloc.round.pk}-due": "2001-07-01"})
+    assert "Quá hạn" in head.get().text
+    head.change("setup/units/xa-d", {"last": "2001-06-30"})
+    assert "Quá hạn" not in head.get().text
+    head.change("setup/units/xa-d", {"last": "2026-06-30", "because": "giải thể"})
+    assert "Xã A 95 Xuất sắc" in head.publish().text
+    assert "45 → 45 · Xếp loại: Kém" in head.submit("setup/classes", {"least-1": "50"}).text
+
+
+def test_an_open_award_is_named_and_a_decided_class_counts(bloc):
+    head = bloc.enter("@head")
+    head.change("setup/classes", CLASSES)
+    head.change("setup/awards", {"name": "Bằng khen", "passes": "> 50 %"})
+    head.submit("facts?section=decided", {"decided-unit": "xa-c", "decided-class": "loai-kem", "decided-authority": "UBND", "decided-because": "x"})
+    assert "xem trước: Bằng khen" in head.approve("xa-a", "xa-b", "xa-c").text
+    assert "Xã C 45 Kém Còn chờ quyết định" in head.publish().text
+
+
+def test_the_numbers_of_a_rule_are_changed_in_place(bloc):
+    head = bloc.enter("@head")
+    assert "nên xem lại" in head.submit("setup/criteria/1.2", {"points": "45"}).text
+    page = head.change("setup/criteria/1.2", {"line-0-limit:1000": "1400", "line-0-table:>= 1000": "45"})
+    assert "Cộng các nội dung: 105. Tổng điểm chuẩn: 105." in page.text
+    assert [bloc.total("xa-a"), bloc.total("xa-b")] == [100, 60]
+    head.change("setup/criteria/1.2", {"way": "declining", "each": "0,01"})
+    head.change("setup/criteria/1.3", {"points": "12"})
+    assert bloc.total("xa-a") == 45 + (45 - 15) + 12
+
+
 def test_classes_are_changed_and_removed(bloc):
     head = bloc.enter("@head")
     assert "Chưa có quy định nào" in head.submit("facts", {"violations-unit": "xa-a", "violations-kind": "Kỷ luật"}).text
@@ -60,7 +95,7 @@ def test_an_untouched_form_changes_no_rule(any_database, database, spec):
     content = rules.bloc.covenant.contents[0]
     pages = ["classes", "ranking", f"units/{unit}", f"units/{unit}/merger", f"criteria/{content.id}", f"criteria/{content.criteria[0].id}"]
     pages += [f"awards/{award['id']}/edit" for award in rules.policy().get("awards", [])[:2]]
-    for page in [*pages, *(["links"] if rules.sources else [])]:
+    for page in [*pages, *(["links", f"units/{unit}/staff"] if rules.own_sources else [])]:
         head.change(f"setup/{page}")
         assert draft_of(bloc.year).rules.texts == rules.texts, page
 
@@ -161,6 +196,11 @@ def test_decree_335_needs_no_file(database):
     head.change("setup/units", {"names": "A", "post": "lanh-dao"})
     head.submit("facts?section=groups", {"groups-group": "người đứng đầu", "groups-unit": "a"})
     assert Snapshot.of(bloc.round).rules_with_facts.facts()["groups"]["dung-dau"] == ["a"]
+    head.change("setup/units", {"names": "B", "post": "chuyen-mon"})
+    head.change("setup/units/a/staff", {"staff:b": "on"})
+    links = draft_of(bloc.year).rules.definition("links")
+    assert (links["figures"], links["sources"]["cap-duoi"]["match"]) == (spec["links"]["figures"], {"a": ["b"]})
+    assert "value:failing@t5" not in head.at(bloc.year.rounds.get(period="t5")).get("units/a").form("seen")[1]
 
 
 def test_levels_are_shown_in_words(database, folder):

@@ -199,6 +199,7 @@ units:
     assert bloc.statuses() == ["approved", "approved"]
     published = head.publish().url
     assert "73,67" in clerk.get(published).text
+    assert "73,67" in clerk.get(f"{published}/units/a").text
     assert "bản nháp" not in head.get(f"{published}/record").content.decode()
     assert "'=Hộ tịch" in head.export().read("nhiem-vu.csv").decode()
 
@@ -207,5 +208,5 @@ units:
     assert [clerk.get(f"papers?name=mau-01-{unit}.docx").status for unit in "ab"] == [200, 404]
     assert head.post(published, {"audience": "summary"}).status == 400
     for outsider in (clerk, account("ban", (None, "board", "")).at(bloc.round)):
-        assert {outsider.get(path).status for path in ("units/b", "history", f"{published}/record", f"{published}/page")} == {403}
+        assert {outsider.get(path).status for path in ("units/b", "history", f"{published}/units/b", f"{published}/record", f"{published}/page")} == {403}
     assert Person().get(published).status == 403

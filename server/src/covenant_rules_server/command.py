@@ -15,7 +15,7 @@ from django.core.exceptions import ImproperlyConfigured
 from django.core.management import CommandError, call_command
 from django.db import DatabaseError
 
-from covenant_rules_server.environment import configure
+from covenant_rules_server.environment import configure, forgotten_postgresql
 from covenant_rules_server.errors import RefusedError
 
 DEFAULT_DATA = "du-lieu-thi-dua"
@@ -33,9 +33,13 @@ def main() -> None:
         if isinstance(stream, io.TextIOWrapper):
             stream.reconfigure(encoding="utf-8", line_buffering=True)  # a pipe of Windows has a legacy code page
     arguments = sys.argv[1:]
+    position = 0
+    while position < len(arguments) and arguments[position].startswith(("--data", "--postgresql")):
+        position += 1 if "=" in arguments[position] else 2
+    name = arguments[position] if position < len(arguments) else ""
     try:
-        if arguments and arguments[0] in COMMANDS and not any(Path(arguments[0]).glob("covenant.*")):
-            _run_command(arguments[0], arguments[1:])
+        if name in COMMANDS and not any(Path(name).glob("covenant.*")):
+            _run_command(name, arguments[:position] + arguments[position + 1 :])
         else:
             _serve(arguments)
     except cr.CovenantError as error:
@@ -76,6 +80,8 @@ def _run_command(name: str, arguments: list[str]) -> None:
     if name in ("backup", "changepassword") and not (data / "secret.key").exists():
         raise RefusedError(f"{data} không phải thư mục dữ liệu: thêm --data.\n{data} is no data folder: add --data.")
     configure(data, options.postgresql)
+    if problem := forgotten_postgresql():
+        raise RefusedError(problem)
     call_command(name, *rest)
 
 

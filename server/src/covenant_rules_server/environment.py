@@ -7,6 +7,7 @@ from pathlib import Path
 from secrets import token_urlsafe
 
 import django
+from django.conf import settings
 
 
 def write_secret(path: Path, text: str) -> None:
@@ -32,3 +33,15 @@ def configure(data: Path, postgresql: str | None = None, public_url: str | None 
         os.environ["COVENANT_RULES_PUBLIC_URL"] = public_url
     os.environ["DJANGO_SETTINGS_MODULE"] = "covenant_rules_server.settings"
     django.setup()
+
+
+def forgotten_postgresql() -> str:
+    """Return a warning if SQLite is about to be used in a data folder that has moved to PostgreSQL."""
+    marker = settings.POSTGRESQL_MARKER
+    if settings.POSTGRESQL or not marker.exists():
+        return ""
+    option = f"--postgresql {marker.read_text(encoding='utf-8')}"
+    return (
+        f"Dữ liệu của thư mục này nằm trong PostgreSQL: thêm {option}. Muốn dùng SQLite thì xóa {marker}.\n"
+        f"The data of this folder are in PostgreSQL: add {option}. To use SQLite, delete {marker}."
+    )

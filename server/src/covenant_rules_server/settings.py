@@ -16,13 +16,13 @@ ALLOWED_HOSTS = ["*"]  # an office reaches it by any name or number of its machi
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 ROOT_URLCONF = "covenant_rules_server.urls"
 INSTALLED_APPS = [
+    "covenant_rules_server",  # first, so that its `changepassword` is the one that runs
     "django.contrib.auth",
     "django.contrib.contenttypes",
     "django.contrib.messages",
     "django.contrib.sessions",
     "django.contrib.staticfiles",
     "ninja",  # so that its pages come from here and not from another host
-    "covenant_rules_server",
 ]
 MIDDLEWARE = [
     "django.middleware.security.SecurityMiddleware",
@@ -74,6 +74,7 @@ CSRF_COOKIE_PATH = SESSION_COOKIE_PATH
 CSRF_COOKIE_SECURE = SESSION_COOKIE_SECURE
 
 DATABASE_FILE = DATA / "year.sqlite3"
+POSTGRESQL_MARKER = DATA / "postgresql.txt"  # so that no scheduled backup goes on copying a stale SQLite file
 DATABASES: dict[str, dict[str, Any]] = {"default": {"CONN_MAX_AGE": 600, "CONN_HEALTH_CHECKS": True}}
 if POSTGRESQL:
     DATABASES["default"] |= {"ENGINE": "django.db.backends.postgresql", "NAME": POSTGRESQL}  # the rest as for psql

@@ -15,6 +15,7 @@ from covenant_rules_server.forms.links import LinksForm
 from covenant_rules_server.forms.member_blocs import MemberBlocsForm
 from covenant_rules_server.forms.mergers import MergerForm
 from covenant_rules_server.forms.ranking import RankingForm
+from covenant_rules_server.forms.staff import StaffForm
 from covenant_rules_server.forms.units import PastedUnitsForm, UnitForm
 from covenant_rules_server.forms.uploads import UploadForm
 from covenant_rules_server.state.progress import Step
@@ -71,6 +72,7 @@ round_pages = [
     path("setup/units", setup.edit, {"form_class": PastedUnitsForm}, name="add_units"),
     path("setup/units/<str:name>", setup.edit, {"form_class": UnitForm}, name="edit_unit"),
     path("setup/units/<str:name>/merger", setup.edit, {"form_class": MergerForm}, name="edit_merger"),
+    path("setup/units/<str:name>/staff", setup.edit, {"form_class": StaffForm}, name="edit_staff"),
     path("setup/ranking", setup.edit, {"form_class": RankingForm}, name="edit_ranking"),
     path("setup/classes", setup.edit, {"form_class": ClassesForm}, name="edit_classes"),
     path("setup/awards/<str:name>/edit", setup.edit, {"form_class": EditAwardForm}, name="edit_award"),
@@ -102,6 +104,7 @@ urlpatterns = [
     path("evidence/<int:number>", unit_files.evidence, name="evidence"),
     path("results", publications.listing, name="results"),
     path("results/<int:number>", publications.summary, name="summary"),
+    path("results/<int:number>/units/<str:unit>", publications.account, name="account"),
     *(
         path(f"results/<int:number>/{part}", publications.details, {"part": part}, name=part)
         for part in ("page", "minutes", "record")

@@ -16,10 +16,18 @@ POINTS = cr.Quantity("points", decimals=None)
 MAX_DIAGNOSTICS = 30
 CHOOSE_COLUMNS = _("đặt tên cột là “TT”, “Nội dung”, “Điểm chuẩn”; hoặc ghi ở mục “Chọn bảng, cột và tệp khác”")
 USE_OWN_FORM = _("bấm “Tải phiếu Excel” trên phiếu của đơn vị, chép số liệu sang rồi tải lên lại")
-# Remedies for the browser, where those of the library name its command line.
-REMEDIES = dict.fromkeys(("E941", "E950"), CHOOSE_COLUMNS) | dict.fromkeys(
-    ("E622", "E905", "E907", "E909"), USE_OWN_FORM
-)
+TWO_READINGS = "E160"
+# Remedies for the browser, where those of the library name its command line or the keys of its files.
+REMEDIES = {
+    **dict.fromkeys(("E941", "E950"), CHOOSE_COLUMNS),
+    **dict.fromkeys(("E622", "E905", "E907", "E909"), USE_OWN_FORM),
+    "E522": _("sửa hoặc xóa điểm của tiêu chí ấy ở phần “Điểm ghi thẳng”, cuối phiếu"),
+}
+FIELD_REMEDIES = {
+    "E151": _("ghi một số, ví dụ 0 hoặc 3,5"),
+    "E156": _("ghi số trong khoảng ấy; nếu số đã đúng thì báo Trưởng khối"),
+    "E157": _("làm tròn số; số vụ việc thì ghi số nguyên"),
+}
 
 
 def language() -> Language:
@@ -42,6 +50,11 @@ def points(value: Fraction | cr.Interval | str) -> str:
 def written(value: str) -> str:
     """Return a stored number with the reader's decimal mark; `1.234` stays, as `1,234` could be thousands."""
     return re.sub(r"^(-?\d+)\.(\d{1,2}|\d{4,})$", r"\1,\2", value) if language() == "vi" else value
+
+
+def grouped(number: str) -> str:
+    """Return a number of a million or more with spaces between its thousands."""
+    return re.sub(r"^[1-9]\d{6,39}(?=([.,]\d+)?$)", lambda digits: f"{int(digits[0]):,}".replace(",", "\u00a0"), number)
 
 
 def readable_id(name: str) -> str:
@@ -76,9 +89,12 @@ def both_languages(text: cr.Text) -> dict[str, str]:
 def explain(diagnostics: Iterable[cr.Diagnostic], *, located: bool = False) -> str:
     """Return a line for each diagnostic with its remedy, and with its place if the reader has that file."""
     lines: dict[str, None] = {}
+    remedies = REMEDIES if located else REMEDIES | FIELD_REMEDIES
     for diagnostic in diagnostics:
-        parts = (diagnostic.message(language()), str(REMEDIES.get(diagnostic.code) or diagnostic.help(language())))
+        parts = (diagnostic.message(language()), str(remedies.get(diagnostic.code) or diagnostic.help(language())))
         line = " ".join(f"{part[:1].upper()}{part[1:]}." for part in parts)
+        if diagnostic.code == TWO_READINGS and not located:
+            line = re.sub(r"\d+\.\d+", lambda number: written(number[0]), line)
         if located and diagnostic.span:
             line = f"{diagnostic.span.noted}: {line}"
         lines[re.sub("`([^`]*)`", r"“\1”", line)] = None

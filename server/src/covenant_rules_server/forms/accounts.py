@@ -69,6 +69,7 @@ class AccountForm(BaseUserCreationForm):  # type: ignore[type-arg]
 def explain_passwords(form: forms.BaseForm) -> None:
     """Word the fields for a new password, which Django has only partly in Vietnamese."""
     for name, field in form.fields.items():
+        field.widget.attrs.pop("autofocus", None)  # Django would skip the first field
         if name.endswith("password1"):
             field.label = _("Mật khẩu mới")
             field.help_text = _("Ít nhất 8 ký tự, không toàn chữ số, không dễ đoán.")

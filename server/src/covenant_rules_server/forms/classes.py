@@ -16,7 +16,8 @@ from covenant_rules_server.services.editions import Draft
 
 MIN_ROWS = 5
 NO_VIOLATION = {"not": {"violation": "any"}}
-NEW_QUOTA = {"of": "ranked", "rounding": "down", "order": "points", "ties": "undecided", "unused": "lost"}
+RANKED = {"rank": ">= 1"}
+NEW_QUOTA = {"of": "ranked", "rounding": "down", "order": "rank", "ties": "undecided", "unused": "lost"}
 
 
 @frozen
@@ -82,13 +83,14 @@ class ClassesForm(DraftForm):
         if "percent" in changed:
             quota = {**(entry.get("quota") or NEW_QUOTA), "percent": typed["percent"]}
             put(entry, "quota", typed["percent"] and quota)
+            if quota["of"] == "ranked":  # who is not in the base takes none of its places
+                _require(entry, RANKED, is_required=bool(typed["percent"]))
         if "floor" in changed:
             floors = entry.get("floors") or {}
             put(floors, "criteria", typed["floor"])
             put(entry, "floors", floors)
         if "clean" in changed:
-            conditions = [condition for condition in entry.get("when") or [] if condition != NO_VIOLATION]
-            put(entry, "when", [*conditions, NO_VIOLATION] if typed["clean"] else conditions)
+            _require(entry, NO_VIOLATION, is_required=typed["clean"])
             self.policy["facts"] = {"violations": [], **self.draft.rules.facts()}
         return evolve(row, least=Fraction(typed["least"]) if typed["least"] else None)
 
@@ -127,6 +129,11 @@ def _row_fields(row: ClassRow) -> dict[str, forms.Field]:
             label=_("Không có vi phạm"), required=False, initial=NO_VIOLATION in (entry.get("when") or [])
         ),
     }
+
+
+def _require(entry: dict[str, Any], condition: Any, *, is_required: bool) -> None:
+    others = [other for other in entry.get("when") or [] if other != condition]
+    put(entry, "when", [*others, condition] if is_required else others)
 
 
 def _limits(rows: list[ClassRow]) -> list[tuple[str, Fraction | None]]:

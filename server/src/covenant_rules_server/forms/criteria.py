@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from fractions import Fraction
 from typing import Any
 
 from attrs import evolve
@@ -10,9 +10,11 @@ from django import forms
 from django.http import Http404
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.forms.drafts import DraftForm, new_id, put, retitled, vietnamese
-from covenant_rules_server.forms.fields import AMOUNT, ValueField, keeping_choice
+from covenant_rules_server.forms.drafts import DraftForm, new_id, outline, put, retitled, vietnamese
+from covenant_rules_server.forms.fields import AMOUNT, ValueField, keeping_choice, stored_number
+from covenant_rules_server.forms.rule_numbers import number_fields, write_numbers, written_lines
 from covenant_rules_server.services.editions import Draft
+from covenant_rules_server.state.questions import sample_rows
 from covenant_rules_server.wording import open_question
 
 WAYS = {
@@ -40,13 +42,6 @@ COMBINE = {"": _("Cộng lại"), "mean": _("Lấy trung bình"), "best_of": _("
 MIN_JURORS = 2
 COUNTED = ("declining", "rising", "bonus", "penalty")
 KEPT_KEYS = ("id", "title", "points", "weight", "not_applicable", "owner", "source")
-
-
-def outline(nodes: list[dict[str, Any]]) -> Iterator[tuple[dict[str, Any], list[dict[str, Any]]]]:
-    """Yield every content, heading and criterion of a definition, with the list that holds it."""
-    for node in nodes:
-        yield node, nodes
-        yield from outline(node.get("criteria") or [])
 
 
 def is_row_of(row: dict[str, Any], node: dict[str, Any]) -> bool:
@@ -85,12 +80,28 @@ class CriterionForm(DraftForm):
             self.fields["not_applicable"] = keeping_choice(
                 _("Khi mục này không áp dụng cho một đơn vị"), NOT_APPLICABLE, self.node.get("not_applicable")
             )
+        self._add_present_rule()
         boxes = {
             f"row-{position}": _row_box(row, initial=True)
             for position, row in enumerate(self.draft.open_rows)
             if is_row_of(row, self.node)
         }
         self.add_section(_("Lưu xong thì các dòng sau đã rõ"), boxes)
+
+    def _add_present_rule(self) -> None:
+        """Say how the criterion is scored now, and offer the numbers of its lines."""
+        sentences = []
+        number = ""
+        for row in sample_rows(self.draft.rules):
+            number = row.number or number
+            if number == self.node["id"] and row.how:
+                sentences.append(row.how)
+        if sentences:
+            self.intro = "\n".join([f"{_('Đang áp dụng')}:", *sentences])
+        self.lines = {f"line-{position}-": line for position, line in enumerate(written_lines(self.node))}
+        for prefix, line in self.lines.items():
+            fields = {f"{prefix}{name}": field for name, field in number_fields(line).items()}
+            self.add_section(vietnamese(line.get("title", "")) or _("Các số của cách tính hiện tại"), fields)
 
     def edit(self) -> Draft:
         """Change the node, and settle the marked rows."""
@@ -99,7 +110,12 @@ class CriterionForm(DraftForm):
         self._check_numbers(way)
         if "name" in self.changed_data:
             self.node["title"] = retitled(self.node["title"], typed["name"])
-        self.node["points"] = typed["points"]
+        for prefix, line in self.lines.items():
+            write_numbers(
+                line, {name.removeprefix(prefix): typed[name] for name in self.changed_data if name.startswith(prefix)}
+            )
+        if way == "removed" or "points" in self.changed_data:
+            self._set_points("0" if way == "removed" else typed["points"])
         for key in {"combine", "not_applicable"}.intersection(self.changed_data):
             put(self.node, key, typed[key])
         if way:
@@ -110,7 +126,7 @@ class CriterionForm(DraftForm):
             self.node |= self._cross_scoring()
         elif way:
             self.node |= self._scoring(way)
-        return evolve(self.with_parts(covenant=self.covenant), open_rows=_unmarked_rows(self))
+        return evolve(self.with_covenant(self.covenant), open_rows=_unmarked_rows(self))
 
     def _check_numbers(self, way: str | None) -> None:
         typed = self.cleaned_data
@@ -123,15 +139,45 @@ class CriterionForm(DraftForm):
             message = _("Mục điểm thưởng có điểm chuẩn là 0. Nếu điểm này nằm trong tổng điểm chuẩn, chọn “{}”.")
             raise forms.ValidationError({"points": message.format(WAYS["rising"])})
 
-    def _drop_scoring(self) -> None:
-        """Remove the lines of the criterion, and the measures that no other line uses."""
+    def _set_points(self, points: str) -> None:
+        """Change the points, and what merely repeated them: the most that can be entered, and the sums above."""
+        before = self.node["points"]
+        contents = self.covenant["contents"]
+        sums = [(self.covenant, "scale", contents)]
+        sums += [
+            (node, "points", node["criteria"])
+            for node, _siblings in outline(contents)
+            if node is not self.node and "criteria" in node
+        ]
+        sums = [(node, key, parts) for node, key, parts in sums if node.get(key) == _sum_of(parts)]
+        self.node["points"] = points
+        for node, key, parts in reversed(sums):
+            node[key] = _sum_of(parts)
+        entered = [measure for measure in self._own_measures().values() if measure.get("unit") == "points"]
+        repeats = [(measure, "high") for measure in entered]
+        if len(self.lines) == 1:
+            (line,) = self.lines.values()
+            if "rule" in line or "award" in line:
+                repeats += [(line, "at_most"), (line["with"], "target" if entered else "yes")]
+        for entry, key in repeats:
+            if entry.get(key) == before:
+                entry[key] = points
+
+    def _own_measures(self) -> dict[str, Any]:
+        """Return the declared measures that no other criterion uses."""
         own: set[str] = set()
         others: set[str] = set()
         for criterion in self.draft.rules.bloc.covenant.criteria:
             used = own if criterion.id == self.node["id"] else others
             used.update(measure for line in criterion.lines for measure in line.measures)
         measures = self.covenant.get("measures") or {}
-        self.covenant["measures"] = {name: measures[name] for name in measures if name not in own - others}
+        return {name: measures[name] for name in measures if name in own - others}
+
+    def _drop_scoring(self) -> None:
+        """Remove the lines of the criterion, and its own measures."""
+        self.dropped = self._own_measures()
+        measures = self.covenant.get("measures") or {}
+        self.covenant["measures"] = {name: measures[name] for name in measures if name not in self.dropped}
         for key in self.node.keys() - KEPT_KEYS:
             del self.node[key]
 
@@ -180,6 +226,9 @@ class CriterionForm(DraftForm):
 
     def _measure(self, unit: str, **limits: int) -> str:
         """Declare a measure. Its id has its unit, so that points entered earlier are never taken for a count."""
+        if [measure.get("unit") for measure in self.dropped.values()] == [unit]:  # the same figure, scored otherwise
+            self.covenant["measures"] |= self.dropped
+            return next(iter(self.dropped))
         name = new_id(f"{unit} {self.node['id'].replace('.', ' ')}", self.covenant["measures"])
         self.covenant["measures"][name] = {"title": self.node["title"], "unit": unit, **limits}
         return name
@@ -207,6 +256,10 @@ class OpenRowsForm(DraftForm):
             if not covenant["scale"]:
                 del covenant["scale"]
         return evolve(self.with_parts(covenant=covenant), open_rows=_unmarked_rows(self))
+
+
+def _sum_of(nodes: list[dict[str, Any]]) -> str:
+    return stored_number(sum((Fraction(node["points"]) for node in nodes), Fraction()))
 
 
 def _row_box(row: dict[str, Any], *, initial: bool) -> forms.Field:

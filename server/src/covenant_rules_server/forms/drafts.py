@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Container, Mapping
+from collections.abc import Container, Iterator, Mapping
 from itertools import count
 from typing import Any
 
@@ -63,6 +63,16 @@ class DraftForm(forms.Form):
         rules = self.draft.rules
         changed = {name: part for name, part in parts.items() if part != rules.definition(name)}
         return evolve(self.draft, rules=rules.replace(**changed))
+
+    def with_covenant(self, covenant: dict[str, Any], moved: Mapping[str, str] | None = None, **parts: Any) -> Draft:
+        """Return the draft with another covenant. Registered targets follow their *moved* criteria, or go with them."""
+        slots = {node["id"] for node, _siblings in outline(covenant["contents"]) if "registered" in node}
+        new_ids = {slot: slot for slot in slots} if moved is None else moved
+        registrations = self.draft.rules.definition("registrations")
+        for entry in registrations.get("units", []):
+            fillings = entry.get("slots") or {}
+            put(entry, "slots", {new_ids[slot]: fillings[slot] for slot in fillings if slot in new_ids})
+        return self.with_parts(**{"registrations": registrations, **parts, "covenant": covenant})
 
     def with_policy(self, policy: dict[str, Any]) -> Draft:
         """Return the draft with other rules of awards."""
@@ -134,6 +144,13 @@ class RenamesForm(forms.Form):
             if new != doubt.old:
                 by_kind[doubt.kind][doubt.old] = retired_id(self.draft, doubt.old) if new == RETIRED else new
         return Renames(**by_kind)
+
+
+def outline(nodes: list[dict[str, Any]]) -> Iterator[tuple[dict[str, Any], list[dict[str, Any]]]]:
+    """Yield every content, heading and criterion of a definition, with the list that holds it."""
+    for node in nodes:
+        yield node, nodes
+        yield from outline(node.get("criteria") or [])
 
 
 def new_id(title: str, taken: Container[str] = ()) -> str:

@@ -155,6 +155,7 @@ def _fact_fields(rules: Rules, name: str) -> dict[str, forms.Field]:
     policy = rules.bloc.awards
     awards = {award.id: award.title for award in (policy.awards if policy else ())}
     decisions = {decision.id: decision.title for decision in (policy.decisions if policy else ())}
+    classes = {rule.id: rule.title for rule in (policy.classes if policy else ())}
     reports = {report.id: report.title for report in (policy.due if policy else ())}
     if policy and name == "earlier":
         awards = {earlier.award: policy.title(earlier.award) for earlier in policy.year.earlier or ()} | decisions
@@ -164,6 +165,7 @@ def _fact_fields(rules: Rules, name: str) -> dict[str, forms.Field]:
         "award": forms.ChoiceField(label=_("Danh hiệu"), choices=choices_of(awards)),
         "from": forms.ChoiceField(label=_("Danh hiệu"), choices=choices_of(awards, _("Tất cả")), required=False),
         "quota": forms.ChoiceField(label=_("Danh hiệu"), choices=choices_of(decisions)),
+        "class": forms.ChoiceField(label=_("Xếp loại"), choices=choices_of(classes)),
         "report": forms.ChoiceField(label=_("Báo cáo"), choices=choices_of(reports)),
         "leader": forms.ChoiceField(label=_("Là lãnh đạo"), choices=(("false", _("không")), ("true", _("có")))),
         "day": forms.DateField(label=_("Ngày"), widget=DayInput()),

@@ -92,6 +92,10 @@ class FiguresForm(RowsForm):
                     continue
                 value = stored.value
                 fields[f"value:{key}"] = forms.CharField(required=False)
+            elif key.startswith("slot:") and key.endswith(":target"):  # its name says what it is counted in
+                title_key = f"{key.removesuffix(':target')}:title"
+                title = data.get(f"value:{title_key}", answers.shown(stage, title_key).value)
+                fields[f"value:{key}"] = ValueField(question.quantity, unit_hint=title)
             else:
                 fields[f"value:{key}"] = _value_field(question)
             typed[key] = Answer(value, note)

@@ -11,8 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.forms.drafts import DraftForm, new_id, put, retitled
 from covenant_rules_server.forms.fields import DayInput, ValueField, keeping_choice
-from covenant_rules_server.forms.pasted_names import read_names
-from covenant_rules_server.forms.pasted_names import name_key
+from covenant_rules_server.forms.pasted_names import name_key, read_names
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.facts import rename_units
 from covenant_rules_server.state.rules import Rules, as_list

@@ -11,8 +11,7 @@ from attrs import evolve
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.forms.criteria import outline
-from covenant_rules_server.forms.drafts import DraftForm
+from covenant_rules_server.forms.drafts import DraftForm, outline, vietnamese
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.rules import PARTS
 from covenant_rules_server.wording import both_languages
@@ -102,8 +101,28 @@ class UploadForm(TableFields, DraftForm):
         """Read the files."""
         covenant = self.draft.rules.definition("covenant")
         parts, open_rows = self.read_parts({key: covenant[key] for key in KEPT_KEYS if key in covenant})
-        edited = self.with_parts(**parts)
+        if isinstance(parts.get("covenant"), dict):
+            edited = self.with_covenant(moved=_keep_slots(covenant, parts["covenant"]), **parts)
+        else:
+            edited = self.with_parts(**parts)
         return evolve(edited, open_rows=open_rows) if "covenant" in parts else edited
+
+
+def _keep_slots(old: dict[str, Any], imported: dict[str, Any]) -> dict[str, str]:
+    """Let units still register the criteria that the new table has under the same title; return their new ids."""
+    criteria = [node for node, _siblings in outline(imported["contents"]) if "criteria" not in node]
+    new_ids = {}
+    for slot, _siblings in outline(old["contents"]):
+        namesakes = (node for node in criteria if "lines" in node and node["title"] == vietnamese(slot["title"]))
+        if "registered" in slot and (node := next(namesakes, None)):
+            for line in node["lines"]:
+                for measure in line.get("from", {}).values():
+                    imported["measures"].pop(str(measure), None)
+            printed = {key: node[key] for key in ("id", "points")}
+            node.clear()
+            node.update(slot | printed)
+            new_ids[slot["id"]] = node["id"]
+    return new_ids
 
 
 def _open_rows(imported: cr.Draft) -> Iterator[dict[str, Any]]:

@@ -81,6 +81,10 @@ def grant(actor: Actor, member: Member, year: Year | None, role: str, unit: str 
 def dismiss(actor: Actor, membership: Membership) -> None:
     """Take a role away, with the invitations and tokens that were made in it."""
     _keep_a_manager(membership)
+    _end_role(actor, membership)
+
+
+def _end_role(actor: Actor, membership: Membership) -> None:
     if membership.role in (Role.HEAD, Role.ADMIN):
         scope = {"year": membership.year} if membership.year else {}
         for table in (Invitation, Token):
@@ -88,6 +92,19 @@ def dismiss(actor: Actor, membership: Membership) -> None:
     text = f"{membership.member.name}: {membership.get_role_display()}"
     actor.log(membership.year, Event.Kind.DISMISS, text, membership.unit)
     membership.delete()
+
+
+@transaction.atomic
+def close_account(actor: Actor, member: Member) -> None:
+    """End the password, sessions, roles, invitations and tokens of an account. Its acts stay in the log."""
+    if member == actor.member:
+        raise RefusedError(_("Không tự khóa tài khoản của mình được: nhờ một người quản trị khác."))
+    for membership in member.memberships.all():
+        _end_role(actor, membership)
+    Invitation.objects.filter(account=member).delete()
+    member.set_unusable_password()
+    member.save(update_fields=["password"])
+    actor.log(None, Event.Kind.DISMISS, f"{_('Khóa tài khoản')}: {member.name}")
 
 
 def first_run_file() -> Path:

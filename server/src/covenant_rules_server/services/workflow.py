@@ -14,7 +14,7 @@ from covenant_rules_server.services.acts import Actor, writing
 from covenant_rules_server.state.permissions import FormRights
 from covenant_rules_server.state.progress import Progress, Status, Step, progress_of, progress_of_all
 from covenant_rules_server.state.snapshots import SELF, Snapshot, Version
-from covenant_rules_server.state.targets import with_targets
+from covenant_rules_server.state.targets import targets_problem, with_targets
 from covenant_rules_server.wording import spoken
 
 
@@ -28,6 +28,8 @@ def submit(actor: Actor, round_: Round, unit: str) -> None:
         if lock := FormRights(round_, progress, SELF).lock:
             raise RefusedError(lock)
         if round_.kind == Round.Kind.TARGETS:
+            if problem := targets_problem(now, unit):
+                raise RefusedError(problem)
             with_targets(now, {unit: localdate()})  # refuses targets that could never be approved
         _sign(actor, now, unit, Step.SUBMIT)
 
@@ -89,7 +91,7 @@ def _obstacle(now: Snapshot, unit: str, progress: Progress, *, is_stale: bool) -
         return _("{} vừa có thay đổi nên chưa được ghi nhận; xin xem lại rồi bấm lần nữa.").format(title)
     if progress.undecided:
         return _("{} còn số liệu phải xem lại: thường trực ghi quyết định kèm lý do trước.").format(title)
-    return ""
+    return targets_problem(now, unit) if now.round.kind == Round.Kind.TARGETS else ""
 
 
 def _sign(actor: Actor, now: Snapshot, unit: str, step: str, reason: str = "") -> None:

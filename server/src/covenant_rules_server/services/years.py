@@ -33,6 +33,7 @@ from covenant_rules_server.state import results
 from covenant_rules_server.state.rules import Rules, as_list, load_rules
 from covenant_rules_server.state.snapshots import FINAL, SELF, Snapshot
 from covenant_rules_server.state.sources import LAST_YEAR
+from covenant_rules_server.state.targets import RESULT, is_typed
 
 
 @transaction.atomic
@@ -125,8 +126,20 @@ def _next_rules(year: Year) -> Rules:
     record = bytes(publication.record) if publication else cr.record(bloc, stage=stage)
     if bloc.links.member_blocs:  # its units came from blocs that it is no longer linked to
         parts["registrations"] = rules.registrations_with(registration.unit for registration in bloc.registrations)
+    _drop_typed_targets(parts["registrations"] or {}, rules)
     parts["links"] = _lasting_links(parts["links"] or {}, {LAST_YEAR, *rules.own_sources})
     return load_rules(parts, {LAST_YEAR: record.decode()} if LAST_YEAR in parts["links"].get("sources", {}) else {})
+
+
+def _drop_typed_targets(registrations: dict[str, Any], rules: Rules) -> None:
+    """Leave behind what units registered in the browser: it holds the numbers of the old year."""
+    for entry in registrations.get("units", []):
+        for slot, filling in rules.registrations[entry["unit"]].slots.items():
+            if is_typed(filling):
+                del entry["slots"][slot]
+    for measure in list(registrations.get("measures", {})):
+        if measure.startswith(RESULT):
+            del registrations["measures"][measure]
 
 
 def _lasting_links(links: dict[str, Any], lasting: set[str]) -> dict[str, Any]:

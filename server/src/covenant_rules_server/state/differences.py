@@ -13,7 +13,26 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.state.rules import PARTS, Rules
 from covenant_rules_server.wording import spoken
 
+SETTINGS = {
+    "each": _("Số điểm mỗi trường hợp"),
+    "target": _("Mức đăng ký"),
+    "per": _("Tính cho mỗi"),
+    "yes": _("Điểm khi đạt"),
+    "no": _("Điểm khi không đạt"),
+}
 LABELS = {
+    **SETTINGS,
+    "with": _("Mức điểm"),
+    "table": _("Mức điểm"),
+    "low": _("Tối thiểu"),
+    "floor": _("Tối thiểu"),
+    "high": _("Tối đa"),
+    "limits": _("Giới hạn"),
+    "active": _("Thời gian tham gia"),
+    "from": _("Từ"),
+    "to": _("Đến"),
+    "ranked": _("Được xếp hạng"),
+    "slots": _("Chỉ tiêu đăng ký"),
     "covenant": _("Giao ước"),
     "registrations": _("Đăng ký"),
     "awards": _("Khen thưởng"),
@@ -26,7 +45,6 @@ LABELS = {
     "points": _("Điểm"),
     "scale": _("Tổng điểm chuẩn"),
     "lines": _("Cách tính điểm"),
-    "target": _("Mức đăng ký"),
     "present": _("Số người dự"),
     "written": _("Số phiếu gửi bằng văn bản"),
     "spoilt": _("Số phiếu không hợp lệ"),
@@ -118,10 +136,15 @@ def differences(old: Rules, new: Rules) -> Iterator[Difference]:
 def titles_of(rules: Rules) -> dict[str, str]:
     """Return the titles of units, measures, awards and ballots by their ids; an id such as `1.2` may be a number."""
     titles: dict[str, cr.Text] = {name: measure.title for name, measure in rules.bloc.covenant.measures.items()}
+    titles |= {line.rule.id: line.rule.title for line in rules.bloc.covenant.lines}
     if policy := rules.bloc.awards:
         titles |= {rule.id: rule.title for rule in policy.decisions}
         titles |= {ballot.id: ballot.title for ballot in policy.ballots}
-    return {name: spoken(title) for name, title in (titles | rules.titles).items() if not name[0].isdigit()}
+    return {
+        name: spoken(title)
+        for name, title in (titles | rules.titles).items()
+        if not name[0].isdigit() and name not in rules.bloc.covenant.nodes
+    }
 
 
 def compare(old: Any, new: Any, path: tuple[str, ...], titles: Mapping[str, str]) -> Iterator[Difference]:

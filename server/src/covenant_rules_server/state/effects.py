@@ -40,6 +40,7 @@ class Move:
     before: cr.Interval | None
     after: cr.Interval | None
     revoked: bool
+    new_class: cr.Text | None = None
 
 
 @frozen
@@ -90,13 +91,22 @@ def _score_round(snapshot: Snapshot, new: Rules, renames: Renames, appraised: se
     bloc, stage = results.decided_bloc(round_, new, results.read_all(reading, answers.__getitem__))
     standings = cr.score(bloc, stage=stage, period=round_.period or None)
     old_classes = cr.conclude(results.standings(snapshot)).classes if appraised else {}
-    new_classes = cr.conclude(standings).classes if appraised else {}
+    conclusions = cr.conclude(standings) if appraised else None
+    new_classes = conclusions.classes if conclusions else {}
+    # A class that merely waits, as for the figures of a unit that was added, has not changed.
+    waiting = results.undecided(conclusions, "class") if conclusions else {}
     for unit in snapshot.rules.titles:
         if registered := new.registrations.get(renames.unit(unit)):
             before = results.scorecard(snapshot, unit, FINAL)
             after = standings[registered.unit].card
-            if _result(before) != _result(after) or old_classes.get(before.unit) != new_classes.get(after.unit):
-                outcome.moves.append(Move(round_, renames.unit(unit), before.total, after.total, unit in appraised))
+            name = new_classes.get(after.unit)
+            new_class = None
+            if name != old_classes.get(before.unit) and after.unit not in waiting:
+                new_class = bloc.awards.title(name) if name and bloc.awards else cr.Text.same("—")
+            if _result(before) != _result(after) or new_class:
+                outcome.moves.append(
+                    Move(round_, renames.unit(unit), before.total, after.total, unit in appraised, new_class)
+                )
 
 
 def _result(card: cr.Scorecard) -> object:

@@ -13,7 +13,7 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.models import Figure, Opinion, Signature
 from covenant_rules_server.state.caching import MAX_UNITS, MAX_YEARS, cached
 from covenant_rules_server.state.rules import Rules
-from covenant_rules_server.state.snapshots import Answers, Snapshot, last_id, period_of
+from covenant_rules_server.state.snapshots import FINAL, Answers, Snapshot, last_id, period_of
 
 Step = Signature.Kind
 
@@ -97,7 +97,23 @@ def participants(snapshot: Snapshot) -> list[str]:
                 for unit, registration in rules.registrations.items()
                 if registration.merged_from or period.valid.meets(registration.active)
             ]
-    return list(rules.titles)
+    return [unit for unit in rules.titles if not _has_left(snapshot, unit)]
+
+
+def late_units(snapshot: Snapshot, progress: Mapping[str, Progress]) -> list[str]:
+    """Return the units that have missed the last day of a round, on which they still existed."""
+    due = snapshot.round.due
+    if due is None or not snapshot.round.is_overdue:
+        return []
+    registrations = snapshot.rules.registrations
+    drafts = (unit for unit, state in progress.items() if state.status == Status.DRAFT)
+    return [unit for unit in drafts if (registrations[unit].active.last or due) >= due]
+
+
+def _has_left(snapshot: Snapshot, unit: str) -> bool:
+    """Say whether a unit has ended unranked and without a figure, so that there is nothing to approve."""
+    registration = snapshot.rules.registrations[unit]
+    return bool(registration.active.last and registration.unranked_because) and not snapshot.answers(unit).at(FINAL)
 
 
 @cached(MAX_UNITS)

@@ -101,6 +101,12 @@ def subjects(rules: Rules) -> dict[str, cr.Text]:
     return titles
 
 
+def sample_rows(rules: Rules) -> list[Any]:
+    """Return the rows of the contents as a unit without targets sees them."""
+    sample = evolve(rules.bloc, registrations=(cr.Registration("sample", cr.Text.same("sample")),))
+    return [row for page in cr.questions(sample, "sample", language=language())[:-1] for row in page.rows[1:]]
+
+
 def key_title(rules: Rules, key: str) -> str:
     """Return what a figure is about, with its period."""
     subject, _at, period = key.partition("@")
@@ -139,7 +145,8 @@ def _questionnaire(rules: Rules, unit: str, period: str, in_language: Language) 
     sections.append(leave)
     for question in questions_of(others):
         if question.kind == "section":
-            sections.append(Section(_heading(question.title), [], seldom=question.key != "#deciding"))
+            title = _("Điểm ghi thẳng, khi không có số liệu để tính") if question.key == "#points" else question.title
+            sections.append(Section(_heading(title), [], seldom=question.key != "#deciding"))
         elif question.key.startswith(LEAVE):
             leave.questions.append(evolve(question, spare=False))
         elif question.key.startswith(AGREED):
@@ -188,10 +195,18 @@ def _question(row: Any, rules: Rules, period: str) -> Question:
         row.how,
         row.quantity,
         _choices(row),
-        unit_hint=measure.title.vi if measure else "",
+        unit_hint=_unit_hint(measure, rules.registrations[row.unit]) if measure else "",
         juror="" if juror and mark else juror,
         spare=is_task_sum or is_extra or juror == row.unit,
     )
+
+
+def _unit_hint(measure: cr.Measure, registration: cr.Registration) -> str:
+    """Return the title that says what a figure is counted in: for a unit's own target, the one that it wrote."""
+    for filling in registration.slots.values():
+        if targets.is_typed(filling) and filling.title and measure.id in filling.lines[0].measures:
+            return filling.title.vi
+    return measure.title.vi
 
 
 def _choices(row: Any) -> tuple[tuple[str, str], ...]:
@@ -224,7 +239,8 @@ def _target_sections(rules: Rules, unit: str) -> Iterator[Section]:
         title = f"{spoken(target.title)} ({spoken(target.quantity.name)})"
         if target.setting != "target":
             title = f"{title}: {target.setting}"
-        questions.append(Question(target.key, "measure", title, target.line, target=signed, quantity=target.quantity))
+        question = Question(target.key, "measure", title, target.line, target=signed, quantity=target.quantity)
+        questions.append(evolve(question, unit_hint=target.unit_hint))
     yield Section(_heading(_("Mức đăng ký")), questions)
     for criterion in covenant.criteria:
         if criterion.slot:

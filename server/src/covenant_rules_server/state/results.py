@@ -98,10 +98,29 @@ def classes(snapshot: Snapshot) -> dict[str, cr.Text]:
     return {unit: policy.title(name) for unit, name in cr.conclude(standings(snapshot)).classes.items() if name}
 
 
+def undecided(conclusions: cr.Conclusions, *sorts: str) -> dict[str, list[cr.Text]]:
+    """Return the titles of the classes or awards that are still open, by whom they concern."""
+    titles = defaultdict(list)
+    for verdict in conclusions.verdicts:
+        if verdict.state == "open" and verdict.sort in sorts:
+            titles[verdict.who].append(conclusions.policy.title(verdict.name))
+    return dict(titles)
+
+
+@cached(MAX_YEARS)
+def open_decisions(snapshot: Snapshot) -> list[cr.Text]:
+    """Return the classes and awards that a publication would leave open."""
+    if snapshot.round.kind != Round.Kind.FINAL or not snapshot.rules.bloc.awards:
+        return []
+    by_unit = undecided(cr.conclude(standings(snapshot)), "class", "award")
+    return list(dict.fromkeys(title for titles in by_unit.values() for title in titles))
+
+
 def summarise(results: cr.Standings) -> Iterator[dict[str, Any]]:
     """Yield rank, total, class and awards of each unit as plain data, without any figure, note or reason."""
     conclusions = cr.conclude(results)
     decided = conclusions.classes
+    waiting = undecided(conclusions, "class", "award")
     awards = defaultdict(list)
     for award in conclusions.awards:
         awards[award.unit].append(both_languages(conclusions.policy.title(award.name)))
@@ -115,6 +134,7 @@ def summarise(results: cr.Standings) -> Iterator[dict[str, Any]]:
             "total": None if result.total is None else str(result.total),
             "class_title": both_languages(conclusions.policy.title(name)) if name else None,
             "awards": awards[result.unit],
+            "is_undecided": result.unit in waiting,
             "illustrative": results.bloc.illustrative,
         }
 

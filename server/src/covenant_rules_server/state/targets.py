@@ -10,11 +10,11 @@ import covenant_rules as cr
 from attrs import frozen
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import FINAL, Snapshot
 from covenant_rules_server.wording import spoken
 
+RESULT = "ket-qua-"  # begins the measure under which units report on what they registered
 SLOT_PARTS = ("title", "target", "way", "bonus")
 WAYS = {
     "proportional": _("Theo tỷ lệ hoàn thành"),
@@ -33,6 +33,7 @@ class Target:
     setting: str
     title: cr.Text
     quantity: cr.Quantity
+    unit_hint: str
 
     @property
     def key(self) -> str:
@@ -43,6 +44,11 @@ class Target:
 def slot_key(criterion: str, part: str) -> str:
     """Return the key of one part of what a unit registers for a slot."""
     return f"slot:{criterion}:{part}"
+
+
+def is_typed(filling: Any) -> bool:
+    """Say whether a unit registered the filling of a slot on the page of targets."""
+    return any(measure.startswith(RESULT) for line in filling.lines for measure in line.measures)
 
 
 def lines_of(covenant: cr.Covenant, registration: cr.Registration) -> Iterator[Any]:
@@ -58,13 +64,38 @@ def open_targets(covenant: cr.Covenant, registration: cr.Registration) -> Iterat
         for parameter in line.rule.settings:
             if ("target", (line.id, parameter.name)) in line.roles:
                 source = line.sources.get(parameter.like)
-                yield Target(line.id, parameter.name, line.title, (source or parameter).quantity)
+                measures = [covenant.measures[name] for name in line.measures if name in covenant.measures]
+                hint = measures[0].title if len(measures) == 1 else line.title
+                yield Target(line.id, parameter.name, line.title, (source or parameter).quantity, hint.vi)
 
 
 def asks_for_targets(covenant: cr.Covenant) -> bool:
     """Say whether units have anything to register."""
     has_slots = any(criterion.slot for criterion in covenant.criteria)
     return has_slots or any(role == "target" for line in covenant.lines for role, _key in line.roles)
+
+
+def lacks_targets(rules: Rules, unit: str) -> bool:
+    """Say whether some target of a unit is not in force."""
+    covenant = rules.bloc.covenant
+    registration = rules.registrations[unit]
+    if any(criterion.slot and criterion.id not in registration.slots for criterion in covenant.criteria):
+        return True
+    targets = open_targets(covenant, registration)
+    return any((target.line, target.setting) not in registration.targets for target in targets)
+
+
+def targets_problem(snapshot: Snapshot, unit: str) -> str:
+    """Return why the targets of a unit cannot be submitted or approved; nothing where they can."""
+    title = spoken(snapshot.rules.titles[unit])
+    keys = {key for key, answer in snapshot.answers(unit).at(FINAL).items() if answer.value}
+    if not keys and lacks_targets(snapshot.rules, unit):
+        return _("{} chưa ghi chỉ tiêu nào.").format(title)
+    for criterion in snapshot.rules.bloc.covenant.criteria:
+        given = {part for part in SLOT_PARTS if slot_key(criterion.id, part) in keys}
+        if given and not given >= {"title", "target", "way"}:
+            return _("{}, tiêu chí {}: ghi đủ tên chỉ tiêu, mức đăng ký và cách tính điểm.").format(title, criterion.id)
+    return ""
 
 
 def with_targets(snapshot: Snapshot, signed: Mapping[str, date]) -> Rules:
@@ -86,14 +117,21 @@ def with_targets(snapshot: Snapshot, signed: Mapping[str, date]) -> Rules:
             parts = {part: values.get(slot_key(criterion.id, part), "") for part in SLOT_PARTS}
             if not any(parts.values()):
                 continue
-            if not (parts["title"] and parts["target"] and parts["way"]):
-                message = _("{}, tiêu chí {}: ghi đủ tên chỉ tiêu, mức đăng ký và cách tính điểm.")
-                raise RefusedError(message.format(spoken(rules.titles[unit]), criterion.id))
-            measure = f"ket-qua-{criterion.id}"
+            measure = _result_measure(rules, criterion.id)
             title = {"vi": f"Kết quả thực hiện chỉ tiêu {criterion.id}", "en": f"Result for target {criterion.id}"}
             _branch(definition, "measures").setdefault(measure, {"title": title, **AMOUNT_FIELDS})
             _branch(entry, "slots")[criterion.id] = _filling(parts, measure, has_bonus=bool(criterion.limits.bonus))
     return rules if definition == rules.definition("registrations") else rules.replace(registrations=definition)
+
+
+def _result_measure(rules: Rules, slot: str) -> str:
+    """Return the measure of a slot. After a table was renumbered, its usual name may be that of another slot."""
+    fillings = (entry for registration in rules.bloc.registrations for entry in registration.slots.items())
+    measures = {name: filling.lines[0].measures[0] for name, filling in fillings if is_typed(filling)}
+    fresh = f"{RESULT}{slot}"
+    while fresh in measures.values():
+        fresh += "-2"
+    return measures.get(slot, fresh)
 
 
 def _branch(values: dict[str, Any], key: str) -> dict[str, Any]:

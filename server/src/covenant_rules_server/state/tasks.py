@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.state.targets import WAYS
-from covenant_rules_server.wording import readable_id, written
+from covenant_rules_server.wording import grouped, readable_id, written
 
 PREFIX = "tasks:"
 COLUMNS = {
@@ -48,7 +48,7 @@ def value_text(key: str, value: str) -> str:
     if key.startswith("slot:") and key.endswith(":way"):
         return str(WAYS.get(value, value))
     if not key.startswith(PREFIX):
-        return written(value if ":" in key else readable_id(value))
+        return grouped(written(value if ":" in key else readable_id(value)))
     lines = []
     for task in load_tasks(value):
         name = task.pop("task")

@@ -9,6 +9,7 @@ from django.contrib.sessions.backends.db import SessionStore
 from django.db import connection
 from django.db.migrations.executor import MigrationExecutor
 
+from covenant_rules_server.environment import forgotten_postgresql
 from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.storage import backups, sqlite_files
 
@@ -22,7 +23,7 @@ def open_database() -> list[str]:
             f"{settings.DATABASE_FILE} is damaged, or was copied without its -wal file. Restore a backup:\n"
             f"  {command}"
         )
-    notices = []
+    notices = [warning] if (warning := forgotten_postgresql()) else []
     executor = MigrationExecutor(connection)
     targets = executor.loader.graph.leaf_nodes()
     is_new = not backups.applied_migrations(executor)
@@ -36,6 +37,8 @@ def open_database() -> list[str]:
     if connection.vendor == "sqlite":
         with connection.cursor() as cursor:  # with a write-ahead log, the one file would not hold everything
             cursor.execute("PRAGMA journal_mode = DELETE")
+    else:
+        settings.POSTGRESQL_MARKER.write_text(str(settings.POSTGRESQL), encoding="utf-8")
     SessionStore.clear_expired()
     return notices
 

@@ -56,7 +56,8 @@ def cross_scores(request: Request) -> HttpResponse:
 
 
 def _marks(snapshot: Snapshot, unit: str, juror: str) -> dict[str, Question]:
-    if unit == juror or juror not in snapshot.rules.bloc.covenant.jurors.values():
+    is_merged = snapshot.rules.registrations[unit].unit != unit
+    if unit == juror or is_merged or juror not in snapshot.rules.bloc.covenant.jurors.values():
         return {}
     return {key: question for key, question in questionnaire(snapshot, unit).by_key.items() if question.juror == juror}
 

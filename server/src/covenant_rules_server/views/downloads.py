@@ -47,7 +47,7 @@ def papers(request: Request) -> HttpResponseBase:
         for unit in (units if access.oversees else access.units)
         for number in PERSONAL_FORMS
     }
-    if access.is_peer:
+    if not request.round.year.rates_persons:
         titles[COVENANT] = TITLES[COVENANT]
     made = _papers(request, snapshot) if units else {}
     if access.oversees:

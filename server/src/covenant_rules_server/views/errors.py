@@ -12,6 +12,7 @@ from django.core.exceptions import BadRequest, SuspiciousOperation
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.http.multipartparser import MultiPartParserError
 from django.template.loader import render_to_string
+from django.utils.http import url_has_allowed_host_and_scheme
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.errors import RefusedError
@@ -44,7 +45,9 @@ def error_response(request: HttpRequest, status: HTTPStatus, message: str) -> Ht
     fields: list[tuple[str, str]] = []
     with suppress(SuspiciousOperation, BadRequest, MultiPartParserError, OSError):
         fields = [(name, text) for name, texts in request.POST.lists() for text in texts if "password" not in name]
+    referrer = request.headers.get("Referer", "")
     context = {
+        "back": referrer if url_has_allowed_host_and_scheme(referrer, request.headers.get("Host")) else "",
         "message": message,
         "typed": [(name, text) for name, text in fields if text and name not in HIDDEN_FIELDS],
         "resend": fields if status in (HTTPStatus.INTERNAL_SERVER_ERROR, HTTPStatus.TOO_MANY_REQUESTS) else (),

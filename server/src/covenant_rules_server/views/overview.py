@@ -17,8 +17,9 @@ from django.views.decorators.http import require_POST
 from covenant_rules_server.models import Audience, Proposal, Publication, Round
 from covenant_rules_server.services import workflow
 from covenant_rules_server.state import results
-from covenant_rules_server.state.progress import Progress, Status, progress_of_all
+from covenant_rules_server.state.progress import Progress, Status, late_units, progress_of_all
 from covenant_rules_server.state.snapshots import SELF, Snapshot
+from covenant_rules_server.views.errors import shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_head, for_members, seen_version
 from covenant_rules_server.wording import points, spoken
 
@@ -69,13 +70,15 @@ def home(request: Request) -> HttpResponse:
         "has_points": has_points,
         "has_ranks": bool(positions),
         "is_head": access.is_head,
-        "is_overdue": round_.is_overdue,
+        "late": set(late_units(snapshot, progress)),
         "is_juror": has_points and not set(access.units).isdisjoint(snapshot.rules.bloc.covenant.jurors.values()),
         "is_ready": bool(progress) and all(state.is_settled for state in progress.values()),
         "is_pending": any(position.best and not position.rank for position in positions.values()),
         "has_proposal": access.is_head and Proposal.objects.filter(year=round_.year).exists(),
         "published_at": published.values_list("at", flat=True).last(),
     }
+    if access.is_head and context["is_ready"]:
+        context["open_decisions"] = results.open_decisions(snapshot)
     return render(request, "home.html", context)
 
 
@@ -87,8 +90,9 @@ def approve(request: Request) -> HttpResponse:
     if "appraised" in request.POST:
         progress = progress_of_all(Snapshot.of(request.round))
         units |= {unit for unit, state in progress.items() if state.status == Status.APPRAISED}
-    for problem in workflow.approve(actor(request), request.round, units, seen_version(request)):
-        messages.error(request, problem)
+    with shown_as_message(request):
+        for problem in workflow.approve(actor(request), request.round, units, seen_version(request)):
+            messages.error(request, problem)
     return redirect("home", request.round.pk)
 
 

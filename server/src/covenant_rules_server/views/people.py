@@ -9,6 +9,7 @@ from django.contrib import messages
 from django.contrib.auth import update_session_auth_hash
 from django.core.exceptions import BadRequest
 from django.db import transaction
+from django.db.models import Q
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -92,11 +93,28 @@ def _url(request: Request, key: str) -> str:
     return request.build_absolute_uri(reverse("invitation", args=[key]))
 
 
+def _dismiss(request: Request, membership: Membership) -> None:
+    """Take a role away, and name the other years of the bloc in which its holder keeps one."""
+    accounts.dismiss(actor(request), membership)
+    if year := membership.year:
+        same_bloc = Q(title=year.title) | Q(previous=year) | Q(successors=year)
+        others = Year.objects.filter(same_bloc, memberships__member=membership.member).exclude(pk=year.pk)
+        if editions := sorted({other.edition for other in others}):
+            message = _(
+                "{} vẫn có vai trò ở năm {}. Gỡ ở trang Thành viên của năm ấy, hoặc nhờ quản trị khóa tài khoản."
+            )
+            messages.warning(request, message.format(membership.member.full_name, ", ".join(editions)))
+
+
 def _end_access(request: Request, year: Year | None) -> None:
     """End the role, invitation, token or link that a button names."""
     acting = actor(request)
     if "membership" in request.POST:
-        accounts.dismiss(acting, get_object_or_404(Membership, year=year, pk=posted_id(request, "membership")))
+        _dismiss(request, get_object_or_404(Membership, year=year, pk=posted_id(request, "membership")))
+    elif "close" in request.POST and year is None:
+        accounts.close_account(
+            acting, get_object_or_404(Member.objects.exclude(password=""), pk=posted_id(request, "close"))
+        )
     elif "invitation" in request.POST:
         accounts.cancel_invitation(
             acting, get_object_or_404(Invitation, year=year, pk=posted_id(request, "invitation"))

@@ -9,7 +9,7 @@ from django.contrib.auth.decorators import login_not_required
 from django.core.exceptions import BadRequest, PermissionDenied
 from django.core.paginator import Paginator
 from django.db.models import QuerySet
-from django.http import FileResponse, HttpRequest, HttpResponse
+from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.gzip import gzip_page
@@ -19,9 +19,11 @@ from covenant_rules_server.models import Act, Audience, Figure, Publication, Rou
 from covenant_rules_server.services import publishing
 from covenant_rules_server.state import results
 from covenant_rules_server.state.permissions import Access
+from covenant_rules_server.state.rules import recorded_standings
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.views.errors import shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_head, for_overseers, seen_version
+from covenant_rules_server.wording import language
 
 PER_PAGE = 30
 FILE_NAMES = {"minutes": "bien-ban.docx", "record": "record.json"}
@@ -95,6 +97,21 @@ def details(request: HttpRequest, number: int, part: str) -> HttpResponseBase:
     if part == "page":
         return HttpResponse(content)
     return FileResponse(BytesIO(content), as_attachment=True, filename=FILE_NAMES[part])
+
+
+def account(request: Request, number: int, unit: str) -> HttpResponse:
+    """Explain the published points of one unit, which reads its own whatever its peers may see."""
+    publication = get_object_or_404(_publications(), pk=number)
+    access = Access.of(request.user, publication.round.year)
+    if not (access.reads_details(publication) or (unit in access.units and access.reads_summary(publication))):
+        raise PermissionDenied
+    if all(row["unit"] != unit for row in results.summary_of(publication)):
+        raise Http404
+    standings = recorded_standings(bytes(publication.record))
+    if publication.round.period:
+        standings = cr.score(standings.bloc, stage=standings.stage, period=publication.round.period)
+    context = {"publication": publication, "account": standings[unit].ledger.text(language())}
+    return render(request, "account.html", context)
 
 
 def _publications() -> QuerySet[Publication]:

@@ -5,29 +5,30 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-import covenant_rules as cr
-from attrs import evolve
 from django.contrib import messages
 from django.http import HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 
-from covenant_rules_server.forms.criteria import is_row_of, outline
-from covenant_rules_server.forms.drafts import DraftForm, RenamesForm
+from covenant_rules_server.forms.criteria import is_row_of
+from covenant_rules_server.forms.drafts import DraftForm, RenamesForm, outline
 from covenant_rules_server.forms.links import LinkingForm
 from covenant_rules_server.forms.new_link import NewLinkForm
+from covenant_rules_server.forms.staff import counts_staff
 from covenant_rules_server.forms.years import RoundForm, YearForm, changes_of
 from covenant_rules_server.models import Round
 from covenant_rules_server.services import editions, years
 from covenant_rules_server.services.rounds import possible_rounds
 from covenant_rules_server.state.differences import differences
+from covenant_rules_server.state.questions import sample_rows
 from covenant_rules_server.state.renames import doubts
+from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import linkable_publications, newer_publications
 from covenant_rules_server.views.errors import shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_head, posted
-from covenant_rules_server.wording import explain, language
+from covenant_rules_server.wording import explain
 
 SHOWN_ELSEWHERE = ("W306", "W410")  # no units yet; targets that are not registered yet
 
@@ -39,7 +40,6 @@ def setup(request: Request) -> HttpResponse:
     draft = editions.draft_of(year)
     bloc = draft.rules.bloc
     nodes = [node for node, _siblings in outline(draft.rules.definition("covenant")["contents"])]
-    sample = evolve(bloc, registrations=(cr.Registration("sample", cr.Text.same("sample")),))
     context = {
         "draft": draft,
         "bloc": bloc,
@@ -47,7 +47,8 @@ def setup(request: Request) -> HttpResponse:
         "total": sum(content.points for content in bloc.covenant.contents),
         "open_rows": [(row, [node["id"] for node in nodes if is_row_of(row, node)]) for row in draft.open_rows],
         "warnings": explain(warning for warning in bloc.warnings if warning.code not in SHOWN_ELSEWHERE),
-        "rows": [row for page in cr.questions(sample, "sample", language=language())[:-1] for row in page.rows[1:]],
+        "rows": sample_rows(draft.rules),
+        "counts_staff": counts_staff(draft.rules),
     }
     return render(request, "setup.html", context)
 
@@ -63,6 +64,7 @@ def edit(request: Request, form_class: Callable[..., DraftForm], **subject: obje
                 messages.success(request, _("Đã lưu bản sửa; chưa áp dụng."))
                 return redirect("changes", request.round.pk)
             messages.success(request, _("Đã lưu."))
+            messages.warning(request, _new_warnings(form.draft.rules, form.edited.rules))
             return redirect("setup", request.round.pk)
     return render(request, form.template, {"title": form.title, "intro": form.intro, "form": form})
 
@@ -93,6 +95,7 @@ def changes(request: Request) -> HttpResponse:
     current = Snapshot.of(request.round).rules_with_facts
     form = RenamesForm(posted(request), draft, doubts(year, current, draft.rules))
     context: dict[str, Any] = {"form": form, "rules": draft.rules, "titles": draft.rules.titles}
+    context["warnings"] = _new_warnings(Snapshot.of(request.round).rules, draft.rules)
     context["differences"] = differences(Snapshot.of(request.round).rules, draft.rules)
     if form.is_valid():
         with shown_as_message(request):
@@ -127,3 +130,9 @@ def settings(request: Request) -> HttpResponse:
         years.save_settings(actor(request), form.changed_year(), moved, removed, form.new_rounds(), summary)
     messages.success(request, _("Đã lưu."))
     return redirect("settings", year.current_round().pk)
+
+
+def _new_warnings(old: Rules, new: Rules) -> str:
+    known = {warning.message("vi") for warning in old.bloc.warnings}
+    warnings = (warning for warning in new.bloc.warnings if warning.code not in SHOWN_ELSEWHERE)
+    return explain(warning for warning in warnings if warning.message("vi") not in known)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from http import HTTPStatus
 from typing import Any
 
 from django.contrib import messages
@@ -11,7 +12,7 @@ from django.contrib.auth.forms import PasswordChangeForm, SetPasswordForm
 from django.contrib.auth.views import LoginView
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.forms.accounts import AccountForm, JoinForm, SignInForm, explain_passwords
@@ -59,7 +60,10 @@ def join(request: HttpRequest, key: str) -> HttpResponse:
 @login_not_required
 def invitation(request: HttpRequest, key: str) -> HttpResponse:
     """Give the role of an invitation to a new account or the one that is signed in, or set a new password."""
-    invited = get_object_or_404(accounts.open_invitations(), digest=accounts.digest_of(key))
+    invited = accounts.open_invitations().filter(digest=accounts.digest_of(key)).first()
+    if invited is None:  # for many it is the only address that they were sent
+        messages.info(request, _("Lời mời này đã được dùng hoặc đã hết hạn. Đã có tài khoản thì xin đăng nhập."))
+        return render(request, "welcome.html", {"form": SignInForm(request)}, status=HTTPStatus.NOT_FOUND)
     form: Any = None
     if invited.account:
         form = SetPasswordForm(invited.account, posted(request))

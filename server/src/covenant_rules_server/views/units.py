@@ -22,7 +22,7 @@ from covenant_rules_server.state.progress import Step, progress_of
 from covenant_rules_server.state.questions import questionnaire
 from covenant_rules_server.state.reports import try_changes
 from covenant_rules_server.state.snapshots import FINAL, SELF, Answer, Snapshot, period_of
-from covenant_rules_server.state.targets import open_targets
+from covenant_rules_server.state.targets import lacks_targets
 from covenant_rules_server.state.tasks import task_key
 from covenant_rules_server.views.errors import shown_as_message
 from covenant_rules_server.views.form_rows import form_sections
@@ -133,7 +133,7 @@ def render_form(
             "card": card,
             "counted": counted,
             "nodes": results.node_points(card),
-            "lacks_targets": _lacks_targets(snapshot, unit),
+            "lacks_targets": lacks_targets(snapshot.rules, unit),
             "periods": [(part, counted.periods.get(part.period)) for part in request.round.parts.all()],
         }
     sections = form_sections(snapshot, unit, rights, unsaved, problems, due)
@@ -151,15 +151,6 @@ def render_form(
         "reads_evidence": request.access.reads_evidence(unit, progress),
     }
     return render(request, "unit.html", context)
-
-
-def _lacks_targets(snapshot: Snapshot, unit: str) -> bool:
-    covenant = snapshot.rules.bloc.covenant
-    registration = snapshot.rules.registrations[unit]
-    if any(criterion.slot and criterion.id not in registration.slots for criterion in covenant.criteria):
-        return True
-    targets = open_targets(covenant, registration)
-    return any((target.line, target.setting) not in registration.targets for target in targets)
 
 
 def _save(request: Request, seen: Snapshot, unit: str, stage: str | None) -> tuple[RowsForm, figures.Outcome]:

@@ -19,7 +19,7 @@ from covenant_rules_server.models import Publication, Round, Year
 from covenant_rules_server.services import years as year_services
 from covenant_rules_server.state import results
 from covenant_rules_server.state.permissions import Access
-from covenant_rules_server.state.progress import Status, progress_of_all
+from covenant_rules_server.state.progress import Status, late_units, progress_of_all
 from covenant_rules_server.state.rules import recorded_standings
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import LAST_YEAR
@@ -101,6 +101,11 @@ def next_year(request: Request) -> HttpResponse:
     if unlinked := Snapshot.of(request.round).rules.sources.keys() - {LAST_YEAR}:
         message = _("Khi có kết quả của năm mới, nối lại ở “Kết quả lấy từ nơi khác”: {}.")
         messages.warning(request, message.format(", ".join(sorted(unlinked))))
+    registrations = Snapshot.of(successor.final_round()).rules.bloc.registrations
+    if unranked := [spoken(registration.title) for registration in registrations if registration.unranked_because]:
+        messages.warning(
+            request, _("Vẫn không xếp hạng như năm trước; bấm tên đơn vị để đổi: {}.").format("; ".join(unranked))
+        )
     return redirect("setup", successor.current_round().pk)
 
 
@@ -114,7 +119,7 @@ def _bloc_row(access: Access, year: Year) -> BlocRow:
     for round_ in year.rounds.all():
         if round_.is_overdue:
             snapshot = Snapshot.of(round_)
-            units = [unit for unit, state in progress_of_all(snapshot).items() if state.status == Status.DRAFT]
+            units = late_units(snapshot, progress_of_all(snapshot))
             names = [spoken(snapshot.rules.titles[unit]) for unit in units if access.lists(unit)]
             if units:
                 late.append((round_, len(units), names))

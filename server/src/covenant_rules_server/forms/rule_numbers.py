@@ -1,0 +1,66 @@
+"""The numbers in the present rule of a criterion, as fields: points for each case, limits and points of bands."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+import covenant_rules as cr
+from django import forms
+from django.utils.translation import gettext_lazy as _
+
+from covenant_rules_server.forms.fields import ValueField
+from covenant_rules_server.state.differences import SETTINGS
+from covenant_rules_server.wording import readable_id, written
+
+NUMBER = re.compile(r"-?\d+(?:\.\d+)?")
+ANY_NUMBER = cr.Quantity("number", decimals=None)
+TABLES = ("table", "levels")
+
+
+def written_lines(node: dict[str, Any]) -> Iterator[dict[str, Any]]:
+    """Yield the lines of a criterion, which may be written flat or in groups."""
+    if "with" in node:
+        yield node
+    for key in ("lines", "best_of", "mean", "sum"):
+        for line in node.get(key) or []:
+            yield from written_lines(line)
+
+
+def number_fields(line: dict[str, Any]) -> dict[str, forms.Field]:
+    """Return a field for each number of a line. A limit that two bands share is one field."""
+    settings = line["with"]
+    numbers = {f"with:{name}": (label, settings.get(name)) for name, label in SETTINGS.items()}
+    numbers["line:at_most"] = (_("Tối đa"), line.get("at_most"))
+    for band in _table(line, "table"):
+        if not re.search(r"\d[-/]\d", band):  # not of dates
+            numbers |= {f"limit:{limit}": (_("Mốc {}").format(written(limit)), limit) for limit in NUMBER.findall(band)}
+    for table in TABLES:
+        for row, points in _table(line, table).items():
+            label = row.replace(">=", "≥").replace("<=", "≤").replace("..", " … ")
+            numbers[f"{table}:{row}"] = (f"{_('Điểm')}: {readable_id(label)}", points)
+    return {
+        name: ValueField(ANY_NUMBER, label=label, initial=value, required=True)
+        for name, (label, value) in numbers.items()
+        if isinstance(value, str) and NUMBER.fullmatch(value)
+    }
+
+
+def write_numbers(line: dict[str, Any], changes: Mapping[str, str]) -> None:
+    """Write the changed fields of `number_fields` into their line."""
+    limits: dict[str, str] = {}
+    places = {"line": line, "with": line["with"], "limit": limits, **{table: _table(line, table) for table in TABLES}}
+    for name, value in changes.items():
+        place, _colon, key = name.partition(":")
+        places[place][key] = value
+    if limits:
+        line["with"]["table"] = {
+            NUMBER.sub(lambda limit: limits.get(limit[0], limit[0]), band): points
+            for band, points in places["table"].items()
+        }
+
+
+def _table(line: dict[str, Any], name: str) -> dict[str, Any]:
+    table = line["with"].get(name)
+    return table if isinstance(table, dict) else {}
