@@ -26,7 +26,21 @@ OFFICE = {
 }
 
 
-class YearForm(forms.ModelForm):  # type: ignore[type-arg]
+class ChangesOnlyForm(forms.ModelForm):  # type: ignore[type-arg]
+    """Takes only what was changed on its page, so that an older tab undoes nothing that was saved meanwhile."""
+
+    def remember_shown_values(self) -> None:
+        """Have the page send back what each field showed at first."""
+        for field in self.fields.values():
+            field.show_hidden_initial = True
+
+    def clean(self) -> None:
+        """Give each untouched field the value that is stored now."""
+        for name in self.cleaned_data.keys() - self.changed_data:
+            self.cleaned_data[name] = self[name].initial
+
+
+class YearForm(ChangesOnlyForm):
     """Who sees what, which rounds to add, and what the papers say of the office."""
 
     class Meta:
@@ -45,6 +59,7 @@ class YearForm(forms.ModelForm):  # type: ignore[type-arg]
             person, _dot, key = name.rpartition(".")
             stored = year.office.get(person, {}) if person else year.office
             self.fields[name] = ValueField(label=label, initial=stored.get(key), max_length=200)
+        self.remember_shown_values()
 
     def new_rounds(self) -> list[str]:
         """Return the kinds of rounds to add."""
@@ -62,7 +77,7 @@ class YearForm(forms.ModelForm):  # type: ignore[type-arg]
         return year
 
 
-class RoundForm(forms.ModelForm):  # type: ignore[type-arg]
+class RoundForm(ChangesOnlyForm):
     """The dates of a round."""
 
     class Meta:
@@ -74,9 +89,11 @@ class RoundForm(forms.ModelForm):  # type: ignore[type-arg]
         super().__init__(data, **options)
         if self.instance.is_removable and not self.instance.period:
             self.fields["remove"] = forms.BooleanField(label=_("Bỏ đợt này"), required=False)
+        self.remember_shown_values()
 
     def clean(self) -> None:
         """Refuse dates that are out of order."""
+        super().clean()
         days = [day for day in map(self.cleaned_data.get, self.Meta.fields) if day]
         if days != sorted(days):
             raise forms.ValidationError(_("Ngày mở, hạn nộp và hạn cho ý kiến phải theo thứ tự."))

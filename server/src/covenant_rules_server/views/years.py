@@ -53,7 +53,9 @@ def own_years(request: Request) -> HttpResponse:
 def board(request: Request) -> HttpResponseBase:
     """Show all blocs of one year: how far they are, who is late, and who leads. Or give that as a paper."""
     editions = list(dict.fromkeys(Year.objects.values_list("edition", flat=True)))
-    edition = request.GET.get("edition") or next(iter(editions), "")
+    # One bloc that prepares next year must not hide those that are finishing this one.
+    under_way = Year.objects.filter(rounds__signature__isnull=False).values_list("edition", flat=True).first()
+    edition = request.GET.get("edition") or under_way or next(iter(editions), "")
     rows = [_bloc_row(Access.of(request.user, year), year) for year in Year.objects.filter(edition=edition)]
     final = [row.publication for row in rows if row.publication and row.publication.round.kind == Round.Kind.FINAL]
     if "paper" not in request.GET:
