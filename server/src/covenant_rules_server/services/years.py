@@ -33,7 +33,7 @@ from covenant_rules_server.state import results
 from covenant_rules_server.state.rules import Rules, as_list, load_rules
 from covenant_rules_server.state.snapshots import FINAL, SELF, Snapshot
 from covenant_rules_server.state.sources import LAST_YEAR
-from covenant_rules_server.state.targets import RESULT, is_typed
+from covenant_rules_server.state.targets import RESULT, typed_measure
 
 
 @transaction.atomic
@@ -135,7 +135,7 @@ def _drop_typed_targets(registrations: dict[str, Any], rules: Rules) -> None:
     """Leave behind what units registered in the browser: it holds the numbers of the old year."""
     for entry in registrations.get("units", []):
         for slot, filling in rules.registrations[entry["unit"]].slots.items():
-            if is_typed(filling):
+            if typed_measure(filling):
                 del entry["slots"][slot]
     for measure in list(registrations.get("measures", {})):
         if measure.startswith(RESULT):

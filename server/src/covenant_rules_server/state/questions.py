@@ -204,7 +204,7 @@ def _question(row: Any, rules: Rules, period: str) -> Question:
 def _unit_hint(measure: cr.Measure, registration: cr.Registration) -> str:
     """Return the title that says what a figure is counted in: for a unit's own target, the one that it wrote."""
     for filling in registration.slots.values():
-        if targets.is_typed(filling) and filling.title and measure.id in filling.lines[0].measures:
+        if filling.title and measure.id == targets.typed_measure(filling):
             return filling.title.vi
     return measure.title.vi
 

@@ -46,9 +46,9 @@ def slot_key(criterion: str, part: str) -> str:
     return f"slot:{criterion}:{part}"
 
 
-def is_typed(filling: Any) -> bool:
-    """Say whether a unit registered the filling of a slot on the page of targets."""
-    return any(measure.startswith(RESULT) for line in filling.lines for measure in line.measures)
+def typed_measure(filling: Any) -> str:
+    """Return the measure of a slot that was filled on the page of targets; nothing for any other filling."""
+    return next((measure for line in filling.lines for measure in line.measures if measure.startswith(RESULT)), "")
 
 
 def lines_of(covenant: cr.Covenant, registration: cr.Registration) -> Iterator[Any]:
@@ -127,7 +127,7 @@ def with_targets(snapshot: Snapshot, signed: Mapping[str, date]) -> Rules:
 def _result_measure(rules: Rules, slot: str) -> str:
     """Return the measure of a slot. After a table was renumbered, its usual name may be that of another slot."""
     fillings = (entry for registration in rules.bloc.registrations for entry in registration.slots.items())
-    measures = {name: filling.lines[0].measures[0] for name, filling in fillings if is_typed(filling)}
+    measures = {name: typed_measure(filling) for name, filling in fillings if typed_measure(filling)}
     fresh = f"{RESULT}{slot}"
     while fresh in measures.values():
         fresh += "-2"
