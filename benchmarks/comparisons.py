@@ -11,6 +11,7 @@ from pathlib import Path
 from shutil import copy, copytree, unpack_archive
 
 import polars as pl
+from attrs import evolve
 
 import covenant_rules as cr
 from benchmarks import workloads
@@ -220,12 +221,30 @@ def gaps(_: Path, scale: float) -> Iterator[Comparison]:
         "/".join(path.parts[-3:]).removesuffix("-illustration"): path
         for path in workloads.real_folders()
     }
+    by_unit = []
     for name, source in {**sources, "20 decision tables": workloads.decision_covenant()}.items():
         bloc, figures = workloads.enlarged(cr.load(source), _scaled(COMMUNES, scale))
         full_seconds, full = time_call(cr.score, bloc, figures)
         seconds, scores = time_call(cr.score, bloc, workloads.with_gaps(figures, 0.3))
         verdict = _compare_ranges(scores.table, full.table)
         yield Comparison(f"{name}, 30 % gaps", seconds, "no gaps", full_seconds, verdict, 3)
+        by_unit.append(_gaps_unit_by_unit(name, bloc, _scaled(500, scale)))
+    yield max(by_unit, key=lambda comparison: comparison.ratio)
+
+
+def _gaps_unit_by_unit(name: str, bloc: cr.Bloc, units: int) -> Comparison:
+    bloc, figures = workloads.enlarged(bloc, units)
+
+    def totals(rows: list[dict]) -> dict[str, cr.Interval]:
+        fresh = evolve(bloc, covenant=evolve(bloc.covenant))  # which remembers no ranges
+        return {result.unit: result.card.total for result in cr.score(cr.with_frame(fresh, rows))}
+
+    full_seconds, full = time_call(totals, figures.to_dicts())
+    seconds, ranges = time_call(totals, workloads.with_gaps(figures, 0.3).to_dicts())
+    verdict = _verdict(sum(not full[unit].within(ranges[unit]) for unit in full), IN_RANGE)
+    return Comparison(
+        f"unit by unit, at worst: {name}, 30 % gaps", seconds, "no gaps", full_seconds, verdict, 3
+    )
 
 
 def commands(folder: Path, scale: float) -> Iterator[Comparison]:

@@ -70,7 +70,7 @@ COMMAND_LINES = [
     "form . --prefill final --out form.xlsx; score . --reports form.xlsx",
     "form . --out forms",
     "review .",
-    "diff . .",
+    "diff . amended.yaml",
     "what-if . what-if.yaml",
     "sheet . --out year.xlsx",
     "golden . --out cases.json",
@@ -133,6 +133,8 @@ def write_year(folder, size):
     (folder / "awards.yaml").write_text(f"{AWARDS}facts: {json.dumps(facts(units), indent=1)}", encoding="utf-8")
     printed = {"id": "1", "says": "Đủ", "expect": "exact", "because": "Đếm tên", "units": {"met": size, "of": size, "lists": [units]}}
     (folder / "audit.yaml").write_text(json.dumps({"source": "Báo cáo", "title": "Số liệu", "figures": [printed]}), encoding="utf-8")
+    amended = EVERY_FEATURE | {"limits": {"ceiling": 40}}
+    (folder / "amended.yaml").write_text(json.dumps(amended), encoding="utf-8")
     (folder / "what-if.yaml").write_text(SCENARIOS, encoding="utf-8")
     with (folder / "reports.csv").open("w", encoding="utf-8", newline="") as file:
         writer = csv.DictWriter(file, ["unit", "measure", "value", "note"], extrasaction="ignore")
@@ -156,11 +158,15 @@ def write_task_year(folder, size):
     return folder
 
 
-def calls(action):
-    """Return how often *action* calls each function of Python."""
-    with cProfile.Profile(builtins=False) as profile:
+def calls(action, *, builtins=False):
+    """Return for each function of Python how often it is called, and with *builtins* how often it calls those."""
+    with cProfile.Profile(builtins=builtins) as profile:
         action()
-    return {entry.code: entry.callcount for entry in profile.getstats() if not isinstance(entry.code, str)}
+    return {
+        entry.code: entry.callcount + sum(call.callcount for call in entry.calls or () if builtins and isinstance(call.code, str))
+        for entry in profile.getstats()
+        if not isinstance(entry.code, str)
+    }
 
 
 def test_every_command_is_measured_or_has_no_units():
@@ -198,7 +204,7 @@ def assert_linear(commands, write, tmp_path, monkeypatch):
         blocks = [sys.getallocatedblocks()]
         gc.callbacks.append(lambda *_: blocks.append(sys.getallocatedblocks()))
         try:
-            counts = calls(run_all)
+            counts = calls(run_all, builtins=True)
         finally:
             gc.callbacks.pop()
         return counts, max(*blocks, sys.getallocatedblocks()) - blocks[0]

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from fractions import Fraction
+from functools import cached_property
 from math import ceil
 
 from attrs import field, frozen
@@ -84,7 +85,7 @@ class Impact:
     new: Standings
     steps: tuple[Attribution, ...]
 
-    @property
+    @cached_property
     def units(self) -> Mapping[str, Text]:
         """The titles of all units: those of the new edition in its order, then those it dropped."""
         registered = (*self.new.bloc.registrations, *self.old.bloc.registrations)

@@ -23,6 +23,8 @@ from covenant_rules.formula.tree import Apply, Calculation, Node, Op, Symbol
 from covenant_rules.text.semantics import undone
 
 MOST_TRIED = 400  # values of evidence without a direction, together
+_NEVER_FALLING = frozenset({Op.ADD, Op.MINIMUM, Op.MAXIMUM, Op.LABEL, Op.ROUND, Op.ROOT})
+_PAIR = 2
 
 
 class Direction(Enum):
@@ -54,7 +56,7 @@ def _signed(direction: Direction, factor: Interval) -> Direction:
     """Return the direction of something with *direction*, multiplied by a steady *factor*."""
     if direction is STEADY or factor.exact == 0:
         return STEADY
-    if factor.low is not None and factor.low >= 0:
+    if factor.low is not None and factor.low.numerator >= 0:
         return direction
     return -direction if factor.high is not None and factor.high <= 0 else UNKNOWN
 
@@ -96,7 +98,7 @@ def _apply(node: Apply, moves: list[Direction], limits: list[Interval]) -> Direc
             return UNKNOWN
         case Op.WHEN if _may_leave_truth(moves[:1], limits[:1]):
             return UNKNOWN
-        case Op.ADD | Op.MINIMUM | Op.MAXIMUM | Op.ALL | Op.ANY | Op.LABEL | Op.ROUND | Op.ROOT:
+        case op if op in _NEVER_FALLING or op in (Op.ALL, Op.ANY):
             return _together(*moves)
         case Op.SUBTRACT | Op.AT_LEAST | Op.MORE:
             return _together(moves[0], -moves[1])
@@ -122,8 +124,12 @@ def _apply(node: Apply, moves: list[Direction], limits: list[Interval]) -> Direc
 
 def direction_in_argument(node: Apply, number: int, limits: list[Interval]) -> Direction:
     """Return how an operator moves when one argument rises; *limits* are those of all its arguments."""
-    if node.op is Op.ADD:
+    if node.op in _NEVER_FALLING:
         return RISING
+    if node.op is Op.SUBTRACT:
+        return FALLING if number else RISING
+    if node.op is Op.MULTIPLY and len(limits) == _PAIR:
+        return _signed(RISING, limits[1 - number])
     return _apply(node, [RISING if n == number else STEADY for n in range(len(limits))], limits)
 
 
@@ -173,7 +179,9 @@ def along(table: Table, column: int, move: Direction, within: Sequence[Interval]
     if move is STEADY:
         return STEADY
     axes = [
-        ANY.within(own.low, own.high).probes([x for row in table.rows for x in row.bands[n].limits])
+        _probes(own, tuple(x for row in table.rows for x in row.bands[n].limits))
+        if own.exact is None
+        else [own.exact]
         for n, own in enumerate(within)
     ]
     if prod(len(axis) for n, axis in enumerate(axes) if n != column) > MOST_TRIED:
@@ -191,6 +199,11 @@ def along(table: Table, column: int, move: Direction, within: Sequence[Interval]
     if order is UNKNOWN:
         return UNKNOWN
     return move if order is RISING else -move
+
+
+@lru_cache(maxsize=4096)
+def _probes(within: Interval, limits: tuple[Fraction, ...]) -> Sequence[Fraction]:
+    return ANY.within(within.low, within.high).probes(list(limits))
 
 
 @lru_cache(maxsize=4096)

@@ -21,6 +21,7 @@ from covenant_rules.formula.direction import (
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.ranges import range_of_operator
 from covenant_rules.formula.rationals import Pair
+from covenant_rules.formula.table import Table, rows_allowing
 from covenant_rules.formula.tree import Apply, Calculation, Op, Symbol
 
 MAX_SHARED_POINTS = 2**14
@@ -84,6 +85,8 @@ class OpenRanges:
             if isinstance(node, Apply):
                 args = [numbers[arg] or states[arg] for arg in deciding]
                 key: tuple[object, ...] = (place, *args)
+                if isinstance(node.data, Table):
+                    key = (place, *_table_key(node.data, args))
                 states[place] = remembered.get(key) or remembered.setdefault(
                     key, _apply(node, args)
                 )
@@ -106,6 +109,15 @@ class OpenRanges:
             turning -= 1 << place
             limits[self.calculation.nodes[place]] = states[place].range
         return can_be_tried(limits)
+
+
+def _table_key(table: Table, args: Sequence[Pair | _Open]) -> tuple[object, ...]:
+    """Return what the range of a table depends on: of known figures, only which rows they still allow."""
+    allowed = -1
+    for column, arg in enumerate(args):
+        if not isinstance(arg, _Open):
+            allowed &= rows_allowing(table, column, Fraction(*arg))
+    return allowed, *(isinstance(arg, _Open) and arg for arg in args)
 
 
 def _apply(node: Apply, args: Sequence[Pair | _Open]) -> _Open:

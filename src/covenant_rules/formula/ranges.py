@@ -10,9 +10,10 @@ from collections.abc import Callable, Mapping, Sequence
 from fractions import Fraction
 from functools import reduce
 from math import floor
-from operator import add, mul
+from operator import mul
 
-from covenant_rules.formula.interval import NOTHING, Interval, hull, maximum, minimum
+from covenant_rules.formula import rationals
+from covenant_rules.formula.interval import NOTHING, End, Interval, hull, maximum, minimum
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Node, Op, Symbol, arrange, compute
 from covenant_rules.text.diagnostics import RuleError, diagnostic
@@ -60,6 +61,17 @@ def holds(condition: Interval) -> bool | None:
     if condition.exact is not None:
         return condition.exact != 0
     return None if condition.contains(NOTHING) else True
+
+
+def _sum(_: Apply, *terms: Interval) -> Interval:
+    return Interval(
+        _sum_of_ends([term.low for term in terms]), _sum_of_ends([term.high for term in terms])
+    )
+
+
+def _sum_of_ends(ends: Sequence[End]) -> End:
+    pairs = [end.as_integer_ratio() for end in ends if end is not None]
+    return Fraction(*rationals.add(pairs)) if len(pairs) == len(ends) else None
 
 
 def _divide(node: Apply, part: Interval, whole: Interval) -> Interval:
@@ -149,7 +161,7 @@ def _table(node: Apply, *values: Interval) -> Interval:
 
 _RULES: Mapping[Op, Callable[..., Interval]] = FrozenDict(
     {
-        Op.ADD: lambda _, *values: reduce(add, values),
+        Op.ADD: _sum,
         Op.SUBTRACT: lambda _, a, b: a - b,
         Op.MULTIPLY: lambda _, *values: reduce(mul, values),
         Op.DIVIDE: _divide,
