@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING
 from covenant_rules.scoring.compiled import Compiled
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.participation import is_marked
-from covenant_rules.scoring.statement.titles import item_title, measure_title
 from covenant_rules.sheet.bloc import BELOW_FLOOR, UNFILLED, Bloc
 from covenant_rules.sheet.covenant import Line, Unknown
 from covenant_rules.sheet.switches import Role, at_period, role_of
@@ -102,6 +101,8 @@ def _needed(evidence: UnitEvidence) -> set[str]:
 
 def awaited(bloc: Bloc, cards: Iterable[Scorecard]) -> Iterator[Text]:
     """Say whose figures the comparisons with the bloc wait for, and which slots leave a total without ends."""
+    from covenant_rules.scoring.statement.titles import item_title, measure_title  # noqa: PLC0415  (commands start sooner)
+
     compared: dict[tuple[str, str | None, str], None] = {}
     slots: dict[str, None] = {}
     for card in cards:

@@ -19,7 +19,6 @@ from covenant_rules.scoring.evidence import BlocEvidence, UnitEvidence, evidence
 from covenant_rules.scoring.gaps import missing_evidence, slots_that_may_veto, why_unclassified
 from covenant_rules.scoring.parts import mean
 from covenant_rules.scoring.periods import terms_of
-from covenant_rules.scoring.statement.titles import status_reason
 from covenant_rules.scoring.whole import step_symbols, whole
 from covenant_rules.sheet.bloc import Bloc, Registration, Report, fill
 from covenant_rules.sheet.covenant import Covenant, Criterion
@@ -165,6 +164,8 @@ class Scorecard(_LazyDetails):
         >>> card.status_reason.vi
         'thiếu số liệu bắt buộc của “Báo cáo giải trình và phối hợp chấm điểm”'
         """
+        from covenant_rules.scoring.statement.titles import status_reason  # noqa: PLC0415  (commands start sooner)
+
         return status_reason(self)
 
     def _repr_html_(self) -> str:

@@ -217,7 +217,7 @@ def _target_rows(year: Year, evidence: UnitEvidence) -> Iterator[Row]:
                 printed_number(criterion.id),
                 criterion.title.in_(year.language),
                 "\n".join(targets[:1] if len(set(targets)) == 1 else targets)
-                or year.say("see_method"),
+                or (year.say("see_method") if criterion.items else "………"),
                 f"{method}\n{_terms(year, criterion)}".strip(),
             ]
         )

@@ -125,7 +125,10 @@ class Year:
             given, undecided = (
                 [self.names[who] for who in units] for units in self.receivers(rule)
             )
-            if undecided:
+            is_for_units = not (isinstance(rule, AwardRule) and rule.to_people)
+            if is_for_units and len(undecided) == len(self.standings):
+                given.append(say("awards.open", self.language))
+            elif undecided:
                 given.append(self.say("open", "; ".join(undecided)))
             if given or kind != "class":
                 title = (

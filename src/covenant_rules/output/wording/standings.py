@@ -9,8 +9,6 @@ from hashlib import sha256
 from typing import TYPE_CHECKING
 
 from covenant_rules.formula.interval import Interval
-from covenant_rules.output.wording.missing import missing
-from covenant_rules.output.wording.ties import broken_ties
 from covenant_rules.scoring.gaps import awaited
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.standing import Standings
@@ -93,7 +91,10 @@ def notes(standings: Standings, *, with_advice: bool = False) -> Iterator[Text]:
         if with_advice and result.status is Status.PENDING and pending <= MAX_NOTED:
             yield word("standings.pending").filled(result.title, len(result.card.missing))
         yield from _note(result.card)
-    yield from broken_ties(standings)
+    if any(result.position.broken_by for result in standings):
+        from covenant_rules.output.wording.ties import broken_ties  # noqa: PLC0415  (commands start sooner)
+
+        yield from broken_ties(standings)
     if with_advice:
         yield from awaited(standings.bloc, (result.card for result in standings))
     if standings.bloc.illustrative:
@@ -102,6 +103,8 @@ def notes(standings: Standings, *, with_advice: bool = False) -> Iterator[Text]:
 
 def _missing_figures(standings: Standings) -> Iterator[Text]:
     """Yield what is missing, once for all units that lack the same; many figures are only counted."""
+    from covenant_rules.output.wording.missing import missing  # noqa: PLC0415  (commands start sooner)
+
     units = defaultdict[Text, list[Text]](list)
     for result in standings:
         if result.status is Status.PENDING:
