@@ -357,4 +357,4 @@ def test_a_content_far_apart_is_found_alone(sheet: Sheet) -> None:
     assume(other <= standard)
     (found,) = checked(sheet, reports(sheet, x=(0, 0, 0), y=(0, 0, 50)))
     assert found.code == "W421"
-    assert f"{other} of {other} points apart: `y` has 0, `x` has {other}" in found.message("en")
+    assert f"differ by {other} of {other} points: `y` has 0, `x` has {other}" in found.message("en")
