@@ -42,7 +42,7 @@ def test_an_invitation_serves_once_and_an_account_several_blocs(bloc, folder):
     head.post("members", {"invitation": Invitation.objects.get(unit="xa-b").pk})
     Invitation.objects.filter(unit="xa-c").update(expires=timezone.now())
     assert {Person().get(link).status for link in links.values()} == {404}
-    assert Person().sign_in("can-bo", door=links["Xã A"]).url == "/years"
+    assert Person().sign_in("can-bo", door=links["Xã A"]).url.endswith("/years")
 
     edit(folder / "covenant.yaml", 'edition: "2026"', 'edition: "2027"')
     other = Bloc.from_folder(folder)

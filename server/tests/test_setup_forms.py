@@ -97,7 +97,7 @@ def test_an_untouched_form_changes_no_rule(any_database, database, spec):
     pages += [f"awards/{award['id']}/edit" for award in rules.policy().get("awards", [])[:2]]
     for page in [*pages, *(["links", f"units/{unit}/staff"] if rules.own_sources else [])]:
         head.change(f"setup/{page}")
-        assert draft_of(bloc.year).rules.texts == rules.texts, page
+        assert draft_of(bloc.year).rules is rules, page
 
 
 def test_an_award_asks_for_a_class_and_a_registration(bloc):

@@ -89,8 +89,12 @@ def propose(actor: Actor, year: Year, draft: Draft) -> bool:
         _check_current(year, draft)
         in_force = Snapshot.of(year.final_round()).rules
         acts = (Figure.objects.filter(round__year=year), Signature.objects.filter(round__year=year), year.votes_set)
-        is_same = draft.rules.texts == in_force.texts and draft.rules.sources == in_force.sources
-        if is_same or not (any(table.exists() for table in acts) or doubts(year, in_force, draft.rules)):
+        if draft.rules.texts == in_force.texts and draft.rules.sources == in_force.sources:
+            # A new edition would mark publications as outdated, so an untouched save makes none.
+            if draft.proposal or draft.open_rows != Sheet.objects.get(pk=draft.sheet).open_rows:
+                _enact(actor, year, Review(draft, Renames(), entered_facts(year), Effects([], [])))
+            return True
+        if not (any(table.exists() for table in acts) or doubts(year, in_force, draft.rules)):
             _enact(actor, year, review(year, draft, Renames()))
             return True
         keep_proposal(actor, year, draft)

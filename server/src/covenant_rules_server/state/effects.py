@@ -90,23 +90,28 @@ def _score_round(snapshot: Snapshot, new: Rules, renames: Renames, appraised: se
             outcome.misfits.extend(misfits)
     bloc, stage = results.decided_bloc(round_, new, results.read_all(reading, answers.__getitem__))
     standings = cr.score(bloc, stage=stage, period=round_.period or None)
-    old_classes = cr.conclude(results.standings(snapshot)).classes if appraised else {}
-    conclusions = cr.conclude(standings) if appraised else None
-    new_classes = conclusions.classes if conclusions else {}
-    # A class that merely waits, as for the figures of a unit that was added, has not changed.
-    waiting = results.undecided(conclusions, "class") if conclusions else {}
+    old_classes = _settled_classes(results.standings(snapshot)) if appraised else {}
+    new_classes = _settled_classes(standings) if appraised else {}
     for unit in snapshot.rules.titles:
         if registered := new.registrations.get(renames.unit(unit)):
             before = results.scorecard(snapshot, unit, FINAL)
             after = standings[registered.unit].card
             name = new_classes.get(after.unit)
             new_class = None
-            if name != old_classes.get(before.unit) and after.unit not in waiting:
+            if after.unit in new_classes and name != old_classes.get(before.unit, name):
                 new_class = bloc.awards.title(name) if name and bloc.awards else cr.Text.same("—")
             if _result(before) != _result(after) or new_class:
                 outcome.moves.append(
                     Move(round_, renames.unit(unit), before.total, after.total, unit in appraised, new_class)
                 )
+
+
+def _settled_classes(standings: cr.Standings) -> dict[str, str | None]:
+    """Return the class of each unit, or None. One that merely waits, as for a unit that was added, is left out."""
+    conclusions = cr.conclude(standings)
+    classes = conclusions.classes
+    waiting = results.undecided(conclusions, "class")
+    return {result.unit: classes.get(result.unit) for result in standings if result.unit not in waiting}
 
 
 def _result(card: cr.Scorecard) -> object:
