@@ -130,7 +130,7 @@ class ReportUploadForm(forms.Form):
 
     def __init__(self, files: Any, snapshot: Snapshot, unit: str, stage: str) -> None:
         super().__init__({}, files)
-        self.bloc = snapshot.rules.bloc
+        self.bloc = snapshot.rules.reading_bloc
         self.unit = unit
         self.stage = stage
         self.warnings = ""

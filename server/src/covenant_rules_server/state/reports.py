@@ -102,7 +102,7 @@ def _read_stage(rules: Rules, group: Iterable[Answers], stage: str) -> cr.Bloc:
                 rows.append({**row, "stage": stage})
                 keys.append(key)
     try:
-        return cr.with_frame(rules.bloc, rows) if rows else rules.bloc
+        return cr.with_frame(rules.reading_bloc, rows) if rows else rules.bloc
     except cr.CovenantError as error:
         key_at = dict(enumerate(keys, start=1))
         by_key = defaultdict(list)
@@ -115,7 +115,9 @@ def _rows(rules: Rules, unit: str, stage: str, key: str, answer: Answer) -> list
     if not key.startswith(tasks.PREFIX):
         return [{"unit": unit, "measure": key, "value": answer.value, "note": answer.note}]
     try:
-        sums = list(cr.read_entries(cr.with_frame(rules.bloc, tasks.task_rows(unit, key, answer.value))).figures)
+        sums = list(
+            cr.read_entries(cr.with_frame(rules.reading_bloc, tasks.task_rows(unit, key, answer.value))).figures
+        )
     except cr.CovenantError as error:
         raise InvalidFiguresError(stage, {key: list(error.diagnostics)}) from error
     if sums:  # a record holds only the sums, so the first of them names the tasks

@@ -36,11 +36,13 @@ def trial_scorecard(snapshot: Snapshot, unit: str, stage: str, reports: cr.Bloc)
     rules = snapshot.rules
     together = rules.scored_together(unit)
     parts = [reports]
-    if rules.compares_units or unit in rules.superiors:
+    needs_others = rules.compares_units or unit in rules.superiors
+    if needs_others:
         saved = _all_reports(snapshot)
         parts.append(evolve(saved, reports=[report for report in saved.reports if report.unit not in together]))
     bloc = join_reports(bloc_of_period(rules, snapshot.round.period), parts)
-    return cr.score_unit(scorable(_with_facts(bloc, snapshot), stage), together[0], stage=stage)
+    bloc = _with_facts(bloc, snapshot) if needs_others else evolve(bloc, links=rules.reading_bloc.links)
+    return cr.score_unit(scorable(bloc, stage), together[0], stage=stage)
 
 
 def node_points(card: cr.Scorecard) -> dict[str, str]:
@@ -161,7 +163,9 @@ def scorable(bloc: cr.Bloc, stage: str) -> cr.Bloc:
 
 @cached(MAX_UNITS)
 def _scorecard(rules: Rules, period: str, group: tuple[Answers, ...], stage: str) -> cr.Scorecard:
-    bloc = evolve(bloc_of_period(rules, period), reports=stored_reports(rules, group).reports)
+    bloc = evolve(
+        bloc_of_period(rules, period), reports=stored_reports(rules, group).reports, links=rules.reading_bloc.links
+    )
     return cr.score_unit(scorable(bloc, stage), group[0].unit, stage=stage)
 
 

@@ -100,6 +100,11 @@ class Rules:
         sources = self.definition("links").get("sources", {})
         return frozenset(unit for name in self.own_sources for unit in sources[name].get("match", {}))
 
+    @cached_property
+    def reading_bloc(self) -> cr.Bloc:
+        """The bloc that reads the figures of one unit, without scoring all staff for their superiors each time."""
+        return evolve(self.bloc, links=evolve(self.bloc.links, own=None)) if self.bloc.links.own else self.bloc
+
     def scored_together(self, unit: str) -> tuple[str, ...]:
         """Return the units whose figures make one result with those of *unit*, itself among them."""
         registration = self.registrations[unit]
