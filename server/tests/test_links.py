@@ -117,3 +117,44 @@ def test_a_superior_follows_the_units_under_it(database, folder):
     assert (bloc.total("xa-d"), totals(head)["Xã D"]) == (55, 55)
     head.post("next-year")
     assert Snapshot.of(Year.objects.get(edition="2027").final_round()).rules.superiors == {"xa-d"}
+
+
+def test_a_province_does_not_rank_whom_the_bloc_did_not(board):
+    def ranks():
+        return {result.unit: result.position.rank for result in board.at(province.round).verified()}
+
+    score_bloc(board, "Khối 1", 100, {"Văn phòng": 70})
+    second = score_bloc(board, "Khối 2", 100, {"Văn phòng": 85, "Sở A": 80, "Sở B": 60})
+    for unit in ("van-phong", "so-a"):
+        board.change(f"setup/units/{unit}", {"because": "mới lập"})
+    publish(board, second)
+    province = board.open_year("Toàn tỉnh", starter="toan-tinh")
+    board.change("setup/links/blocs", {"bloc:khoi-1": "on", "bloc:khoi-2": "on"})
+    assert ranks() == {"van-phong": 1, "so-b": 2, "so-a": None, "van-phong-khoi-2": None}
+
+    board.change("setup/units/van-phong-khoi-2", {"because": ""})  # the board's own decision lasts
+    board.at(second.round).change("setup/units/so-a", {"because": ""})
+    board.change("setup/units/so-b", {"because": "giải thể"})
+    number = publish(board, second)
+    board.at(province.round).change("setup/links", {"source:khoi-2": number})
+    assert ranks() == {"van-phong-khoi-2": 1, "so-a": 2, "van-phong": 3, "so-b": None}
+    board.change("setup/links/blocs", {"bloc:khoi-2": None})
+    assert ranks() == {"van-phong": 1}
+
+
+def test_a_province_is_told_of_a_withdrawn_or_replaced_result(board):
+    def is_warned():
+        return "Khối 1" in board.at(province.round).get().text.partition("đã bị thu hồi hoặc có bản mới")[2]
+
+    first = score_bloc(board, "Khối 1", 100, {"Sở A": 75})
+    province = board.open_year("Toàn tỉnh", starter="toan-tinh")
+    board.change("setup/links/blocs", {"bloc:khoi-1": "on"})
+    assert not is_warned()
+    board.at(first.round).post("units/so-a/send-back", {"reason": "cộng nhầm"})
+    board.fill("so-a", {"points:1": "85"}, "cộng lại")
+    number = publish(board, first)
+    assert is_warned()
+    board.change("setup/links", {"source:khoi-1": number})
+    assert not is_warned()
+    board.submit(f"/results/{number}", {"audience": "withdrawn"})
+    assert is_warned()

@@ -15,6 +15,7 @@ from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.facts import group_title
 from covenant_rules_server.state.rules import as_list, load_rules
 from covenant_rules_server.state.sources import newer_publications, publication_title, record_text
+from covenant_rules_server.state.unranked import follow_blocs
 from covenant_rules_server.wording import spoken
 
 LINK_SECTIONS = ("figures", "groups")
@@ -44,6 +45,8 @@ class LinkingForm(DraftForm):
         used = set(_used_sources(self.links))
         self.links["sources"] = {name: entry for name, entry in self.links["sources"].items() if name in used}
         parts["links"] = {section: content for section, content in self.links.items() if content}
+        registrations = parts.get("registrations", rules.definition("registrations"))
+        parts["registrations"] = follow_blocs(rules, registrations, self.links, self.records)
         changed = {name: part for name, part in parts.items() if part != rules.definition(name)}
         records = {name: record for name, record in self.records.items() if name in used}
         return evolve(self.draft, rules=load_rules(rules.texts | changed, records))

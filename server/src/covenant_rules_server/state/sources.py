@@ -51,6 +51,17 @@ def newer_publications(year: Year, rules: Rules, publications: dict[str, Publica
     return {name: published for name, published in current.items() if record_text(published) != rules.sources[name]}
 
 
+def outdated_sources(year: Year, rules: Rules) -> list[str]:
+    """Return the sources that were published here, and have since been withdrawn or replaced."""
+    outdated = []
+    for round_id, name in source_rounds(year, rules).items():
+        published = Publication.objects.filter(round=round_id)
+        in_force = published.exclude(audience=Audience.WITHDRAWN).only("record").last()
+        if published.exists() and (in_force is None or record_text(in_force) != rules.sources[name]):
+            outdated.append(name)
+    return outdated
+
+
 def record_text(publication: Publication) -> str:
     """Return the record of a publication as a year keeps its sources."""
     return bytes(publication.record).decode()

@@ -19,6 +19,7 @@ from covenant_rules_server.services import workflow
 from covenant_rules_server.state import results
 from covenant_rules_server.state.progress import Progress, Status, late_units, progress_of_all
 from covenant_rules_server.state.snapshots import SELF, Snapshot
+from covenant_rules_server.state.sources import outdated_sources
 from covenant_rules_server.views.errors import shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_head, for_members, seen_version
 from covenant_rules_server.wording import points, spoken
@@ -77,6 +78,9 @@ def home(request: Request) -> HttpResponse:
         "has_proposal": access.is_head and Proposal.objects.filter(year=round_.year).exists(),
         "published_at": published.values_list("at", flat=True).last(),
     }
+    if access.is_head:
+        extracts = snapshot.rules.bloc.links.extracts
+        context["outdated"] = [spoken(extracts[name].label) for name in outdated_sources(round_.year, snapshot.rules)]
     if access.is_head and context["is_ready"]:
         context["open_decisions"] = results.open_decisions(snapshot)
     return render(request, "home.html", context)
