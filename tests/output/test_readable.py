@@ -115,7 +115,7 @@ def test_a_review_has_titles_and_shows_what_a_cap_took():
     bloc = small_year([FULL, per_case("n_late", 2)], rows, criterion={"limits": {"penalty": 10}})
     text = printed(print_review, review(bloc), "en", "xa-an")
     assert re.search(r"line 2, penalty +−2.00 +−18.00", text)
-    assert re.search(r"Caps, scaling and rounding +0.00 +8.00", text)
+    assert re.search(r"caps, scaling and rounding +0.00 +8.00", text)
     assert not RAW.search(text + printed(print_review, review(bloc), "en", None))
 
 

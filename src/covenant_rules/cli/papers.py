@@ -62,21 +62,22 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
     """
     from covenant_rules.output.papers import papers  # noqa: PLC0415  (help does not wait for Word)
 
-    def scored(files: Files, at: str | None) -> Standings:
+    def scored(folder: Path, at: str | None, other_reports: Path | None = None) -> Standings:
+        files = Files.of(folder, reports=other_reports)
         snapshot = Seen.of(files)
         loaded = inspect(files, installed_rules(), doubts=False)
         standings = score(ready(loaded), stage=at, period=period)
         show_unread(loaded, language_of(lang))
         snapshot.check()
         if not only.startswith("giao"):  # the covenant holds no results
-            _warn_of_gaps(standings, files.covenant.parent, language_of(lang))
+            _warn_of_gaps(standings, folder, language_of(lang))
         return standings
 
-    first = scored(Files.of(path, reports=reports), stage)
+    first = scored(path, stage, reports)
     files = papers(
-        [first, *(scored(Files.of(folder), stage) for folder in others)] if others else first,
+        [first, *(scored(folder, stage) for folder in others)] if others else first,
         office=office if office or others else office_beside(path),
-        previous=None if previous is None else scored(Files.of(previous), first.stage),
+        previous=None if previous is None else scored(previous, first.stage),
         templates=templates,
         language=document_language(lang),
     )

@@ -30,6 +30,7 @@ if TYPE_CHECKING:
     from covenant_rules.awards.facts import Fact
     from covenant_rules.awards.reasons import Reason, Verdict
 
+MAX_ORIGINS = 3
 NAMING_RIVALS = ("full", "equal_all", "equal_none", "equal_undecided")
 _NUMBER = re.compile(r"-?\d+(?:\.\d+)?")
 _ID = r"[\w.-]*\w"
@@ -61,7 +62,9 @@ class Grounds:
             if line.effect is Effect.VETO
         }
         for group, members in self.conclusions.standings.bloc.links.groups.items():
-            origins = dict.fromkeys(member.origin for member in members.values())
+            origins = list(dict.fromkeys(member.origin for member in members.values()))
+            if len(origins) > MAX_ORIGINS:
+                origins[MAX_ORIGINS:] = [Text.same("…")]
             if origins:
                 titles[group] = Text.joined(", ", origins)
         return titles
