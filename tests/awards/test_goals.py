@@ -60,6 +60,6 @@ def test_explain_tells_it(capsys: pytest.CaptureFixture[str]) -> None:
     """`explain --goal-class` tells the ways, and names the classes where one is misspelt."""
     folder = str(SPECS / "nghi-dinh-335" / "2026" / "to-chuc")
     assert run(["explain", folder, "xa-an-binh", "--goal-class", "hoan-thanh-tot", "--lang", "en"]) == 0
-    assert "To reach class `hoan-thanh-tot` or better\n    Reached already." in capsys.readouterr().out
+    assert "To reach class “Good” or better\n    Reached already." in capsys.readouterr().out
     assert run(["explain", folder, "xa-an-binh", "--goal-class", "hoan-thanh-tott", "--lang", "en"]) == 1
     assert "there is no class `hoan-thanh-tott`" in capsys.readouterr().err

@@ -192,7 +192,7 @@ def test_results_of_months_quarters_and_half_years():
     assert (data["t1"], data["q1"]["total"]) == (None, "95")
     quarter = cr.score(standings.bloc, period="q1")
     assert [(result.unit, result.total, result.rank) for result in quarter] == [("b", 95, 1), ("a", 93, 2)]
-    assert "1 Xã b — — 95 95" in printed(quarter)
+    assert "1 Xã b — — 95.00 95.00" in printed(quarter)
     assert sum(entry.points.exact for entry in quarter["a"].ledger.entries) == 93
     assert totals(cr.score(standings.bloc, period="t1..t2")) == {"a": 91, "b": None}
     assert value_of("registration.periods_worked", evidence_of(quarter.bloc, "final").of("b")).exact == 10
