@@ -9,6 +9,7 @@ import tracemalloc
 from itertools import product
 
 import pytest
+from tests.links import years as linked
 
 import covenant_rules as cr
 from covenant_rules.cli import run
@@ -190,6 +191,18 @@ def test_commands_grow_linearly(commands, tmp_path, monkeypatch):
 )
 def test_task_lists_grow_linearly(commands, tmp_path, monkeypatch):
     assert_linear(commands, write_task_year, tmp_path, monkeypatch)
+
+
+def write_year_of_leaders(folder, size):
+    """Write a year that draws on itself: every fourth unit is scored by the mean of three others."""
+    staff = {f"u{number}": [f"u{number + n}" for n in (1, 2, 3) if number + n < size] for number in range(0, size, 4)}
+    figures = {f"u{number}": None if number % 4 == 0 else number for number in range(size)}
+    return linked.write(folder, figures, linked.links_to({"path": ".", "match": staff}, over="mean"))
+
+
+@pytest.mark.slow
+def test_links_within_a_year_grow_linearly(tmp_path, monkeypatch):
+    assert_linear("awards .; batch . --in reports.csv --out scores.csv", write_year_of_leaders, tmp_path, monkeypatch)
 
 
 def assert_linear(commands, write, tmp_path, monkeypatch):

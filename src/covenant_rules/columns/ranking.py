@@ -127,7 +127,8 @@ def _stable_order(keys: Sequence[Ints]) -> Ints:
     if others or int(first.max(initial=0)) << row_bits > np.iinfo(np.int64).max:
         return np.lexsort(keys[::-1])
     # Sorting values is several times faster than sorting positions, so each key carries its row.
-    return np.sort(first << row_bits | np.arange(len(first))) & (2**row_bits - 1)
+    packed: Ints = np.sort(first << row_bits | np.arange(len(first)))
+    return packed & ((1 << row_bits) - 1)
 
 
 def _possible(blocs: Ints, at_best: Ints, at_worst: Ints, ranking: Ranking) -> tuple[Ints, Ints]:

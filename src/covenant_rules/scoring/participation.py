@@ -210,7 +210,7 @@ class Participation:
         if undone("criteria-follow-their-content"):
             return {}
         given = self.exempt | self.stated
-        overridden = {}
+        overridden: dict[str, list[str | None]] = {}
         for content in self.covenant.contents:
             periods = [period for period in self.counting if is_marked(given, content.id, period)]
             if 0 < len(periods) < len(self.counting):

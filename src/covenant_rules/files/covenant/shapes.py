@@ -545,7 +545,9 @@ def shape_hook(kind: Any, converter: Converter) -> Any:
                 continue
             wanted: Any = attribute.type
             try:
-                arguments[attribute.alias] = converter.structure(value[key], wanted)
+                arguments[attribute.alias or attribute.name] = converter.structure(
+                    value[key], wanted
+                )
             except Exception as error:  # noqa: BLE001  (gathered: each becomes a diagnostic)
                 error.add_note(AttributeValidationNote(f"at {key}", attribute.name, wanted))
                 errors.append(error)
