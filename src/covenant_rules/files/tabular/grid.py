@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from decimal import ROUND_HALF_UP, Decimal, localcontext
-from functools import cached_property
+from functools import cached_property, lru_cache
 from pathlib import PurePath
 
 from attrs import field
@@ -138,6 +138,8 @@ class Grid:
 
     def merged_text(self, row: int, column: int) -> str:
         """Return the text of a cell, or of the merged area that covers it."""
+        if not self.merged:
+            return self.text(row, column)
         return self.text(*self.anchors.get((row, column), (row, column)))
 
     def at(self, row: int, column: int) -> Box:
@@ -186,14 +188,10 @@ class Grid:
     def noted(self, row: int, column: int) -> str:
         """Return `span(row, column).noted` without building the span."""
         if self.sheet is not None:
-            return f"{self._file_name}:{self.sheet.name}!{column_letters(column)}{row}"
+            return f"{_file_name(self.file)}:{self.sheet.name}!{column_letters(column)}{row}"
         if self.keys:
-            return f"{self._file_name}:[{row - 1}].{self.keys[column - 1]}"
-        return f"{self._file_name}:{row}"
-
-    @cached_property
-    def _file_name(self) -> str:
-        return PurePath(self.file).name
+            return f"{_file_name(self.file)}:[{row - 1}].{self.keys[column - 1]}"
+        return f"{_file_name(self.file)}:{row}"
 
     def _span_in_line(self, row: int, column: int) -> Span:
         line = self.lines[row - 1]
@@ -204,3 +202,8 @@ class Grid:
             return Span(self.file, row, len(line) + 1, 1, line)
         start = sum(map(len, cells[: column - 1])) + column
         return Span(self.file, row, start, len(cells[column - 1]) or 1, line)
+
+
+@lru_cache(maxsize=256)
+def _file_name(path: str) -> str:
+    return PurePath(path).name
