@@ -34,7 +34,7 @@ CORE = Registry.of()
 
 # Codes that no folder of the corpus can show, with the reason.
 ELSEWHERE = {
-    **dict.fromkeys([*(f"E{n}" for n in range(450, 484)), *(f"W{n}" for n in (*range(450, 458), 680, 681))], "needs several years: made in tests/links"),
+    **dict.fromkeys([*(f"E{n}" for n in range(450, 484) if n != 470), *(f"W{n}" for n in (*range(450, 458), 680, 681))], "needs several years: made in tests/links"),
     "E106": "needs a file of over 2 MB: made below",
     "E108": "needs a file of 200 000 values: made below",
     "E115": "needs a file of over 100 errors: made below",

@@ -1,6 +1,7 @@
 """Several years of communes that are renamed, merged and divided."""
 
 import json
+from pathlib import Path
 
 import pytest
 
@@ -93,3 +94,14 @@ def test_a_dissolved_commune_joins_no_province_and_lowers_no_share():
     links = links_to({"match": {"body": "all"}}, take="class", of="good", over="percent") | {"units": "s"}
     record = cr.record(year({"body": None}, links=links, sources=sources))
     assert {result.unit: result.total for result in cr.verify(record, sources=sources).standings} == {"a": 100, "body": 50, "b": 0}
+
+
+def test_a_unit_that_its_bloc_does_not_rank_keeps_no_rank_open():
+    source = parts({"a": 90, "b": 10, "guest": None})
+    source["registrations"]["units"][2] |= {"ranked": False, "because": "mới thành lập"}
+    sources = {"s": cr.load(**source)}
+    record = cr.record(year({}, links=links_to() | {"units": "s"}, sources=sources))
+    assert [result.rank for result in cr.verify(record, sources=sources).standings] == [1, 2, None]
+    # Written before extracts listed such units: it still verifies as it was decided.
+    earlier = Path(__file__).with_name("unranked-member.json").read_bytes()
+    assert [result.rank for result in cr.verify(earlier, sources=sources).standings] == [None] * 3

@@ -108,6 +108,7 @@ facts:
     bau: {stated: [so-tai-chinh], illustrative: true, written: 1}
   withdrawn: [{unit: so-noi-vu, because: xin rút, from: co, source: văn bản}]
   disqualified: [{unit: so-tai-chinh, because: gian dối}]
+  decided: [{unit: so-noi-vu, class: cao, authority: UBND tỉnh, because: bão lụt}]
   exceptions:
     - {quota: cao, because: vượt, authority: UBND tỉnh, percent: 25}
   illustrative: false

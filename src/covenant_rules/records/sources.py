@@ -81,8 +81,8 @@ def compare_source(
     finder = source_finder(Files(None, sources={name: source}), registry)
     expected = bloc.links.extracts[name]
     actual, _ = finder.extract(shape, name, problems)
-    if actual is not None and not expected.idle:  # the first records of linked years lack this list
-        actual = evolve(actual, idle=())
+    if actual is not None and not (expected.idle or expected.unranked):
+        actual = evolve(actual, idle=(), unranked={})  # the first linked records lack these lists
     if actual is not None and actual.hash != expected.hash:
         yield diagnostic(OTHER_SOURCE, source=name, stated=cut(expected.hash), hash=actual.hash)
     elif actual is not None and _results(actual) != _results(expected):
@@ -93,16 +93,9 @@ def compare_source(
 def _results(extract: Extract) -> object:
     """Return an extract without the wording, which a later release may change."""
     values = {key: column.values for key, column in extract.columns.items()}
+    units = (extract.units, extract.idle, set(extract.unranked))
     history = {evolve(held, origin="") for held in extract.history}
-    return (
-        extract.title,
-        extract.edition,
-        extract.year,
-        extract.units,
-        extract.idle,
-        values,
-        history,
-    )
+    return (extract.title, extract.edition, extract.year, units, values, history)
 
 
 @cache
@@ -110,7 +103,8 @@ def _converter() -> Converter:
     converter = Converter()
     converter.register_unstructure_hook(Fraction, str)
     converter.register_structure_hook(Fraction, _read_fraction)
-    hook = make_dict_unstructure_fn(Extract, converter, idle=override(omit_if_default=True))
+    optional = override(omit_if_default=True)
+    hook = make_dict_unstructure_fn(Extract, converter, idle=optional, unranked=optional)
     converter.register_unstructure_hook(Extract, hook)
     return converter
 

@@ -47,6 +47,7 @@ class Extract(AddedFields):
         hash: of the inputs that these results follow from; a folder and its record have the same.
         columns: the results, by what was asked.
         idle: the units with nothing to assess, which join no province and count in no sum or share.
+        unranked: the units without a rank there, with the reason; a province does not rank them either.
     """
 
     title: Text
@@ -59,6 +60,7 @@ class Extract(AddedFields):
     columns: Mapping[str, ResultColumn]
     history: tuple[EarlierAward, ...]
     idle: tuple[str, ...] = ()
+    unranked: Mapping[str, str] = field(factory=dict)
 
     @property
     def label(self) -> Text:

@@ -144,7 +144,11 @@ def _with_members(
                 problems.add(
                     UNIT_IN_TWO_SOURCES, ("units",), unit=unit, first=homes[unit], second=source
                 )
-            registrations.setdefault(unit, Registration(unit, titles[unit]))
+            reason = extracts[source].unranked.get(unit)
+            member = Registration(
+                unit, titles[unit], ranked=reason is None, unranked_because=reason
+            )
+            registrations.setdefault(unit, member)
     return evolve(bloc, registrations=tuple(registrations.values()))
 
 

@@ -80,6 +80,11 @@ def extract_results(standings: Standings, shape: Links, name: str, problems: Pro
         columns=extract_columns(standings, conclusions, shape, name, problems),
         history=history,
         idle=idle_units(standings),
+        unranked={
+            result.unit: result.card.because.vi
+            for result in standings
+            if result.card.because is not None
+        },
     )
 
 
