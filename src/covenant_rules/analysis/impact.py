@@ -105,12 +105,14 @@ def outcomes(found: Impact) -> Mapping[str, AwardsChange]:
     if found.old.bloc.awards is None or found.new.bloc.awards is None:
         return {}
     old, new = conclude(found.old), conclude(found.new)
+    old_classes = old.classes
+    new_classes = new.classes
     changes = {}
     for unit in found.units:
-        if unit not in old.classes or unit not in new.classes:
+        if unit not in old_classes or unit not in new_classes:
             continue
         had, has = old.of(unit), new.of(unit)
-        classes = old.classes[unit], new.classes[unit]
+        classes = old_classes[unit], new_classes[unit]
         if classes[0] != classes[1] or {*had} != {*has}:
             had_class, has_class = (
                 None if name is None else one.policy.title(name)
