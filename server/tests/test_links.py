@@ -158,3 +158,20 @@ def test_a_province_is_told_of_a_withdrawn_or_replaced_result(board):
     assert not is_warned()
     board.submit(f"/results/{number}", {"audience": "withdrawn"})
     assert is_warned()
+
+
+def test_the_classes_of_staff_count_at_the_year_end_only(database, folder):
+    """Xã A gets the 10 points of its plan while Xã B is good."""
+    classes = '[{id: tot, title: Tốt, points: ">= 50", when: [{not: {violation: any}}], otherwise: kem}, {id: kem, title: Kém, points: "< 50"}]'
+    (folder / "awards.yaml").write_text(f"covenant: khoi-thu\ncompare: rounded\nvetoed: none\nclasses: {classes}\nfacts: {{violations: []}}", "utf-8")
+    (folder / "links.yaml").write_text("sources: {duoi: {path: ., match: {xa-a: xa-b}}}\nfigures: {plan: {from: duoi, take: class, of: tot}}", "utf-8")
+    (folder / "reports.csv").write_text("unit,rate,trees,plan\nxa-a,90,1500,\nxa-b,80,1500,yes", "utf-8")
+    bloc = Bloc.from_folder(folder)
+    head = bloc.enter("@head")
+    assert bloc.total("xa-a") == 95
+    head.submit("facts", {"violations-unit": "xa-b", "violations-kind": "Kỷ luật"})
+    assert (bloc.total("xa-a"), totals(head)["Xã A"]) == (85, 85)
+    bloc.set(**{"add-midyear": "on"})
+    bloc.round = bloc.year.rounds.get(kind="midyear")
+    bloc.enter("xa-a").fill("xa-a", {"rate": "40", "trees": "1", "plan": "có"})
+    assert (bloc.total("xa-a"), totals(head.at(bloc.round))["Xã A"]) == (40, 40)

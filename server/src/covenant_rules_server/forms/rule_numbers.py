@@ -31,7 +31,9 @@ def written_lines(node: dict[str, Any]) -> Iterator[dict[str, Any]]:
 def number_fields(line: dict[str, Any]) -> dict[str, forms.Field]:
     """Return a field for each number of a line. A limit that two bands share is one field."""
     settings = line["with"]
-    numbers = {f"with:{name}": (label, settings.get(name)) for name, label in SETTINGS.items()}
+    numbers: dict[str, tuple[object, object]] = {
+        f"with:{name}": (label, settings.get(name)) for name, label in SETTINGS.items()
+    }
     numbers["line:at_most"] = (_("Tối đa"), line.get("at_most"))
     for band in _table(line, "table"):
         if not re.search(r"\d[-/]\d", band):  # not of dates

@@ -195,18 +195,18 @@ def _question(row: Any, rules: Rules, period: str) -> Question:
         row.how,
         row.quantity,
         _choices(row),
-        unit_hint=_unit_hint(measure, rules.registrations[row.unit]) if measure else "",
+        unit_hint=_unit_hint(name, measure.title, rules.registrations[row.unit]) if measure else "",
         juror="" if juror and mark else juror,
         spare=is_task_sum or is_extra or juror == row.unit,
     )
 
 
-def _unit_hint(measure: cr.Measure, registration: cr.Registration) -> str:
+def _unit_hint(measure: str, title: cr.Text, registration: cr.Registration) -> str:
     """Return the title that says what a figure is counted in: for a unit's own target, the one that it wrote."""
     for filling in registration.slots.values():
-        if filling.title and measure.id == targets.typed_measure(filling):
+        if filling.title and measure == targets.typed_measure(filling):
             return filling.title.vi
-    return measure.title.vi
+    return title.vi
 
 
 def _choices(row: Any) -> tuple[tuple[str, str], ...]:

@@ -161,6 +161,8 @@ def rules_of_round(rules: Rules, kind: str) -> Rules:
     links = rules.bloc.links
     if kind != Round.Kind.MIDYEAR or not links.figures:
         return rules
+    if rules.superiors:  # nobody has a class yet that a superior could take
+        links = without_awards(rules).bloc.links
     figures = {
         unit: {measure: evolve(figure, stages=()) for measure, figure in links.figures_of(unit, HALF_YEAR).items()}
         for unit in links.figures
