@@ -77,7 +77,7 @@ class ClassesForm(DraftForm):
                 raise forms.ValidationError({f"name-{position}": _("Xin ghi tên của loại này.")})
             return None
         if "name" in changed:
-            taken = [other.entry.get("id") for other in self.rows]
+            taken = [other.entry["id"] for other in self.rows if other.entry]
             entry.setdefault("id", new_id(f"loai {typed['name']}", taken))
             entry["title"] = retitled(entry.get("title"), typed["name"])
         if "percent" in changed:

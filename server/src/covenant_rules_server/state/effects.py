@@ -70,7 +70,7 @@ def _changed_targets(snapshot: Snapshot, new: Rules, renames: Renames, appraised
     for unit in sorted(appraised):
         before = snapshot.rules.registrations[unit]
         after = new.registrations.get(renames.unit(unit))
-        if after and _signed(before) != _signed(after):
+        if after and after.unit == renames.unit(unit) and _signed(before) != _signed(after):
             yield Move(snapshot.round, after.unit, None, None, revoked=True)
 
 

@@ -111,7 +111,7 @@ def _row(request: Request, snapshot: Snapshot, unit: str, progress: Progress) ->
     row = evolve(row, card=card)
     if card.is_classified:
         row = evolve(row, self_score=points(results.scorecard(snapshot, unit, SELF).total))
-        if progress.is_appraised or snapshot.answers(unit).decided:
+        if progress.is_appraised or any(answers.decided for answers in results.group_of(snapshot, unit)):
             row = evolve(row, final_score=points(card.total))
     if request.access.oversees:
         class_title = spoken(results.classes(snapshot).get(unit, ""))
