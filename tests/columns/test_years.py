@@ -61,8 +61,10 @@ def test_a_table_gets_what_the_folder_gets(seed, monkeypatch):
 
 @pytest.mark.parametrize("seed", range(8))
 def test_a_table_gets_the_linked_figures_of_the_folder(seed):
-    bloc = load_without_lints(draw_linked_year(seeded_tape(seed), year_of(seed)))
-    assert same(expected(bloc), got(cr.score(bloc, {"unit": ["body"]}, ledger=True)))
+    year = draw_linked_year(seeded_tape(seed), year_of(seed))
+    bloc = load_without_lints(year)
+    rows = year.reports or [{"unit": bloc.registrations[0].unit}]
+    assert same(expected(bloc), got(cr.score(bloc, pl.DataFrame(rows), ledger=True)))
 
 
 if __name__ == "__main__":

@@ -271,3 +271,11 @@ def test_a_command_scores_each_unit_once(tmp_path):
     folder = write_year(tmp_path / "year", SMALL)
     counts = calls(lambda: run(["score", str(folder), "--out", str(tmp_path / "results.json")]))
     assert counts[scorecard._card.__code__] == SMALL
+
+
+@pytest.mark.slow
+def test_classes_are_gathered_once(tmp_path):
+    conclusions = cr.conclude(cr.score(cr.load(write_year(tmp_path / "year", SMALL))))
+    conclusions.classes.clear()
+
+    assert sum(calls(lambda: conclusions.classes["u0"]).values()) <= 3  # the lambda, the property, the profiler

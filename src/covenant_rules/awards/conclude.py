@@ -109,6 +109,10 @@ class Conclusions(AddedFields):
     @property
     def classes(self) -> Mapping[str, str | None]:
         """The class of every unit; None where it has none, or where it is not decided."""
+        return self._classes.copy()  # callers have always had their own dict
+
+    @cached_property
+    def _classes(self) -> dict[str, str | None]:
         found: dict[str, str | None] = {result.card.unit: None for result in self.standings}
         found |= {
             one.who: one.name for one in self.verdicts

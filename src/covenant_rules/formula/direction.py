@@ -54,9 +54,11 @@ def _together(*directions: Direction) -> Direction:
 
 def _signed(direction: Direction, factor: Interval) -> Direction:
     """Return the direction of something with *direction*, multiplied by a steady *factor*."""
+    if factor.low is not None and factor.low.numerator > 0:
+        return direction
     if direction is STEADY or factor.exact == 0:
         return STEADY
-    if factor.low is not None and factor.low.numerator >= 0:
+    if factor.low == 0:
         return direction
     return -direction if factor.high is not None and factor.high <= 0 else UNKNOWN
 
@@ -130,6 +132,8 @@ def direction_in_argument(node: Apply, number: int, limits: list[Interval]) -> D
         return FALLING if number else RISING
     if node.op is Op.MULTIPLY and len(limits) == _PAIR:
         return _signed(RISING, limits[1 - number])
+    if node.op in (Op.DIVIDE, Op.RATIO) and number == 0:
+        return _signed(RISING, limits[1])
     return _apply(node, [RISING if n == number else STEADY for n in range(len(limits))], limits)
 
 

@@ -19,7 +19,7 @@ from covenant_rules.formula.direction import (
     tight_ranges,
 )
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.ranges import range_of_operator
+from covenant_rules.formula.ranges import range_of_operator, sum_of_ends
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.table import Table, rows_allowing
 from covenant_rules.formula.tree import Apply, Calculation, Op, Symbol
@@ -120,9 +120,31 @@ def _table_key(table: Table, args: Sequence[Pair | _Open]) -> tuple[object, ...]
     return allowed, *(isinstance(arg, _Open) and arg for arg in args)
 
 
+def _add(terms: Sequence[Pair | _Open]) -> _Open:
+    """Return an open sum. Sums differ from unit to unit, so their known terms stay pairs."""
+    known = []
+    lows = []
+    highs = []
+    rises = 0
+    falls = 0
+    for term in terms:
+        if isinstance(term, _Open):
+            lows.append(term.range.low)
+            highs.append(term.range.high)
+            rises |= term.rises
+            falls |= term.falls
+        else:
+            known.append(term)
+    return _Open(Interval(sum_of_ends(lows, known), sum_of_ends(highs, known)), rises, falls)
+
+
 def _apply(node: Apply, args: Sequence[Pair | _Open]) -> _Open:
     if node.op is Op.WHEN and len(args) == 1 and isinstance(args[0], _Open):
         return args[0]  # the branch that was chosen
+    if node.op is Op.LABEL and isinstance(args[0], _Open):
+        return args[0]
+    if node.op is Op.ADD:
+        return _add(args)
     limits = [arg.range if isinstance(arg, _Open) else point(arg) for arg in args]
     rises = 0
     falls = 0

@@ -65,13 +65,14 @@ def holds(condition: Interval) -> bool | None:
 
 def _sum(_: Apply, *terms: Interval) -> Interval:
     return Interval(
-        _sum_of_ends([term.low for term in terms]), _sum_of_ends([term.high for term in terms])
+        sum_of_ends([term.low for term in terms]), sum_of_ends([term.high for term in terms])
     )
 
 
-def _sum_of_ends(ends: Sequence[End]) -> End:
+def sum_of_ends(ends: Sequence[End], known: Sequence[rationals.Pair] = ()) -> End:
+    """Return the sum of *ends* and *known* numbers; it is open if one end is."""
     pairs = [end.as_integer_ratio() for end in ends if end is not None]
-    return Fraction(*rationals.add(pairs)) if len(pairs) == len(ends) else None
+    return Fraction(*rationals.add([*pairs, *known])) if len(pairs) == len(ends) else None
 
 
 def _divide(node: Apply, part: Interval, whole: Interval) -> Interval:
@@ -84,7 +85,8 @@ LARGE = Interval(NOTHING, None)  # one divided by anything positive, however sma
 
 
 def _ratio(node: Apply, part: Interval, whole: Interval, if_zero: Interval) -> Interval:
-    if not whole.contains(NOTHING):
+    is_positive = whole.low is not None and whole.low.numerator > 0
+    if is_positive or not whole.contains(NOTHING):
         return part / whole
     divisor = node.args[1]
     grain = divisor.quantity.grain if isinstance(divisor, Symbol) else None
