@@ -105,8 +105,6 @@ def outcomes(found: Impact) -> Mapping[str, AwardsChange]:
     if found.old.bloc.awards is None or found.new.bloc.awards is None:
         return {}
     old, new = conclude(found.old), conclude(found.new)
-    old_classes = old_classes
-    new_classes = new_classes
     old_classes = old.classes
     new_classes = new.classes
     changes = {}
