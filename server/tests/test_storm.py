@@ -43,8 +43,8 @@ class Clerk(Remote):
                 number = int(page.form()[1]["note:rate"].partition(" ")[0] or 0) + 1
                 note = f"{number} {self.name}"
                 answer = self.fill(self.unit, dict.fromkeys(MEASURES, number % 100), note, page=page)
+                assert answer.status == 200, answer.content
                 if "vừa ghi" not in answer.text:
-                    assert answer.status == 200
                     acknowledged.append((self.unit, note))
 
 

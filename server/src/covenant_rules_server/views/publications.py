@@ -110,8 +110,9 @@ def account(request: Request, number: int, unit: str) -> HttpResponse:
     standings = recorded_standings(bytes(publication.record))
     if publication.round.period:
         standings = cr.score(standings.bloc, stage=standings.stage, period=publication.round.period)
-    context = {"publication": publication, "account": standings[unit].ledger.text(language())}
-    return render(request, "account.html", context)
+    text = standings[unit].ledger.text(language())
+    lines = [(len(line) - len(line.lstrip()), line.strip()) for line in text.splitlines() if line.strip()]
+    return render(request, "account.html", {"publication": publication, "lines": lines})
 
 
 def _publications() -> QuerySet[Publication]:
