@@ -65,6 +65,7 @@ ELSEWHERE = {
     ),
     "E560": "speaks of the file to write",
     "E561": "speaks of the file to write",
+    "W572": "needs forms of an earlier run: made in tests/forms",
     **dict.fromkeys(("E562", "E563", "E564", "E565", "E566", "E567", "E568", "E569", "W570", "W571"), "speaks of papers and their wording: made in tests/output"),
     **dict.fromkeys(
         ("W770", "W771", "W772", "E773", "E774", "W774", "E801", "E802", "E804", "E805", "E806", "E808"),

@@ -7,12 +7,13 @@ from pathlib import Path
 
 from covenant_rules.cli.blocs import installed_rules, ready
 from covenant_rules.cli.options import Folder, Lang, Registrations
-from covenant_rules.cli.screen import CLEAN, document_language, write
+from covenant_rules.cli.screen import CLEAN, document_language, language_of, show, write
 from covenant_rules.files.loader import Files, inspect
 from covenant_rules.files.reports.form_layout import reporters
 from covenant_rules.files.reports.stored_forms import stored_form
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
 from covenant_rules.output.atomic_write import make_folder, write_whole
+from covenant_rules.output.backups import make_backup_folder, move_into
 from covenant_rules.output.file_names import file_stems
 from covenant_rules.output.wording.standings import stage_name
 from covenant_rules.sheet.bloc import unknown_unit
@@ -22,17 +23,16 @@ from covenant_rules.text.progress import tracked
 from covenant_rules.text.stages import stage_key
 
 KIND = ".xlsx"
-WOULD_REPLACE = "E567"
+MOVED_ASIDE = "W572"
 
 
-def form_command(  # noqa: PLR0913  (one for each option)
+def form_command(
     path: Folder,
     *,
     out: Path,
     unit: str | None = None,
     stage: str = DEFAULT_STAGE,
     prefill: str | None = None,
-    replace: bool = False,
     registrations: Registrations = None,
     lang: Lang = None,
 ) -> int:
@@ -52,8 +52,6 @@ def form_command(  # noqa: PLR0913  (one for each option)
         The stage that the form reports, such as self or final.
     prefill
         Fill in what was reported at this stage, such as self for an appraisal.
-    replace
-        Also overwrite forms that were filled in.
     """
     files = Files.of(path, registrations=registrations)
     if prefill is None:  # what was reported before does not matter, whatever is wrong with it
@@ -70,21 +68,27 @@ def form_command(  # noqa: PLR0913  (one for each option)
             raise ReportError(unknown_unit(unit, {one: known[one].title for one in known}))
         make_folder(out)
         stems = file_stems(known)
-        stages = (stored(out / f"{stem}{KIND}").stage for stem in stems.values())
+        old_forms = (stored(out / f"{stem}{KIND}") for stem in stems.values())
+        stages = (old_form.stage for old_form in old_forms if old_form.has_entries)
         is_shared = any(other and stage_key(other) != stage_key(stage) for other in stages)
         ending = f"-{id_of(stage_name(stage).vi)}{KIND}" if is_shared else KIND
         wanted = {out / f"{stems[one]}{ending}": one for one in known if unit in (None, one)}
     from covenant_rules.output.xlsx.form import form  # noqa: PLC0415  (needs an extra)
 
     language = document_language(lang)
-    kept = []
-    for file, one in tracked(wanted.items(), "writing"):
-        data = form(bloc, unit=one, stage=stage, language=language, prefill=prefill)
-        if not replace and stored(file).has_entries and file.read_bytes() != data:
-            kept.append(diagnostic(WOULD_REPLACE, file=file))
-            continue
-        write_whole(file, data)
-        write(f"{file}\n")
-    if kept:
-        raise ReportError(kept)
+    backup_folder = None
+    moved_count = 0
+    try:
+        for file, one in tracked(wanted.items(), "writing"):
+            data = form(bloc, unit=one, stage=stage, language=language, prefill=prefill)
+            if stored(file).has_entries and file.read_bytes() != data:
+                backup_folder = backup_folder or make_backup_folder(file.parent)
+                move_into(backup_folder, file)
+                moved_count += 1
+            write_whole(file, data)
+            write(f"{file}\n")
+    finally:  # a run that fails halfway must also say where the entries went
+        if moved_count:
+            warning = diagnostic(MOVED_ASIDE, count=moved_count, folder=backup_folder)
+            show([warning], language_of(lang))
     return CLEAN
