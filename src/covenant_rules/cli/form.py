@@ -72,15 +72,19 @@ def form_command(
         stages = (old_form.stage for old_form in old_forms if old_form.has_entries)
         is_shared = any(other and stage_key(other) != stage_key(stage) for other in stages)
         ending = f"-{id_of(stage_name(stage).vi)}{KIND}" if is_shared else KIND
-        wanted = {out / f"{stems[one]}{ending}": one for one in known if unit in (None, one)}
+        wanted = {
+            out / f"{stems[unit_id]}{ending}": unit_id
+            for unit_id in known
+            if unit in (None, unit_id)
+        }
     from covenant_rules.output.xlsx.form import form  # noqa: PLC0415  (needs an extra)
 
     language = document_language(lang)
     backup_folder = None
     moved_count = 0
     try:
-        for file, one in tracked(wanted.items(), "writing"):
-            data = form(bloc, unit=one, stage=stage, language=language, prefill=prefill)
+        for file, unit_id in tracked(wanted.items(), "writing"):
+            data = form(bloc, unit=unit_id, stage=stage, language=language, prefill=prefill)
             if stored(file).has_entries and file.read_bytes() != data:
                 backup_folder = backup_folder or make_backup_folder(file.parent)
                 move_into(backup_folder, file)

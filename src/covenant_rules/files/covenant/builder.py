@@ -192,9 +192,10 @@ def _as(
     for old in others.keys() - found:
         problems.add("E230", (*path, "from", old), key=True, measure=old)
     written = {
-        one.name: value
-        for one in fields(shapes.Criterion)
-        if (value := getattr(shape, one.name)) != one.default and one.name not in ("like", "from_")
+        attribute.name: value
+        for attribute in fields(shapes.Criterion)
+        if (value := getattr(shape, attribute.name)) != attribute.default
+        and attribute.name not in ("like", "from_")
     }
     return evolve(taken, **written)
 

@@ -34,7 +34,8 @@ def csv_text(standings: Standings, _language: Language = "vi") -> str:
     blocs = [BLOC] if any(result.card.bloc for result in standings) else []
     writer.writerow([*head, *(f"content_{name}" for name in contents), "stated", "vetoes", *blocs])
     for result in standings:
-        card, total = result.card, result.card.total
+        card = result.card
+        total = card.total
         points = [card.bonus, card.penalty, *(card.contents[name].points for name in contents)]
         numbers = [total.exact if card.status in KNOWN else None, total.low, total.high]
         numbers += [interval.exact for interval in points]

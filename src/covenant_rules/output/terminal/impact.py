@@ -75,7 +75,8 @@ def _points(move: Move, impact: Impact) -> Text:
 def _rows(impact: Impact) -> Iterator[list[Text | str]]:
     """Yield the totals and ranks of every unit in both editions."""
     ends = [{r.card.unit: r for r in standings} for standings in (impact.old, impact.new)]
-    moves, rounding = impact.moves, _rounding(impact)
+    moves = impact.moves
+    rounding = _rounding(impact)
 
     def total(found: Result | None) -> Text | str:
         if found is None:

@@ -242,15 +242,15 @@ class _Writer:
 
     def awards_sheet(self) -> None:
         """Write every decision about classes and awards, with its reasons."""
-        found = conclude(self.standings)
-        grounds = Grounds(found)
-        elected = {one.id for one in found.policy.awards if one.elected}
+        conclusions = conclude(self.standings)
+        grounds = Grounds(conclusions)
+        elected = {award.id for award in conclusions.policy.awards if award.elected}
         title = self.standings.covenant.title.in_(self.language)
         table = self._table(
             self("awards"), (self("awards_heading"), title),
             (self("award"), 40), (self("who"), 42), (self("state"), 18), (self("why"), 66),
         )  # fmt: skip
-        for one in found.verdicts:
+        for one in conclusions.verdicts:
             if self.is_large and one.state is State.REFUSED:
                 continue
             given, kind = one.state is State.GIVEN, one.sort
@@ -262,7 +262,7 @@ class _Writer:
                 f"{SIGNS[r.state]} {grounds.reason(r).in_(self.language)}" for r in reasons
             )
             style = "strong" if given else "text"
-            award, who = found.policy.title(one.name), grounds.names[one.who]
+            award, who = conclusions.policy.title(one.name), grounds.names[one.who]
             cells = [award.in_(self.language), who.in_(self.language), state, why]
             table.put(cells, [style, style, style, "text"])
         self._finish(table)
