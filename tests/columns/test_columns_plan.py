@@ -18,6 +18,7 @@ from covenant_rules.columns.arrays import narrowed
 from covenant_rules.columns.known import Known
 from covenant_rules.columns.plan import Plan, plan
 from covenant_rules.columns.results import exact_column
+from covenant_rules.columns.wide_rows import partly_wide
 from covenant_rules.formula import tree
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Quantity
@@ -204,13 +205,48 @@ def test_only_rows_next_to_an_edge_need_wide_integers(monkeypatch):
 
     def counting(*args):
         result = computed(*args)
-        if result.dtype == object:
-            lengths.append(len(result))
+        lengths.append(len(partly_wide(result).wide))
         return result
 
     monkeypatch.setattr(program, "_computed", counting)
     run(tree.rounded(shares(5, 2**40), 0, RoundingMode.HALF_UP), **columns)
     assert max(lengths) == 3
+
+
+def of_any_width(dice, bits):
+    """Return a number next to a power of two, where overflows begin, or any other of at most so many *bits*."""
+    power = 2 ** dice.randrange(bits)
+    return dice.choice([1, -1]) * dice.choice([power - 1, power, power + 1, dice.randrange(power)])
+
+
+@pytest.mark.parametrize("bits", [7, 8, 15, 16, 31, 32, 33, 63, 64, 70])
+def test_narrow_and_wide_rows_of_one_column_are_all_exact(bits, monkeypatch):
+    monkeypatch.setattr(program, "BLOCK", 128)
+    dice = Random(bits)
+    a, b, c = (Symbol(name, Quantity("number", -(2**bits), 2**bits, decimals=0)) for name in "abc")
+    product = tree.multiply(a, b)
+    share = tree.ratio(product, c, tree.ZERO)
+    formulas = {
+        tree.add(a, b, c): lambda a, b, c: a + b + c,
+        tree.subtract(product, c): lambda a, b, c: a * b - c,
+        tree.apply(Op.MINIMUM, product, c): lambda a, b, c: min(a * b, c),
+        tree.apply(Op.MAXIMUM, product, tree.constant(2**63)): lambda a, b, _: max(a * b, 2**63),
+        tree.apply(Op.WHEN, tree.at_least(product, c), product, a): lambda a, b, c: a * b if a * b >= c else a,
+        share: lambda a, b, c: Fraction(a * b, c) if c else 0,
+        tree.rounded(share, 0, RoundingMode.FLOOR): lambda a, b, c: a * b // c if c else 0,
+    }
+    rows = [[of_any_width(dice, bits) for _ in "abc"] for _ in range(600)]
+    columns = dict(zip("abc", zip(*rows, strict=True), strict=True))
+    for formula, expected in formulas.items():
+        assert run(formula, **columns) == [expected(*row) for row in rows]
+
+
+def test_one_wide_row_does_not_widen_the_others():
+    quantity = Quantity("count", 0, 2**40)
+    product = tree.multiply(Symbol("a", quantity), Symbol("b", quantity))
+    figures = [*range(100), 2**40]
+    results, _ = Plan({"x": product}).values(["x"], known(a=figures, b=figures))
+    assert results["x"][0].wide.tolist() == [2**80]
 
 
 @pytest.mark.parametrize("scale", [1, 2**70])
@@ -226,11 +262,11 @@ def test_a_fraction_is_written_as_a_decimal_wherever_it_is_one(scale):
     ]
 
 
-@pytest.mark.parametrize("bits", [8, 51, 52, 53, 62, 66])
+@pytest.mark.parametrize("bits", [8, 51, 52, 53, 62, 63, 66])
 def test_fractions_of_any_width_are_written_in_lowest_terms(bits):
     dice = Random(bits)
     pairs = [(1 - 2**bits, 2**bits - 1), (0, 2**bits), (2**bits - 1, 1)]
-    for _ in range(300):
+    for _ in range(3000):
         common = dice.randrange(1, 2 ** dice.randrange(1, bits))
         most = 2**bits // common
         pairs.append((common * dice.randint(-most, most), common * dice.randint(1, most)))

@@ -9,7 +9,6 @@ import numpy as np
 Ints = np.ndarray[Any, np.dtype[Any]]  # of int64, or of Python's integers where 64 bits are too few
 Floats = np.ndarray[Any, np.dtype[np.float64]]
 Mask = np.ndarray[Any, np.dtype[np.bool_]]
-Numbers = tuple[Ints, int | Ints]  # numerators over one denominator, or one for each row
 
 
 def narrowed(column: Ints) -> Ints:

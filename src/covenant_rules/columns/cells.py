@@ -300,8 +300,9 @@ def _nearest(column: pl.Series, unit: int) -> pl.Series:
     with np.errstate(invalid="ignore", over="ignore"):
         near = floats * unit
         np.rint(near, out=near)
-        sure = near / unit == floats
-        if not -SURE_FLOAT < near.min(initial=0) <= near.max(initial=0) < SURE_FLOAT:
-            sure &= np.abs(near) < SURE_FLOAT
         whole = pl.Series(near.astype(np.int64))
+        if not -SURE_FLOAT < near.min(initial=0) <= near.max(initial=0) < SURE_FLOAT:
+            near[np.abs(near) >= SURE_FLOAT] = np.nan
+        near /= unit
+        sure = near == floats
     return whole if sure.all() else only(whole, pl.Series(sure))

@@ -14,7 +14,7 @@ from covenant_rules.columns.arrays import Mask
 from covenant_rules.columns.cells import Wrong
 from covenant_rules.columns.evidence import AT, Evidence
 from covenant_rules.columns.names import Kind, Word
-from covenant_rules.columns.plan import Plan
+from covenant_rules.columns.plan import Plan, holds
 from covenant_rules.columns.roll import ID, MEMBER, Roll
 from covenant_rules.columns.situations import NO_REASON, report_of
 from covenant_rules.compiled.bloc import Bloc
@@ -65,8 +65,8 @@ def _failed_checks(part: Evidence) -> Iterator[tuple[str, Mask]]:
     ]
     filled = evolve(known, table=known.table.with_columns(stand_ins))
     results, doubtful = plan.values(plan.results, filled)
-    for name, (failed, _) in results.items():
-        rows = (failed != 0) | doubtful
+    for name, failed in results.items():
+        rows = holds(failed) | doubtful
         if not rows.any():
             continue
         for symbol in plan.symbols([name]):

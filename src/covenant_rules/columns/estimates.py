@@ -12,6 +12,7 @@ from typing import NamedTuple
 import numpy as np
 
 from covenant_rules.columns.arrays import Floats, Ints, Mask
+from covenant_rules.columns.wide_rows import Column
 from covenant_rules.formula.program import Code, Step
 
 EPSILON = 2.0**-51  # four times the error of one rounding, which covers that of the bound itself
@@ -33,7 +34,7 @@ class _Estimate(NamedTuple):
 
 
 def decide(
-    decision: Step, steps: Iterable[tuple[int, Step]], exact: Mapping[int, Ints]
+    decision: Step, steps: Iterable[tuple[int, Step]], exact: Mapping[int, Column]
 ) -> tuple[Ints, Mask]:
     """Return the value of a division or comparison, and the rows in which it is not sure.
 
@@ -59,11 +60,14 @@ def decide(
         return np.where(is_sure, low, 0).astype(np.int64), ~is_sure
 
 
-def _rounded(column: Ints) -> _Estimate:
+def _rounded(column: Column) -> _Estimate:
     try:
-        value = column.astype(np.float64)
+        value = np.asarray(column, np.float64)
     except OverflowError:
-        value = np.array([n if n.bit_length() < _MAX_FLOAT_BITS else np.nan for n in column], float)
+        numbers = np.asarray(column)
+        value = np.array(
+            [n if n.bit_length() < _MAX_FLOAT_BITS else np.nan for n in numbers], float
+        )
     is_positive = value.min(initial=0) >= 0
     return _Estimate(value, value if is_positive else np.abs(value), 1)
 

@@ -14,6 +14,7 @@ FEW_ROWS = BLOCK // 64  # that `np.gcd` finishes sooner than one more step is ma
 MAX_LARGE_STEPS = 12
 FIRST_STEPS = 14  # after which many rows are done
 FURTHER_STEPS = 4
+ALMOST_ONE = 1 - ldexp(1, -50)  # keeps an estimate within 64 bits, and at most 2**14 short
 TINY = ldexp(1, -100)  # changes no whole number but zero
 
 
@@ -24,9 +25,18 @@ def lowest_terms(tops: Ints, bottoms: Ints) -> tuple[Ints, Ints]:
     for start in range(0, len(tops), BLOCK):
         block = slice(start, start + BLOCK)
         common = _gcd(tops[block], bottoms[block])
-        np.floor_divide(tops[block], common, out=lowest_tops[block])
-        np.floor_divide(bottoms[block], common, out=lowest_bottoms[block])
+        lowest_tops[block] = _quotients(tops[block], common)
+        lowest_bottoms[block] = _quotients(bottoms[block], common)
     return lowest_tops, lowest_bottoms
+
+
+def _quotients(multiples: Ints, divisors: Ints) -> Ints:
+    """Return quotients that have no rest. Integers are divided row by row, and floats many at a time."""
+    if not _is_large(multiples).any():
+        return (multiples / divisors).astype(np.int64)
+    quotients = (multiples / divisors * ALMOST_ONE).astype(np.int64)
+    quotients += np.rint((multiples - quotients * divisors) / divisors).astype(np.int64)
+    return quotients
 
 
 def _is_large(numbers: Ints) -> Mask:
@@ -35,15 +45,20 @@ def _is_large(numbers: Ints) -> Mask:
 
 def _gcd(left: Ints, right: Ints) -> Ints:
     """Return what `np.gcd` does. Euclid's steps may take any whole quotient, so floats choose it."""
-    is_large = _is_large(left) | _is_large(right)
+    is_right_large = _is_large(right)
+    is_large = _is_large(left) | is_right_large
     for _ in range(MAX_LARGE_STEPS):
         if np.count_nonzero(is_large) <= FEW_ROWS:
             break
         # A quotient overflows only where the divisor is 0 or ±1, and then does not matter.
         with np.errstate(all="ignore"):
             quotient = np.rint(left / right).astype(np.int64)
-        left, right = right, left - quotient * right
-        is_large = _is_large(left) | _is_large(right)
+        rest = left - quotient * right
+        left = right
+        right = rest
+        is_left_large = is_right_large
+        is_right_large = _is_large(right)
+        is_large = is_left_large | is_right_large
     large = np.flatnonzero(is_large)
     left_floats = left.astype(np.float64)
     right_floats = right.astype(np.float64)
@@ -59,7 +74,7 @@ def _gcd_of_floats(left: Floats, right: Floats) -> Ints:
     common = np.empty(len(left), np.int64)
     rows = np.arange(len(left))
     steps = FIRST_STEPS
-    while len(rows):
+    while len(rows) > FEW_ROWS:
         multiple = np.empty_like(left)
         for _ in range(steps):  # a zero stays as it is
             np.add(right, TINY, out=multiple)
@@ -74,4 +89,5 @@ def _gcd_of_floats(left: Floats, right: Floats) -> Ints:
         left = left[unfinished]
         right = right[unfinished]
         steps = FURTHER_STEPS
+    common[rows] = np.gcd(left.astype(np.int64), right.astype(np.int64))
     return common

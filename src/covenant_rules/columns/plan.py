@@ -15,11 +15,12 @@ import numpy as np
 import polars as pl
 from attrs import define, evolve, field
 
-from covenant_rules.columns.arrays import Mask, Numbers
+from covenant_rules.columns.arrays import Mask
 from covenant_rules.columns.cells import FINEST
 from covenant_rules.columns.known import Known, shape
 from covenant_rules.columns.program import ColumnProgram
 from covenant_rules.columns.results import PLACES, exact_column, folded_column, only
+from covenant_rules.columns.wide_rows import Numbers
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.formula import tree
@@ -148,7 +149,7 @@ class Plan:
         key = ("ends", *names, *known.same.items())
         ends = self._once(key, lambda: self._ends(names, known.same, opened))
         numbers, doubtful = ends.values(ends.results, known.with_ends(opened))
-        doubtful |= numbers[UNDECIDED][0] != 0
+        doubtful |= holds(numbers[UNDECIDED])
         switches = [s.name for s in varying if role_of(s.name)[0] in SHAPING]
         doubtful |= self._rows_to_try(names, known, switches)
         return numbers, doubtful
@@ -223,7 +224,7 @@ def _columns(
         values = exact_column(tops[kept], bottoms, decimals)
         if name + UNBOUNDED not in numbers:
             return values
-        is_bounded = pl.Series(numbers[name + UNBOUNDED][0][kept] == 0)
+        is_bounded = pl.Series(~holds(numbers[name + UNBOUNDED])[kept])
         return only(values, is_bounded)
 
     columns = {}
@@ -244,15 +245,21 @@ def _columns(
     return pl.DataFrame(columns)
 
 
+def holds(condition: Numbers) -> Mask:
+    """Return the rows in which a result is not zero."""
+    rows: Mask = np.asarray(condition[0]) != 0
+    return rows
+
+
 def _ends_meet(numbers: Results, name: str) -> Mask:
-    low, low_bottom = numbers[name + LEAST]
-    high, high_bottom = numbers[name + MOST]
+    low, low_bottom = map(np.asarray, numbers[name + LEAST])
+    high, high_bottom = map(np.asarray, numbers[name + MOST])
     if not np.array_equal(low_bottom, high_bottom):
-        low = low.astype(object) * high_bottom
-        high = high.astype(object) * low_bottom
+        low = low.astype(object) * high_bottom.astype(object)
+        high = high.astype(object) * low_bottom.astype(object)
     meet: Mask = low == high
     if name + MOST + UNBOUNDED in numbers:
-        meet &= numbers[name + MOST + UNBOUNDED][0] == 0
+        meet &= ~holds(numbers[name + MOST + UNBOUNDED])
     return meet
 
 

@@ -1,6 +1,6 @@
 """A program run over columns by numpy.
 
-A step is computed in 8 to 64 bits where its bounds or its real arguments allow it, else with Python's integers.
+A step is computed in 8 to 64 bits, and with Python's integers only for the rows that need more.
 Wide steps that only lead to a rounding or a comparison are estimated, and computed only for rows next to the edge.
 """
 
@@ -13,21 +13,31 @@ from typing import Any
 import numpy as np
 from attrs import frozen
 
-from covenant_rules.columns.arrays import Ints, Mask, Numbers, narrowed
+from covenant_rules.columns.arrays import Ints, Mask, narrowed
 from covenant_rules.columns.estimates import ARITHMETIC, DECISIONS, decide
-from covenant_rules.formula.program import Bounds, Code, Program, Step, bounds_of
+from covenant_rules.columns.wide_rows import (
+    Column,
+    Numbers,
+    PartlyWide,
+    concatenated,
+    partly_wide,
+    rows_of,
+)
+from covenant_rules.formula.program import Code, Program, Step
 
 BLOCK = 2**15  # rows whose steps stay in the cache of the processor
 WIDE = 2**63
+SURELY_NARROW = WIDE - 2**16  # a float of that size errs by less than 2**13 after one step
 _KINDS = ((np.int8, 2**7), (np.int16, 2**15), (np.int32, 2**31), (np.int64, WIDE))
+_GROWING = frozenset({Code.ADD, Code.SUBTRACT, Code.MULTIPLY})
 
 _STEPS: Mapping[Code, Callable[..., Any]] = {
     Code.ADD: operator.add,
     Code.SUBTRACT: operator.sub,
     Code.MULTIPLY: operator.mul,
     Code.DIVIDE: operator.floordiv,
-    Code.MINIMUM: np.minimum,
-    Code.MAXIMUM: np.maximum,
+    Code.MINIMUM: lambda a, b: np.minimum(*_filled(a, b)),
+    Code.MAXIMUM: lambda a, b: np.maximum(*_filled(a, b)),
     Code.AT_LEAST: lambda a, b: (a >= b).view(np.int8),
     # `np.where` branches on every row. A difference that overflows wraps back in the sum.
     Code.SELECT: lambda condition, then, other: other + condition * (then - other),
@@ -60,7 +70,7 @@ class ColumnProgram:
         ends = {number for pair in program.results.values() for number in pair}
         self._sizes = {n: max(-low, high) for n, (low, high) in program.bounds.items()}
         self._outputs = [n for n in ends if program.bounds[n][0] != program.bounds[n][1]]
-        self._constants: dict[int, Ints] = {
+        self._constants: dict[int, Column] = {
             number: np.array([step.data], _kind(self._sizes[number]))
             for number, step in program.steps.items()
             if step.code is Code.CONSTANT
@@ -73,8 +83,8 @@ class ColumnProgram:
         for start in range(0, max(rows, 1), BLOCK):
             block = {name: column[start : start + BLOCK] for name, column in columns.items()}
             blocks.append(self._run_block(block, min(BLOCK, rows - start)))
-        outputs: dict[int, Ints | int] = {
-            number: narrowed(np.concatenate([values[number] for values, _ in blocks]))
+        outputs: dict[int, Column | int] = {
+            number: concatenated([values[number] for values, _ in blocks])
             for number in self._outputs
         }
         results = {}
@@ -85,7 +95,7 @@ class ColumnProgram:
             results[name] = (top, bottom)
         return results, np.concatenate([doubtful for _, doubtful in blocks])
 
-    def _run_block(self, columns: Mapping[str, Ints], rows: int) -> tuple[dict[int, Ints], Mask]:
+    def _run_block(self, columns: Mapping[str, Ints], rows: int) -> tuple[dict[int, Column], Mask]:
         values = dict(self._constants)
         doubtful = np.zeros(rows, bool)
         for name, number in self.program.inputs.items():
@@ -106,8 +116,8 @@ class ColumnProgram:
             for number in task.spent:
                 del values[number]
         for number in self.program.required:
-            doubtful |= values[number] == 0
-        return {number: np.broadcast_to(values[number], rows) for number in self._outputs}, doubtful
+            doubtful |= np.asarray(values[number]) == 0
+        return {number: _of_length(values[number], rows) for number in self._outputs}, doubtful
 
     def _schedule(self) -> list[_Task]:
         steps = self.program.steps
@@ -155,38 +165,51 @@ def _kind(size: int) -> type:
     return object
 
 
-def _computed(step: Step, kind: type, values: Mapping[int, Ints]) -> Ints:
+def _of_length(column: Column, rows: int) -> Column:
+    return column if len(column) == rows else np.broadcast_to(column, rows)
+
+
+def _computed(step: Step, kind: type, values: Mapping[int, Column]) -> Column:
     args = [values[arg] for arg in step.args]
-    if kind is object and all(arg.dtype != object and len(arg) for arg in args):
-        # Real figures are mostly far smaller than their limits.
-        ends: list[Bounds] = [(int(arg.min()), int(arg.max())) for arg in args]
-        low, high = bounds_of(step.code, ends)
-        if max(-low, high) < WIDE:
-            kind = np.int64
-        elif step.code is Code.MULTIPLY:
-            return _wide_product(*np.broadcast_arrays(*args))
-    result: Ints
-    if kind is object and step.code is Code.SELECT:
-        result = np.where(*args)
-    else:
-        result = _STEPS[step.code](*[arg.astype(kind, copy=False) for arg in args])
+    if kind is object:
+        return _computed_wide(step.code, [partly_wide(arg) for arg in args])
+    result: Ints = _STEPS[step.code](*[np.asarray(arg, kind) for arg in args])
     return result
 
 
-def _wide_product(left: Ints, right: Ints) -> Ints:
-    """Return products as Python's integers, which multiply only the rows that may need more than 64 bits."""
-    is_wide = np.abs(left.astype(np.float64) * right) >= WIDE // 2
-    product: Ints = (left.astype(np.int64) * right).astype(object)
-    product[is_wide] = left[is_wide].astype(object) * right[is_wide].astype(object)
-    return product
+def _computed_wide(code: Code, args: Sequence[PartlyWide]) -> Column:
+    """Return a step whose bounds pass 64 bits; real figures are mostly far smaller than their limits."""
+    operation = _STEPS[code]
+    narrow: Ints = operation(*[arg.narrow for arg in args])
+    is_wide = np.zeros(len(narrow), bool)
+    for arg in args:
+        is_wide |= arg.is_wide
+    if code in _GROWING:
+        estimate = operation(args[0].narrow.astype(np.float64), args[1].narrow)
+        is_wide |= np.abs(estimate) >= SURELY_NARROW
+    if not is_wide.any():
+        return narrow
+    if code is Code.SELECT:
+        operation = np.where
+    wide = operation(*[rows_of(arg, is_wide) for arg in args])
+    return PartlyWide(np.where(is_wide, 1, narrow), is_wide, wide)
 
 
-def _estimated(task: _Task, values: Mapping[int, Ints]) -> Ints:
+def _filled(left: Ints, right: Ints) -> tuple[Ints, Ints]:
+    """Return two columns of one length: numpy finds extremes against a constant row by row."""
+    if len(left) == 1:
+        left = np.full(len(right), left[0], left.dtype)
+    elif len(right) == 1:
+        right = np.full(len(left), right[0], right.dtype)
+    return left, right
+
+
+def _estimated(task: _Task, values: Mapping[int, Column]) -> Ints:
     exact = {number: values[number] for number in task.arguments}
     result, is_close = decide(task.step, task.skipped, exact)
     if is_close.any():
-        close = {n: np.broadcast_to(own, len(result))[is_close] for n, own in exact.items()}
+        close = {n: _of_length(own, len(result))[is_close] for n, own in exact.items()}
         for number, step in task.skipped:
             close[number] = _computed(step, object, close)
-        result[is_close] = _computed(task.step, object, close)
+        result[is_close] = np.asarray(_computed(task.step, object, close))
     return result

@@ -19,6 +19,7 @@ import pyarrow as pa
 
 from covenant_rules.columns.arrays import Ints, narrowed
 from covenant_rules.columns.lowest_terms import lowest_terms
+from covenant_rules.columns.wide_rows import Column, PartlyWide, partly_wide, rows_of
 from covenant_rules.formula.program import BeyondError
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.text.language import exact_text
@@ -31,14 +32,19 @@ FEW_TEXTS = 200  # that Python writes sooner than polars starts to
 NEAR = 2**-40  # fractions whose floats differ by a greater part are surely in their order
 
 
-def exact_column(tops: Ints, bottoms: int | Ints, decimals: int | None) -> pl.Series:
+def exact_column(tops: Column, bottoms: int | Column, decimals: int | None) -> pl.Series:
     """Return numerators over denominators as decimals of so many places, or as text where there may be fractions.
 
     Raises:
         BeyondError: a number lies between two decimals, as the end of a range may.
     """
     if decimals is None:
-        return _text_column(tops, bottoms)
+        if isinstance(bottoms, int):
+            bottoms = np.broadcast_to(narrowed(np.array(bottoms, object)), len(tops))
+        return _wide_text_column(partly_wide(tops), partly_wide(bottoms))
+    tops = np.asarray(tops)
+    if not isinstance(bottoms, int):
+        bottoms = np.asarray(bottoms)
     if object in (tops.dtype, np.asarray(bottoms).dtype):
         every = np.broadcast_to(bottoms, tops.shape).tolist()
         return folded_column(list(map(Fraction, tops.tolist(), every)), decimals)
@@ -55,12 +61,8 @@ def exact_column(tops: Ints, bottoms: int | Ints, decimals: int | None) -> pl.Se
     return rows.select(written.alias("")).to_series()
 
 
-def _text_column(tops: Ints, bottoms: int | Ints) -> pl.Series:
-    """Return numbers as `exact_text` writes them."""
-    if isinstance(bottoms, int):
-        bottoms = np.broadcast_to(narrowed(np.array(bottoms, object)), tops.shape)
-    if object in (tops.dtype, bottoms.dtype):
-        return _wide_text_column(tops, bottoms)
+def _text_column(tops: Ints, bottoms: Ints) -> pl.Series:
+    """Return fractions of 64-bit integers as `exact_text` writes them."""
     tops, bottoms = lowest_terms(tops, bottoms)
     # Division by a constant is quick, and leaves few rows to ask.
     decimals = np.flatnonzero((bottoms // 3 * 3 != bottoms) & (bottoms // 7 * 7 != bottoms))
@@ -86,20 +88,17 @@ def _decimal_texts(tops: Ints, bottoms: Ints) -> pl.Series:
     return texts.scatter(long, _one_by_one(tops[long], bottoms[long]))
 
 
-def _wide_text_column(tops: Ints, bottoms: Ints) -> pl.Series:
-    """Return the same where some rows need more than 64 bits; only those are written one by one."""
-    largest = np.iinfo(np.int64).max
-    is_wide = (tops > largest) | (tops < -largest) | (bottoms > largest)
+def _wide_text_column(tops: PartlyWide, bottoms: PartlyWide) -> pl.Series:
+    """Return the same of any integers; only the rows that need more than 64 bits are written one by one."""
+    is_wide = tops.is_wide | bottoms.is_wide
+    if not is_wide.any():
+        return _text_column(tops.narrow, bottoms.narrow)
+    wide_texts = _one_by_one(rows_of(tops, is_wide), rows_of(bottoms, is_wide))
     if is_wide.all():
-        return _one_by_one(tops, bottoms)
+        return wide_texts
     # A third stands in for each wide row: it is written soonest.
-    texts = _text_column(
-        np.where(is_wide, 1, tops).astype(np.int64), np.where(is_wide, 3, bottoms).astype(np.int64)
-    )
-    wide = np.flatnonzero(is_wide)
-    if not len(wide):
-        return texts
-    return texts.scatter(wide, _one_by_one(tops[wide], bottoms[wide]))
+    texts = _text_column(np.where(is_wide, 1, tops.narrow), np.where(is_wide, 3, bottoms.narrow))
+    return texts.scatter(np.flatnonzero(is_wide), wide_texts)
 
 
 def _one_by_one(tops: Ints, bottoms: Ints) -> pl.Series:
@@ -112,6 +111,8 @@ def _text(top: int, bottom: int) -> str:
     bottom //= common
     if gcd(bottom, SMALL_PRIMES) > 1 or pow(10, bottom.bit_length(), bottom):
         return f"{top // common}/{bottom}"
+    if bottom == 1:
+        return str(top // common)
     return exact_text(Fraction(top // common, bottom))
 
 

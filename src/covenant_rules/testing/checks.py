@@ -142,7 +142,9 @@ def columnar(_: Subject, rule: Rule) -> Failures:
         if program.beyond:
             continue
         tops, bottoms = ColumnProgram(program).run(columns, len(kept))[0]["points"]
-        found = list(map(Fraction, tops.tolist(), np.broadcast_to(bottoms, len(kept)).tolist()))
+        found = list(
+            map(Fraction, np.asarray(tops).tolist(), np.broadcast_to(bottoms, len(kept)).tolist())
+        )
         if found != [value for _, value in kept]:
             yield f"{_shown(call)}: columns give {found}, the exact fold {[v for _, v in kept]}"
             return

@@ -143,7 +143,11 @@ def arrow_table(frame: object, shown: str) -> Any:
     except ImportError as error:
         raise ReportError(diagnostic("E506")) from error
     try:
-        table = pyarrow.table(frame)
+        if hasattr(frame, "__arrow_c_stream__") and not hasattr(frame, "iloc"):
+            # `pyarrow.table` would import pandas, only to learn that the frame is none of its own.
+            table = pyarrow.RecordBatchReader.from_stream(frame).read_all()
+        else:
+            table = pyarrow.table(frame)
     except (pyarrow.ArrowException, TypeError, ValueError) as error:
         raise ReportError(diagnostic("E801", Span(shown, 1, 1), reason=f"{error}"[:300])) from error
     for at, kind in enumerate(table.schema.types):

@@ -1,0 +1,81 @@
+"""Columns in which some rows need more than 64 bits. Only those rows are computed with Python's integers."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+import numpy as np
+from attrs import frozen
+
+from covenant_rules.columns.arrays import Ints, Mask
+
+
+@frozen(eq=False)
+class PartlyWide:
+    """Whole numbers; numpy takes them for an array of Python's integers.
+
+    Attributes:
+        narrow: the rows that fit 64 bits, and 1 in all others.
+        is_wide: the others; some of them may fit after all.
+        wide: their values.
+    """
+
+    narrow: Ints
+    is_wide: Mask
+    wide: Ints
+
+    def __len__(self) -> int:
+        return len(self.narrow)
+
+    def __getitem__(self, kept: Mask | slice) -> PartlyWide:
+        """Return some of the rows."""
+        is_kept = np.zeros(len(self), bool)
+        is_kept[kept] = True
+        return PartlyWide(self.narrow[kept], self.is_wide[kept], self.wide[is_kept[self.is_wide]])
+
+    def __array__(self, dtype: Any = None, copy: bool | None = None) -> Ints:  # noqa: FBT001
+        """Return all rows as Python's integers, or in a *dtype* that holds them."""
+        column = self.narrow.astype(dtype or object)
+        column[self.is_wide] = self.wide
+        return column
+
+
+Column = Ints | PartlyWide
+Numbers = tuple[Column, int | Column]  # numerators over one denominator, or one for each row
+
+
+def partly_wide(column: Column) -> PartlyWide:
+    """Return any column with its wide rows apart."""
+    if isinstance(column, PartlyWide):
+        return column
+    if column.dtype != object:
+        narrow = column.astype(np.int64, copy=False)
+        return PartlyWide(narrow, np.zeros(len(column), bool), np.empty(0, object))
+    largest = np.iinfo(np.int64).max
+    is_wide = (column > largest) | (column < -largest)
+    return PartlyWide(np.where(is_wide, 1, column).astype(np.int64), is_wide, column[is_wide])
+
+
+def rows_of(column: PartlyWide, rows: Mask) -> Ints:
+    """Return some *rows*, among which are all wide ones, as Python's integers; a constant stays one."""
+    if len(column) < len(rows):
+        return np.asarray(column)
+    if np.count_nonzero(rows) == len(column.wide):
+        return column.wide
+    return np.asarray(column[rows])
+
+
+def concatenated(blocks: Sequence[Column]) -> Column:
+    """Return the rows of all *blocks*, in 64 bits where all fit."""
+    parts = [partly_wide(block) for block in blocks]
+    narrow = np.concatenate([part.narrow for part in parts])
+    if not any(len(part.wide) for part in parts):
+        return narrow
+    is_wide = np.concatenate([part.is_wide for part in parts])
+    column = PartlyWide(narrow, is_wide, np.concatenate([part.wide for part in parts]))
+    try:
+        column.wide.astype(np.int64)
+    except OverflowError:
+        return column
+    return np.asarray(column, np.int64)
