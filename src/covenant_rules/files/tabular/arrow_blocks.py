@@ -1,4 +1,4 @@
-"""A large table of Arrow, turned into rows of text a block at a time."""
+"""A large table of Arrow, turned into text a block at a time."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from decimal import Decimal
 from typing import Any
 
 from covenant_rules.files.tabular.cells import plain_text
-from covenant_rules.files.tabular.csv_blocks import IrregularError, Row
+from covenant_rules.files.tabular.csv_blocks import Block, IrregularError
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.formula.quantity import GROUP
 from covenant_rules.text.progress import tracked
@@ -25,16 +25,22 @@ class ArrowBlocks:
     def __len__(self) -> int:
         return len(self._table)
 
-    def rows(self) -> Iterator[tuple[Sequence[int], list[Row]]]:
-        """Yield the rows of each block, after their numbers.
+    def first_lines(self) -> Sequence[int]:
+        """Return the numbers of the rows of the first block."""
+        return range(1, min(len(self), BLOCK_ROWS) + 1)
+
+    def blocks(self, width: int) -> Iterator[Block]:
+        """Yield all rows of a table whose header has *width* columns.
 
         Raises:
-            IrregularError: a cell is neither text nor a number.
+            IrregularError: a cell is neither text nor a number, or the last column has no name.
         """
+        if self._table.num_columns != width:
+            raise IrregularError
         for start in tracked(range(0, len(self), BLOCK_ROWS), "file"):
-            block = self._table.slice(start, BLOCK_ROWS)
-            rows: list[Row] = list(zip(*map(_texts, block.columns), strict=True))
-            yield range(start + 1, start + 1 + len(rows)), rows
+            rows = self._table.slice(start, BLOCK_ROWS)
+            lines = range(start + 1, start + 1 + len(rows))
+            yield Block(lines, [_texts(column) for column in rows.columns], {})
 
     def grid(self, numbers: Iterable[int]) -> Grid:
         """Return the table of some rows, as `read_arrow` would have them."""
@@ -44,7 +50,7 @@ class ArrowBlocks:
         return Grid(self.shown, rows)
 
 
-def _texts(column: Any) -> Iterable[str]:
+def _texts(column: Any) -> Sequence[str]:
     """Return the cells of a column as text; each distinct one is converted once."""
     try:
         encoded = column.combine_chunks().dictionary_encode()
@@ -54,7 +60,7 @@ def _texts(column: Any) -> Iterable[str]:
     distinct = {None: ""}
     for index in set(indexes) - {None}:  # a dictionary from before may be that of the whole table
         distinct[index] = _text(encoded.dictionary[index].as_py())
-    return map(distinct.__getitem__, indexes)
+    return list(map(distinct.__getitem__, indexes))
 
 
 def _text(value: object) -> str:

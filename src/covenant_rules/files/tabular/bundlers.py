@@ -6,19 +6,18 @@ Only what is plain is taken here. Anything else raises `NotPlainError`, and the 
 from __future__ import annotations
 
 from array import array
-from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from fractions import Fraction
 from functools import partial
 from itertools import repeat
 from operator import call, itemgetter
 from types import NoneType
-from typing import TypeVar
 
 from attrs import define, field
 
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.files.tabular.cells import MEASURE, NOTE, TASK, Placed
-from covenant_rules.files.tabular.csv_blocks import Row
+from covenant_rules.files.tabular.csv_blocks import Columns
 from covenant_rules.files.tabular.grid import cell_text
 from covenant_rules.files.tabular.labels import LIST, PERIOD, TASK_NUMBERS, is_total
 from covenant_rules.files.tabular.row_facts import read_facts
@@ -29,10 +28,8 @@ from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.model.terms import TaskList
 from covenant_rules.text.diagnostics import NumberError
+from covenant_rules.text.memo import Remembered
 
-Key = TypeVar("Key", bound=Hashable)
-Value = TypeVar("Value")
-MAX_REMEMBERED = 2**17
 WEIGHT_SCALE = 10**6  # of coefficients
 # The five sums of a list are parts of one integer, so that a task costs one addition.
 SUM_BITS = 128
@@ -40,19 +37,6 @@ SUM_BITS = 128
 
 class NotPlainError(Exception):
     """Some cell needs the ordinary reader."""
-
-
-class Remembered(dict[Key, Value]):
-    """The results of a function; `__getitem__` finds them without a call in Python."""
-
-    def __init__(self, function: Callable[[Key], Value]) -> None:
-        super().__init__()
-        self._function = function
-
-    def __missing__(self, key: Key) -> Value:
-        if len(self) >= MAX_REMEMBERED:
-            self.clear()
-        return self.setdefault(key, self._function(key))
 
 
 @define
@@ -77,25 +61,25 @@ class FigureBundler:
         roles = table.layout.roles
         (self.column,) = table.layout.figures
         self.run_columns: list[int] = []
-        self._measure = itemgetter(roles[MEASURE] - 1)
-        self._value = itemgetter(self.column - 1)
-        self._note = itemgetter(roles[NOTE] - 1) if NOTE in roles else None
+        self._measure_column = roles[MEASURE]
+        self._note_column = roles.get(NOTE)
         self._parsers = vocabulary.plain_parsers
         self._keys = {key: key for key in self._parsers}  # all units share one string
         self._notes = Remembered(_plain_note)
 
-    def add(self, unit: UnitRows, rows: Sequence[Row], _line: int) -> None:
-        """Take neighbouring rows of *unit*."""
+    def add(self, unit: UnitRows, columns: Columns, rows: slice, _line: int) -> None:
+        """Take neighbouring *rows* of *unit*."""
         try:
-            keys = list(map(self._keys.__getitem__, map(self._measure, rows)))
+            keys = list(map(self._keys.__getitem__, columns[self._measure_column - 1][rows]))
         except KeyError as error:
             raise NotPlainError from error
-        numbers = list(map(call, map(self._parsers.__getitem__, keys), map(self._value, rows)))
+        parsers = map(self._parsers.__getitem__, keys)
+        numbers = list(map(call, parsers, columns[self.column - 1][rows]))
         if NoneType in set(map(type, numbers)):
             raise NotPlainError
         unit.values.update(zip(keys, numbers, strict=True))  # type: ignore[arg-type]
-        if self._note is not None:
-            notes = map(self._notes.__getitem__, map(self._note, rows))
+        if self._note_column is not None:
+            notes = map(self._notes.__getitem__, columns[self._note_column - 1][rows])
             unit.notes.update(filter(itemgetter(1), zip(keys, notes, strict=True)))
 
     def finish(self, unit: UnitRows) -> Callable[[], Iterable[Placed]]:
@@ -136,9 +120,8 @@ class TaskBundler:
         self._vocabulary = vocabulary
         self._list_roles = [role for role in (LIST, PERIOD) if role in roles]
         self.run_columns = [roles[role] for role in self._list_roles]
-        self._name = itemgetter(self.column - 1)
         self._numbers = itemgetter(*(roles[name] - 1 for name in TASK_NUMBERS))
-        self._note = itemgetter(roles[NOTE] - 1) if NOTE in roles else None
+        self._note_column = roles.get(NOTE)
         self._notes = Remembered(_plain_note)
         self._names = Remembered(_task_name)
         self._coefficients = Remembered(partial(_whole_number, COEFFICIENT, WEIGHT_SCALE))
@@ -148,15 +131,16 @@ class TaskBundler:
         self._weights: dict[str, Remembered[tuple[str, ...], int]] = {}
         self._figures: dict[tuple[Quantity, int], Remembered[int, Fraction]] = {}
 
-    def add(self, unit: UnitRows, rows: Sequence[Row], line: int) -> None:
-        """Take neighbouring rows of one list of *unit*, the first of which stands on *line*."""
-        first = rows[0]
-        own = self._lists_as_written[tuple([first[column - 1] for column in self.run_columns])]
-        weights = list(map(own.weights.__getitem__, map(self._numbers, rows)))
-        names = map(self._names.__getitem__, map(self._name, rows))
+    def add(self, unit: UnitRows, columns: Columns, rows: slice, line: int) -> None:
+        """Take neighbouring *rows* of one list of *unit*, the first of which stands on *line*."""
+        written = tuple([columns[column - 1][rows.start] for column in self.run_columns])
+        own = self._lists_as_written[written]
+        numbers = zip(*map(itemgetter(rows), self._numbers(columns)), strict=True)
+        weights = list(map(own.weights.__getitem__, numbers))
+        names = map(self._names.__getitem__, columns[self.column - 1][rows])
         unit.tasks.extend(map(hash, zip(repeat(own), names, weights)))
-        if self._note is not None:
-            set(map(self._notes.__getitem__, map(self._note, rows)))
+        if self._note_column is not None:
+            set(map(self._notes.__getitem__, columns[self._note_column - 1][rows]))
         if own not in unit.sums:
             unit.first_lines.append(line)
         unit.sums[own] = sum(weights, unit.sums.get(own, 0))

@@ -5,8 +5,8 @@ from __future__ import annotations
 import codecs
 import csv
 from bisect import bisect_right
-from collections.abc import Iterable, Iterator, Sequence
-from typing import overload
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import NamedTuple, overload
 
 from covenant_rules.files.tabular.csv_reader import FILE_TOO_LARGE, find_delimiter
 from covenant_rules.files.tabular.grid import Grid
@@ -17,10 +17,26 @@ from covenant_rules.text.progress import tracked
 BLOCK_BYTES = 2**15
 _RIGHT_TO_LEFT = "\u202e".encode()
 Row = Sequence[str]
+Columns = Sequence[Sequence[str]]
 
 
 class IrregularError(Exception):
     """The file is not one to read in blocks; the ordinary reader reads it, or says what is wrong."""
+
+
+class Block(NamedTuple):
+    """Neighbouring rows: as *columns* those that are as long as the header, and the *uneven* ones by their lines."""
+
+    lines: Sequence[int]
+    columns: Columns
+    uneven: Mapping[int, Row]
+
+    @classmethod
+    def of(cls, rows: Mapping[int, Row], width: int) -> Block:
+        """Return the block of *rows*, which stand under the numbers of their lines."""
+        even = {line: row for line, row in rows.items() if len(row) == width}
+        uneven = {line: row for line, row in rows.items() if len(row) != width}
+        return cls(list(even), list(zip(*even.values(), strict=True)), uneven)
 
 
 class CsvBlocks(Sequence[str]):
@@ -90,20 +106,37 @@ class CsvBlocks(Sequence[str]):
         number = bisect_right(self._lines_above, index) - 1
         return self._block(number)[index - self._lines_above[number]]
 
-    def rows(self) -> Iterator[tuple[Sequence[int], list[Row]]]:
-        """Yield the rows of each block, after the numbers of their lines."""
-        delimiter = self.delimiter
+    def first_lines(self) -> Sequence[int]:
+        """Return the lines on which the rows of the first block begin."""
+        return [line for line, _ in self._parsed(self._block(0), 1)]
+
+    def blocks(self, width: int) -> Iterator[Block]:
+        """Yield all rows of a table whose header has *width* columns."""
         for number in tracked(range(len(self._starts) - 1), "file"):
             text = self._text(number)
             if number > 0 and not text.strip("\n"):
                 continue
-            lines = text.split("\n")
-            first = self._lines_above[number] + 1
-            if '"' in text or f"{delimiter} " in text or "\n " in f"\n{text}":
-                numbered = dict(self._parsed(lines, first))
-                yield list(numbered), list(numbered.values())
+            lines = range(self._lines_above[number] + 1, self._lines_above[number + 1] + 1)
+            columns = self._plain_columns(text, len(lines), width)
+            if columns is None:
+                yield Block.of(dict(self._parsed(text.split("\n"), lines[0])), width)
             else:
-                yield range(first, first + len(lines)), [line.split(delimiter) for line in lines]
+                yield Block(lines, columns, {})
+
+    def _plain_columns(self, text: str, rows: int, width: int) -> Columns | None:
+        """Return the columns of a text without making its rows; None unless all are bare and of one *width*."""
+        delimiter = self.delimiter
+        if '"' in text or text.startswith(" "):
+            return None
+        # The end of each line becomes a cell of its own.
+        joined = text.replace("\n", f"{delimiter}\n{delimiter}")
+        if f"{delimiter} " in joined:
+            return None
+        cells = joined.split(delimiter)
+        step = width + 1
+        if len(cells) != rows * step - 1 or cells[width::step].count("\n") != rows - 1:
+            return None
+        return [cells[column::step] for column in range(width)]
 
     def grid(self, numbers: Iterable[int]) -> Grid:
         """Return the table of the rows that begin on some lines, as `read_csv` would have them."""

@@ -6,11 +6,12 @@ the numbers of their lines, so an odd row costs the rows of its unit and gets th
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 from heapq import merge
-from itertools import compress, groupby
-from operator import attrgetter, itemgetter
+from itertools import compress, pairwise, starmap
+from operator import attrgetter, ne
 
 from attrs import evolve
 
@@ -32,7 +33,7 @@ from covenant_rules.files.tabular.cells import (
     Cell,
     Origin,
 )
-from covenant_rules.files.tabular.csv_blocks import CsvBlocks, IrregularError, Row
+from covenant_rules.files.tabular.csv_blocks import Block, Columns, CsvBlocks, IrregularError
 from covenant_rules.files.tabular.csv_reader import TOO_MANY_VALUES
 from covenant_rules.files.tabular.figures import figure_cells
 from covenant_rules.files.tabular.grid import Grid, cell_text
@@ -68,8 +69,7 @@ class LongTable:
         self._start = Span(blocks.shown, 1, 1)
         self._file = blocks
         self._vocabulary = vocabulary
-        first_lines, _ = next(self._file.rows())
-        self.head = self._file.grid(first_lines[: MAX_TITLE_ROWS + 5])
+        self.head = self._file.grid(blocks.first_lines()[: MAX_TITLE_ROWS + 5])
         tables = find_tables(self.head, vocabulary)
         if len(tables) != 1 or not _is_long(tables[0]):
             raise IrregularError
@@ -88,8 +88,8 @@ class LongTable:
 
     def cells(self, problems: list[Diagnostic]) -> Iterator[Cell]:
         """Return bundles and single cells in the order of the file; no problem is added before they are taken."""
-        for lines, rows in self._file.rows():
-            self._take_block(lines, rows)
+        for block in self._file.blocks(max(self._table.layout.header.labels)):
+            self._take_block(block)
         origin = self._origin()
         bundles = []
         for owner, unit in self._units.items():
@@ -106,33 +106,28 @@ class LongTable:
         others = table_cells(self._grid(self._odd_lines), self._vocabulary, problems)
         return merge(bundles, others, key=attrgetter("row"))
 
-    def _take_block(self, lines: Sequence[int], rows: list[Row]) -> None:
+    def _take_block(self, block: Block) -> None:
         roles = self._table.layout.roles
-        width = max(self._table.layout.header.labels)
         header_end = self._table.header_end
-        if lines[0] <= header_end or set(map(len, rows)) != {width}:
-            fits = []
-            for line, row in zip(lines, rows, strict=True):
-                fits.append(line > header_end and len(row) == width)
-                if line > header_end and len(row) != width:
-                    self._refuse_header(row[roles[UNIT] - 1 : roles[UNIT]])
-                    self._odd_lines.append(line)
-            lines = list(compress(lines, fits))
-            rows = list(compress(rows, fits))
-        owner_indexes = [roles[role] - 1 for role in self._owner_roles]
-        run_key = itemgetter(*owner_indexes, *(column - 1 for column in self._bundler.run_columns))
-        start = 0
-        for _, group in groupby(rows, run_key):
-            run = list(group)
-            owner = tuple([run[0][index] for index in owner_indexes])
+        lines, columns, uneven = block
+        for line, row in uneven.items():
+            if line > header_end:
+                self._refuse_header(row[roles[UNIT] - 1 : roles[UNIT]])
+                self._odd_lines.append(line)
+        first = bisect_right(lines, header_end)
+        if first == len(lines):
+            return
+        owners = [columns[roles[role] - 1] for role in self._owner_roles]
+        lists = [columns[column - 1] for column in self._bundler.run_columns]
+        for run in _runs([*owners, *lists], first):
+            owner = tuple([column[run.start] for column in owners])
             unit = self._units.get(owner) or self._new_unit(owner)
-            unit.lines.extend(lines[start : start + len(run)])
+            unit.lines.extend(lines[run])
             if unit.is_plain:
                 try:
-                    self._bundler.add(unit, run, lines[start])
+                    self._bundler.add(unit, columns, run, lines[run.start])
                 except NotPlainError:
                     unit.is_plain = False
-            start += len(run)
 
     def _refuse_header(self, names: Sequence[str]) -> None:
         """Give up where another table may begin, whose columns may mean something else."""
@@ -192,6 +187,16 @@ class LongTable:
 
     def _grid(self, lines: Iterable[int]) -> Grid:
         return self._file.grid([*self._header_lines, *lines])
+
+
+def _runs(columns: Columns, first: int) -> Iterator[slice]:
+    """Return the stretches of rows, from the *first* on, within which none of *columns* changes."""
+    end = len(columns[0])
+    edges = {first, end}
+    for column in columns:
+        changes = map(ne, column[first:], column[first + 1 :])
+        edges.update(compress(range(first + 1, end), changes))
+    return starmap(slice, pairwise(sorted(edges)))
 
 
 def _is_long(table: Table) -> bool:

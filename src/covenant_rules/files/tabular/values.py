@@ -8,7 +8,6 @@ from collections.abc import Callable, Iterable
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from fractions import Fraction
-from functools import lru_cache
 from math import ceil, floor
 from numbers import Integral
 
@@ -36,6 +35,7 @@ from covenant_rules.formula.quantity import (
 )
 from covenant_rules.text.diagnostics import Diagnostic, NumberError, diagnostic
 from covenant_rules.text.language import Text
+from covenant_rules.text.memo import Remembered
 from covenant_rules.text.names import clean_text
 from covenant_rules.text.semantics import undone
 
@@ -174,7 +174,6 @@ def plain_number_parser(quantity: Quantity) -> Callable[[str], Fraction | None]:
     sure_wholes = sure_integers[:-1]  # with any decimals behind them
     sure_decimals = 2 if quantity.decimals is None else quantity.decimals
 
-    @lru_cache(maxsize=_REMEMBERED_NUMBERS)
     def parse(text: str) -> Fraction | None:
         plain = _PLAIN.fullmatch(text)
         if plain is None:
@@ -187,7 +186,7 @@ def plain_number_parser(quantity: Quantity) -> Callable[[str], Fraction | None]:
             return number
         return number if _fits(number, quantity) else None
 
-    return parse
+    return Remembered(parse, _REMEMBERED_NUMBERS).__getitem__
 
 
 def parse_points(value: object, maximum: Fraction, decimal_mark: str | None = None) -> Fraction:
