@@ -49,7 +49,8 @@ def made(kind: type[S], shape: object, **own: Any) -> S:
 
     What is not written, and None, is left to the defaults of *kind*.
     """
-    written = {one.name: getattr(shape, one.name, None) for one in keys(kind).values()} | own
+    fields = attrs.fields(kind)  # type: ignore[arg-type]
+    written = {one.name: getattr(shape, one.name, None) for one in fields} | own
     return kind(**{name: value for name, value in written.items() if value is not None})
 
 

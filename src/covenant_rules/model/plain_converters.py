@@ -55,7 +55,9 @@ def as_given(value: Any) -> Any:
 
     Fields that hold one are compared by `to_plain`, so that 75 in a program equals the 75 of a file.
     """
-    if isinstance(value, Mapping):
+    if type(value) is Scalar:  # as all of a file are; asking for a `Mapping` is slow
+        return value
+    if isinstance(value, dict | Mapping):
         return FrozenDict({key: as_given(inner) for key, inner in value.items()})
     if isinstance(value, list):
         return FrozenList(map(as_given, value))

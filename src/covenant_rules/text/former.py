@@ -82,7 +82,9 @@ def former_covenant(args: Arguments, keywords: Keywords) -> Arguments:
 
 def compiled_registration(args: Arguments, keywords: Keywords) -> Arguments:
     """Refuse the keys that only a written registration has."""
-    refuse_written("Registration", (), dict.fromkeys(keywords), {"because", "post", "profile"})
+    own_keys = {"because", "post", "profile"}
+    if not own_keys.isdisjoint(keywords):
+        refuse_written("Registration", (), dict.fromkeys(keywords), own_keys)
     return args
 
 

@@ -19,9 +19,9 @@ from covenant_rules.compiler.structuring import made, structure
 from covenant_rules.compiler.thresholds import held_as_fractions
 from covenant_rules.formula.direction import tight_range
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import Unit
+from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.ranges import range_of
-from covenant_rules.formula.tree import Symbol, symbols
+from covenant_rules.formula.tree import symbols
 from covenant_rules.model import covenant as shapes
 from covenant_rules.model.values import Plain, Scalar
 from covenant_rules.scoring.evidence import WHOLE_SHARE
@@ -98,7 +98,7 @@ def _doubt_shares(
     shape: shapes.Registrations, found: Sequence[Registration], asked: Targets, problems: Problems
 ) -> None:
     """Name targets in per cent that are likely held as fractions: whoever signs 0.95 exceeds it a hundredfold."""
-    targets = {(line, name): s.quantity for line in asked for name, s in asked[line].items()}
+    targets = {(line, name): asked[line][name] for line in asked for name in asked[line]}
     shares = {key: one for key, one in targets.items() if one.unit is Unit.PERCENT}
     for key, quantity in shares.items():
         values = {n: one.targets[key] for n, one in enumerate(found) if key in one.targets}
@@ -114,15 +114,19 @@ def _doubt_shares(
         problems.found.extend(held_as_fractions(".".join(key), quantity.high, small, large))
 
 
-Targets = Mapping[str, Mapping[str, Symbol]]  # what units register, by line and setting
+Targets = Mapping[str, Mapping[str, Quantity]]  # what units register, by line and setting
 
 
 def _open_targets(lines: Iterable[Line]) -> Targets:
-    found: dict[str, dict[str, Symbol]] = {}
+    found: dict[str, dict[str, Quantity]] = {}
+    distinct: dict[Quantity, Quantity] = {}  # one object of each, which is never compared again
     for line in lines:
-        roles = {symbol: role_of(symbol.name) for symbol in symbols(line.formula)}
-        found[line.id] = {key[1]: s for s, (role, key) in roles.items() if role is Role.TARGET}
-    return {line: targets for line, targets in found.items() if targets}
+        for symbol in symbols(line.formula):
+            role, key = role_of(symbol.name)
+            if role is Role.TARGET:
+                quantity = distinct.setdefault(symbol.quantity, symbol.quantity)
+                found.setdefault(line.id, {})[key[1]] = quantity
+    return found
 
 
 def _registration(
@@ -149,7 +153,7 @@ def _registration(
             problems.unknown(
                 SHARE_OF_STRANGER, here, key=True, unit=former, units=shape.merged_from
             )
-    stands = {key: places.of((*path, "targets", *key)).noted for key in targets}
+    stands = {key: places.noted((*path, "targets", *key)) for key in targets}
     return made(
         Registration,
         shape,
@@ -306,7 +310,7 @@ def _targets(
             elif not isinstance(value, Scalar):
                 problems.add("E151", place, value="…")
             else:
-                number = problems.amount(value.text, opened[setting].quantity, place)
+                number = problems.amount(value.text, opened[setting], place)
                 if number is not None:
                     found[line, setting] = number
     return found

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from fractions import Fraction
 from functools import cached_property
 from itertools import islice
-from pathlib import Path
+from pathlib import Path, PurePath
 from typing import TYPE_CHECKING
 
 from attrs import evolve, field, frozen
@@ -80,6 +80,16 @@ class Places:
             path = path[:-1]
         mark = self.values.get(path)
         return Span(self.file, 1, 1) if mark is None else self.span(mark, path)
+
+    def noted(self, path: PathKey) -> str:
+        """Return `of(path).noted`, where that is a line without building the span."""
+        if self.cells or self.in_paths or self.aliases or path not in self.values:
+            return self.of(path).noted
+        return f"{self._file_name}:{self.values[path][0]}"
+
+    @cached_property
+    def _file_name(self) -> str:
+        return PurePath(self.file).name
 
     def span(self, mark: Mark, path: PathKey = ()) -> Span:
         """Return *mark* as a place; *path* is what stands there."""

@@ -10,6 +10,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path
+from typing import Any
 
 import yaml
 from attrs import define, field
@@ -18,6 +19,7 @@ from covenant_rules.compiler.documents.problems import Document, Mark, PathKey, 
 from covenant_rules.model.values import Plain, Scalar
 from covenant_rules.text.diagnostics import Diagnostic, Findings, Span, SpecError, diagnostic
 from covenant_rules.text.language import normalise
+from covenant_rules.text.memo import Remembered
 from covenant_rules.text.progress import tracked
 
 DEEPEST = 24
@@ -88,6 +90,11 @@ def _syntax(error: yaml.MarkedYAMLError, places: Places) -> Diagnostic:
     )
 
 
+def _scalar(written: tuple[str, bool]) -> Scalar:
+    text, is_plain = written
+    return Scalar(normalise(text), quoted=not is_plain)
+
+
 @define(eq=False)
 class _Composer:
     """Builds values from events; what lies too deep is refused before Python's stack is at its end."""
@@ -98,6 +105,9 @@ class _Composer:
     problems: list[Diagnostic] = field(factory=Findings)
     count: int = 0
     has_pasted_space: bool = False
+    # Thousands of units have the same keys and many equal values, which they share.
+    keys: Remembered[str, str] = field(factory=lambda: Remembered(normalise))
+    scalars: Remembered[tuple[str, bool], Scalar] = field(factory=lambda: Remembered(_scalar))
 
     def documents(self) -> list[Plain]:
         """Return the documents, of which a file should have one.
@@ -120,31 +130,37 @@ class _Composer:
         return SpecError([*self.problems, diagnostic(code, self.places.span(mark), limit=limit)])
 
     def _mark(self, event: yaml.Event) -> Mark:
-        start, end = event.start_mark, event.end_mark
+        start = event.start_mark
+        end = event.end_mark
         if start is None or end is None:  # only the marks of hand-made events are absent
             return (1, 1, 1)
-        line, column = start.line + 1, start.column
-        ends = end.column if end.line == start.line else len(self.places.line(line))
-        return (line, column + 1, ends - column if ends > column else 1)
+        line = start.line
+        column = start.column
+        ends = end.column if end.line == line else len(self.places.line(line + 1))
+        return (line + 1, column + 1, ends - column if ends > column else 1)
 
-    def _node(self, event: yaml.Event) -> Mark:
+    def _node(self, event: yaml.NodeEvent) -> Mark:
         """Return the place of a key or value, which may have no anchor and no tag."""
-        self.count, mark = self.count + 1, self._mark(event)
+        self.count += 1
+        mark = self._mark(event)
         if self.count > self.limit:
             raise self._stop("E108", mark, self.limit)
-        if getattr(event, "anchor", None) is not None:
+        if event.anchor is not None:
             self._refuse("E111", mark)
         if getattr(event, "tag", None) is not None:
             self._refuse("E112", mark)
         return mark
 
-    def _value(self, event: yaml.Event, path: PathKey) -> Plain:
+    def _value(self, event: Any, path: PathKey) -> Plain:
         """Return the value that begins with *event*, read to its end."""
-        mark, places = self._node(event), self.places
-        if not isinstance(event, yaml.CollectionStartEvent):
-            value = Scalar("", quoted=True)  # an alias, which was refused
-            if isinstance(event, yaml.ScalarEvent):
-                value = Scalar(normalise(event.value), quoted=not event.implicit[0])
+        mark = self._node(event)
+        places = self.places
+        kind = type(event)
+        if kind is yaml.ScalarEvent or kind is yaml.AliasEvent:
+            if kind is yaml.ScalarEvent:
+                value = self.scalars[event.value, event.implicit[0]]
+            else:  # it was refused
+                value = Scalar("", quoted=True)
             if value.is_null and path in places.keys:
                 self._check_comma(path)
                 mark = mark if value.text else places.keys[path]  # nothing is written there
@@ -153,35 +169,50 @@ class _Composer:
         if len(path) >= DEEPEST:
             raise self._stop("E107", mark, DEEPEST)
         places.values.setdefault(path, mark)
-        inner = self._inside(path)
-        if isinstance(event, yaml.SequenceStartEvent):
-            return [self._value(one, (*path, number)) for number, one in enumerate(inner)]
-        found: dict[str, Plain] = {}
-        for one in inner:
-            key = self._key(one, path, found)
-            found[key] = self._value(next(inner), (*path, key))
+        if kind is yaml.SequenceStartEvent:
+            return self._list(path)
+        return self._mapping(path)
+
+    def _list(self, path: PathKey) -> list[Plain]:
+        found: list[Plain] = []
+        for event in self.events:
+            if type(event) is yaml.SequenceEndEvent:
+                self._close(event, path)
+                break
+            found.append(self._value(event, (*path, len(found))))
         return found
 
-    def _inside(self, path: PathKey) -> Iterator[yaml.Event]:
-        """Yield the event that begins each node of a list or mapping; in brackets, its place reaches to its end."""
+    def _mapping(self, path: PathKey) -> dict[str, Plain]:
+        found: dict[str, Plain] = {}
         for event in self.events:
-            if not isinstance(event, yaml.CollectionEndEvent):
-                yield event
-                continue
-            end, (line, column, _) = event.end_mark, self.places.values[path]
-            bracket = self.places.line(line)[column - 1 : column]
-            if end is not None and end.line == line - 1 and bracket in ("[", "{"):
-                self.places.values[path] = (line, column, end.column - column + 1)
-            return
+            if type(event) is yaml.MappingEndEvent:
+                self._close(event, path)
+                break
+            inner = self._key(event, path, found)
+            found[inner[-1]] = self._value(next(self.events), inner)
+        return found
 
-    def _key(self, event: yaml.Event, around: PathKey, before: Mapping[str, Plain]) -> str:
-        """Return the key that *event* begins in the mapping at *around*; one that is no text is refused."""
+    def _close(self, event: yaml.Event, path: PathKey) -> None:
+        """Let the place of a list or mapping in brackets reach to its end."""
+        end = event.end_mark
+        line, column, _ = self.places.values[path]
+        if end is None or end.line != line - 1:
+            return
+        if self.places.line(line)[column - 1 : column] in ("[", "{"):
+            self.places.values[path] = (line, column, end.column - column + 1)
+
+    def _key(
+        self, event: yaml.Event, around: PathKey, before: Mapping[str, Plain]
+    ) -> tuple[Any, ...]:
+        """Return the path of the key that *event* begins in the mapping at *around*; one that is no text is refused."""
         if not isinstance(event, yaml.ScalarEvent):
             if isinstance(event, yaml.CollectionStartEvent):
                 self._refuse("E114", self._mark(event))
             self._value(event, (*around, ""))
-            return ""
-        places, mark, key = self.places, self._node(event), normalise(event.value)
+            return (*around, "")
+        places = self.places
+        mark = self._node(event)
+        key = self.keys[event.value]
         path = (*around, key)
         if "\xa0" in event.value and event.implicit[0] and _NO_BREAK_SPACE.match(event.value):
             self.has_pasted_space = True
@@ -193,7 +224,7 @@ class _Composer:
                 diagnostic("E113", places.span(mark, path), related=related, key=key)
             )
         places.keys[path] = mark
-        return key
+        return path
 
     def _check_comma(self, path: PathKey) -> None:
         """Refuse `{bonus: 0,5}`, which YAML takes for a value 0 and a key 5."""
