@@ -20,7 +20,7 @@ from covenant_rules.text.added_fields import AddedFields, DeferredField
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic, did_you_mean
 from covenant_rules.text.former import also_accepts, compiled_registration
-from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.frozen import FrozenDict, frozen_dict
 from covenant_rules.text.language import Text, exact_text, unmarked
 from covenant_rules.text.memo import once_per_value
 
@@ -39,8 +39,8 @@ class Waiver:
 
 def _numbers(given: Mapping[str, Exact]) -> Mapping[str, Fraction]:
     """Return what a program put into a report as exact numbers."""
-    if set(map(type, given.values())) <= {Fraction}:
-        return FrozenDict(given)  # type: ignore[arg-type]
+    if {Fraction}.issuperset(map(type, given.values())):
+        return frozen_dict(given)  # type: ignore[arg-type]
     return FrozenDict({name: exact(value) for name, value in given.items()})
 
 

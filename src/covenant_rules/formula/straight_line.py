@@ -12,7 +12,7 @@ from math import ceil, floor, gcd
 from typing import Any
 
 from covenant_rules.formula.lowering import COUNT, Shape, lower
-from covenant_rules.formula.program import BeyondError, Code, Program
+from covenant_rules.formula.program import BeyondError, Code, Program, Step
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Node, Symbol
@@ -29,8 +29,14 @@ _EXPRESSIONS = {
     Code.DIVIDE: "({} // {})",
     Code.MINIMUM: "({0} if {0} < {1} else {1})",
     Code.MAXIMUM: "({0} if {0} > {1} else {1})",
-    Code.AT_LEAST: "(1 if {} >= {} else 0)",
+    Code.AT_LEAST: "({} >= {})",
     Code.SELECT: "({1} if {0} else {2})",
+}
+# The same of two conditions, of which Python then may skip the second.
+_OF_CONDITIONS = {
+    Code.MULTIPLY: "({} and {})",
+    Code.MINIMUM: "({} and {})",
+    Code.MAXIMUM: "({} or {})",
 }
 
 
@@ -113,8 +119,11 @@ def _step_lines(program: Program, inputs: Mapping[str, str]) -> Iterator[str]:
     """Yield the steps; one that is used once stands inside its user, so a branch not taken costs nothing."""
     uses = Counter(number for pair in program.results.values() for number in pair)
     uses.update(program.required)
-    for step in program.steps.values():
-        uses.update(step.args * 2 if step.code in (Code.MINIMUM, Code.MAXIMUM) else step.args)
+    expressions = {number: _expression(step, program) for number, step in program.steps.items()}
+    for number, step in program.steps.items():
+        uses.update(step.args)
+        if expressions[number].count("{") > len(step.args):
+            uses.update(step.args)
     texts = {}
     for number, step in program.steps.items():
         low, high = program.bounds[number]
@@ -123,7 +132,7 @@ def _step_lines(program: Program, inputs: Mapping[str, str]) -> Iterator[str]:
         elif step.code is Code.INPUT:
             texts[number] = inputs[str(step.data)]
         else:
-            texts[number] = _EXPRESSIONS[step.code].format(*[texts[arg] for arg in step.args])
+            texts[number] = expressions[number].format(*[texts[arg] for arg in step.args])
             if uses[number] > 1 or len(texts[number]) > MAX_EXPRESSION:
                 yield f"v{number} = {texts[number]}"
                 texts[number] = f"v{number}"
@@ -131,6 +140,13 @@ def _step_lines(program: Program, inputs: Mapping[str, str]) -> Iterator[str]:
         yield f"if not {texts[number]}: return None"
     pairs = [f"({texts[top]}, {texts[bottom]})" for top, bottom in program.results.values()]
     yield f"return lowest_terms([{', '.join(pairs)}])"
+
+
+def _expression(step: Step, program: Program) -> str:
+    """Return the pattern of a step, with a field for each use of an argument."""
+    if step.code in _OF_CONDITIONS and all(program.bounds[arg] == (0, 1) for arg in step.args):
+        return _OF_CONDITIONS[step.code]
+    return _EXPRESSIONS.get(step.code, "")
 
 
 def _lowest_terms(pairs: Sequence[Pair]) -> list[Pair]:

@@ -9,7 +9,7 @@ from functools import cached_property, partial, reduce
 from itertools import product
 from operator import add, neg, pos
 
-from attrs import evolve, field, frozen
+from attrs import evolve
 
 from covenant_rules.compiled.bloc import (
     BELOW_FLOOR,
@@ -46,24 +46,20 @@ Ranks = Callable[[Interval | None], Interval]
 Aggregates = dict[tuple[str | None, str, str], Interval | Ranks | None]
 
 
-@frozen(eq=False)
 class BlocEvidence:
-    """What the units of a bloc reported at one stage, and what was computed over all of them so far."""
+    """What the units of a bloc reported at one stage, and what was computed over all of them so far.
 
-    bloc: Bloc
-    stage: str
-    aggregates: Aggregates = field(factory=dict, init=False)
-    units: dict[str, UnitEvidence] = field(factory=dict, init=False, repr=False)
+    Attributes:
+        reports, registrations: those of each unit.
+    """
 
-    @cached_property
-    def reports(self) -> Mapping[str, Report]:
-        """The reports by unit."""
-        return self.bloc.at(self.stage)
-
-    @cached_property
-    def registrations(self) -> Mapping[str, Registration]:
-        """The registrations by unit."""
-        return roster_of(self.bloc).registrations
+    def __init__(self, bloc: Bloc, stage: str) -> None:
+        self.bloc = bloc
+        self.stage = stage
+        self.reports: Mapping[str, Report] = bloc.at(stage)
+        self.registrations = roster_of(bloc).registrations
+        self.aggregates: Aggregates = {}
+        self.units: dict[str, UnitEvidence] = {}
 
     @cached_property
     def _reported_blocs(self) -> Mapping[str, str]:
@@ -80,8 +76,10 @@ class BlocEvidence:
     @cached_property
     def bloc_names(self) -> Mapping[str, str]:
         """One spelling of each bloc that shares the covenant, by its `name_key`."""
-        reported = sorted(set(self._reported_blocs.values()), reverse=True)
         registered = roster_of(self.bloc).bloc_names
+        if not any(report.bloc for report in self.bloc.reports):
+            return registered
+        reported = sorted(set(self._reported_blocs.values()), reverse=True)
         return {**{name_key(name): name for name in reported}, **registered}
 
     def bloc_of(self, registration: Registration) -> str | None:

@@ -238,8 +238,15 @@ class Participation:
         uses = _uses(self.covenant).get(measure)
         if uses is None:
             return None
-        applying = {criterion.id for criterion in self.applying.get(period, ())}
+        applying = self._applying_ids.get(period, frozenset())
         return [line for node, line in uses if node in applying and self.in_force_by_name[line.id]]
+
+    @cached_property
+    def _applying_ids(self) -> Mapping[str | None, frozenset[str]]:
+        return {
+            period: frozenset(criterion.id for criterion in criteria)
+            for period, criteria in self.applying.items()
+        }
 
 
 @once_per_value

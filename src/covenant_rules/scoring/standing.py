@@ -416,13 +416,14 @@ def rank(cards: Sequence[Scorecard], covenant: Covenant) -> tuple[Position, ...]
 def _places(ranked: Sequence[Scorecard], covenant: Covenant) -> dict[str, Position]:
     """Return the positions of the ranked units of one bloc."""
     totals = [compared_total(card, covenant) for card in ranked]
-    having = Counter(total.exact for total in totals)
+    has_breakers = any(card.ties for card in ranked)
+    having = Counter(total.exact for total in totals if has_breakers)
     keys = []
     for card, total in zip(ranked, totals, strict=True):
+        ties = card.ties
         # Where nobody has the same total there is no tie to break, whatever a breaker may be.
-        ties = card.ties if having[total.exact] > 1 else [Interval.of(0, 0)] * len(card.ties)
-        if undone("unknown-tie-breaker-needs-a-tie"):
-            ties = card.ties
+        if ties and having[total.exact] <= 1 and not undone("unknown-tie-breaker-needs-a-tie"):
+            ties = (Interval.of(0, 0),) * len(ties)
         keys.append(tuple(v.exact for v in (total, *ties) if v.exact is not None))
     units = [card.unit for card in ranked]
     if all(len(key) == 1 + len(card.ties) for card, key in zip(ranked, keys, strict=True)):
@@ -441,11 +442,18 @@ def compared_total(card: Scorecard, covenant: Covenant) -> Interval:
 
 
 Key = tuple[Fraction, ...]  # the total and the tie-breakers; higher is better
+QuickKey = tuple[tuple[int, Fraction], ...]
+
+
+def _quick_key(key: Key) -> QuickKey:
+    """Return a key that sorts alike, and leaves only close numbers to the slow comparison of fractions."""
+    return tuple(((number.numerator << 32) // number.denominator, number) for number in key)
 
 
 def _decided(units: Sequence[str], keys: Sequence[Key], ranking: Ranking) -> dict[str, Position]:
     # Sorting is stable: units that nothing parts keep the order of registration.
-    ordered = sorted(zip(keys, units, strict=True), key=itemgetter(0), reverse=True)
+    pairs = zip(map(_quick_key, keys), units, strict=True)
+    ordered = sorted(pairs, key=itemgetter(0), reverse=True)
     places: dict[str, Position] = {}
     ahead = number = 0
     for _, with_total in groupby(ordered, key=lambda one: one[0][0]):
@@ -464,7 +472,7 @@ def _decided(units: Sequence[str], keys: Sequence[Key], ranking: Ranking) -> dic
     return places
 
 
-def _broken_by(key: Key, ends: Sequence[Key], ranking: Ranking) -> str | None:
+def _broken_by(key: QuickKey, ends: Sequence[QuickKey], ranking: Ranking) -> str | None:
     """Return the first tie-breaker that parts *key* from another unit with the same total.
 
     *ends* are the first and the last of these units in order: they have least in common with *key*.

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any, NoReturn, TypeVar
 
 K = TypeVar("K")
@@ -28,6 +29,14 @@ class FrozenDict(dict[K, V]):
     def __reduce__(self) -> tuple[Any, ...]:
         """Return how it is made again, since nothing can be put into it."""
         return type(self), (dict(self),)
+
+
+_EMPTY: FrozenDict[Any, Any] = FrozenDict()
+
+
+def frozen_dict(values: Mapping[K, V]) -> FrozenDict[K, V]:
+    """Return a frozen copy of *values*; all empty ones are one, since most of a report's are."""
+    return FrozenDict(values) if values else _EMPTY
 
 
 class FrozenList(list[V]):

@@ -15,7 +15,7 @@ from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.added_fields import defer
 from covenant_rules.text.diagnostics import Diagnostic, Sheet, Span, diagnostic, unknown
-from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.frozen import FrozenDict, frozen_dict
 from covenant_rules.text.language import Text
 from covenant_rules.text.names import clean_name, name_key
 from covenant_rules.text.semantics import undone
@@ -86,14 +86,14 @@ class Draft:
             self.unit,
             self.stage,
             values=self.values,
-            invalid=FrozenDict(self.invalid),
+            invalid=frozen_dict(self.invalid),
             stated=self.stated,
-            waivers=FrozenDict(self.waivers),
-            not_applicable=FrozenDict(self.not_applicable),
-            notes=FrozenDict(self.notes),
-            places=FrozenDict(places),
+            waivers=frozen_dict(self.waivers),
+            not_applicable=frozen_dict(self.not_applicable),
+            notes=frozen_dict(self.notes),
+            places=frozen_dict(places),
             self_scores=self.self_scores,
-            agreed=FrozenDict(self.agreed),
+            agreed=frozen_dict(self.agreed),
             bloc=self.bloc or None,
         )
         if self._bundles:

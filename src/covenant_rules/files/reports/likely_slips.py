@@ -55,9 +55,8 @@ def check_percentages(drafts: Collection[Draft], vocabulary: Vocabulary) -> Iter
     for key in vocabulary.percentages:
         small: list[Share] = []
         for draft in drafts:
-            value = draft.values.get(key)
-            is_small = value is not None and 0 < value.numerator < value.denominator
-            if is_small and "%" not in str(draft.cells[key].value):
+            top, bottom = draft.values.get(key, 0).as_integer_ratio()
+            if 0 < top < bottom and "%" not in str(draft.cells[key].value):
                 small.append((draft.values[key], draft.unit, draft.cells[key].at))
         if small:
             values = (draft.values[key] for draft in drafts if key in draft.values)

@@ -29,7 +29,9 @@ def sound_rows(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic])
     after_figures = [
         column
         for role, column in layout.roles.items()
-        if role in (STAGE, NOTE) and column - 1 in table.value_columns and grid.delimiter == ","
+        if role in (STAGE, NOTE)
+        and column - 1 in table.layout.value_columns
+        and grid.delimiter == ","
     ]
     for row in table.rows:
         values = grid.values[row]

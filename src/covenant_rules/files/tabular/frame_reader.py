@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from io import BytesIO
 from itertools import chain, islice
 from typing import Any
@@ -35,24 +35,36 @@ def read_frame(frame: object, shown: str = "frame") -> Grid:
     Raises:
         ReportError: it is too large, or a generator that was read before.
     """
-    frame = normalise_frame(frame)
-    if has_columns(frame):
-        return read_arrow(frame, shown)
-    if not holds_rows(frame):
-        raise TypeError(f"{shown} is neither a data frame nor rows: {type(frame).__name__}")
+    if type(frame) is not list:
+        frame = normalise_frame(frame)
+        if has_columns(frame):
+            return read_arrow(frame, shown)
+        if not holds_rows(frame):
+            raise TypeError(f"{shown} is neither a data frame nor rows: {type(frame).__name__}")
     rows = [*islice(named_rows(frame, shown), MAX_ROWS + 1)]
     for row in rows:
-        if not isinstance(row, Mapping):
+        if not isinstance(row, dict | Mapping):
             raise TypeError(NAMELESS_ROW.format(shown=shown, kind=type(row).__name__))
-    keys = dict.fromkeys(chain.from_iterable(rows))
+    keys, values = _aligned(rows, shown)
+    header = keys if {str}.issuperset(map(type, keys)) else tuple(map(str, keys))
+    numbered = dict(enumerate([header, *map(_plain_row, values)])) if keys else {}
+    return Grid(shown, numbered, keys=header)
+
+
+def _aligned(rows: Sequence[Any], shown: str) -> tuple[tuple[Any, ...], list[tuple[object, ...]]]:
+    """Return the keys of all *rows*, and the values of each under them."""
+    if len(rows) == 1 and type(rows[0]) is dict:
+        _check_size(1, len(rows[0]), shown)
+        return tuple(rows[0]), [tuple(rows[0].values())]
+    keys = tuple(dict.fromkeys(chain.from_iterable(rows)))
     _check_size(len(rows), len(keys), shown)
-    header = tuple(map(str, keys))
-    values = (_plain_row(tuple(map(row.get, keys))) for row in rows)
-    return Grid(shown, dict(enumerate([header, *values])) if keys else {}, keys=header)
+    return keys, [tuple(map(row.get, keys)) for row in rows]
 
 
 def has_columns(frame: object) -> bool:
     """Say whether a normalised frame is one for Arrow, and not rows."""
+    if type(frame) is list:
+        return False
     return isinstance(frame, Mapping) or any(hasattr(frame, name) for name in FRAME_PROTOCOLS)
 
 

@@ -7,7 +7,8 @@ of the figure or in its row, which covers long tables, wide tables and units sid
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
+from functools import cached_property
 
 from attrs import evolve, field, frozen
 
@@ -70,6 +71,21 @@ class Layout:
     unknown: tuple[int, ...]
     is_recognised: bool
     _memo: dict[object, object] = field(factory=dict, init=False, eq=False, repr=False)
+
+    @cached_property
+    def read_columns(self) -> frozenset[int]:
+        """The columns that the header says something of."""
+        return frozenset({*self.header.labels, *self.header.names.values()})
+
+    @cached_property
+    def width(self) -> int:
+        """The last column that has a meaning."""
+        return max(*self.header.labels, *self.roles.values())
+
+    @cached_property
+    def value_columns(self) -> Sequence[int]:
+        """The columns of figures, or of the counts of tasks."""
+        return (*self.figures, *(self.roles[name] for name in TASK_NUMBERS if name in self.roles))
 
 
 def layout_of(header: Header, vocabulary: Vocabulary) -> Layout:

@@ -190,8 +190,8 @@ def _skipped(table: Table) -> Iterator[tuple[Text, Position]]:
             word("files.skipped_column").filled(column_letters(column), label),
             (header.rows[-1], column),
         )
-    read = {*header.labels, *header.names.values()}
-    if len(read) < grid.width:
+    if len(table.layout.read_columns) < grid.width:
+        read = set(table.layout.read_columns)
         for row in table.rows:
             for column, value in enumerate(grid.values[row], 1):
                 if column not in read and (text := cell_text(value)):

@@ -14,7 +14,6 @@ from covenant_rules.files.tabular.grid import MERGED_CELL, BadCell, Grid, cell_t
 from covenant_rules.files.tabular.headers import header_at, is_figure
 from covenant_rules.files.tabular.labels import (
     ROW_NUMBER,
-    TASK_NUMBERS,
     column_role,
     is_column_numbering,
     is_signature,
@@ -56,23 +55,16 @@ class Table:
         """The row of the grid under which its own rows begin."""
         return 0 if self.is_continuation else self.layout.header.rows[-1]
 
-    @property
-    def value_columns(self) -> list[int]:
-        """The columns of figures, or of the counts of tasks."""
-        roles = self.layout.roles
-        return [*self.layout.figures, *(roles[name] for name in TASK_NUMBERS if name in roles)]
-
     def read_rows(self) -> Iterator[tuple[int, Sequence[object]]]:
         """Yield each row with its number, as long as the header and with merged names filled in."""
-        width = max(*self.layout.header.labels, *self.layout.roles.values())
-        value_columns = self.value_columns
+        width = self.layout.width
         implied_units = self.implied_units()
         for row in self.rows:
             values = self.grid.values[row]
             if len(values) < width or self.grid.merged:
                 values = [*values, *[None] * (width - len(values))]
                 if self.grid.merged:
-                    self._unmerge(row, values, value_columns)
+                    self._unmerge(row, values)
             if row in implied_units:
                 values = list(values)
                 values[self.layout.roles[UNIT] - 1] = implied_units[row]
@@ -96,7 +88,8 @@ class Table:
                 implied[row] = units[row]
         return implied
 
-    def _unmerge(self, row: int, values: list[object], value_columns: Sequence[int]) -> None:
+    def _unmerge(self, row: int, values: list[object]) -> None:
+        value_columns = self.layout.value_columns
         for column in (*self.layout.roles.values(), *value_columns):
             anchor = self.grid.anchors.get((row, column))
             if anchor and anchor != (row, column) and (text := self.grid.text(*anchor)):
@@ -301,7 +294,7 @@ class _RowSorter:
         return bool(values) or (bool(name) and self._lists_unit(row))
 
     def _values(self, row: int) -> list[str]:
-        texts = (self.grid.text(row, column) for column in self.table.value_columns)
+        texts = (self.grid.text(row, column) for column in self.table.layout.value_columns)
         return list(filter(None, texts))
 
     def _heads_group(self, row: int) -> bool:
