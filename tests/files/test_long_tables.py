@@ -128,6 +128,38 @@ def test_a_further_file_is_read_as_ever(lines, signed, read_both_ways, tmp_path)
     read_both_ways(signed, folder_of(tmp_path, tasks(), marks(), {"z.csv": lines}))
 
 
+@pytest.mark.parametrize("place", [0, 3, 8], ids=["first", "inner", "last"])
+@pytest.mark.parametrize("filled", [(), (14,), (14, 20)])
+def test_a_column_without_a_name_is_named_and_costs_only_the_units_that_show_it(place, filled, signed, read_both_ways, tmp_path):
+    rows = [line.split(",") for line in [TASK_HEAD, *tasks()]]
+    for number, row in enumerate(rows):
+        row.insert(place, "xem lại" if number in filled else "")
+    (tmp_path / "tasks.csv").write_text("\n".join(map(",".join, rows)), encoding="utf-8")
+
+    _, bundles = read_both_ways(signed, tmp_path)
+    problems = []
+    list(readers.read_reports(tmp_path, signed, problems, {}))
+
+    told = filled if place == 8 else filled[:1]
+    assert [problem.span.line - 1 for problem in problems] == list(told)
+    assert bundles == 3 - len(told)
+
+
+def test_rows_of_other_lengths_cannot_make_up_for_each_other(signed, read_both_ways, tmp_path):
+    lines = tasks()
+    lines[14] = lines[14].removesuffix(",1")
+    lines[15] = f"1,{lines[15]}"
+    read_both_ways(signed, folder_of(tmp_path, lines, marks()))
+
+
+def test_a_parquet_file_of_tasks_is_summed_as_its_frame_is(signed, read_both_ways, tmp_path):
+    pl.read_csv("\n".join([TASK_HEAD, *tasks()]).encode()).write_parquet(tmp_path / "tasks.parquet")
+    filled, bundles = read_both_ways(signed, tmp_path)
+
+    assert bundles == 3
+    assert filled.at("final")["u2"].values["work.assigned@t2"] == 3 * 1.5 * 12
+
+
 @pytest.mark.parametrize("registered", [True, False])
 def test_rows_may_stand_in_any_order(registered, signed, read_both_ways, tmp_path):
     shuffled = [Random(1).sample(lines, len(lines)) for lines in (tasks(), marks())]

@@ -12,6 +12,7 @@ from covenant_rules.compiler.documents.in_memory import Given
 from covenant_rules.compiler.documents.problems import read_data
 from covenant_rules.files.tabular.cells import UNIT, Cell
 from covenant_rules.files.tabular.formats import (
+    PARQUET,
     SUFFIXES,
     USUAL_SUFFIXES,
     is_csv,
@@ -22,6 +23,7 @@ from covenant_rules.files.tabular.frame_reader import (
     arrow_table,
     has_columns,
     normalise_frame,
+    parquet_table,
     read_frame,
 )
 from covenant_rules.files.tabular.limits import MAX_TEXT_BYTES
@@ -125,11 +127,9 @@ def _read(
     if isinstance(path, Path) and path.suffix.lower() not in SUFFIXES:
         raise unknown_format(shown, path.suffix.lower())
     data = path.data if isinstance(path, Given) else read_data(path, shown)
-    if bloc is not None and len(data) >= LARGE_CSV_BYTES and is_csv(data, shown):
-        cells = _read_long_table(data, shown, bloc, problems)
+    if bloc is not None:
+        cells = _read_long_file(data, shown, bloc, problems, texts)
         if cells is not None:
-            if len(data) <= MAX_TEXT_BYTES:
-                texts[TABLE] = data.decode()
             return cells
     grids = read_grids(data, shown)
     if bloc is None:
@@ -163,25 +163,46 @@ def frame_cells(
     if has_columns(frame):
         table = arrow_table(frame, shown)
         if len(table) >= LARGE_FRAME_ROWS:
-            cells = _read_long_table(table, shown, bloc, problems)
+            cells = _read_long_table(table, shown, bloc, problems, is_file=False)
             if cells is not None:
                 return cells
         frame = table
     return table_cells(read_frame(frame, shown), Vocabulary.of(bloc), problems)
 
 
+def _read_long_file(
+    data: bytes, shown: str, bloc: Bloc, problems: list[Diagnostic], texts: dict[str, str]
+) -> Iterable[Cell] | None:
+    """Return the cells of a large CSV or Parquet file, as `_read_long_table` does."""
+    if data.startswith(PARQUET):
+        table = parquet_table(data, shown)
+        if len(table) < LARGE_FRAME_ROWS:
+            return None
+        return _read_long_table(table, shown, bloc, problems, is_file=True)
+    if len(data) < LARGE_CSV_BYTES or not is_csv(data, shown):
+        return None
+    cells = _read_long_table(data, shown, bloc, problems, is_file=True)
+    if cells is not None and len(data) <= MAX_TEXT_BYTES:
+        texts[TABLE] = data.decode()
+    return cells
+
+
 def _read_long_table(
-    content: object, shown: str, bloc: Bloc, problems: list[Diagnostic]
+    content: object, shown: str, bloc: Bloc, problems: list[Diagnostic], *, is_file: bool
 ) -> Iterable[Cell] | None:
     """Return the cells of CSV bytes or an Arrow table with one figure or task in each row; None for any other."""
     from covenant_rules.files.tabular import arrow_blocks, csv_blocks, long_tables  # noqa: PLC0415  (few are large)
 
     try:
-        if not isinstance(content, bytes):
-            frame = arrow_blocks.ArrowBlocks(content, shown)
-            return long_tables.LongTable(frame, Vocabulary.of(bloc)).cells(problems)
-        table = long_tables.LongTable(csv_blocks.CsvBlocks(content, shown), Vocabulary.of(bloc))
-        return None if _speaks_of_points(table.head) else table.cells(problems)
+        blocks: csv_blocks.CsvBlocks | arrow_blocks.ArrowBlocks
+        if isinstance(content, bytes):
+            blocks = csv_blocks.CsvBlocks(content, shown)
+        else:
+            blocks = arrow_blocks.ArrowBlocks(content, shown)
+        table = long_tables.LongTable(blocks, Vocabulary.of(bloc))
+        if is_file and _speaks_of_points(table.head):
+            return None
+        return table.cells(problems)
     except csv_blocks.IrregularError:
         return None
 

@@ -30,10 +30,10 @@ class ArrowBlocks:
         return range(1, min(len(self), BLOCK_ROWS) + 1)
 
     def blocks(self, width: int) -> Iterator[Block]:
-        """Yield all rows of a table whose header has *width* columns.
+        """Yield all rows of a table that has *width* columns.
 
         Raises:
-            IrregularError: a cell is neither text nor a number, or the last column has no name.
+            IrregularError: a cell is neither text nor a number, or the table has another width.
         """
         if self._table.num_columns != width:
             raise IrregularError

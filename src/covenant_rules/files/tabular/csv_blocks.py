@@ -25,7 +25,7 @@ class IrregularError(Exception):
 
 
 class Block(NamedTuple):
-    """Neighbouring rows: as *columns* those that are as long as the header, and the *uneven* ones by their lines."""
+    """Neighbouring rows: as *columns* those of the usual length, and the *uneven* ones by their lines."""
 
     lines: Sequence[int]
     columns: Columns
@@ -111,7 +111,7 @@ class CsvBlocks(Sequence[str]):
         return [line for line, _ in self._parsed(self._block(0), 1)]
 
     def blocks(self, width: int) -> Iterator[Block]:
-        """Yield all rows of a table whose header has *width* columns."""
+        """Yield all rows of a table that has *width* columns."""
         for number in tracked(range(len(self._starts) - 1), "file"):
             text = self._text(number)
             if number > 0 and not text.strip("\n"):

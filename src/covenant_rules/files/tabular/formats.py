@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import PurePath
 
 from covenant_rules.files.tabular.csv_reader import read_csv
-from covenant_rules.files.tabular.frame_reader import read_parquet
+from covenant_rules.files.tabular.frame_reader import parquet_table, read_arrow
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
 
@@ -14,6 +14,7 @@ UNKNOWN_FORMAT = "E929"
 
 USUAL_SUFFIXES = (".csv", ".xlsx", ".parquet", ".xls", ".ods", ".docx")
 SUFFIXES = (*USUAL_SUFFIXES, ".xlsm", ".tsv", ".txt", "")
+PARQUET = b"PAR1"  # with which such a file begins
 _NEVER_TEXT = (".xlsx", ".xlsm", ".ods", ".docx", ".parquet")
 
 
@@ -29,8 +30,8 @@ def read_grids(data: bytes, shown: str) -> tuple[Grid, ...]:
         from covenant_rules.files.tabular.xls_reader import read_old_workbook  # noqa: PLC0415
 
         return read_old_workbook(data, shown)
-    if data.startswith(b"PAR1"):
-        return (read_parquet(data, shown),)
+    if data.startswith(PARQUET):
+        return (read_arrow(parquet_table(data, shown), shown),)
     if PurePath(shown).suffix.lower() in _NEVER_TEXT:
         raise ReportError(diagnostic(DAMAGED_FILE, Span(shown, 1, 1)))
     if data.startswith(b"%PDF"):
@@ -42,7 +43,7 @@ def read_grids(data: bytes, shown: str) -> tuple[Grid, ...]:
 
 def is_csv(data: bytes, shown: str) -> bool:
     """Say whether `read_grids` takes a file for CSV."""
-    is_binary = data.startswith((b"PK\3\4", b"\xd0\xcf\x11\xe0", b"PAR1", b"%PDF"))
+    is_binary = data.startswith((b"PK\3\4", b"\xd0\xcf\x11\xe0", PARQUET, b"%PDF"))
     is_markup = data[:100].lstrip(b"\xef\xbb\xbf \r\n").startswith(b"<")
     return not (is_binary or is_markup or PurePath(shown).suffix.lower() in _NEVER_TEXT)
 

@@ -169,8 +169,8 @@ def arrow_table(frame: object, shown: str) -> Any:
     return table
 
 
-def read_parquet(data: bytes, shown: str) -> Grid:
-    """Return the grid of a Parquet file, read as the frame that it holds.
+def parquet_table(data: bytes, shown: str) -> Any:
+    """Return the table of Arrow that a Parquet file holds.
 
     Raises:
         ReportError: the file cannot be read, is too large, or pyarrow is missing.
@@ -193,4 +193,4 @@ def read_parquet(data: bytes, shown: str) -> Grid:
             table.validate(full=True)  # text that is no UTF-8 is told by no reader
     except (ArrowException, OSError, UnicodeError) as error:  # the last for names of columns
         raise ReportError(diagnostic("E901", start)) from error
-    return read_arrow(table, shown)
+    return arrow_table(table, shown)

@@ -12,6 +12,7 @@ from functools import partial
 from heapq import merge
 from itertools import compress, pairwise, starmap
 from operator import attrgetter, ne
+from statistics import mode
 
 from attrs import evolve
 
@@ -81,6 +82,10 @@ class LongTable:
         self._bundler = kind(self._table, vocabulary)
         self._owner_roles = [role for role in (UNIT, STAGE, BLOC) if role in roles]
         self._header_lines = [line for line in self.head.values if line <= self._table.header_end]
+        # Excel ends every row with blank cells where one row is longer.
+        lengths = [len(self.head.values[line]) for line in self._table.rows]
+        self._width = max(self._table.layout.width, mode(lengths or [0]))
+        self._unnamed_columns = set(range(1, self._width + 1)) - self._table.layout.read_columns
         self._odd_lines: list[int] = []
         self._units: dict[tuple[str, ...], UnitRows] = {}
         self._facts: dict[tuple[str, ...], RowFacts] = {}
@@ -88,7 +93,7 @@ class LongTable:
 
     def cells(self, problems: list[Diagnostic]) -> Iterator[Cell]:
         """Return bundles and single cells in the order of the file; no problem is added before they are taken."""
-        for block in self._file.blocks(max(self._table.layout.header.labels)):
+        for block in self._file.blocks(self._width):
             self._take_block(block)
         origin = self._origin()
         bundles = []
@@ -123,11 +128,26 @@ class LongTable:
             owner = tuple([column[run.start] for column in owners])
             unit = self._units.get(owner) or self._new_unit(owner)
             unit.lines.extend(lines[run])
+            if self._unnamed_columns and self._fills_unnamed_column(columns, run):
+                unit.is_plain = False
             if unit.is_plain:
                 try:
                     self._bundler.add(unit, columns, run, lines[run.start])
                 except NotPlainError:
                     unit.is_plain = False
+
+    def _fills_unnamed_column(self, columns: Columns, rows: slice) -> bool:
+        """Say whether the ordinary reader must see what *rows* have in a column without a name.
+
+        It names a column within the header once, and refuses each row that goes beyond the header.
+        """
+        filled = {
+            column
+            for column in self._unnamed_columns
+            if cell_text("".join(columns[column - 1][rows]))
+        }
+        self._unnamed_columns -= {column for column in filled if column < self._table.layout.width}
+        return bool(filled)
 
     def _refuse_header(self, names: Sequence[str]) -> None:
         """Give up where another table may begin, whose columns may mean something else."""
