@@ -1,12 +1,14 @@
 """Numbers, dates and answers as people type them. Expected values are model-labelled."""
 
 from datetime import date
+from decimal import Decimal
 from fractions import Fraction
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from covenant_rules.files.tabular.cells import plain_text
 from covenant_rules.files.tabular.marks import parse_mark
 from covenant_rules.files.tabular.values import parse_value, plain_number_parser
 from covenant_rules.formula.quantity import Quantity
@@ -74,6 +76,18 @@ def test_the_title_says_in_what_money_is_counted(title, expected):
 @given(st.from_regex(r"[0-9]{1,4}(\.[0-9]{1,3})?", fullmatch=True), st.sampled_from([COUNT, PERCENT, FINE, DATE]))
 def test_the_quick_parser_agrees_with_the_whole_one(text, quantity):
     assert plain_number_parser(quantity)(text) in (None, read(text, quantity))
+
+
+@pytest.mark.parametrize("quantity", [COUNT, PERCENT, FINE, DATE, Quantity("yes_no")])
+def test_the_quick_parser_agrees_on_what_a_database_gives(quantity):
+    decimals = [Decimal(text) for text in ("0", "1", "1.0", "95.50", "1.500", "1E+2", "-0", "NaN")]
+    for value in [True, False, "True", "False", *decimals]:
+        assert plain_number_parser(quantity)(plain_text(value)) in (None, read(value, quantity))
+
+
+def test_decimals_and_booleans_of_a_database_are_plain():
+    assert plain_number_parser(PERCENT)(plain_text(Decimal("95.50"))) == Fraction(191, 2)
+    assert plain_number_parser(Quantity("yes_no"))(plain_text(value=False)) == 0
 
 
 @pytest.mark.parametrize(

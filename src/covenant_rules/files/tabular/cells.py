@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from decimal import Decimal
 from fractions import Fraction
 from typing import NamedTuple
 
@@ -120,6 +121,8 @@ def plain_text(value: object) -> str | None:
     if type(value) is str:
         return value
     if (type(value) is int or type(value) is float) and abs(value) < MAX_PLAIN_NUMBER:
+        return str(value)
+    if type(value) is bool or type(value) is Decimal:  # as a database gives them
         return str(value)
     return None
 

@@ -51,7 +51,10 @@ TIME_OF_DAY = "E921"
 PERCENT_FOR_NUMBER = "E922"
 
 _REMEMBERED_NUMBERS = 2**14  # of one quantity; a percentage with two decimals has 10,001
-_PLAIN_ANSWERS = {"1": Fraction(1), "có": Fraction(1), "0": Fraction(0), "không": Fraction(0)}
+_PLAIN_ANSWERS = {
+    **dict.fromkeys(("1", "có", "True"), Fraction(1)),
+    **dict.fromkeys(("0", "không", "False"), Fraction(0)),
+}
 _PLAIN = re.compile(r"([0-9]{1,18})(?:[.,]([0-9]{1,2}))?")
 _EXPONENT = re.compile(r"[+-]?[0-9](?:[.,][0-9]+)?[eE][+-]?[0-9]{1,3}")
 _DAY_ZERO_OF_EXCEL = date(1899, 12, 30)
