@@ -7,6 +7,7 @@ import json
 import sys
 import tracemalloc
 from itertools import product
+from pathlib import Path
 
 import pytest
 from tests.links import years as linked
@@ -281,3 +282,13 @@ def test_classes_are_gathered_once(tmp_path):
     conclusions.classes.clear()
 
     assert sum(calls(lambda: conclusions.classes["u0"]).values()) <= 3  # the lambda, the property, the profiler
+
+
+def test_a_profile_is_compiled_once_for_all_its_units():
+    units = [{"unit": f"u{number}", "title": f"Xã {number}", "profile": "commune"} for number in range(3)]
+    sheet = Path("specs/an-giang/cap-xa/2026-illustration/covenant.yaml").read_bytes()
+    first, *others = cr.load(sheet, registrations={"covenant": "an-giang-cap-xa", "units": units}).registrations
+
+    assert first.slots
+    for slot, filling in first.slots.items():
+        assert all(other.slots[slot] is filling for other in others)

@@ -125,7 +125,7 @@ def digest(reports: Iterable[Report]) -> str:
 Targets = Mapping[tuple[str, str], Fraction]
 
 
-@frozen
+@frozen(cache_hash=True)
 class Filling(AddedFields):
     """What a unit registered for one slot; its limits may only narrow those of the slot."""
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from attrs import evolve, field, frozen
 
-from covenant_rules.compiled.bloc import FACTS
+from covenant_rules.compiled.bloc import FACTS, Filling
 from covenant_rules.compiled.covenant import (
     Computed,
     Criterion,
@@ -78,6 +78,7 @@ class LineScope:
         failed: computed measures that have their error already.
         computing: the measures of sectors that are being resolved, each for the one before.
         table_gives: what the tables of a computed figure hold; None where they hold points.
+        of_profiles: what the sectors' profiles put into slots, by profile and slot.
         when_missing: the default of the node around, or None where none is declared.
     """
 
@@ -95,6 +96,7 @@ class LineScope:
     failed: set[str] = field(factory=set)
     computing: tuple[str, ...] = ()
     table_gives: Quantity | None = None
+    of_profiles: dict[tuple[str | None, str], Filling] = field(factory=dict)
     when_missing: Unknown | None = None
     when_invalid: Unknown | None = None
 

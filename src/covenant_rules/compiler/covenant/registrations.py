@@ -204,14 +204,11 @@ def _slots(
     for slot, written in zip(
         opened.values(), _profile(shape, len(opened), here, covenant, scope), strict=False
     ):
-        if slot.id not in given:
-            inner = Problems(problems.places)
-            filling = structure(Document(plain(written), problems.places), shapes.Filling, inner)
-            if filling is not None:
-                items = evolve(scope, problems=inner).lines(filling, slot, here)
-                found[slot.id] = made(Filling, filling, items=items)
-            at = problems.places.of(here)
-            problems.found.extend(evolve(problem, span=at) for problem in inner.found)
+        if slot.id in given:
+            continue
+        of_profile = _of_profile(written, slot, shape.profile, here, scope)
+        if of_profile is not None:
+            found[slot.id] = of_profile
     for name, filling in given.items():
         here = (*path, "slots", name)
         if name not in opened:
@@ -235,6 +232,26 @@ def _slots(
             here = (*path, "slots", name) if name in given else (*path, "profile")
             problems.add(UNBOUNDED_FILLING, here, key=True, slot=name, points=criterion.points)
     return found
+
+
+def _of_profile(
+    written: object, slot: Criterion, profile: str | None, path: PathKey, scope: LineScope
+) -> Filling | None:
+    """Return what a profile puts into a slot; it is kept for other units unless there is something to tell them."""
+    if (profile, slot.id) in scope.of_profiles:
+        return scope.of_profiles[profile, slot.id]
+    problems = scope.problems
+    inner = Problems(problems.places)
+    shape = structure(Document(plain(written), problems.places), shapes.Filling, inner)
+    filling = None
+    if shape is not None:
+        items = evolve(scope, problems=inner).lines(shape, slot, path)
+        filling = made(Filling, shape, items=items)
+    if filling is not None and not inner.found:
+        scope.of_profiles[profile, slot.id] = filling
+    at = problems.places.of(path)
+    problems.found.extend(evolve(problem, span=at) for problem in inner.found)
+    return filling
 
 
 @once_per_value
