@@ -16,6 +16,7 @@ from covenant_rules import model
 from covenant_rules.compiled.bloc import Bloc, Registration, unknown_unit
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.links import Links
+from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiler.lone_criterion import covenant_around
 from covenant_rules.files.loader import NO_UNITS, load, with_frame
 from covenant_rules.files.tabular.row_objects import named_rows
@@ -30,6 +31,7 @@ from covenant_rules.scoring.statement.rows import RowKind, statement
 from covenant_rules.scoring.total import formattable
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Span, UnknownUnitError
 from covenant_rules.text.language import Language, exact_text, word
+from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import unit_id
 
 ANY_UNIT = "don-vi"
@@ -147,8 +149,8 @@ def evaluate(  # noqa: PLR0913  (keywords for each thing that is scored)
 
     if unit is None or not bloc.registrations:
         unit = ANY_UNIT if unit is None else unit
-        registration = Registration(unit_id(unit), word("standings.unit"))
-        bloc = evolve(bloc, registrations=(registration,), reports=(), awards=None, links=Links())
+        alone = _only_unit(bloc.covenant, unit_id(unit))
+        bloc = evolve(bloc, registrations=alone, reports=(), awards=None, links=Links())
     stage = choose_stage(bloc, stage)
     bloc = with_figures(bloc, unit_id(unit), stage, _by_name(figures))
     warnings = tuple(
@@ -167,6 +169,12 @@ def _criterion_using(
     return model.Criterion("1", ready.title, points, use=ready, with_=settings)
 
 
+@once_per_value
+def _only_unit(_covenant: Covenant, unit: str) -> tuple[Registration]:
+    """Return the same registrations for each call, so that what is indexed for them is kept."""
+    return (Registration(unit, word("standings.unit")),)
+
+
 def with_figures(bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object]) -> Bloc:
     """Return *bloc* at one stage, with *figures* as the report of *unit*.
 
@@ -174,8 +182,8 @@ def with_figures(bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object
         SpecError: a figure is refused; the path of each diagnostic is its name.
         UnknownUnitError: *unit* is not registered.
     """
-    titles = {registration.unit: registration.title for registration in bloc.registrations}
-    if unit not in titles:
+    if unit not in roster_of(bloc).registrations:
+        titles = {registration.unit: registration.title for registration in bloc.registrations}
         raise UnknownUnitError(unknown_unit(unit, titles))
     names = [name for name, value in figures.items() if value is not None]
     rows = [

@@ -4,6 +4,7 @@ from fractions import Fraction
 
 import pytest
 from attrs import evolve
+from tests.scoring import years
 from tests.support.folders import HEAD, load_bloc
 
 import covenant_rules as cr
@@ -764,3 +765,14 @@ def test_two_dates_are_days_apart(due, expected, tmp_path):
     late = "{penalty: core.per_day, with: {each: 1}, from: {days: {sum: {sent: 1, due: -1}}}}"
     text = sheet(f"lines: [{{award: core.full}}, {late}]", measures=measure("sent", *day) + "\n" + measure("due", *day))
     assert total(score(tmp_path, text, TWO, f"a,final,sent,2026-03-05,\na,final,due,{due},\n")) == expected
+
+
+def test_totals_that_differ_in_the_fifteenth_decimal_share_no_rank():
+    definition = years.covenant(
+        ranking={"method": "competition", "precision": "exact", "ties": "shared"},
+        measures={"rate": years.PERCENT | {"decimals": 15}},
+    )
+    rates = {"low": "50.000000000000001", "high": "50.000000000000002", "same": "50.000000000000001"}
+    standings = cr.score(cr.load(definition, reports=[{"unit": unit, "rate": rate} for unit, rate in rates.items()]))
+
+    assert {result.unit: result.rank for result in standings} == {"high": 1, "low": 2, "same": 2}

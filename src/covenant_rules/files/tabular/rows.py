@@ -16,7 +16,7 @@ from covenant_rules.files.tabular.grid import Box, Grid, Position, cell_text
 from covenant_rules.files.tabular.labels import LIST, PERIOD, TASK_NUMBERS, column_role
 from covenant_rules.files.tabular.layout import Figures
 from covenant_rules.files.tabular.stray_money import check_stray_money
-from covenant_rules.files.tabular.tables import Table, continued_tables, find_tables
+from covenant_rules.files.tabular.tables import Table, continued_tables, find_tables, table_of_ids
 from covenant_rules.files.tabular.task_lists import task_cells
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import (
@@ -82,7 +82,19 @@ def _tables_by_grid(grids: Sequence[Grid], vocabulary: Vocabulary) -> dict[Grid,
 
 def table_cells(grid: Grid, vocabulary: Vocabulary, problems: list[Diagnostic]) -> Iterator[Cell]:
     """Yield the cells of a CSV file or a frame."""
+    table = table_of_ids(grid, vocabulary)
+    if table is not None and _has_nothing_to_name(table, vocabulary):
+        # A server brings one row at a time, and looking around it takes longer than reading it.
+        return figure_cells(table, vocabulary, problems)
     return file_cells([grid], grid.file, vocabulary, problems)
+
+
+def _has_nothing_to_name(table: Table, vocabulary: Vocabulary) -> bool:
+    """Say whether all columns are read as figures or facts, and no cell can cast doubt on another."""
+    layout = table.layout
+    if TASK in layout.roles or (vocabulary.dates and shows_month_first([table])):
+        return False
+    return len(layout.read_columns) == len(table.grid.keys) and not any(_header_errors(table))
 
 
 def form_task_cells(

@@ -24,6 +24,7 @@ from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.memo import once_per_value
 
 MAX_TITLE_ROWS = 40
+_NO_CAPTION = Figures()
 _HEADING = re.compile(r"([IVX]+|[A-Z])[.)] |(?i:cụm|khối|nhóm|biểu|bảng|phụ lục) |.*: ")
 _GROUP_NUMBER = re.compile(r"([IVX]+|[A-H])([.)]|$)")
 _YEAR = re.compile("20[1-4][0-9]")
@@ -108,6 +109,20 @@ def find_tables(grid: Grid, vocabulary: Vocabulary, *, loosely: bool = False) ->
         return []
     titles = rows[: rows.index(layout.header.rows[0])]
     return _sort_rows(_table(grid, layout, titles, vocabulary), vocabulary)
+
+
+def table_of_ids(grid: Grid, vocabulary: Vocabulary) -> Table | None:
+    """Return what `find_tables` finds in mappings that all have the id of a registered unit; None for any others."""
+    layout = _layout_of_keys(vocabulary, tuple(grid.keys)) if UNIT in grid.keys else None
+    if layout is None or not layout.header.uses_ids or UNIT not in layout.roles:
+        return None
+    rows = list(grid.values)[1:]
+    index = layout.roles[UNIT] - 1
+    for row in rows:
+        unit = grid.values[row][index]
+        if type(unit) is not str or unit not in vocabulary.unit_titles:
+            return None
+    return Table(grid, layout, _NO_CAPTION, rows) if rows else None
 
 
 def continued_tables(grid: Grid, previous: Table, vocabulary: Vocabulary) -> list[Table]:
@@ -217,7 +232,7 @@ def _is_labelled(grid: Grid, row: int, column: int) -> bool:
 
 def _table(grid: Grid, layout: Layout, titles: list[int], vocabulary: Vocabulary) -> Table:
     is_plain = layout.header.uses_ids and not titles and not grid.caption
-    caption = Figures() if is_plain else read_caption(grid, titles, vocabulary)
+    caption = _NO_CAPTION if is_plain else read_caption(grid, titles, vocabulary)
     return Table(grid, layout, caption, skipped_rows=titles)
 
 

@@ -150,6 +150,8 @@ class Vocabulary:
 
     def unit_of_measure(self, name: str) -> str:
         """Return the unit of measure that the name of a measure states in brackets."""
+        if "(" not in name and "[" not in name:
+            return ""
         brackets = re.findall(r"[(\[][^()\[\]]*[)\]]", name[:MAX_NAME_LENGTH])
         return next(filter(None, (split_unit(text)[1] for text in reversed(brackets))), "")
 
