@@ -219,7 +219,7 @@ def of_any_width(dice, bits):
     return dice.choice([1, -1]) * dice.choice([power - 1, power, power + 1, dice.randrange(power)])
 
 
-@pytest.mark.parametrize("bits", [7, 8, 15, 16, 31, 32, 33, 63, 64, 70])
+@pytest.mark.parametrize("bits", [6, 7, 14, 15, 30, 31, 32, 33, 62, 63, 64, 70])
 def test_narrow_and_wide_rows_of_one_column_are_all_exact(bits, monkeypatch):
     monkeypatch.setattr(program, "BLOCK", 128)
     dice = Random(bits)

@@ -145,10 +145,11 @@ def test_a_column_without_a_name_is_named_and_costs_only_the_units_that_show_it(
     assert bundles == 3 - len(told)
 
 
-def test_rows_of_other_lengths_cannot_make_up_for_each_other(signed, read_both_ways, tmp_path):
+@pytest.mark.parametrize("short", [11, 17])
+def test_rows_of_other_lengths_cannot_make_up_for_each_other(short, signed, read_both_ways, tmp_path):
     lines = tasks()
-    lines[14] = lines[14].removesuffix(",1")
-    lines[15] = f"1,{lines[15]}"
+    lines[short] = lines[short].removesuffix(",1")
+    lines[short + 1] = f"1,{lines[short + 1]}"
     read_both_ways(signed, folder_of(tmp_path, lines, marks()))
 
 
