@@ -236,6 +236,7 @@ def test_narrow_and_wide_rows_of_one_column_are_all_exact(bits, monkeypatch):
         tree.rounded(share, 0, RoundingMode.FLOOR): lambda a, b, c: a * b // c if c else 0,
     }
     rows = [[of_any_width(dice, bits) for _ in "abc"] for _ in range(600)]
+    rows += [[2**bits] * 3, [-(2**bits)] * 3]
     columns = dict(zip("abc", zip(*rows, strict=True), strict=True))
     for formula, expected in formulas.items():
         assert run(formula, **columns) == [expected(*row) for row in rows]
