@@ -19,10 +19,11 @@ import covenant_rules as cr
 from benchmarks import typical, workloads
 from benchmarks.peers import queries, script
 from benchmarks.sizes import write_communes, write_officials
-from benchmarks.timing import Comparison, time_call, time_command, time_once
+from benchmarks.timing import Comparison, middle_of, time_call, time_command, time_once
 from covenant_rules import model
 
 COMMUNES = 3321
+ROUNDS = 7
 ZEN = "zen-engine"
 SCRIPT = "`Fraction` script"
 EQUAL = "equal"
@@ -32,6 +33,10 @@ NOT_COMPARED = "—"
 
 def _scaled(size: int, scale: float) -> int:
     return max(3, round(size * scale))
+
+
+def _rounds(scale: float) -> int:
+    return max(1, round(ROUNDS * min(scale, 1)))
 
 
 def _verdict(differing: int, agreement: str = EQUAL) -> str:
@@ -77,17 +82,21 @@ def single_units(folder: Path, scale: float) -> Iterator[Comparison]:
     """One unit, as a web request brings it, and whole folders, under the typical covenant."""
     if not find_spec("zen"):
         return
-    yield _one_unit(_scaled(1000, scale))
+    yield middle_of(partial(_one_unit, _scaled(1000, scale)), _rounds(scale))
     for size in (30, 1000):
         figures = typical.figures(_scaled(size, scale))
         signed = yaml.safe_dump(typical.registrations(figures), allow_unicode=True)
         (folder / "registrations.yaml").write_text(signed, encoding="utf-8")
         _write_yaml(folder / "covenant.yaml", typical.covenant())
         figures.drop("bloc", *typical.TARGETS).write_csv(folder / "reports.csv")
-        seconds, ours = time_call(_ranked, folder)
-        zen_seconds, theirs = time_call(_folder_by_zen, folder)
-        call = f"folder of {len(figures):,} units"
-        yield Comparison(call, seconds, ZEN, zen_seconds, _compare(ours, theirs))
+        yield middle_of(partial(_one_folder, folder), _rounds(scale))
+
+
+def _one_folder(folder: Path) -> Comparison:
+    seconds, ours = time_once(partial(_ranked, folder))
+    zen_seconds, theirs = time_once(partial(_folder_by_zen, folder))
+    call = f"folder of {len(ours):,} units"
+    return Comparison(call, seconds, ZEN, zen_seconds, _compare(ours, theirs))
 
 
 def _targets(registrations: dict) -> dict[str, dict]:
@@ -127,16 +136,21 @@ def frames(_: Path, scale: float) -> Iterator[Comparison]:
     cr.score(cr.load(typical.covenant()), typical.figures(30))  # imports are not measured
     for size in (COMMUNES, 30_000, 300_000):
         figures = typical.figures(_scaled(size, scale))
-        bloc = cr.load(typical.covenant())
-        seconds, scores = time_once(partial(cr.score, bloc, figures))
-        polars_seconds, expected = time_call(_collected, typical.with_polars, figures)
-        totals = (scores.table["total"] * 100).cast(pl.Int64)
-        verdict = _verdict((totals != expected["total"]).sum())
-        call = f"frame of {len(figures):,}"
-        yield Comparison(f"{call}, first call", seconds, "polars", polars_seconds, verdict)
+        yield middle_of(partial(_one_frame, figures, is_first=True), _rounds(scale))
         if size == COMMUNES:
-            seconds, _ = time_call(cr.score, bloc, figures)
-            yield Comparison(f"{call}, later calls", seconds, "polars", polars_seconds, verdict)
+            yield middle_of(partial(_one_frame, figures, is_first=False), _rounds(scale))
+
+
+def _one_frame(figures: pl.DataFrame, *, is_first: bool) -> Comparison:
+    bloc = cr.load(typical.covenant())
+    if not is_first:
+        cr.score(bloc, figures)
+    seconds, scores = time_once(partial(cr.score, bloc, figures))
+    polars_seconds, expected = time_call(_collected, typical.with_polars, figures)
+    totals = (scores.table["total"] * 100).cast(pl.Int64)
+    verdict = _verdict((totals != expected["total"]).sum())
+    call = f"frame of {len(figures):,}, {'first call' if is_first else 'later calls'}"
+    return Comparison(call, seconds, "polars", polars_seconds, verdict)
 
 
 def _collected(query: Callable[[pl.LazyFrame], pl.LazyFrame], rows: pl.DataFrame) -> pl.DataFrame:
@@ -147,20 +161,29 @@ def officials(folder: Path, scale: float) -> Iterator[Comparison]:
     """A year under Decree 335, beside a script that only reads and sums its two files."""
     count = _scaled(3000, scale)
     write_officials(folder, count, "csv")
-    seconds, _ = time_once(partial(_ranked, folder))
-    script_seconds, _ = time_call(script.read_and_sum, folder / "reports")
-    call = f"{count:,} officials with task lists"
-    yield Comparison(call, seconds, "reading and summing", script_seconds, NOT_COMPARED)
+
+    def measure() -> Comparison:
+        seconds, _ = time_once(partial(_ranked, folder))
+        script_seconds, _ = time_once(partial(script.read_and_sum, folder / "reports"))
+        call = f"{count:,} officials with task lists"
+        return Comparison(call, seconds, "reading and summing", script_seconds, NOT_COMPARED)
+
+    yield middle_of(measure, _rounds(scale))
 
 
 def records(folder: Path, scale: float) -> Iterator[Comparison]:
     """The command `record` beside the command `score`."""
     count = _scaled(330, scale)
     write_communes(folder, count, "csv")
-    seconds, _ = time_command(["record", folder, "--out", folder / "record.json"], workloads.ROOT)
-    score_seconds, _ = time_command(["score", folder], workloads.ROOT)
-    call = f"command `record`, {count:,} communes"
-    yield Comparison(call, seconds, "command `score`", score_seconds, NOT_COMPARED)
+
+    def measure() -> Comparison:
+        record = ["record", folder, "--out", folder / "record.json"]
+        seconds, _ = time_command(record, workloads.ROOT)
+        score_seconds, _ = time_command(["score", folder], workloads.ROOT)
+        call = f"command `record`, {count:,} communes"
+        return Comparison(call, seconds, "command `score`", score_seconds, NOT_COMPARED)
+
+    yield middle_of(measure, _rounds(scale))
 
 
 def folders(folder: Path, scale: float) -> Iterator[Comparison]:

@@ -8,6 +8,7 @@ import subprocess
 import sys
 from collections.abc import Callable, Sequence
 from functools import partial
+from operator import attrgetter
 from pathlib import Path
 from statistics import median
 from time import process_time
@@ -41,6 +42,12 @@ class Comparison:
     def ratio(self) -> float:
         """How many times as long our call takes."""
         return self.seconds / self.peer_seconds
+
+
+def middle_of(measure: Callable[[], Comparison], rounds: int) -> Comparison:
+    """Return the round with the median ratio. A shared machine changes its pace, so both sides run in each."""
+    measured = sorted((measure() for _ in range(rounds)), key=attrgetter("ratio"))
+    return measured[len(measured) // 2]
 
 
 def time_call(call: Callable[..., Result], *arguments: object) -> tuple[float, Result]:
