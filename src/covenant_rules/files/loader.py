@@ -10,7 +10,7 @@ from os import PathLike
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeAlias, TypeGuard, overload
 
-from attrs import evolve, field, frozen, has
+from attrs import define, evolve, field, frozen, has
 
 from covenant_rules.compiled.bloc import Bloc, Registration, mark_as_loaded
 from covenant_rules.compiler.covenant import lints
@@ -395,58 +395,151 @@ def _inspected(
     covenant, scope = read
     units, text = _registrations(files.registrations, read, found, texts)
     awards = _EarlyAwards.of(None if _errors(found) else files.awards, scope, found)
-    concludes = concludes or awards.takes_from_sectors
-    # Slots and ready conditions may bring measures of their own, which the sheet does not know.
-    whole, computed = FrozenDict(scope.measures), FrozenDict(scope.computed)
-    digest = _digest(document.text, *text)
-    covenant = evolve(
+    covenant = _with_later_measures(covenant, scope, _digest(document.text, *text))
+    lints.check_sums(covenant, problems)
+
+    loading = _Loading(
+        files,
+        scope,
+        awards,
+        found,
+        texts,
+        concludes=concludes or awards.takes_from_sectors,
+        doubts=doubts,
+        has_registrations=bool(units),
+    )
+    bloc = Bloc(covenant, units)
+    for stage in _STAGES:
+        if _errors(found):
+            break
+        bloc = stage(bloc, loading)
+
+    ordered = in_file_order(found)
+    warnings = tuple(d for d in ordered if d.severity is Severity.WARNING)
+    bloc = evolve(bloc, warnings=warnings, texts=FrozenDict(texts))
+    return Loaded(bloc, ordered, document.places, loading.award_places)
+
+
+def _with_later_measures(covenant: Covenant, scope: LineScope, digest: str) -> Covenant:
+    """Return *covenant* with the measures that slots and ready conditions declared after it was compiled."""
+    return evolve(
         covenant,
-        measures=whole,
-        computed=computed,
+        measures=FrozenDict(scope.measures),
+        computed=FrozenDict(scope.computed),
         jurors=FrozenDict(scope.jurors),
         parts=tuple(parts_of(scope)),
         ready=FrozenDict(scope.ready),
         digest=digest,
     )
-    lints.check_sums(covenant, problems)
-    bloc = Bloc(covenant, units)
-    links = _document(LINKS, None if _errors(found) else files.links, found, texts)
-    link_shape = None
-    if links is not None:
-        bloc, link_shape, concludes = _link_other_years(
-            bloc, links, source_finder(files, registry), found, texts, concludes=concludes
-        )
-        units = bloc.registrations
-    if files.reports is not None and not units and not _errors(found):
-        # The units come from the reports, and the awards may name them.
-        bloc = take_reports(bloc, read_reports(files.reports, bloc, found, texts), found)
-    written = awards.take(found, texts) if concludes and not _errors(found) else None
-    if written is not None:
-        from covenant_rules.compiler.policy.builder import policy  # noqa: PLC0415  (most of what is read)
 
-        bloc = evolve(bloc, awards=policy(written, bloc, Problems(written.places, found)))
-    if links is not None and link_shape is not None and not _errors(found):
-        from covenant_rules.files.links.builder import link_awards  # noqa: PLC0415
-        from covenant_rules.files.links.own_results import apply_own_links  # noqa: PLC0415
 
-        bloc = link_awards(bloc, link_shape, Problems(links.places, found))
-        bloc = apply_own_links(bloc, link_shape, Problems(links.places, found))
+@define
+class _Loading:
+    """The inputs of the stages, and the notes that one stage leaves for a later one."""
+
+    files: Files
+    scope: LineScope
+    awards: _EarlyAwards
+    found: list[Diagnostic]
+    texts: dict[str, str]
+    concludes: bool
+    doubts: bool
+    has_registrations: bool  # without them the units come from the reports
+    links: tuple[Links, Problems] | None = None
+    award_places: Places | None = None
+
+
+def _link_other_years(bloc: Bloc, loading: _Loading) -> Bloc:
+    document = _document(LINKS, loading.files.links, loading.found, loading.texts)
+    if document is None:
+        return bloc
+    from covenant_rules.files.links import builder  # noqa: PLC0415  (few years have links)
+
+    problems = Problems(document.places, loading.found)
+    links = builder.read_links(document, problems)
+    if links is None:
+        return bloc
+    loading.links = (links, problems)
+    if builder.takes_own_decisions(links):
+        loading.concludes = True
+    if not loading.concludes:
+        loading.texts[LINKS] = builder.text_without_awards(document)
+    finder = source_finder(loading.files, loading.scope.registry)
+    bloc = builder.apply_links(bloc, links, finder, problems, concludes=loading.concludes)
+    loading.has_registrations = bool(bloc.registrations)
+    return bloc
+
+
+def _read_units_from_reports(bloc: Bloc, loading: _Loading) -> Bloc:
+    """Read the reports early if they are the only list of units, since the awards may name units."""
+    return bloc if loading.has_registrations else _with_reports(bloc, loading)
+
+
+def _compile_awards(bloc: Bloc, loading: _Loading) -> Bloc:
+    if not loading.concludes:
+        return bloc
+    document = loading.awards.take(loading.found, loading.texts)
+    if document is None:
+        return bloc
+    from covenant_rules.compiler.policy.builder import policy  # noqa: PLC0415  (most of what is read)
+
+    loading.award_places = document.places
+    return evolve(bloc, awards=policy(document, bloc, Problems(document.places, loading.found)))
+
+
+def _link_awards(bloc: Bloc, loading: _Loading) -> Bloc:
+    if loading.links is None:
+        return bloc
+    from covenant_rules.files.links.builder import link_awards  # noqa: PLC0415
+    from covenant_rules.files.links.own_results import apply_own_links  # noqa: PLC0415
+
+    links, problems = loading.links
+    return apply_own_links(link_awards(bloc, links, problems), links, problems)
+
+
+def _lint_measures(bloc: Bloc, loading: _Loading) -> Bloc:
+    """Warn of unused measures, unless an empty slot or awards that were not read may use them."""
+    has_slots = any(criterion.slot is not None for criterion in bloc.covenant.criteria)
+    if has_slots and not loading.has_registrations:
+        return bloc
+    if loading.files.awards is not None and not loading.concludes:
+        return bloc
     asked = () if bloc.awards is None else bloc.awards.measures
-    filled = units or all(one.slot is None for one in covenant.criteria)
-    if not _errors(found) and filled and (concludes or files.awards is None):
-        lints.check_measures(covenant, {*scope.used, *asked}, problems)
-    if files.reports is not None and units and not _errors(found):
-        bloc = take_reports(bloc, read_reports(files.reports, bloc, found, texts), found)
-    if not _errors(found):
-        if not bloc.registrations:
-            problems.add(NO_UNITS, ("covenant",))
-        lints.check_slips(covenant, problems)
-        if concludes and doubts:
-            lints.check_sheet(covenant, registry, problems)
-    ordered = in_file_order(found)
-    warnings = tuple(d for d in ordered if d.severity is Severity.WARNING)
-    bloc = evolve(bloc, warnings=warnings, texts=FrozenDict(texts))
-    return Loaded(bloc, ordered, document.places, None if written is None else written.places)
+    lints.check_measures(bloc.covenant, {*loading.scope.used, *asked}, loading.scope.problems)
+    return bloc
+
+
+def _read_reports(bloc: Bloc, loading: _Loading) -> Bloc:
+    return _with_reports(bloc, loading) if loading.has_registrations else bloc
+
+
+def _lint_covenant(bloc: Bloc, loading: _Loading) -> Bloc:
+    problems = loading.scope.problems
+    if not bloc.registrations:
+        problems.add(NO_UNITS, ("covenant",))
+    lints.check_slips(bloc.covenant, problems)
+    if loading.concludes and loading.doubts:
+        lints.check_sheet(bloc.covenant, loading.scope.registry, problems)
+    return bloc
+
+
+# What follows the covenant and the registrations. A stage runs only while no error has been found.
+_STAGES = (
+    _link_other_years,
+    _read_units_from_reports,
+    _compile_awards,
+    _link_awards,
+    _lint_measures,
+    _read_reports,
+    _lint_covenant,
+)
+
+
+def _with_reports(bloc: Bloc, loading: _Loading) -> Bloc:
+    if loading.files.reports is None:
+        return bloc
+    cells = read_reports(loading.files.reports, bloc, loading.found, loading.texts)
+    return take_reports(bloc, cells, loading.found)
 
 
 @frozen
@@ -479,28 +572,6 @@ class _EarlyAwards:
         found += self.problems
         texts |= self.texts
         return self.document
-
-
-def _link_other_years(
-    bloc: Bloc,
-    document: Document,
-    finder: SourceFinder,
-    found: list[Diagnostic],
-    texts: dict[str, str],
-    *,
-    concludes: bool,
-) -> tuple[Bloc, Links | None, bool]:
-    """Return *bloc* with what other years give it, its links, and whether its awards must be read."""
-    from covenant_rules.files.links import builder  # noqa: PLC0415
-
-    problems = Problems(document.places, found)
-    shape = builder.read_links(document, problems)
-    if shape is None:
-        return bloc, None, concludes
-    concludes = concludes or builder.takes_own_decisions(shape)
-    if not concludes:
-        texts[LINKS] = builder.text_without_awards(document)
-    return builder.apply_links(bloc, shape, finder, problems, concludes=concludes), shape, concludes
 
 
 def _check_file_names(files: Files, found: list[Diagnostic]) -> None:
