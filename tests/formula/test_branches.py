@@ -115,7 +115,7 @@ def test_the_proofs_use_what_a_branch_knows(body, points):
         ("points * {'good': 1}.get(level, 0)", "P165"),
         ("points if share > 50 + counted() else 0", "P162"),
         ("global last\nlast = 1\nreturn points if hard else 0", "P168"),
-        ("points if random.random() < 2 else 0", "P169"),
+        ("points if hard and random.random() < 2 else 0", "P169"),
         ("points if hard else points * counted()", "P168"),
         ("points * (share.__module__ == 'fractions')", "P170"),
     ],

@@ -46,11 +46,16 @@ def _loaded(
     last = before[-1]
     if last.opname in ("LOAD_CONST", "LOAD_SMALL_INT"):
         return last.argval, 1
+    if last.opname == "LOAD_COMMON_CONSTANT":
+        # Python 3.14 gives only the number and the name of the constant.
+        return (last.argrepr if last.argval == last.arg else last.argval), 1
     if last.opname in _GLOBAL_LOADS:
         return names.get(last.argval, vars(builtins).get(last.argval, _UNKNOWN)), 1
     if last.opname == "LOAD_DEREF" or last.opname.startswith("LOAD_FAST"):
         # Since Python 3.13 one instruction may load two variables.
         name = last.argval if isinstance(last.argval, str) else last.argval[-1]
+        if name.startswith("@py_"):  # a variable of pytest's rewritten `assert`
+            return None, 1
         return own.get(name, _UNKNOWN), 1
     if last.opname in _ATTRIBUTE_LOADS and not last.is_jump_target:
         owner, length = _loaded(before[:-1], names, own)

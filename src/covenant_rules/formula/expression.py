@@ -19,7 +19,7 @@ from covenant_rules.formula.bytecode import is_literal, searched_constants, word
 from covenant_rules.formula.facts import is_whole
 from covenant_rules.formula.interval import NOTHING, Interval
 from covenant_rules.formula.paths import MAX_DECISIONS, current_trace, required_trace
-from covenant_rules.formula.places import author_frame, author_place
+from covenant_rules.formula.places import author_frame, author_place, is_tool_asking
 from covenant_rules.formula.ranges import may_be_zero, range_of
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.tree import ZERO, Apply, Constant, Node, Op, Symbol
@@ -60,14 +60,14 @@ def refusal(code: str, **values: Any) -> FormulaError:
     """Return the error for what the author is doing just now; the trace keeps it, in case the rule catches it."""
     problem = diagnostic(code, author_place(), **values)
     trace = current_trace()
-    if trace is not None:
+    if trace is not None and not is_tool_asking():
         trace.doubts.append(problem)
     return FormulaError(problem)
 
 
 def _doubt(used: str) -> None:
     trace = current_trace()
-    if trace is not None:
+    if trace is not None and not is_tool_asking():
         trace.doubts.append(diagnostic(TYPE_TEST, author_place(), used=used))
 
 
@@ -243,7 +243,9 @@ class Expression:
         _doubt("repr()")
         return f"<{self.node.name if isinstance(self.node, Symbol) else 'expression'}>"
 
-    def __getattr__(self, name: str) -> int:
+    def __getattr__(self, name: str) -> object:
+        if self.kind is not Kind.FRACTION and name == "as_integer_ratio":
+            return lambda: (int(self), 1)  # what `Fraction(x)` asks first since Python 3.15
         if self.kind is not Kind.FRACTION and name in ("numerator", "denominator"):
             return int(self) if name == "numerator" else 1
         if hasattr(NOTHING, name) or (self.kind is not Kind.FRACTION and hasattr(0, name)):

@@ -13,10 +13,31 @@ from types import CodeType, FrameType
 
 from covenant_rules.text.diagnostics import Span
 
+# Debuggers and test runners, which look at a rule's variables while it runs.
+_TOOLS = ("bdb", "pdb", "_pytest", "pydevd", "debugpy", "ipdb", "pudb")
+
+
+def _is_tool(module: object) -> bool:
+    package = str(module).partition(".")[0]
+    return package in _TOOLS or package.startswith(("pydevd_", "_pydev"))
+
+
+def is_tool_asking() -> bool:
+    """Say whether a debugger or a test runner stands between the traced rule and this call."""
+    frame: FrameType | None = sys._getframe(1)  # noqa: SLF001  (the one way to know who asks)
+    while frame is not None:
+        module = frame.f_globals.get("__name__")
+        if module == f"{__package__}.tracing":
+            return False
+        if _is_tool(module):
+            return True
+        frame = frame.f_back
+    return False
+
 
 def is_authors_module(name: object) -> bool:
-    """Say whether the module *name* belongs neither to this package of folds nor to Python's own library."""
-    if f"{name}.".startswith(f"{__package__}."):
+    """Say whether the module *name* belongs neither to this package, nor to a tool, nor to Python's own library."""
+    if f"{name}.".startswith(f"{__package__}.") or _is_tool(name):
         return False
     return str(name).partition(".")[0] not in sys.stdlib_module_names
 

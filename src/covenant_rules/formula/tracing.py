@@ -6,7 +6,7 @@ from collections.abc import Callable
 from fractions import Fraction
 
 from covenant_rules.formula.agreement import Disagreement, Trial
-from covenant_rules.formula.bytecode import CHANCE, CHANGING_STATE, Survey
+from covenant_rules.formula.bytecode import CHANGING_STATE, Survey
 from covenant_rules.formula.expression import (
     POINTS_SETTING,
     SAMPLE_STANDARDS,
@@ -96,7 +96,7 @@ def check_agreement(traced: Trace, trial: Trial) -> None:
     """
     doubts = traced.doubts
     for doubt in doubts:
-        if traced.has_decisions or doubt.code == CHANCE:
+        if traced.has_decisions:
             raise FormulaError(doubt)
     disagreement = trial.disagreement(thorough=bool(doubts))
     if disagreement is not None:
