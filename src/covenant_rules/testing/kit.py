@@ -11,11 +11,18 @@ from attrs import frozen
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.rule import Rule
 from covenant_rules.testing.checks import CHECKS, Check
-from covenant_rules.testing.ready_checks import READY_CHECKS
+from covenant_rules.testing.ready_checks import READY_CHECKS, READY_IS_STABLE, predates_fingerprints
+from covenant_rules.testing.ready_fingerprints import READY, ready_fingerprints
 from covenant_rules.testing.subject import ConformanceFailure, Subject, fingerprints, subject
 from covenant_rules.text.language import Language, Text, say, word
 
 NO_FAILURES: Mapping[str, str] = {}
+
+
+def _failure_name(check: Check, rule: Rule | Ready) -> str:
+    # K15 is also run on the rule of the same id.
+    kind = READY if check is READY_IS_STABLE else ""
+    return f"{check.code} {kind}{rule.id}"
 
 
 @frozen
@@ -30,7 +37,7 @@ class Outcome:
     @property
     def name(self) -> str:
         """The name under which a failure is expected: `K07 police.clearance_rate`."""
-        return f"{self.check.code} {self.rule.id}"
+        return _failure_name(self.check, self.rule)
 
     @property
     def verdict(self) -> str:
@@ -77,9 +84,12 @@ class Conformance:
         )
         if not sector.ready:
             return closing
-        failed = sum(outcome.is_bad for outcome in self.outcomes if outcome.check in READY_CHECKS)
+        failed = sum(outcome.is_bad for outcome in self.outcomes if outcome.check not in CHECKS)
         cases = sum(len(ready.cases) for ready in sector.ready.values())
-        return f"{say('ready.conformance', language, len(sector.ready), cases, failed)}\n{closing}"
+        lines = [say("ready.conformance", language, len(sector.ready), cases, failed), closing]
+        if predates_fingerprints(self.subject):
+            lines.insert(0, say("ready.uncommitted", language, sector.id))
+        return "\n".join(lines)
 
 
 def check_one(
@@ -90,7 +100,7 @@ def check_one(
         messages = list(check.run(found, rule))
     except (Exception, SystemExit) as error:  # noqa: BLE001  (the author's function runs in checks)
         messages = [f"the check stops with {type(error).__name__}: {error}"]
-    return Outcome(check, rule, "; ".join(messages), f"{check.code} {rule.id}" in expected)
+    return Outcome(check, rule, "; ".join(messages), _failure_name(check, rule) in expected)
 
 
 def run(name: str, *, expected_failures: Mapping[str, str] = NO_FAILURES) -> Conformance:
@@ -109,7 +119,7 @@ def _plan(found: Subject) -> Iterator[tuple[Check, Rule | Ready]]:
     for rule in found.sector.rules.values():
         yield from ((check, rule) for check in CHECKS)
     for ready in found.sector.ready.values():
-        yield from ((check, ready) for check in READY_CHECKS)
+        yield from ((check, ready) for check in (READY_IS_STABLE, *READY_CHECKS))
 
 
 def _subject(name: str, expected: Mapping[str, str]) -> Subject:
@@ -118,7 +128,7 @@ def _subject(name: str, expected: Mapping[str, str]) -> Subject:
         raise ConformanceFailure(
             f"K01 identity: sector `{name}` has no rules, so nothing would be checked"
         )
-    known = {f"{check.code} {rule.id}" for check, rule in _plan(found)}
+    known = {_failure_name(check, rule) for check, rule in _plan(found)}
     for failure, reason in expected.items():
         if failure not in known:
             raise ConformanceFailure(f"the expected failure `{failure}` names no check of a rule")
@@ -162,18 +172,20 @@ def conformance(
 def commit(found: Subject) -> str:
     """Write the fingerprints of a sector beside its module, and return the path.
 
-    A rule whose formula changed without a raised edition is refused once the package has been
-    released, that is from version 1 on; before that its author may still change it.
+    A rule whose formula changed without a raised edition, or a changed ready definition, is refused once the
+    package has been released, that is from version 1 on; before that its author may still change it.
 
     Raises:
-        ConformanceFailure: a committed rule of the same edition has another formula.
+        ConformanceFailure: a committed rule of the same edition has another formula, or a ready definition changed.
     """
-    known, now = found.committed, fingerprints(found.sector)
+    known = found.committed
+    now = fingerprints(found.sector) | ready_fingerprints(found.sector)
     changed = [name for name, mark in now.items() if known.get(name, mark) != mark]
     released = found.sector.origin.version[:1] in set("123456789")
     if changed and released:
         raise ConformanceFailure(
-            f"K15 stable: {', '.join(changed)} changed: raise `edition`, or undo the change"
+            f"K15 stable: {', '.join(changed)} changed: raise `edition` of a rule,"
+            " give a ready definition another id, or undo the change"
         )
     text: dict[str, Any] = dict(sorted((known | now).items()))
     found.file.write_text(json.dumps(text, indent=2) + "\n", encoding="utf-8")

@@ -1,4 +1,4 @@
-"""K16: a ready criterion, condition, quota or scorecard loads, and its worked cases hold.
+"""The checks of a ready criterion, condition, quota or scorecard: it is unchanged, and its worked cases hold.
 
 Each case goes through a real covenant, so it tests the wiring as well as the rules.
 """
@@ -17,6 +17,7 @@ from covenant_rules.formula.quantity import exact
 from covenant_rules.rules.ready import Kind, Ready
 from covenant_rules.rules.registry import Registry
 from covenant_rules.testing.checks import Check
+from covenant_rules.testing.ready_fingerprints import READY, ready_fingerprints
 from covenant_rules.testing.subject import Subject, registry_with
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import exact_text
@@ -36,6 +37,26 @@ COVENANT = {
     "when_missing": "pending",
     "contents": [{"id": "1", "title": "1", "points": GRADED["points"], "criteria": [GRADED]}],
 }
+
+
+def predates_fingerprints(subject: Subject) -> bool:
+    """Say whether no ready definition has a committed fingerprint, as in a plugin written for 0.3."""
+    return not any(name.startswith(READY) for name in subject.committed)
+
+
+def unchanged(subject: Subject, ready: Ready) -> Iterator[str]:
+    """Check that the committed fingerprint is that of the ready definition."""
+    if predates_fingerprints(subject):
+        return
+    name = READY + ready.id
+    committed = subject.committed.get(name)
+    if committed is None:
+        yield (
+            "it has no committed fingerprint; when it is meant as it is, run"
+            f" `covenant-rules plugins check {subject.name} --commit`"
+        )
+    elif committed != ready_fingerprints(subject.sector)[name]:
+        yield "the ready definition changed: give the new one another id, or undo the change"
 
 
 def worked(subject: Subject, ready: Ready) -> Iterator[str]:
@@ -105,4 +126,5 @@ def _awards(when: list[dict[str, str]], quota: Mapping[str, object]) -> dict[str
     return {"covenant": "case", "compare": "exact", "awards": [award]}
 
 
+READY_IS_STABLE = Check("K15", unchanged)
 READY_CHECKS = (Check("K16", worked),)

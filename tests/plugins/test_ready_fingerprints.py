@@ -1,0 +1,90 @@
+"""A ready definition that a covenant names keeps its meaning."""
+
+import json
+from pathlib import Path
+
+import pytest
+from attrs import evolve
+
+from covenant_rules.rules.registry import Registry
+from covenant_rules.testing import kit
+from covenant_rules.testing.ready_checks import READY_IS_STABLE
+from covenant_rules.testing.ready_fingerprints import ready_fingerprints
+from covenant_rules.testing.subject import Subject, subject
+from covenant_rules.text.language import Text
+
+RELEASED = json.loads(Path(__file__).with_name("released_ready.json").read_text(encoding="utf-8"))
+
+
+def with_ready(found, name, **changes):
+    ready = {**found.sector.ready, name: evolve(found.sector.ready[name], **changes)}
+    return evolve(found, sector=evolve(found.sector, ready=ready))
+
+
+def message(found, name):
+    return kit.check_one(found, READY_IS_STABLE, found.sector.ready[name]).message
+
+
+def test_the_definitions_of_the_last_release_are_unchanged():
+    """`--commit` cannot accept a change of these, since it does not write this file."""
+    now = {}
+    for sector in Registry.discover().sectors.values():
+        now |= ready_fingerprints(sector)
+
+    assert len(RELEASED) == 167
+    assert {name: now.get(name) for name in RELEASED} == RELEASED
+
+
+@pytest.mark.parametrize(
+    "changes",
+    [
+        {"defaults": {"below": "proportion", "per": 1}},
+        {"optional": {}},
+        {"points": 5},
+        {"definition": {"lines": [{"award": "core.full"}]}},
+    ],
+)
+def test_a_changed_definition_fails(changes):
+    changed = with_ready(subject("police"), "police.clearance", **changes)
+
+    assert message(subject("police"), "police.clearance") == ""
+    assert "another id" in message(changed, "police.clearance")
+
+
+def test_titles_and_the_order_of_keys_may_change():
+    found = subject("police")
+    (line,) = found.sector.ready["police.clearance"].definition["lines"]
+    reworded = {"title": "Khám phá", **dict(reversed(line.items()))}
+    changed = with_ready(
+        found, "police.clearance", title=Text.same("Án"), definition={"lines": [reworded]}
+    )
+
+    assert message(changed, "police.clearance") == ""
+
+
+def test_a_changed_computed_measure_changes_what_uses_it():
+    found = subject("military")
+    measure = found.sector.measures["military.fitness_class_of_tested"]
+    other = found.sector.measures["military.fitness_class_of_passed"]
+    measures = {**found.sector.measures, measure.id: evolve(measure, computed=other.computed)}
+    changed = evolve(found, sector=evolve(found.sector, measures=measures))
+
+    assert "another id" in message(changed, "military.unit_fitness_of_tested")
+    assert message(changed, "military.unit_fitness_of_passed") == ""
+
+
+def test_a_new_definition_must_be_committed(monkeypatch):
+    found = subject("police")
+    others = {name: mark for name, mark in found.committed.items() if "wanted" not in name}
+    monkeypatch.setattr(Subject, "committed", others)
+
+    assert "--commit" in message(found, "police.wanted")
+
+
+def test_a_plugin_from_before_these_fingerprints_passes_and_is_told(monkeypatch):
+    found = subject("police")
+    of_rules = {name: mark for name, mark in found.committed.items() if "@" in name}
+    monkeypatch.setattr(Subject, "committed", of_rules)
+
+    assert message(found, "police.wanted") == ""
+    assert "plugins check police --commit" in kit.Conformance(found, ()).closing()
