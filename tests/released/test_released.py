@@ -11,14 +11,6 @@ import pytest
 
 HERE = Path(__file__).parent
 CASES = {path.parent.name: json.loads(path.read_text("utf-8")) for path in sorted(HERE.glob("*/cases.json"))}
-# How the checker's line begins for each case that may differ. README.md gives the reasons. Nothing else may differ.
-OLD_TOTAL = "answer.files.out/demo.html does not say '981.25'"
-OLD_DRAFT = "answer.json.receipt.covenant was "
-CORRECTED = {
-    "666de8e": {"cli/demo": OLD_TOTAL},
-    "dc4eef3": {"cli/demo": OLD_TOTAL},
-    "1f958e1": {"cli/import": OLD_DRAFT, "cli/import-flags": OLD_DRAFT},
-}
 
 
 def case_names(release, *, server):
@@ -36,12 +28,7 @@ def check(release, names):
         check=False,
     )
 
-    corrected = [f"{release} {name}: {start}" for name, start in CORRECTED.get(release, {}).items() if name in names]
-    expected = [*corrected, f"{len(names) - len(corrected)} of {len(names)} right"]
-    lines = process.stdout.splitlines()
-    assert len(lines) == len(expected), process.stdout + process.stderr
-    for line, start in zip(lines, expected, strict=True):
-        assert line.startswith(start), process.stderr
+    assert process.stdout.splitlines() == [f"{len(names)} of {len(names)} right"], process.stderr
 
 
 @pytest.mark.slow
