@@ -13,13 +13,18 @@ from typing import TypeAlias
 from attrs import evolve, field, frozen
 
 from covenant_rules import model
-from covenant_rules.compiled.bloc import Bloc, Registration, unknown_unit
+from covenant_rules.compiled.bloc import Bloc, Registration, fill, unknown_unit
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.links import Links
 from covenant_rules.compiled.roster import roster_of
-from covenant_rules.compiler.lone_criterion import covenant_around
-from covenant_rules.files.loader import NO_UNITS, load, with_frame
+from covenant_rules.compiled.switches import Role
+from covenant_rules.files.loader import NO_UNITS, with_cells
+from covenant_rules.files.recent import load_covenant, load_criterion
+from covenant_rules.files.reports.by_id import FIGURES, FigureNames, cells_of_figures
+from covenant_rules.files.reports.readers import frame_cells
+from covenant_rules.files.tabular.cells import Cell, Origin
 from covenant_rules.files.tabular.row_objects import named_rows
+from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.interval import Interval
 from covenant_rules.model.converters import ExactNumber
 from covenant_rules.rules.ready import Kind, Ready
@@ -29,7 +34,7 @@ from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.standing import choose_stage, score_unit
 from covenant_rules.scoring.statement.rows import RowKind, statement
 from covenant_rules.scoring.total import formattable
-from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Span, UnknownUnitError
+from covenant_rules.text.diagnostics import Diagnostic, Findings, UnknownUnitError
 from covenant_rules.text.language import Language, exact_text, word
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import unit_id
@@ -110,6 +115,8 @@ def evaluate(  # noqa: PLR0913  (keywords for each thing that is scored)
 ) -> Evaluation:
     """Score one criterion, or one unit against a covenant. A figure that is missing gives a range.
 
+    The criteria and covenants of recent calls are kept, so a loop loads each once.
+
     Args:
         what: a criterion, also a sector's ready one; or a covenant or a bloc, loaded or in any form that `load` takes.
         figures: the values by name, or a dataclass or pydantic model. A criterion without `from_` takes them
@@ -131,48 +138,65 @@ def evaluate(  # noqa: PLR0913  (keywords for each thing that is scored)
     >>> f"{cr.evaluate(on_time, {'value': 96.5}).points:.1f}"
     '57.9'
     """
-    if isinstance(what, Ready) and what.kind is Kind.CRITERION:
-        what = _criterion_using(what, points, settings)
-    elif points is not None or settings is not None:
+    is_ready_criterion = isinstance(what, Ready) and what.kind is Kind.CRITERION
+    is_criterion = is_ready_criterion or isinstance(what, model.Criterion)
+    if not is_ready_criterion and (points is not None or settings is not None):
         raise TypeError("`points` and `settings` are for a ready criterion; any other has its own")
-    is_criterion = isinstance(what, model.Criterion)
-    if isinstance(what, model.Criterion):
-        bloc = load(covenant_around(what, measures or {}, registry), registry=registry)
-    elif measures is not None:
+    if not is_criterion and measures is not None:
         raise TypeError("`measures` is for a criterion alone; a covenant declares its own")
-    elif isinstance(what, Covenant):
-        bloc = Bloc(what, ())
-    elif isinstance(what, Bloc):
-        bloc = what
-    else:
-        bloc = load(what, registry=registry)
 
+    if isinstance(what, Bloc):
+        bloc = what
+    elif isinstance(what, Covenant):
+        bloc = _without_units(what)
+    elif is_criterion:
+        bloc = load_criterion(what, points, settings, measures, registry)
+    else:
+        bloc = load_covenant(what, registry)
+
+    name = ANY_UNIT if unit is None else unit_id(unit)
     if unit is None or not bloc.registrations:
-        unit = ANY_UNIT if unit is None else unit
-        alone = _only_unit(bloc.covenant, unit_id(unit))
-        bloc = evolve(bloc, registrations=alone, reports=(), awards=None, links=Links())
-    stage = choose_stage(bloc, stage)
-    bloc = with_figures(bloc, unit_id(unit), stage, _by_name(figures))
+        bloc = _with_only_unit(bloc, name)
+    bloc, stage = _at_stage(bloc, stage)
+    bloc = with_figures(bloc, name, stage, _by_name(figures))
     warnings = tuple(
         warning for warning in bloc.warnings if warning.affects_results and warning.code != NO_UNITS
     )
-    return Evaluation(score_unit(bloc, unit, stage=stage), warnings, bloc, is_criterion)
-
-
-def _criterion_using(
-    ready: Ready, points: ExactNumber | None, settings: Mapping[str, object] | None
-) -> model.Criterion:
-    if points is None:
-        points = ready.points
-    if points is None:
-        raise TypeError(f"the source of `{ready.id}` gives no points; pass them, as `points=10`")
-    return model.Criterion("1", ready.title, points, use=ready, with_=settings)
+    return Evaluation(score_unit(bloc, name, stage=stage), warnings, bloc, is_criterion)
 
 
 @once_per_value
-def _only_unit(_covenant: Covenant, unit: str) -> tuple[Registration]:
-    """Return the same registrations for each call, so that what is indexed for them is kept."""
-    return (Registration(unit, word("standings.unit")),)
+def _without_units(covenant: Covenant) -> Bloc:
+    return Bloc(covenant, ())
+
+
+@once_per_value
+def _with_only_unit(bloc: Bloc, unit: str) -> Bloc:
+    """Return the same bloc for each call, so that what is indexed for it is kept."""
+    alone = (Registration(unit, word("standings.unit")),)
+    return evolve(bloc, registrations=alone, reports=(), awards=None, links=Links())
+
+
+@once_per_value
+def _at_stage(bloc: Bloc, stage: str | None) -> tuple[Bloc, str]:
+    """Return *bloc* with only the reports that can bear on another unit's card, and the stage to score."""
+    stage = choose_stage(bloc, stage)
+    reports = tuple(bloc.at(stage).values())
+    if reports and not _units_bear_on_each_other(bloc):
+        reports = ()
+    return evolve(bloc, reports=reports), stage
+
+
+def _units_bear_on_each_other(bloc: Bloc) -> bool:
+    """Say whether a unit's card may rest on another's report: by comparison, merger, link or name of its bloc."""
+    if roster_of(bloc).successors or bloc.links.own is not None:
+        return True
+    if any(report.bloc for report in bloc.reports):
+        return True
+    signed = (fill(bloc.covenant, registration) for registration in bloc.registrations)
+    distinct = {id(covenant): covenant for covenant in signed}
+    lines = (line for covenant in distinct.values() for line in covenant.lines)
+    return any(role is Role.BLOC for line in lines for role, _ in line.roles)
 
 
 def with_figures(bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object]) -> Bloc:
@@ -185,44 +209,50 @@ def with_figures(bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object
     if unit not in roster_of(bloc).registrations:
         titles = {registration.unit: registration.title for registration in bloc.registrations}
         raise UnknownUnitError(unknown_unit(unit, titles))
-    names = [name for name, value in figures.items() if value is not None]
-    rows = [
-        {"unit": unit, "stage": stage, "measure": _full_name(name, bloc), "value": figures[name]}
-        for name in names
-    ]
     others = [report for report in bloc.at(stage).values() if report.unit != unit]
-    if not rows:
+    given = {name: value for name, value in figures.items() if value is not None}
+    if not given:
         return evolve(bloc, reports=tuple(others))
-    try:
-        reported = with_frame(evolve(bloc, warnings=()), rows)
-    except CovenantError as error:
-        raise type(error)(_at_names(error.diagnostics, names)) from None
-    warnings = (*bloc.warnings, *_at_names(reported.warnings, names))
-    return evolve(reported, reports=(*others, *reported.reports), warnings=warnings)
+    problems = Findings()
+    reported = with_cells(bloc, _cells(bloc, unit, stage, given, problems), problems)
+    return evolve(reported, reports=(*others, *reported.reports)) if others else reported
+
+
+def _cells(
+    bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object], problems: list[Diagnostic]
+) -> Iterable[Cell]:
+    """Return the cells of *figures*, located at their names. Titles and typed text are read as a table's."""
+    origin = Origin(FigureNames(tuple(figures)))
+    short_names = _short_names(bloc.covenant)
+    by_id = figures
+    if not short_names.keys().isdisjoint(figures):
+        by_id = {short_names.get(name, name): value for name, value in figures.items()}
+    if len(by_id) == len(figures):  # else a measure has two names, which the reader refuses
+        cells = cells_of_figures(unit, stage, by_id, origin, Vocabulary.of(bloc))
+        if cells is not None:
+            return cells
+    rows = [
+        {"unit": unit, "stage": stage, "measure": short_names.get(name, name), "value": value}
+        for name, value in figures.items()
+    ]
+    return (cell._replace(origin=origin) for cell in frame_cells(rows, FIGURES, bloc, problems))
 
 
 def _by_name(figures: object) -> Mapping[str, object]:
-    (row,) = named_rows([figures], "figures")
+    if type(figures) is dict:
+        return figures
+    (row,) = named_rows([figures], FIGURES)
     if not isinstance(row, Mapping):
         raise TypeError(f"`figures` is of type {type(figures).__name__}; wanted is a dict by name")
     return row
 
 
-def _full_name(name: str, bloc: Bloc) -> str:
-    """Return the id of the measure that *name* means: a sector's, if only one ends in that name."""
-    measures = bloc.covenant.measures
-    if name in measures or name in bloc.covenant.nodes:
-        return name
-    longer = [measure for measure in measures if measure.partition(".")[2] == name]
-    return longer[0] if len(longer) == 1 else name
-
-
-def _at_names(problems: Iterable[Diagnostic], names: list[str]) -> list[Diagnostic]:
-    """Return *problems* located at the names of the figures, not at the rows that were made of them."""
-    placed = []
-    for problem in problems:
-        span = problem.span
-        if span is not None and span.file == "frame" and span.line <= len(names):
-            span = Span("figures", span.line, 1, path=names[span.line - 1])
-        placed.append(evolve(problem, span=span))
-    return placed
+@once_per_value
+def _short_names(covenant: Covenant) -> Mapping[str, str]:
+    """Return the ids of sectors' measures by their names without the sector, where nothing else has that name."""
+    ids: dict[str, list[str]] = {}
+    for measure in covenant.measures:
+        if "." in measure:
+            ids.setdefault(measure.partition(".")[2], []).append(measure)
+    taken = covenant.measures.keys() | covenant.nodes.keys()
+    return {name: own[0] for name, own in ids.items() if len(own) == 1 and name not in taken}

@@ -1,11 +1,14 @@
-"""Mappings with the ids of registered units skip the search for a table, and must be read as if they had not."""
+"""Mappings whose names are ids skip the search for a table, and must be read as if they had not."""
+
+from datetime import date
+from fractions import Fraction
 
 import pytest
 from attrs import evolve
 from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
-from covenant_rules.files.tabular import rows as table_rows
+from covenant_rules.files.reports import readers
 
 COVENANT = {
     "covenant": "han",
@@ -23,17 +26,28 @@ COVENANT = {
             "id": "1",
             "title": "Nội dung",
             "points": 100,
-            "criteria": [{"id": "1.1", "title": "Tỷ lệ", "points": 100, "rule": "core.percentage", "from": {"value": "rate"}}],
+            "criteria": [
+                {
+                    "id": "1.1",
+                    "title": "Tỷ lệ",
+                    "points": 100,
+                    "rule": "core.percentage",
+                    "from": {"value": "rate"},
+                }
+            ],
         }
     ],
 }
-UNITS = {"covenant": "han", "units": [{"unit": "a", "title": "Xã An"}, {"unit": "1", "title": "Xã Bình"}]}
+UNITS = {
+    "covenant": "han",
+    "units": [{"unit": "a", "title": "Xã An"}, {"unit": "1", "title": "Xã Bình"}],
+}
 
 
 @pytest.fixture
 def read_both_ways(monkeypatch):
     """Compare the two ways, and say whether the search was skipped."""
-    find_tables = table_rows.find_tables
+    search_tables = readers._search_tables
 
     def read(bloc, rows):
         try:
@@ -41,15 +55,22 @@ def read_both_ways(monkeypatch):
         except cr.CovenantError as error:
             return str(error)
         warnings = [(warning.span, warning.message("en")) for warning in filled.warnings]
-        return filled.reports, [report.places for report in filled.reports], warnings
+        return (
+            filled.registrations,
+            filled.reports,
+            [report.places for report in filled.reports],
+            warnings,
+        )
 
     def compare(bloc, rows):
         searched = []
         with monkeypatch.context() as patch:
-            patch.setattr(table_rows, "find_tables", lambda *args, **keywords: searched.append(1) or find_tables(*args, **keywords))
+            patch.setattr(
+                readers, "_search_tables", lambda *args: searched.append(1) or search_tables(*args)
+            )
             quickly = read(bloc, rows)
         with monkeypatch.context() as patch:
-            patch.setattr(table_rows, "table_of_ids", lambda *_: None)
+            patch.setattr(readers, "cells_of_rows", lambda *_: None)
             assert quickly == read(bloc, rows)
         return not searched
 
@@ -60,24 +81,64 @@ def read_both_ways(monkeypatch):
     ("rows", "is_skipped"),
     [
         ([{"unit": "a", "rate": "95,5"}], True),
+        ([{"unit": "a", "rate": Fraction(191, 2), "sent": date(2026, 3, 4)}], True),
+        ([{"unit": "a", "sent": "2026-03-04", "rate": None, "bloc": "Cụm 1"}], True),
         ([{"unit": "1", "rate": 2, "stage": "3", "note": "triệu đồng"}], True),
-        ([{"unit": "a", "rate": 0.95}, {"rate": 180, "unit": "1"}], True),
+        ([{"unit": "a", "rate": 0.9}, {"rate": 80, "unit": "1"}], True),
         ([{"unit": "a", "rate": 1}, {"unit": "a", "rate": 2}], True),
-        ([{"unit": "a", "rat": 1}], True),
+        ([{"unit": 1, "rate": 2}], True),
         ([{"unit": "a", "measure": "rate", "value": 7}], True),
+        ([{"unit": "a", "measure": "rate", "value": "7 %", "note": "tạm tính"}], True),
+        ([{"unit": "a", "measure": "rate", "value": 700}], True),
+        (
+            [
+                {"unit": "a", "measure": "sent", "value": "03/04/2026"},
+                {"unit": "1", "measure": "sent", "value": "03/25/2026"},
+            ],
+            False,
+        ),
+        ([{"unit": "a", "rate": 1, "stage": "self"}, {"unit": "1", "rate": 2}], False),
+        ([{"unit": "a", "rate": 180}], False),
+        ([{"unit": "a", "rate": True}], False),
+        ([{"unit": "a", "rate": None}], False),
+        ([{"unit": "a", "rat": 1}], False),
         ([{"unit": "a", "measure": "rate"}], False),
         ([{"unit": "a", "rate": 1, "Tỷ lệ": 2}], False),
         ([{"unit": "a", "rate": 1, "Điện thoại": "0912"}], False),
         ([{"unit": "a", "rate": 1, "": "xem lại"}], False),
-        ([{"unit": "a", "Ngày gửi": "03/04/2026"}, {"unit": "1", "Ngày gửi": "03/25/2026"}], False),
+        ([{"unit": "a", "sent": "03/04/2026"}, {"unit": "1", "sent": "03/25/2026"}], False),
         ([{"unit": "a", "rate": 1}, {"unit": "Tổng cộng", "rate": 1}], False),
         ([{"unit": "Xã An", "rate": 1}], False),
-        ([{"unit": 1, "rate": 2}], False),
         ([{"unit": ["a"], "rate": 2}], False),
     ],
 )
 def test_rows_are_read_as_ever(rows, is_skipped, read_both_ways):
     assert read_both_ways(cr.load(COVENANT, registrations=UNITS), rows) == is_skipped
+
+
+@pytest.mark.parametrize(
+    ("name", "is_skipped"),
+    [
+        ("An Bình", True),
+        ("xa-an-bien-17", True),
+        (30301, True),
+        ("Tổng công ty Điện lực", True),
+        ("Tổng cộng", False),
+        ("Người lập biểu", False),
+        ("I. Cụm 1", False),
+        ("(1)", False),
+        ("nt", False),
+        (" An\u200b Bình", False),
+        ("", False),
+        (None, False),
+    ],
+)
+def test_without_registrations_only_plain_names_skip_the_search(name, is_skipped, read_both_ways):
+    bloc = cr.load(COVENANT)
+    wide = [{"unit": name, "rate": 2}, {"unit": "Hòa Lợi", "rate": 50}]
+    long = [{"unit": row["unit"], "measure": "rate", "value": row["rate"]} for row in wide]
+
+    assert [read_both_ways(bloc, rows) for rows in (wide, wide[::-1], long)] == [is_skipped] * 3
 
 
 @pytest.mark.slow
@@ -88,6 +149,11 @@ def test_years_of_the_shared_strategy_are_read_as_ever(read_both_ways):
         bloc = evolve(load_without_lints(year), reports=())
         wide = {}
         for row in year.reports:
-            wide.setdefault(row["unit"], {"unit": row["unit"], "note": "đã họp"})[row["measure"]] = row["value"]
-        skipped += sum(read_both_ways(bloc, rows) for rows in [year.reports, *([row] for row in wide.values())])
+            wide.setdefault(row["unit"], {"unit": row["unit"], "note": "đã họp"})[
+                row["measure"]
+            ] = row["value"]
+        figures = [row for row in year.reports if ":" not in row["measure"]]
+        tables = [year.reports, figures, *([row] for row in wide.values())]
+        skipped += sum(read_both_ways(bloc, rows) for rows in tables)
+        read_both_ways(evolve(bloc, registrations=()), figures)
     assert skipped > 15

@@ -28,7 +28,7 @@ from covenant_rules.files.reports.consistency import NO_BLOC
 from covenant_rules.files.reports.mergers import CANNOT_BE_SCORED
 from covenant_rules.files.reports.readers import read_reports
 from covenant_rules.files.tabular.cells import BLOC, UNIT, Bundle, Cell
-from covenant_rules.files.tabular.grid import cell_text
+from covenant_rules.files.tabular.grid import Grid, cell_text
 from covenant_rules.files.tabular.values import parse_value
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.ends import MOST
@@ -175,7 +175,7 @@ def _cells_at_fault(
         spans = [cell.at, cell.who]
         if origin.unit_column and origin.measure_column:
             spans.append(cell.named)
-        if origin.lists_tasks:
+        if origin.lists_tasks and isinstance(origin.grid, Grid):
             spans += [origin.grid.span(cell.row, n) for n in origin.grid.filled_columns(cell.row)]
         for span in spans:
             by_span.setdefault(span, cell)

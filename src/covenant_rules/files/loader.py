@@ -59,6 +59,7 @@ from covenant_rules.text.language import word
 if TYPE_CHECKING:
     from covenant_rules.compiled.covenant import Covenant
     from covenant_rules.files.links.sources import SourceFinder, Visited
+    from covenant_rules.files.tabular.cells import Cell
     from covenant_rules.model.awards import Awards
     from covenant_rules.model.links import Links
 
@@ -715,7 +716,16 @@ def with_frame(bloc: Bloc, frame: Frame | Iterable[Values]) -> Bloc:
     """
     expect(bloc, Bloc, "bloc")
     found = Findings()
-    cells = frame_cells(frame, "frame", bloc, found)
+    return with_cells(bloc, frame_cells(frame, "frame", bloc, found), found)
+
+
+def with_cells(bloc: Bloc, cells: Iterable[Cell], found: list[Diagnostic]) -> Bloc:
+    """Return *bloc* with the reports that *cells* make up, and with the warnings that their reader adds to *found*.
+
+    Raises:
+        SpecError: with every invalid cell.
+        ReportError: instead, if a header is wrong.
+    """
     taken = take_reports(bloc, cells, found)
     if errors := _errors(found):
         is_header = any(error.code in HEADER_ERRORS for error in errors)

@@ -10,7 +10,7 @@ from attrs import define, field
 
 from covenant_rules.compiled.bloc import Registration, Report, Waiver
 from covenant_rules.files.reports.consistency import TWO_BLOCS
-from covenant_rules.files.tabular.cells import MOST_STAGES, UNIT, Bundle, Cell, Placed
+from covenant_rules.files.tabular.cells import MOST_STAGES, UNIT, Bundle, Cell, Locator, Placed
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.added_fields import defer
@@ -104,9 +104,9 @@ class Draft:
         return report
 
 
-def _unfilled(grid: Grid) -> Grid:
+def _unfilled(grid: Locator) -> Locator:
     """Return as much of a grid as names its cells, so that a report does not keep a whole file alive."""
-    return _grid_of(grid.file, grid.sheet, tuple(grid.keys))
+    return _grid_of(grid.file, grid.sheet, tuple(grid.keys)) if isinstance(grid, Grid) else grid
 
 
 @lru_cache(maxsize=64)
@@ -115,7 +115,7 @@ def _grid_of(file: str, sheet: Sheet | None, keys: tuple[str, ...]) -> Grid:
 
 
 def _places(
-    known: Mapping[str, str], located: Iterable[tuple[Grid, Callable[[], Iterable[Placed]]]]
+    known: Mapping[str, str], located: Iterable[tuple[Locator, Callable[[], Iterable[Placed]]]]
 ) -> Mapping[str, str]:
     places = dict(known)
     for grid, positions in located:

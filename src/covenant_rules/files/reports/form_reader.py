@@ -176,17 +176,18 @@ def _name(texts: Sequence[str]) -> str:
 class _FilledRow:
     """A row of a form as it came back."""
 
+    grid: Grid
     origin: Origin
     number: int
     columns: Mapping[str, int]
 
     def __getitem__(self, name: str) -> Box:
         """Return the cell in a column; a blank one where this version has no such column."""
-        return self.origin.grid.at(self.number, self.columns.get(name, 0))
+        return self.grid.at(self.number, self.columns.get(name, 0))
 
     @property
     def texts(self) -> list[str]:
-        return [self.origin.grid.text(self.number, self.columns.get(name, 0)) for name in COLUMNS]
+        return [self.grid.text(self.number, self.columns.get(name, 0)) for name in COLUMNS]
 
 
 @define
@@ -269,10 +270,10 @@ class _Reader:
         table = range(owned[0], owned[-1] + 1) if owned else range(0)
         origin = Origin(grid, may_agree=True)
         for row in rows:
-            self._take_row(_FilledRow(origin, row, columns), is_in_table=row in table)
+            self._take_row(_FilledRow(grid, origin, row, columns), is_in_table=row in table)
 
     def _take_row(self, row: _FilledRow, *, is_in_table: bool) -> None:
-        grid = row.origin.grid
+        grid = row.grid
         across = grid.filled_columns(row.number)
         if not across:
             return
@@ -329,7 +330,7 @@ class _Reader:
                 text = removed if is_registered else word("papers.gone").filled(unit)
                 yield diagnostic("E926", filled[VALUE].span, key=f"{unit} {key}"[:80]), text
                 continue
-            worksheets[page] = filled.origin.grid.sheet
+            worksheets[page] = filled.grid.sheet
             yield from self._compare_texts(row, filled, titles)
             if row.is_asked:
                 self._asked(unit, key, filled)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from itertools import islice
 from pathlib import Path
@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from covenant_rules.compiler.documents.in_memory import Given
 from covenant_rules.compiler.documents.problems import read_data
+from covenant_rules.files.reports.by_id import cells_of_rows
 from covenant_rules.files.tabular.cells import UNIT, Cell
 from covenant_rules.files.tabular.formats import (
     PARQUET,
@@ -27,8 +28,6 @@ from covenant_rules.files.tabular.frame_reader import (
     read_frame,
 )
 from covenant_rules.files.tabular.limits import MAX_TEXT_BYTES
-from covenant_rules.files.tabular.rows import file_cells, table_cells
-from covenant_rules.files.tabular.tables import MAX_TITLE_ROWS
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Span, diagnostic
 from covenant_rules.text.language import unmarked
@@ -149,6 +148,14 @@ def _read(
     if any(grid.lines for grid in grids) and b"\0" not in data:
         with suppress(UnicodeDecodeError):
             texts[TABLE] = data.decode()
+    return _search_tables(grids, shown, bloc, problems)
+
+
+def _search_tables(
+    grids: Sequence[Grid], shown: str, bloc: Bloc, problems: list[Diagnostic]
+) -> Iterable[Cell]:
+    from covenant_rules.files.tabular.rows import file_cells  # noqa: PLC0415  (figures named by id need none of it)
+
     return file_cells(grids, shown, Vocabulary.of(bloc), problems)
 
 
@@ -167,7 +174,8 @@ def frame_cells(
             if cells is not None:
                 return cells
         frame = table
-    return table_cells(read_frame(frame, shown), Vocabulary.of(bloc), problems)
+    grid = read_frame(frame, shown)
+    return cells_of_rows(grid, Vocabulary.of(bloc)) or _search_tables([grid], shown, bloc, problems)
 
 
 def _read_long_file(
@@ -209,6 +217,8 @@ def _read_long_table(
 
 def _speaks_of_points(grid: Grid) -> bool:
     """Tell at a glance whether a grid may be a scoring table, so that plain figures do not wait."""
+    from covenant_rules.files.tabular.tables import MAX_TITLE_ROWS  # noqa: PLC0415
+
     if UNIT in next(iter(grid.values.values()), ()):
         return False
     rows = islice(grid.values.values(), MAX_TITLE_ROWS)

@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from decimal import Decimal
 from fractions import Fraction
-from typing import NamedTuple
+from typing import NamedTuple, Protocol
 
 from attrs import frozen
 
-from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.text.diagnostics import Span
 
 UNIT, STAGE, MEASURE, VALUE, NOTE = "unit", "stage", "measure", "value", "note"
@@ -31,6 +30,20 @@ MOST_STAGES = 60  # a year has as many weeks; each is compared with all others
 CITED = "Căn cứ: "
 
 
+class Locator(Protocol):
+    """Says where a cell stands: a `Grid`, or the names under which a program gave its figures."""
+
+    @property
+    def file(self) -> str:
+        """The name that diagnostics show."""
+
+    def span(self, row: int, column: int, /) -> Span:
+        """Return the location of a cell."""
+
+    def noted(self, row: int, column: int, /) -> str:
+        """Return the location as a report keeps it."""
+
+
 @frozen(eq=False)
 class Origin:
     """The table that cells come from.
@@ -42,7 +55,7 @@ class Origin:
         may_agree: whether points with a note may go beyond the evidence, as agreed points do.
     """
 
-    grid: Grid
+    grid: Locator
     decimal_mark: str | None = None
     header_row: int | None = None
     unit_column: int | None = None

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from pathlib import PurePath
 
-from covenant_rules.files.tabular.csv_reader import read_csv
 from covenant_rules.files.tabular.frame_reader import parquet_table, read_arrow
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
@@ -38,6 +37,8 @@ def read_grids(data: bytes, shown: str) -> tuple[Grid, ...]:
         raise unknown_format(shown, ".pdf")
     if data[:100].lstrip(b"\xef\xbb\xbf \r\n").startswith(b"<"):  # web exports named .xls
         raise unknown_format(shown, "HTML/XML")
+    from covenant_rules.files.tabular.csv_reader import read_csv  # noqa: PLC0415  (rows of a program need no file)
+
     return (read_csv(data, shown),)
 
 

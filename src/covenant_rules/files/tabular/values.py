@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterable
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from fractions import Fraction
+from functools import partial
 from math import ceil, floor
 from numbers import Integral
 
@@ -56,6 +57,7 @@ _PLAIN_ANSWERS = {
     **dict.fromkeys(("0", "không", "False"), Fraction(0)),
 }
 _PLAIN = re.compile(r"([0-9]{1,18})(?:[.,]([0-9]{1,2}))?")
+_ISO_DATE = re.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}")
 _EXPONENT = re.compile(r"[+-]?[0-9](?:[.,][0-9]+)?[eE][+-]?[0-9]{1,3}")
 _DAY_ZERO_OF_EXCEL = date(1899, 12, 30)
 _DAY_NUMBER = re.compile("[345][0-9]{4}")  # 1982 to 2064
@@ -168,7 +170,7 @@ def plain_number_parser(quantity: Quantity) -> Callable[[str], Fraction | None]:
     if quantity.unit is Unit.YES_NO:
         return _PLAIN_ANSWERS.get
     if quantity.unit in IN_WORDS:
-        return lambda _: None
+        return Remembered(partial(_parse_plain_word, quantity), _REMEMBERED_NUMBERS).__getitem__
     # Between these ends a whole number needs no further check.
     ends = quantity.range
     lowest = 0 if ends.low is None else ceil(ends.low)
@@ -190,6 +192,16 @@ def plain_number_parser(quantity: Quantity) -> Callable[[str], Fraction | None]:
         return number if _fits(number, quantity) else None
 
     return Remembered(parse, _REMEMBERED_NUMBERS).__getitem__
+
+
+def _parse_plain_word(quantity: Quantity, text: str) -> Fraction | None:
+    """Return the level with exactly this name, or the day of `2026-03-05`; None for any other text."""
+    if text not in quantity.names and not _ISO_DATE.fullmatch(text):
+        return None
+    try:
+        return quantity.parse(text)
+    except NumberError:
+        return None
 
 
 def parse_points(value: object, maximum: Fraction, decimal_mark: str | None = None) -> Fraction:

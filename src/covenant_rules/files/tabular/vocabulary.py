@@ -58,31 +58,22 @@ class Vocabulary:
     @cached_property
     def measures(self) -> Mapping[str, Measure]:
         """What may be reported, by `measure` or `measure@period`."""
-        return {
-            at_period(name, period): measure
-            for period in self.covenant.period_ids
-            for name, measure in self.covenant.measures.items()
-        }
+        return _measures(self.covenant)
 
     @cached_property
     def plain_parsers(self) -> Mapping[str, Callable[[str], Fraction | None]]:
         """A quick parser for each of `measures`; those of one quantity share it."""
-        parser_of = cache(plain_number_parser)
-        return {key: parser_of(measure.quantity) for key, measure in self.measures.items()}
+        return _plain_parsers(self.covenant)
 
     @cached_property
     def percentages(self) -> Sequence[str]:
         """The keys of `measures` that are in per cent."""
-        return [
-            key for key, measure in self.measures.items() if measure.quantity.unit is Unit.PERCENT
-        ]
+        return _keys_in(self.covenant, Unit.PERCENT)
 
     @cached_property
     def dates(self) -> frozenset[str]:
         """The keys of `measures` that are dates."""
-        return frozenset(
-            key for key, measure in self.measures.items() if measure.quantity.unit is Unit.DATE
-        )
+        return frozenset(_keys_in(self.covenant, Unit.DATE))
 
     @cached_property
     def reporters(self) -> Mapping[str, Registration]:
@@ -185,6 +176,29 @@ class Vocabulary:
 @once_per_value
 def _recent_vocabulary(_covenant: Covenant) -> list[Vocabulary]:
     return []
+
+
+# These are kept with the covenant, since a program may bring another unit with every call.
+
+
+@once_per_value
+def _measures(covenant: Covenant) -> Mapping[str, Measure]:
+    return {
+        at_period(name, period): measure
+        for period in covenant.period_ids
+        for name, measure in covenant.measures.items()
+    }
+
+
+@once_per_value
+def _plain_parsers(covenant: Covenant) -> Mapping[str, Callable[[str], Fraction | None]]:
+    parser_of = cache(plain_number_parser)
+    return {key: parser_of(measure.quantity) for key, measure in _measures(covenant).items()}
+
+
+@once_per_value
+def _keys_in(covenant: Covenant, unit: Unit) -> Sequence[str]:
+    return [key for key, measure in _measures(covenant).items() if measure.quantity.unit is unit]
 
 
 def _short_titles(measure: Measure) -> Iterable[str]:

@@ -1,0 +1,107 @@
+"""The criteria and covenants that `evaluate` loaded lately, since a program passes the same one with every call."""
+
+from __future__ import annotations
+
+import os
+import sys
+from collections.abc import Callable, Hashable, Mapping
+from functools import lru_cache, partial
+from os import PathLike
+from pathlib import Path
+from typing import Any
+
+from attrs import field, frozen
+
+from covenant_rules import model
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiler.documents.value_keys import value_key
+from covenant_rules.compiler.lone_criterion import covenant_around
+from covenant_rules.files.loader import Files, Seen, is_workbook, load
+from covenant_rules.model.converters import ExactNumber
+from covenant_rules.rules.ready import Ready
+from covenant_rules.rules.registry import ALLOWED, STRICT, Registry
+
+# A program may go through all criteria of a covenant for each unit, and one criterion is small.
+MAX_CRITERIA = 512
+MAX_COVENANTS = 16
+
+
+def load_criterion(
+    criterion: Any,
+    points: ExactNumber | None,
+    settings: Mapping[str, object] | None,
+    measures: Mapping[str, model.Measure] | None,
+    registry: Registry | None,
+) -> Bloc:
+    """Return a bloc whose covenant has *criterion* alone; a ready one takes *points* and *settings*."""
+    arguments = (criterion, points, settings, measures, registry)
+    loader = partial(_load_criterion, *arguments)
+    key = value_key(arguments)
+    return loader() if key is None else _recent_criterion(_Request(key, loader))
+
+
+def _load_criterion(
+    criterion: model.Criterion | Ready,
+    points: ExactNumber | None,
+    settings: Mapping[str, object] | None,
+    measures: Mapping[str, model.Measure] | None,
+    registry: Registry | None,
+) -> Bloc:
+    if isinstance(criterion, Ready):
+        if points is None:
+            points = criterion.points
+        if points is None:
+            raise TypeError(
+                f"the source of `{criterion.id}` gives no points; pass them, as `points=10`"
+            )
+        criterion = model.Criterion("1", criterion.title, points, use=criterion, with_=settings)
+    return load(covenant_around(criterion, measures or {}, registry), registry=registry)
+
+
+def load_covenant(covenant: Any, registry: Registry | None) -> Bloc:
+    """Return what `load` returns; files are read again as soon as they change."""
+    loader = partial(load, covenant, registry=registry)
+    if not isinstance(covenant, str | PathLike):
+        key = value_key(covenant)
+        if key is None:
+            return loader()
+        return _recent_covenant(_Request((key, value_key(registry)), loader))
+
+    files = Files.of(Path(covenant))
+    if files.links or is_workbook(files.covenant):
+        return loader()  # links name files elsewhere, whose changes would go unseen
+    seen = Seen.of(files, others=files.rivals)
+
+    def load_unchanged() -> Bloc:
+        bloc = loader()
+        seen.check()
+        return bloc
+
+    # A file under nearly the right name, or a workbook beside the covenant, changes the diagnostics.
+    names = sorted(Path(str(files.covenant)).parent.glob("*"))
+    contents = (*seen.digests.items(), *names)
+    return _recent_covenant(_Request((contents, value_key(registry)), load_unchanged))
+
+
+def _installation() -> Hashable:
+    """Return the settings that decide which sectors `Registry.discover` finds."""
+    return (os.environ.get(ALLOWED), os.environ.get(STRICT), *sys.path)
+
+
+@frozen
+class _Request:
+    """A way to load a bloc, equal to every other that would load the same."""
+
+    key: Hashable
+    load: Callable[[], Bloc] = field(eq=False)
+    installation: Hashable = field(factory=_installation)
+
+
+@lru_cache(MAX_CRITERIA)
+def _recent_criterion(request: _Request) -> Bloc:
+    return request.load()
+
+
+@lru_cache(MAX_COVENANTS)
+def _recent_covenant(request: _Request) -> Bloc:
+    return request.load()
