@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import os
 import shutil
+import signal
 import subprocess
+import sys
 import tempfile
 from contextlib import suppress
 from pathlib import Path
@@ -13,6 +15,7 @@ from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
 
 NO_CONVERTER = "E971"
 NOT_CONVERTED = "E972"
+TOOK_TOO_LONG = "E977"
 SECONDS = 120
 # By its first bytes. The filter is named, so that LibreOffice opens the file as nothing else.
 FILTERS = {b"\xd0\xcf\x11\xe0": "MS Word 97", b"{\\rtf": "Rich Text Format"}
@@ -32,7 +35,7 @@ def convert_old_word(data: bytes, shown: str) -> bytes:
     """Return the .docx that LibreOffice makes of a .doc file.
 
     Raises:
-        ReportError: LibreOffice is not installed, or cannot open the file.
+        ReportError: LibreOffice is not installed, takes too long, or cannot open the file.
     """
     start = Span(shown, 1, 1)
     kind = next((name for magic, name in FILTERS.items() if data.startswith(magic)), None)
@@ -48,14 +51,42 @@ def convert_old_word(data: bytes, shown: str) -> bytes:
         # With a profile of its own it works while the user has LibreOffice open.
         profile = f"-env:UserInstallation={(folder / 'profile').as_uri()}"
         options = ["--headless", f"--infilter={kind}", "--convert-to", "docx", "--outdir", name]
-        with suppress(OSError, subprocess.TimeoutExpired):
-            subprocess.run(  # noqa: S603  (no word of it comes from the file)
-                [program, profile, *options, str(source)],
-                stdin=subprocess.DEVNULL,
-                stdout=subprocess.DEVNULL,
-                stderr=subprocess.DEVNULL,
-                timeout=SECONDS,
-                check=False,
-            )
+        with suppress(OSError):
+            if not _finishes([program, profile, *options, str(source)], folder):
+                raise ReportError(diagnostic(TOOK_TOO_LONG, start, seconds=SECONDS))
             return source.with_suffix(".docx").read_bytes()
     raise ReportError(diagnostic(NOT_CONVERTED, start))
+
+
+def _finishes(command: list[str], folder: Path) -> bool:
+    """Run LibreOffice, and say whether it ended in time. Nothing of it is left running."""
+    # What it leaves in the temporary folder when it is stopped goes with our own folder.
+    environment = os.environ | dict.fromkeys(("TMPDIR", "TMP", "TEMP"), str(folder))
+    with subprocess.Popen(  # noqa: S603  (no word of it comes from the file)
+        command,
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.DEVNULL,
+        stderr=subprocess.DEVNULL,
+        env=environment,
+        start_new_session=True,
+    ) as process:
+        try:
+            process.wait(SECONDS)
+        except subprocess.TimeoutExpired:
+            return False
+        finally:
+            if process.returncode is None:
+                _stop_with_children(process)
+    return True
+
+
+def _stop_with_children(process: subprocess.Popen[bytes]) -> None:
+    """Stop `soffice` together with `soffice.bin`, which it starts to do the work."""
+    with suppress(OSError):
+        if sys.platform == "win32":
+            taskkill = Path(os.environ.get("SYSTEMROOT", "C:/Windows"), "System32", "taskkill.exe")
+            command = [str(taskkill), "/F", "/T", "/PID", str(process.pid)]
+            subprocess.run(command, capture_output=True, check=False)  # noqa: S603  (a number)
+        else:
+            os.killpg(process.pid, signal.SIGKILL)
+    process.kill()
