@@ -12,9 +12,13 @@ from typing import Any
 
 from attrs import define, field
 
+from covenant_rules.files.tabular.display import Remarked, Remarks
 from covenant_rules.files.tabular.grid import Area, Grid
 from covenant_rules.files.tabular.limits import MEGABYTE
-from covenant_rules.files.tabular.pdf_text import Char, is_garbled, lines_of, paragraphs_of
+from covenant_rules.files.tabular.pdf_cells import Cell, left_out, rows_of, texts_of
+from covenant_rules.files.tabular.pdf_letters import Letter
+from covenant_rules.files.tabular.pdf_page import displayed
+from covenant_rules.files.tabular.pdf_text import is_garbled, lines_of, paragraphs_of
 from covenant_rules.text.diagnostics import (
     CovenantError,
     ReportError,
@@ -28,6 +32,7 @@ DAMAGED_PDF = "E967"
 NO_TEXT = "E968"
 GARBLED_TEXT = "E969"
 PDF_TOO_LARGE = "E970"
+NO_RULED_TABLE = "E979"
 
 MAX_BYTES = 50 * MEGABYTE
 MAX_UNPACKED = 300 * MEGABYTE
@@ -36,28 +41,19 @@ MAX_CHARS_ON_PAGE = 30_000
 MAX_RULES_ON_PAGE = 4_000  # the search for cells is quadratic in them
 MIN_CHARS_ON_PAGE = 20
 CAPTION_LINES = 30
-THICKEST_RULE = 3  # points; a thicker rectangle is the shading of a cell
 SAME_EDGE = 4
-
-Bounds = tuple[float, float, float, float]  # left, top, right, bottom
-
-
-@define
-class _Cell:
-    left: float
-    right: float
-    text: str
-    height: int = 1  # in rows
 
 
 @define
 class _Table:
     caption: list[str]
-    rows: list[list[_Cell]]
+    rows: list[list[Cell]]
+    below: list[str] = field(factory=list)
+    left_out: list[Remarked] = field(factory=list)  # words on its pages that are in no cell
     first_rows: list[list[str]] = field(init=False)
 
     def __attrs_post_init__(self) -> None:
-        self.first_rows = [_texts(row) for row in self.rows[:3]]
+        self.first_rows = [texts_of(row) for row in self.rows[:3]]
 
     @property
     def edges(self) -> list[float]:
@@ -80,13 +76,13 @@ class _Table:
             cell.left += shift
             cell.right += shift
         for first in self.first_rows:
-            if rows and _texts(rows[0]) == first:
+            if rows and texts_of(rows[0]) == first:
                 rows = rows[1:]
         if rows and self._mend(rows[0]):
             rows = rows[1:]
         self.rows += rows
 
-    def _mend(self, rest: Sequence[_Cell]) -> bool:
+    def _mend(self, rest: Sequence[Cell]) -> bool:
         filled = [cell for cell in rest if cell.text]
         ends_open = any(cell.text.endswith(":") for cell in self.rows[-1])
         is_amount = ends_open and all(
@@ -105,6 +101,7 @@ class _Table:
         for cell, beginning in zip(filled, filter(None, beginnings), strict=True):
             joint = " " if is_amount or cell.text[0].islower() else "\n"
             beginning.text = f"{beginning.text}{joint}{cell.text}".strip()
+            beginning.remarks += cell.remarks
         return True
 
     def grid(self, position: int, shown: str) -> Grid:
@@ -112,26 +109,40 @@ class _Table:
         edges = self.edges
         values: dict[int, list[str | None]] = {}
         merged: list[Area] = []
+        remarks = Remarks()
+        for remark in dict.fromkeys(self.left_out):
+            remarks.take(remark, 1, 1)
         for number, row in enumerate(self.rows, 1):
             texts: list[str | None] = [None] * (len(edges) - 1)
             for cell in row:
                 first = min(_nearest(edges, cell.left), len(texts) - 1)
                 last = max(_nearest(edges, cell.right), first + 1)
                 texts[first] = cell.text or None
+                for remark in cell.remarks:
+                    remarks.take(remark, number, first + 1)
                 if last > first + 1 or cell.height > 1:
                     merged.append((number, first + 1, number + cell.height - 1, last))
             if any(texts):
                 values[number] = texts
         caption = "\n".join(self.caption[-CAPTION_LINES:])
         sheet = Sheet(position, f"Bảng {position}")
-        return Grid(shown, values, sheet, tuple(merged), caption=caption, is_paged=True)
+        return Grid(
+            shown,
+            values,
+            sheet,
+            tuple(merged),
+            caption=caption,
+            is_paged=True,
+            warnings=remarks.warnings(shown, sheet),
+            below="\n".join(self.below),
+        )
 
 
 def read_pdf(data: bytes, shown: str) -> tuple[tuple[Grid, ...], list[int]]:
     """Return the ruled tables of a PDF, and the numbers of the pages that are only pictures.
 
     Raises:
-        ReportError: it is damaged or too large, a scan, or its text is garbled.
+        ReportError: it is damaged or too large, a scan, without a ruled table, or its text is garbled.
         MissingPackageError: the extra `pdf` is not installed.
     """
     with from_extra("pdf"):
@@ -151,6 +162,8 @@ def read_pdf(data: bytes, shown: str) -> tuple[tuple[Grid, ...], list[int]]:
         raise ReportError(diagnostic(NO_TEXT, start))
     if is_garbled(" ".join(reader.words)):
         raise ReportError(diagnostic(GARBLED_TEXT, start))
+    if not reader.tables:
+        raise ReportError(diagnostic(NO_RULED_TABLE, start))
     grids = (table.grid(position, shown) for position, table in enumerate(reader.tables, 1))
     return tuple(grids), reader.pictures
 
@@ -164,91 +177,43 @@ class _Reader:
     between: list[str] = field(factory=list)  # the lines since the last table
 
     def read(self, page: Any) -> None:
-        chars = [char for char in page.chars if char["upright"]]
-        if len(chars) > MAX_CHARS_ON_PAGE or len(page.edges) > 4 * MAX_RULES_ON_PAGE:
+        if len(page.chars) > MAX_CHARS_ON_PAGE or len(page.edges) > 4 * MAX_RULES_ON_PAGE:
             raise _too_large(self.start)
-        inner = _inner_shading(page)
-        ruled = page.filter(lambda shape: id(shape) not in inner)
-        found = [table for table in ruled.find_tables() if len(table.cells) > 1]
+        shown = displayed(page)
         page_area = page.width * page.height
         is_covered = any(2 * image["width"] * image["height"] > page_area for image in page.images)
-        if not found and (
-            is_covered or (len(chars) < MIN_CHARS_ON_PAGE and (page.images or page.curves))
-        ):
+        is_bare = len(shown.letters) < MIN_CHARS_ON_PAGE
+        if not shown.tables and (is_covered or (is_bare and (page.images or page.curves))):
             self.pictures.append(page.page_number)
             return
         top = float("-inf")
-        for index, table in enumerate(sorted(found, key=lambda table: table.bbox[1])):
-            self._read_lines(chars, top, table.bbox[1])
-            top = table.bbox[3]
-            part = _Table(self.between, _rows(table.cells, chars))
+        for index, ruling in enumerate(shown.tables):
+            self._read_lines(shown.letters, top, ruling.bounds.top)
+            top = ruling.bounds.bottom
+            part = _Table(self.between, rows_of(ruling, shown.letters))
             self.between = []
             self.words += [cell.text for row in part.rows for cell in row]
             if index == 0 and self.tables and self.tables[-1].continues_with(part):
                 self.tables[-1].extend(part)
             else:
                 self.tables.append(part)
-        self._read_lines(chars, top, float("inf"))
+            if index == 0:
+                self.tables[-1].left_out += left_out(shown)
+        self._read_lines(shown.letters, top, float("inf"))
 
-    def _read_lines(self, chars: Sequence[Char], top: float, bottom: float) -> None:
-        texts = [
-            line.text
-            for line in lines_of([char for char in chars if top < _middle(char)[1] < bottom])
+    def _read_lines(self, letters: Sequence[Letter], top: float, bottom: float) -> None:
+        outside = [
+            letter
+            for letter in letters
+            if letter.direction == 0 and top < letter.bounds.middle[1] < bottom
         ]
-        self.words += texts
-        self.between += [
-            text for text in texts if not re.fullmatch(r"(?i)(?:trang )?[\d /-]+", text)
-        ]
-
-
-def _inner_shading(page: Any) -> set[int]:
-    """Return the rectangles that are no borders: backgrounds, and the shading behind single lines of a cell.
-
-    The shading of a whole cell stays, since a shaded header often has no other borders.
-    """
-    shaded = [
-        rect
-        for rect in page.rects
-        if not rect["stroke"] and min(rect["width"], rect["height"]) > THICKEST_RULE
-    ]
-    cells = [
-        rect for rect in shaded if 2 * rect["width"] * rect["height"] < page.width * page.height
-    ]
-    outermost = [rect for rect in cells if not any(_is_inside(rect, other) for other in cells)]
-    return {*map(id, shaded)} - {*map(id, outermost)}
-
-
-def _is_inside(rect: dict[str, Any], other: dict[str, Any]) -> bool:
-    is_smaller = rect["width"] * rect["height"] < other["width"] * other["height"]
-    begins_inside = all(rect[side] >= other[side] - 1 for side in ("x0", "top"))
-    return (
-        is_smaller
-        and begins_inside
-        and all(rect[side] <= other[side] + 1 for side in ("x1", "bottom"))
-    )
-
-
-def _middle(char: Char) -> tuple[float, float]:
-    return (char["x0"] + char["x1"]) / 2, (char["top"] + char["bottom"]) / 2
-
-
-def _rows(cells: Sequence[Bounds], chars: Sequence[Char]) -> list[list[_Cell]]:
-    levels = sorted({y for _, top, _, bottom in cells for y in (top, bottom)})
-    rows: list[list[_Cell]] = [[] for _ in levels[1:]]
-    middles = [(_middle(char), char) for char in chars]
-    bands: dict[tuple[float, float], list[tuple[float, Char]]] = {}
-    for left, top, right, bottom in sorted(cells):
-        if (top, bottom) not in bands:
-            bands[top, bottom] = [(x, char) for (x, y), char in middles if top <= y < bottom]
-        inside = [char for x, char in bands[top, bottom] if left <= x < right]
-        first = levels.index(top)
-        text = paragraphs_of(lines_of(inside), left, right)
-        rows[first].append(_Cell(left, right, text, levels.index(bottom) - first))
-    return rows
-
-
-def _texts(row: Sequence[_Cell]) -> list[str]:
-    return [" ".join(cell.text.split()) for cell in row if cell.text]
+        lines = lines_of(outside)
+        self.words += [line.text for line in lines]
+        lines = [line for line in lines if not re.fullmatch(r"(?i)(?:trang )?[\d /-]+", line.text)]
+        self.between += [line.text for line in lines]
+        if self.tables and lines:
+            edges = self.tables[-1].edges
+            self.tables[-1].below.append(paragraphs_of(lines, edges[0], edges[-1]))
 
 
 def _clustered(positions: Sequence[float]) -> list[float]:

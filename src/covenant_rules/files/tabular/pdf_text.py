@@ -4,16 +4,14 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from itertools import pairwise
 from statistics import median
-from typing import Any
 
 from attrs import frozen
 
+from covenant_rules.files.tabular.pdf_letters import Letter
 from covenant_rules.text.language import unmarked
-
-Char = Mapping[str, Any]  # as pdfplumber gives it
 
 SPACE = 0.15  # of the size of the letters: a wider gap parts two words
 SMALL = 0.8  # smaller digits are the marks of footnotes
@@ -33,40 +31,41 @@ class Line:
     first_word: float
 
 
-def lines_of(chars: Sequence[Char]) -> list[Line]:
-    """Return the lines that *chars* make, from the top."""
-    rows: list[list[Char]] = []
-    for char in sorted(chars, key=lambda char: char["top"] + char["bottom"]):
-        if rows and char["top"] + char["bottom"] < 2 * rows[-1][0]["bottom"]:
-            rows[-1].append(char)
+def lines_of(letters: Sequence[Letter]) -> list[Line]:
+    """Return the lines that upright *letters* make, from the top."""
+    rows: list[list[Letter]] = []
+    for letter in sorted(letters, key=lambda letter: letter.bounds.middle[1]):
+        if rows and letter.bounds.middle[1] < rows[-1][0].bounds.bottom:
+            rows[-1].append(letter)
         else:
-            rows.append([char])
-    lines = (_line(sorted(row, key=lambda char: char["x0"])) for row in rows)
+            rows.append([letter])
+    lines = (_line(sorted(row, key=lambda letter: letter.bounds.left)) for row in rows)
     return [line for line in lines if line is not None]
 
 
-def _line(chars: Sequence[Char]) -> Line | None:
-    visible = [char for char in chars if char["text"].strip()]
-    if not visible:
+def _line(letters: Sequence[Letter]) -> Line | None:
+    if not any(letter.text.strip() for letter in letters):
         return None
-    size = median(char["size"] for char in visible)
-    largest = max(char["size"] for char in visible)
+    visible = [letter for letter in letters if not letter.text.isspace()]  # struck ones too
+    size = median(letter.size for letter in visible)
+    largest = max(letter.size for letter in visible)
     text = ""
     first_end = None
     before = None
-    for char in chars:
-        if char["text"].isspace() and before is not None and char["x0"] < before["x1"] - 1:
+    for letter in letters:
+        left = letter.bounds.left
+        if letter.text.isspace() and before is not None and left < before.bounds.right - 1:
             continue  # the space of an empty paragraph, which lies over the text
-        is_gap = before is not None and char["x0"] - before["x1"] > SPACE * size
-        if before is not None and char["text"] == before["text"] and char["x0"] - before["x0"] < 1:
+        is_gap = before is not None and left - before.bounds.right > SPACE * size
+        if before is not None and letter.text == before.text and left - before.bounds.left < 1:
             continue  # bold that is made by printing twice
-        if text.strip() and first_end is None and (is_gap or char["text"].isspace()):
-            first_end = char["x0"]
-        is_raised = char["size"] < SMALL * largest
-        text += " " * is_gap + (char["text"].translate(_RAISED) if is_raised else char["text"])
-        before = char
-    start = visible[0]["x0"]
-    end = visible[-1]["x1"]
+        if text.strip() and first_end is None and (is_gap or letter.text.isspace()):
+            first_end = left
+        is_raised = letter.size < SMALL * largest
+        text += " " * is_gap + (letter.text.translate(_RAISED) if is_raised else letter.text)
+        before = letter
+    start = visible[0].bounds.left
+    end = visible[-1].bounds.right
     words = unicodedata.normalize("NFC", " ".join(text.split()))
     return Line(re.sub("^[\uf02d\uf0b7]", "-", words), end - start, (first_end or end) - start)
 
