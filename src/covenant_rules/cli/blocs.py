@@ -12,7 +12,6 @@ from attrs import evolve
 from covenant_rules.cli.screen import show
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.files.loader import Files, Loaded, Seen, inspect
-from covenant_rules.rules.loading import Outcome, Plugin
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import Diagnostic, SpecError
 from covenant_rules.text.language import Language
@@ -20,17 +19,9 @@ from covenant_rules.text.language import Language
 
 def installed_rules(*, strict: bool | None = None) -> Registry:
     """Return every installed sector; what plugins print when they are read joins the diagnostics."""
-
-    def quiet(plugin: Plugin) -> Plugin:
-        def read() -> Outcome:
-            with redirect_stdout(sys.stderr):
-                return plugin.outcome
-
-        return evolve(plugin, read=read)
-
     with redirect_stdout(sys.stderr):
         found = Registry.discover(strict=strict)
-    return Registry(tuple(map(quiet, found.plugins)))
+    return Registry(tuple(evolve(plugin, quiet=True) for plugin in found.plugins))
 
 
 @contextmanager

@@ -54,10 +54,10 @@ def list_command(*, as_json: Json = False, lang: Lang = None) -> int:
                     "version": plugin.origin.version,
                     "api": API,
                     "rules": plugin.rules,
-                    "status": plugin.status,
+                    "status": plugin.proved.status,
                     "reasons": [
                         {**plain(Text.each(why.message)), "code": why.code}
-                        for why in plugin.reasons
+                        for why in plugin.proved.reasons
                     ],
                 }
                 for plugin in found
@@ -70,12 +70,13 @@ def list_command(*, as_json: Json = False, lang: Lang = None) -> int:
     heads = [word(f"commands.head_{key}") for key in keys]
     rows = []
     for plugin in found:
-        rules = str(plugin.rules) if plugin.status is PluginStatus.LOADED else "–"
+        rules = "–" if plugin.proved.sector is None else str(plugin.rules)
         origin = plugin.origin
-        rows.append([plugin.sector, origin.package, origin.version, rules, str(plugin.status)])
+        status = str(plugin.proved.status)
+        rows.append([plugin.sector, origin.package, origin.version, rules, status])
     print_table(output(), language, heads, rows)
     for plugin in found:
-        for why in plugin.reasons:
+        for why in plugin.proved.reasons:
             told = f"{plugin.sector}: {why.code} {why.message(language)}"
             print_lines(output(), language, Text.same(told))
     return CLEAN
@@ -88,12 +89,12 @@ def show_command(name: str, *, as_json: Json = False, lang: Lang = None) -> int:
     Example: covenant-rules plugins show core
     """
     registry, language = installed_rules(strict=False), language_of(lang)
+    failed = [why for p in registry.plugins if p.sector == name for why in p.proved.reasons]
     sector = registry.sector(name)
-    if sector is None:
+    if failed or sector is None:
         known = [plugin.sector for plugin in registry.plugins]
         near = did_you_mean(name, known)
         missing = diagnostic("P151", sector=name, sectors=", ".join(known), suggestion=near)
-        failed = [reason for p in registry.plugins if p.sector == name for reason in p.reasons]
         raise PluginError(failed or [missing])
     if as_json:
         _print_json(
@@ -207,7 +208,9 @@ def doctor_command(name: str, *, as_json: Json = False, lang: Lang = None) -> in
     language = language_of(lang)
     claims, broken = find_claims()
     plugin = next((p for p in installed_rules(strict=False).plugins if p.sector == name), None)
-    reasons = [why for one in (broken if plugin is None else [plugin]) for why in one.reasons]
+    reasons = [
+        why for one in (broken if plugin is None else [plugin]) for why in one.proved.reasons
+    ]
     found: dict[str, Any] = {
         "sector": name,
         "python": sys.executable,
@@ -217,7 +220,7 @@ def doctor_command(name: str, *, as_json: Json = False, lang: Lang = None) -> in
         ],
         "package": None if plugin is None else plugin.origin.package,
         "version": None if plugin is None else plugin.origin.version,
-        "status": "not installed" if plugin is None else str(plugin.status),
+        "status": "not installed" if plugin is None else str(plugin.proved.status),
         "engine_api": API,
         "reasons": [why.message(language) for why in reasons],
         "did_you_mean": did_you_mean(name, [claim.name for claim in claims]),
@@ -228,7 +231,7 @@ def doctor_command(name: str, *, as_json: Json = False, lang: Lang = None) -> in
         for key, value in found.items():
             shown = "; ".join(value) if isinstance(value, list) else value
             write(f"{key}: {'—' if shown in (None, '') else shown}\n")
-    return CLEAN if plugin is not None and plugin.status is PluginStatus.LOADED else ERRORS
+    return CLEAN if plugin is not None and plugin.proved.status is PluginStatus.LOADED else ERRORS
 
 
 @plugins.command(name="new")

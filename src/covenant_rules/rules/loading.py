@@ -11,7 +11,7 @@ import os
 import signal
 import sys
 from collections.abc import Callable
-from contextlib import suppress
+from contextlib import redirect_stdout, suppress
 from enum import StrEnum
 from functools import cached_property, lru_cache, partial
 from importlib.metadata import Distribution, EntryPoint, distributions, entry_points
@@ -19,11 +19,14 @@ from pathlib import Path
 from threading import Thread, current_thread, main_thread
 from types import FrameType
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
-from covenant_rules.rules.rule import Origin
+from covenant_rules.rules.lazy import LazyRules
+from covenant_rules.rules.rule import Origin, Rule
 from covenant_rules.rules.sector import API, LoadedSector, Sector, load_sector
+from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic
+from covenant_rules.text.frozen import FrozenDict
 
 GROUP = "covenant_rules"
 PATIENCE = "COVENANT_RULES_PLUGIN_SECONDS"
@@ -51,16 +54,17 @@ class Outcome:
 
 
 @frozen
-class Plugin:
+class Plugin(AddedFields):
     """One claim to a sector.
 
     Its package is imported, and its rules are read and proved, when the outcome is first asked for: a
-    sheet pays only for the sectors that it names.
+    sheet pays only for the sectors that it names. What a *quiet* plugin prints goes to stderr.
     """
 
     sector: str
     origin: Origin
     _read: Callable[[], Outcome] = field(eq=False, repr=False)
+    quiet: bool = field(default=False, eq=False, repr=False)
 
     @classmethod
     def of(cls, sector: LoadedSector) -> Plugin:
@@ -77,7 +81,21 @@ class Plugin:
     @cached_property
     def outcome(self) -> Outcome:
         """What came of it."""
-        return self._read()
+        return self._run(self._read)
+
+    @cached_property
+    def proved(self) -> Outcome:
+        """The outcome with every rule read. The faulty rules of a lazy sector are left out, and are its reasons."""
+        sector = self.outcome.sector
+        if sector is None or not isinstance(sector.editions, LazyRules):
+            return self.outcome
+        return self._run(partial(_guarded, partial(_sound_rules, sector), self.origin))
+
+    def _run(self, work: Callable[[], Outcome]) -> Outcome:
+        if not self.quiet:
+            return work()
+        with redirect_stdout(sys.stderr):
+            return work()
 
     @property
     def status(self) -> PluginStatus:
@@ -91,8 +109,8 @@ class Plugin:
 
     @property
     def rules(self) -> int:
-        """How many rules it supplies."""
-        return 0 if self.outcome.sector is None else len(self.outcome.sector.rules)
+        """How many sound rules it supplies."""
+        return 0 if self.proved.sector is None else len(self.proved.sector.rules)
 
 
 @frozen
@@ -121,7 +139,9 @@ class Claim:
 
     def plugin(self) -> Plugin:
         """Return the plugin that is imported when it is first needed."""
-        return Plugin(self.name, self.origin, partial(_guarded, self))
+        return Plugin(
+            self.name, self.origin, partial(_guarded, partial(_outcome, self), self.origin)
+        )
 
 
 def find_claims(group: str = GROUP) -> tuple[list[Claim], list[Plugin]]:
@@ -189,22 +209,29 @@ class _TimeIsUp(BaseException):
     """No error that a plugin expects, so it lets this one pass."""
 
 
-def _guarded(claim: Claim) -> Outcome:
-    """Load one plugin for a limited time; raises nothing but what Ctrl-C does."""
+def _guarded(work: Callable[[], Outcome], origin: Origin) -> Outcome:
+    """Run the code of one plugin for a limited time; raises nothing but what Ctrl-C does."""
     if sys.platform in ("emscripten", "wasi"):  # a browser has neither alarms nor threads
-        return _outcome(claim)
+        return work()
     text = os.environ.get(PATIENCE, "")
     seconds = int(text) if text.isdecimal() and int(text) > 0 else DEFAULT_SECONDS
-    free = sys.platform != "win32" and signal.getsignal(signal.SIGALRM) is signal.SIG_DFL
-    load = _by_alarm if free and current_thread() is main_thread() else _in_thread
+    load = _by_alarm if _is_alarm_free() else _in_thread
     here = _folder()
-    found = load(claim, seconds)
+    found = load(work, seconds)
     if here is not None and _folder() != here:  # from where names of files are meant
         os.chdir(here)
     if found is not None:
         return found
-    blocked = diagnostic("P148", package=claim.origin.package, seconds=seconds)
+    blocked = diagnostic("P148", package=origin.package, seconds=seconds)
     return Outcome(PluginStatus.FAILED, reasons=(blocked,))
+
+
+def _is_alarm_free() -> bool:
+    """Say whether this thread can have the alarm, and the program has neither a handler nor a timer for it."""
+    if sys.platform == "win32" or current_thread() is not main_thread():
+        return False
+    has_timer = any(signal.getitimer(signal.ITIMER_REAL))
+    return not has_timer and signal.getsignal(signal.SIGALRM) is signal.SIG_DFL
 
 
 def _folder() -> str | None:
@@ -215,7 +242,7 @@ def _folder() -> str | None:
         return None
 
 
-def _by_alarm(claim: Claim, seconds: int) -> Outcome | None:
+def _by_alarm(work: Callable[[], Outcome], seconds: int) -> Outcome | None:
     """Load a plugin until the alarm; it ends what no other thread can, such as a careless regular expression."""
     alarms: list[int] = []
 
@@ -236,7 +263,7 @@ def _by_alarm(claim: Claim, seconds: int) -> Outcome | None:
     signal.signal(signal.SIGALRM, stop)
     signal.setitimer(signal.ITIMER_REAL, seconds, 1)  # again, for a plugin that passes over it
     try:
-        return _outcome(claim)
+        return work()
     except _TimeIsUp:
         return None
     finally:
@@ -244,10 +271,10 @@ def _by_alarm(claim: Claim, seconds: int) -> Outcome | None:
         signal.signal(signal.SIGALRM, signal.SIG_DFL)
 
 
-def _in_thread(claim: Claim, seconds: int) -> Outcome | None:
+def _in_thread(work: Callable[[], Outcome], seconds: int) -> Outcome | None:
     """Load a plugin beside the caller, who has no alarm and goes on without it."""
     found: list[Outcome] = []
-    thread = Thread(target=lambda: found.append(_outcome(claim)), daemon=True, name=claim.name)
+    thread = Thread(target=lambda: found.append(work()), daemon=True, name=GROUP)
     thread.start()
     thread.join(seconds)
     return found[0] if found else None
@@ -268,6 +295,26 @@ def _outcome(claim: Claim) -> Outcome:
         raise
     except BaseException as error:  # noqa: BLE001  (even an exit is the plugin's own fault, and named)
         return Outcome(PluginStatus.FAILED, reasons=(fault(claim.origin, error),))
+
+
+def _sound_rules(sector: LoadedSector) -> Outcome:
+    """Read every edition of every rule, and return the sector without those that fail."""
+    editions: dict[str, Rule] = {}
+    reasons: list[Diagnostic] = []
+    for name in sector.editions:
+        try:
+            editions[name] = sector.editions[name]
+        except CovenantError as error:
+            reasons += error.diagnostics
+        except (KeyboardInterrupt, _TimeIsUp):
+            raise
+        except BaseException as error:  # noqa: BLE001  (as in `_outcome`)
+            reasons.append(fault(sector.origin, error))
+    # An earlier edition never stands in for a faulty one, so the whole rule is left out.
+    faulty = {name.partition("@")[0] for name in sector.editions if name not in editions}
+    rules = {name: sector.rules[name] for name in sector.rules if name not in faulty}
+    sound = evolve(sector, rules=FrozenDict(rules), editions=FrozenDict(editions))
+    return Outcome(PluginStatus.FAILED if reasons else PluginStatus.LOADED, sound, tuple(reasons))
 
 
 def _load(claim: Claim) -> LoadedSector:

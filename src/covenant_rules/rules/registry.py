@@ -104,7 +104,8 @@ class Registry:
         found = cls((*own, *(plugin for plugin in installed if plugin.sector not in own_names)))
         if bool(os.environ.get(STRICT)) if strict is None else strict:
             fine = (PluginStatus.LOADED, PluginStatus.DISABLED)
-            reasons = [why for p in found.plugins if p.status not in fine for why in p.reasons]
+            outcomes = [plugin.proved for plugin in found.plugins]
+            reasons = [why for one in outcomes if one.status not in fine for why in one.reasons]
             if reasons:
                 raise PluginError(reasons)
         return found
@@ -122,8 +123,9 @@ class Registry:
 
     @property
     def rules(self) -> Mapping[str, Rule]:
-        """Every rule by its id."""
-        return {rule_id: rule for s in self.sectors.values() for rule_id, rule in s.rules.items()}
+        """Every sound rule by its id. A faulty one is left out here, and raises when it is asked for by name."""
+        sectors = filter(None, (plugin.proved.sector for plugin in self.plugins))
+        return {rule_id: rule for sector in sectors for rule_id, rule in sector.rules.items()}
 
     @property
     def measures(self) -> Mapping[str, Measure]:

@@ -1,7 +1,11 @@
-"""What pytest loads for authors of plugins: it collects `cases/*.yaml`, and does nothing else."""
+"""The pytest plugin that collects the worked cases of rules from `cases/*.yaml`, and does nothing else.
+
+Every project that installs the library gets it, so it leaves that project's own files alone.
+"""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -11,12 +15,33 @@ import pytest
 if TYPE_CHECKING:
     from covenant_rules.testing.cases import Case
 
+RULE_OF_A_SECTOR = rb"""\brule["']?\s*:\s*["']?\w+\.\w+"""
+KEYS_OF_A_CASE = rb"""\b(evidence|gives)["']?\s*:"""
 
-def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Collector | None:
-    """Collect the YAML files of a folder called `cases`."""
-    if file_path.suffix == ".yaml" and file_path.parent.name == "cases":
-        return CaseFile.from_parent(parent, path=file_path)
-    return None
+# Before version 7 the hook has other arguments, and pytest would refuse to start.
+if hasattr(pytest, "version_tuple"):
+
+    def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Collector | None:
+        """Collect the files of worked cases in a folder called `cases`."""
+        is_in_place = file_path.suffix == ".yaml" and file_path.parent.name == "cases"
+        if is_in_place and _holds_worked_cases(file_path):
+            return CaseFile.from_parent(parent, path=file_path)
+        return None
+
+
+def _holds_worked_cases(path: Path) -> bool:
+    """Say whether a file has two of the three marks of ours: `rule: sector.name`, `evidence` and `gives`.
+
+    The text is searched, not parsed, so that an author's file with a slip in it is still collected and reported.
+    """
+    try:
+        text = path.read_bytes()
+    except OSError:
+        return False
+    marks = len(set(re.findall(KEYS_OF_A_CASE, text)))
+    if re.search(RULE_OF_A_SECTOR, text):
+        marks += 1
+    return marks > 1
 
 
 class CaseFile(pytest.File):
