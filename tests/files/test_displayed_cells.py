@@ -37,6 +37,8 @@ from covenant_rules.files.tabular.formats import read_grids
 IN_MILLIONS = {"": 1, "nghìn": Fraction(1, 1000), "triệu": 1, "tỷ": 1000, "tỷ đồng": 1000}
 MINUTES = "title: Thời gian, unit: min, low: 0, high: 99999, decimals: 1"
 HOURS = "title: Thời gian, unit: hour, low: 0, high: 99999, decimals: 1"
+DONG = "title: Thu, unit: money, low: 0, high: 999999999999"
+NUMBER = "title: Thu, unit: number, low: 0, high: 99999"
 COUNT = "title: Số vụ, unit: count, low: 0, high: 99999"
 
 
@@ -95,6 +97,11 @@ def test_the_displayed_figure_is_read_or_the_cell_is_named(kind, data):
         (1_540_000_000, '0.0,,," tỷ"', MILLIONS, 1540, ""),
         (2_500_000, '[>=1000000000]0.0,,," tỷ";[>=1000000]0.0,," triệu";0', MILLIONS, "2.5", ""),
         (1_500_000, "#,##0,", MILLIONS, 1500, "W627"),
+        (80_000_000_000, "#,##0,,", DONG, 80_000_000_000, "W627"),
+        (80_000_000_000, '0.0,,," tỷ"', DONG, 80_000_000_000, ""),
+        (80, '0.0" tỷ"', DONG, 80_000_000_000, ""),
+        (80, '0.0" tỷ"', NUMBER, 80, "W169"),
+        (1500, '0.0," nghìn"', COUNT, 1500, ""),
         (1500, '0.0,"K"', COUNT, 1500, ""),
         (1500, "#,##0 [$₫-42A]", MILLIONS, 1500, "W169"),
         (1500, "#,##0 [$₫-42A]", "title: Thu, unit: money, low: 0, high: 9999", 1500, ""),
@@ -126,6 +133,17 @@ def test_number_formats(write, stored, code, measure, figure, said):
 
     assert (figures or {}).get(0) == (None if figure is None else Fraction(figure))
     assert named.get(0, []) == said.split()
+
+
+@pytest.mark.parametrize("write", [write_xlsx, write_xls])
+@pytest.mark.parametrize("unit", ["number", "count", "percent", "points", "day", "money"])
+def test_without_a_stated_scale_a_format_changes_no_figure(write, unit):
+    words = [""] if unit == "money" else ["", "nghìn", "triệu", "tỷ", "tỷ đồng"]  # đồng is a scale
+    cells = [Number(80, thousands, 1, word) for thousands in range(4) for word in words]
+
+    figures, _ = read_column(write(cells), f"title: Kết quả, unit: {unit}, low: 0, high: 100")
+
+    assert figures == dict.fromkeys(range(len(cells)), 80)
 
 
 def test_a_format_of_text_names_its_unit_or_hides_it():

@@ -68,12 +68,13 @@ class Run(NamedTuple):
 class Remarked:
     """The *value* that a cell displays, where the file holds something else: *stored*.
 
-    *code* is the warning that says so.
+    *code* is the warning that says so. It quotes *shown*, if that is given, in place of the value.
     """
 
     value: object
     code: str
     stored: str
+    shown: str = ""
 
 
 def seen_text(runs: Iterable[Run]) -> str:
@@ -148,9 +149,8 @@ class Remarks:
             span = Span(file, *position, sheet=sheet)
             if index < MAX_NAMED_CELLS:
                 stored = _quoted(cell.stored)
-                warnings.append(
-                    diagnostic(cell.code, span, stored=stored, shown=_quoted(str(cell.value)))
-                )
+                shown = _quoted(cell.shown or str(cell.value))
+                warnings.append(diagnostic(cell.code, span, stored=stored, shown=shown))
             else:
                 warnings.append(diagnostic(MORE_CELLS, span, count=self.count - index))
         return tuple(warnings)

@@ -7,10 +7,11 @@ from datetime import datetime, time
 from enum import Enum, auto
 from fractions import Fraction
 
-from attrs import evolve, frozen
+from attrs import astuple, evolve, frozen
 
 from covenant_rules.files.tabular.display import LEFT_OUT, READ_AS_SCALED, Remarked
 from covenant_rules.files.tabular.grid import BadCell, CellDuration, CellNumber
+from covenant_rules.files.tabular.scaled_numbers import ScaledNumber
 from covenant_rules.files.tabular.units_of_measure import is_unit_of_measure, multiplier_of
 from covenant_rules.formula.quantity import ANSWERS, SURE_DIGITS, shortest_decimal
 from covenant_rules.text.language import exact_text
@@ -68,8 +69,8 @@ class NumberDisplay:
 def read_number(number: float, display: NumberDisplay, *, since_1904: bool = False) -> object:
     """Return the value of a cell that holds *number*.
 
-    >>> read_number(1_540_000_000, NumberDisplay(after=" tỷ", divisor=10**9, places=1))
-    CellNumber(shown='1.54', percent=False, places=1, unit='tỷ', label='')
+    >>> print(read_number(1_540_000_000, NumberDisplay(after=" tỷ", divisor=10**9, places=1)))
+    1.54 tỷ
     """
     if display.clock is not None:
         return _read_moment(number, display.clock, since_1904=since_1904)
@@ -110,7 +111,7 @@ def _shows_another_number(stored: Fraction, display: NumberDisplay) -> bool:
 
 
 def _with_words(figure: CellNumber, display: NumberDisplay) -> object:
-    """Return a figure in the unit and the scale that it is displayed in."""
+    """Return a figure with the words of its format, and with both readings where the format scales it."""
     label = clean_name(display.before).strip(_PUNCTUATION)
     unit = clean_name(display.after).strip(_PUNCTUATION)
     if not unit and (is_unit_of_measure(label) and label.upper() == label):  # ₫ or VND, not Ngày
@@ -120,10 +121,15 @@ def _with_words(figure: CellNumber, display: NumberDisplay) -> object:
         return evolve(figure, places=None)
     scaled = exact_text(Fraction(figure.shown) / display.divisor)
     shown = evolve(figure, shown=scaled, unit=unit, label=label)
-    if display.divisor == 1 or multiplier_of(unit) > 1 or figure.shown == "0":
+    if multiplier_of(unit) > 1:
+        stored = figure if display.divisor == 1 else evolve(figure, places=None)
+        return ScaledNumber(*astuple(shown), stored=stored, scaled=shown)
+    if display.divisor == 1 or figure.shown == "0":
         return shown
     # Nothing in the cell says which of the two is in the unit of the table.
-    return Remarked(shown, READ_AS_SCALED, str(figure))
+    stored = evolve(shown, shown=figure.shown, places=None)
+    both = ScaledNumber(*astuple(stored), stored=stored, scaled=shown)
+    return Remarked(both, READ_AS_SCALED, figure.shown, shown=str(shown))
 
 
 def _read_moment(number: float, clock: Clock, *, since_1904: bool) -> object:

@@ -1,0 +1,50 @@
+"""Numbers whose format shows them in thousands or millions, and the choice between their two readings."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+
+from attrs import field, frozen
+
+from covenant_rules.files.tabular.grid import CellNumber
+from covenant_rules.files.tabular.units_of_measure import (
+    bears_on,
+    money_unit,
+    multiplier_of,
+    title_scale,
+)
+from covenant_rules.formula.quantity import Quantity, Unit
+
+
+@frozen
+class ScaledNumber(CellNumber):
+    """A number with two readings. Its own fields are the reading for a caller that knows no measure.
+
+    Attributes:
+        stored: the number that the file holds.
+        scaled: the number that the format shows, with the word after it, if there is one.
+    """
+
+    stored: CellNumber = field(kw_only=True)
+    scaled: CellNumber = field(kw_only=True)
+
+    @property
+    def is_consistent(self) -> bool:
+        """Whether both readings are one amount, as are 1500000 and `1.5 triệu`."""
+        amount = Fraction(self.scaled.shown) * multiplier_of(self.scaled.unit)
+        return amount == Fraction(self.stored.shown)
+
+    def reading(self, stated_unit: str, quantity: Quantity, title: str) -> CellNumber:
+        """Return the reading that counts for a measure, under a header that states *stated_unit*.
+
+        Where neither the header nor the measure states a scale, the format changes nothing.
+        """
+        if not bears_on(stated_unit, quantity, title):
+            stated_unit = ""
+        scale = multiplier_of(stated_unit) if stated_unit else title_scale(title)
+        if scale > 1:
+            return self.scaled
+        has_known_unit = quantity.unit is Unit.MONEY or money_unit(title) or title_scale(title) > 1
+        if has_known_unit and multiplier_of(self.scaled.unit) > 1:
+            return self.scaled
+        return self.stored
