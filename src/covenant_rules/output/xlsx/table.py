@@ -84,7 +84,6 @@ class Table:
             self._sign(self.letterhead)
         self.sheet.freeze_panes(self.head_row + 1, 2)
         self.sheet.print_area(0, 0, self.row - 1, len(self.widths) - 1)
-        self.sheet.complete()
 
     def _write(self, column: int, value: Value, style: str) -> str:
         if isinstance(value, Interval):

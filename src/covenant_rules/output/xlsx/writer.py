@@ -5,19 +5,17 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
-from io import BytesIO, StringIO
+from io import BytesIO
 from textwrap import wrap
-from typing import TYPE_CHECKING, Any
-from zlib import compress, decompress
+from typing import Any
+from zipfile import ZipFile
 
-from covenant_rules.output.atomic_write import DAY_ZERO
-from covenant_rules.text.language import decimal_places, normalise
-
-if TYPE_CHECKING:
-    pass
 from xlsxwriter import Workbook
 from xlsxwriter.format import Format
 from xlsxwriter.worksheet import Worksheet
+
+from covenant_rules.output.atomic_write import DAY_ZERO
+from covenant_rules.text.language import decimal_places, normalise
 
 FONT = {"font_name": "Times New Roman", "font_size": 12}
 A4 = 9
@@ -29,6 +27,7 @@ MARGINS = (15, 10, 15, 18)  # left, right, top, bottom, in millimetres
 MAX_HEIGHT = 409  # points, the most that Excel allows a row
 MAX_FOOTER = 220
 _FORBIDDEN = re.compile(r"[\[\]:*?/\\\x00-\x1f]")
+_FIXED_HEIGHT = re.compile(rb'(<row [^>]*) customHeight="1"')
 
 _CELL = {"border": 1, "border_color": "#808080", "valign": "top", "text_wrap": True}
 _STRONG, _BAND = {**_CELL, "bold": True}, {**_CELL, "bold": True, "bg_color": "#EEF2F6"}
@@ -60,31 +59,6 @@ FORMATS: Mapping[str, Mapping[str, Any]] = {
 }
 
 
-class _Sheet(Worksheet):  # type: ignore[misc]  # xlsxwriter has no types
-    """A sheet that keeps its rows as the text of the file once it is complete: cells take much more room.
-
-    A row still grows with what is typed into it: its height is an estimate, and no decision.
-    """
-
-    fh: StringIO
-    kept = b""
-
-    def complete(self) -> None:
-        """Put the rows into words; nothing can be written to them any more."""
-        self.kept = compress(self._rows().encode(), 1)
-        self.table.clear()
-        self.row_info.clear()
-
-    def _rows(self) -> str:
-        file, self.fh = self.fh, StringIO()
-        super()._write_rows()
-        written, self.fh = self.fh.getvalue(), file
-        return written.replace(' customHeight="1"', "")
-
-    def _write_rows(self) -> None:
-        self.fh.write(decompress(self.kept).decode() if self.kept else self._rows())
-
-
 class Book:
     """A workbook that is being written; nothing written to it can become a formula or a link."""
 
@@ -110,7 +84,7 @@ class Book:
             self.formats[name, number] = self.workbook.add_format(given)
         return self.formats[name, number]
 
-    def sheet(self, name: str) -> _Sheet:
+    def sheet(self, name: str) -> Worksheet:
         """Return a new sheet under *name*, made short, allowed and unique as Excel asks."""
         allowed = _FORBIDDEN.sub(" ", normalise(name)).strip().strip("' ") or "-"
         shown, number = allowed[:LONGEST_NAME].rstrip("' "), 1
@@ -119,8 +93,7 @@ class Book:
             end = f" ({number})"
             shown = allowed[: LONGEST_NAME - len(end)].strip() + end
         self.names.add(shown.casefold())
-        sheet: _Sheet = self.workbook.add_worksheet(shown, _Sheet)
-        return sheet
+        return self.workbook.add_worksheet(shown)
 
     def merged(
         self,
@@ -140,7 +113,22 @@ class Book:
     def data(self) -> bytes:
         """Return the whole file."""
         self.workbook.close()
-        return self.stream.getvalue()
+        return _with_growing_rows(self.stream)
+
+
+def _with_growing_rows(package: BytesIO) -> bytes:
+    """Return a workbook whose rows still grow with what is typed into them, since our heights are estimates.
+
+    xlsxwriter marks every height as the user's choice, and has no option against that.
+    """
+    rewritten = BytesIO()
+    with ZipFile(package) as source, ZipFile(rewritten, "w") as target:
+        for member in source.infolist():
+            content = source.read(member)
+            if member.filename.startswith("xl/worksheets/"):
+                content = _FIXED_HEIGHT.sub(rb"\1", content)
+            target.writestr(member, content)
+    return rewritten.getvalue()
 
 
 def text(value: str) -> str:
