@@ -8,8 +8,7 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules.cli import run
-from covenant_rules.compat import corrections
-from covenant_rules.compat.corrections import Correction, all_corrections, decisive_corrections
+from covenant_rules.compat.corrections import all_corrections, decisive_corrections
 from covenant_rules.records.record import read, write
 
 HERE = Path(__file__).parent
@@ -31,10 +30,6 @@ IN_SOURCES = {"vetoes-follow-links"}
 @pytest.mark.parametrize("correction", [one for one in all_corrections() if one.name not in IN_SOURCES and not one.in_rules], ids=lambda correction: correction.name)
 def test_a_record_from_before_a_correction_names_it(correction):
     data = RECORDS[correction.name].read_bytes()
-    if not correction.reproduced:
-        with pytest.raises(cr.CovenantError, match=f"W733.*{correction.name}"):
-            cr.verify(data)
-        return
     verification = cr.verify(data)
     assert correction.name in verification.corrections
     recorded = verification.record.parts["results"]
@@ -52,7 +47,7 @@ def test_the_engine_asks_for_exactly_the_listed_corrections():
     sources = (path.read_text("utf-8") for path in Path(cr.__file__).parent.rglob("*.py"))
     asked = {name for source in sources for name in re.findall(r'\bundone\(\s*"([^"]+)"', source)}
 
-    assert asked == {correction.name for correction in all_corrections() if correction.reproduced and not correction.in_rules}
+    assert asked == {correction.name for correction in all_corrections() if not correction.in_rules}
 
 
 def test_verify_shows_the_correction_and_both_results(capsys):
@@ -83,16 +78,6 @@ def test_a_new_record_gets_no_earlier_semantics():
 
     with pytest.raises(cr.CovenantError, match="E715"):
         cr.verify(write(record))
-
-
-def test_what_cannot_be_reproduced_is_never_called_explained(monkeypatch):
-    lost = Correction("lost", cr.Text.same("lost"), (1,), reproduced=False)
-    monkeypatch.setattr(corrections, "all_corrections", lambda: (lost,))
-
-    with pytest.raises(cr.CovenantError) as caught:
-        cr.verify(RECORDS["rescale-keeps-bonus"].read_bytes())
-
-    assert {problem.code for problem in caught.value.diagnostics} == {"E715", "W733"}
 
 
 @pytest.mark.parametrize("needed", [[0], [6], [2, 3], [0, 4, 6], list(range(7))], ids=str)

@@ -90,7 +90,7 @@ def test_a_forgery_fails_also_when_it_claims_an_older_version(forge, signed, key
 
     assert refusal_codes(record, key=keys[1]) >= {"E723", "E715"}
     older_codes = refusal_codes(older, cr.Registry.discover(), key=keys[1])
-    assert older_codes - {"W733"} == {"E723", "E712" if forge is change_a_formula else "E715"}
+    assert older_codes == {"E723", "E712" if forge is change_a_formula else "E715"}
 
 
 @pytest.mark.slow

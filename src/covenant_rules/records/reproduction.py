@@ -34,7 +34,6 @@ RESULT_DIFFERS = "E715"
 MALFORMED_SECTORS = "E730"
 WRONG_FINGERPRINT = "E731"
 CORRECTED = "W730"
-NOT_REPRODUCIBLE = "W733"
 LATER_SEMANTICS = "W734"
 DIFFERS_TODAY = "W735"
 REFUSED_TODAY = "W736"
@@ -238,14 +237,6 @@ class _Replay:
         claimed = claimed_semantics(self.record)
         if max(claimed) > SEMANTICS:
             yield diagnostic(LATER_SEMANTICS, recorded=max(claimed), installed=SEMANTICS)
-        irreproducible = {
-            f"`{correction.name}`"
-            for semantics in claimed
-            for correction in corrections_since(semantics)
-            if not correction.reproduced
-        }
-        if irreproducible:
-            yield diagnostic(NOT_REPRODUCIBLE, names=", ".join(sorted(irreproducible)))
 
     def _describe_difference(self, code: str, difference: Difference) -> Diagnostic:
         return self._with_versions(

@@ -19,14 +19,12 @@ class Correction:
     Attributes:
         name: what the engine asks `undone` for.
         wrong_in: the versions of the scoring semantics that lack it.
-        reproduced: whether the engine can still compute as it did before.
         in_rules: whether it changed the formula that is read from a plugin; the engine then has nothing to undo.
     """
 
     name: str
     description: Text
     wrong_in: tuple[int, ...]
-    reproduced: bool
     in_rules: bool = False
 
 
@@ -37,10 +35,9 @@ def all_corrections() -> tuple[Correction, ...]:
     for path in sorted(Path(__file__).parent.glob("*.toml")):
         for name, entry in tomllib.loads(path.read_text(encoding="utf-8")).items():
             description = Text(vi=entry["vi"], en=entry["en"])
-            reproduced = entry.get("reproduced", True)
             in_rules = entry.get("in_rules", False)
             wrong_in = tuple(entry["wrong_in"])
-            corrections.append(Correction(name, description, wrong_in, reproduced, in_rules))
+            corrections.append(Correction(name, description, wrong_in, in_rules))
     return tuple(corrections)
 
 
