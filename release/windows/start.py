@@ -10,7 +10,7 @@ import sysconfig
 import venv
 from pathlib import Path
 
-PYTHON_VERSIONS = ("3.11", "3.12", "3.13", "3.14")
+PYTHON_VERSIONS = ("3.11", "3.12", "3.13", "3.14", "3.15")
 
 # The exit code of `--probe`. Not 0, which a command that is no Python can give too.
 SUPPORTED = 42
