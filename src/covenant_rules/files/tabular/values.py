@@ -16,6 +16,7 @@ from attrs import evolve
 
 from covenant_rules.files.tabular.amounts import compound_amount, readings_of, split_amount
 from covenant_rules.files.tabular.grid import BadCell, CellDuration, CellNumber
+from covenant_rules.files.tabular.scaled_numbers import ScaledNumber
 from covenant_rules.files.tabular.units_of_measure import (
     SECONDS,
     InUnit,
@@ -87,6 +88,8 @@ def parse_value(
     if isinstance(value, InUnit):
         unit = value.unit
         value = value.value
+    if isinstance(value, ScaledNumber):
+        value = value.reading(unit, quantity, title)
     if quantity.unit is Unit.DATE:
         _refuse_day_number(value)
     if isinstance(value, CellNumber):
@@ -155,6 +158,11 @@ def reading_warning(value: object, quantity: Quantity, title: str) -> Diagnostic
         value = value.value
     if not isinstance(value, CellNumber) or quantity.unit in IN_WORDS:
         return None
+    if isinstance(value, ScaledNumber):
+        reading = value.reading(stated, quantity, title)
+        if value.unit != reading.unit and not value.is_consistent:
+            return diagnostic(UNIT_NOT_APPLIED, value=value, written=value.unit)
+        value = reading
     factor = _factor(value, _unit_of(value, stated, quantity, title), quantity, title)
     if value.unit and conversion_factor(value.unit, quantity, title) != factor:
         is_plain_noun = is_unit_of_measure(value.unit) and not is_currency(value.unit)
