@@ -28,6 +28,7 @@ PACKAGES = {
     "test": ["--editable=./server", "--group=test"],
     "setup": ["--editable=./server[test]", "--group=dev"],
 }
+UNSHRUNK = "unshrunk"  # a profile of tests/conftest.py
 OLDEST_PYTHON = (3, 11)
 
 
@@ -77,10 +78,12 @@ class Suite:
     arguments: Sequence[str]
     folder: Path = ROOT
     variables: Mapping[str, str] = field(default_factory=dict)
+    profile: str = "ci"
 
     def run(self) -> subprocess.CompletedProcess[bytes]:
         """Run it with seeded examples, and keep what it prints."""
-        command = [str(PYTHON), "-m", "pytest", "--hypothesis-profile=ci", *self.arguments]
+        profile = f"--hypothesis-profile={self.profile}"
+        command = [str(PYTHON), "-m", "pytest", profile, *self.arguments]
         return subprocess.run(  # noqa: S603
             command,
             cwd=self.folder,
@@ -95,11 +98,12 @@ def suites(library_options: Sequence[str]) -> list[Suite]:
     """Return the quick tests, the longest first."""
     properties = [f"tests/properties/test_{name}.py" for name in PROPERTIES]
     return [
-        Suite("library", ["--quiet", *PARALLEL, *QUICK, *library_options]),
+        Suite("library", ["--quiet", *PARALLEL, *QUICK, *library_options], profile=UNSHRUNK),
         Suite(
             "the seven invariants and the other properties of scores",
             ["--verbose", "--no-header", "-p", "no:randomly", *properties],
             variables={"COVENANT_RULES_FEW_EXAMPLES": "1"},
+            profile=UNSHRUNK,
         ),
         Suite("server", ["--quiet", *QUICK, "server"]),
         *(Suite(folder.name, ["--quiet"], folder) for folder in plugin_folders()),

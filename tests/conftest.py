@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from hypothesis import Phase, settings
 
 from covenant_rules.rules.registry import ALLOWED, STRICT
 
@@ -24,6 +25,9 @@ UNMEASURED = tuple(
     )
 )  # fmt: skip
 METADATA = "Metadata-Version: 2.1\nName: {}\nVersion: 1.0\n"
+
+# For `run.py test`: a property that finds a fault in seconds can take minutes to shrink it.
+settings.register_profile("unshrunk", settings.get_profile("ci"), phases=[Phase.explicit, Phase.generate, Phase.target])
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
