@@ -29,7 +29,7 @@ import covenant_rules as cr
 standings = cr.score(cr.load(sys.argv[1]))
 units = json.loads(standings.to_json())["units"]
 print([unit["total"] for unit in units])
-print(cr.Ledger.of(next(iter(standings)).card).text("en"))
+print(next(iter(standings)).ledger.text("en"))
 """
 
 
