@@ -5,10 +5,10 @@ Nothing is computed here. The figures become the report of one unit, which is re
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from fractions import Fraction
 from os import PathLike
-from typing import TypeAlias
+from typing import TYPE_CHECKING, TypeAlias
 
 from attrs import evolve, field, frozen
 
@@ -22,13 +22,16 @@ from covenant_rules.files.loader import NO_UNITS, with_cells
 from covenant_rules.files.recent import load_covenant, load_criterion
 from covenant_rules.files.reports.by_id import FIGURES, FigureNames, cells_of_figures
 from covenant_rules.files.reports.readers import frame_cells
+from covenant_rules.files.reports.repeated_figures import shortcuts_of
 from covenant_rules.files.tabular.cells import Cell, Origin
 from covenant_rules.files.tabular.row_objects import named_rows
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.rationals import Pair
 from covenant_rules.model.converters import ExactNumber
 from covenant_rules.rules.ready import Kind, Ready
 from covenant_rules.rules.registry import Registry
+from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.ledger import explain
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.standing import choose_stage, score_unit
@@ -40,6 +43,7 @@ from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import unit_id
 
 ANY_UNIT = "don-vi"
+_DEFERRED = ("card", "_bloc", "_is_criterion")
 Scored: TypeAlias = (
     model.Criterion
     | Ready
@@ -52,8 +56,30 @@ Scored: TypeAlias = (
 )
 
 
+class _DeferredCard:
+    """Has room for points that a shortcut gave; the card is then worked out when it is first read."""
+
+    __slots__ = ("_points", "_score")
+
+    if not TYPE_CHECKING:
+
+        def __getattr__(self, name: str) -> object:
+            if name == "_points":
+                return None
+            if name not in _DEFERRED:
+                message = f"{type(self).__name__!r} object has no attribute {name!r}"
+                raise AttributeError(message, name=name, obj=self)
+            scored = self._score()
+            for deferred in _DEFERRED:
+                object.__setattr__(self, deferred, getattr(scored, deferred))
+            return getattr(scored, name)
+
+    else:
+        _points: Fraction | None
+
+
 @frozen(repr=False)
-class Evaluation:
+class Evaluation(_DeferredCard):
     """What some figures earn.
 
     Attributes:
@@ -80,11 +106,15 @@ class Evaluation:
     @property
     def range(self) -> Interval:
         """The least and the most points that are possible; they are equal when no figure is missing."""
+        if self._points is not None:
+            return Interval.point(Fraction(self._points))
         return self.card.unrounded if self._is_criterion else self.card.total
 
     @property
     def points(self) -> Fraction | None:
         """The exact points of a criterion, or the total as the covenant rounds it; None while they are open."""
+        if self._points is not None:
+            return self._points
         return formattable(self.range.exact) if self.card.is_classified else None
 
     def text(self, language: Language = "vi") -> str:
@@ -158,11 +188,41 @@ def evaluate(  # noqa: PLR0913  (keywords for each thing that is scored)
     if unit is None or not bloc.registrations:
         bloc = _with_only_unit(bloc, name)
     bloc, stage = _at_stage(bloc, stage)
-    bloc = with_figures(bloc, name, stage, _by_name(figures))
-    warnings = tuple(
-        warning for warning in bloc.warnings if warning.affects_results and warning.code != NO_UNITS
-    )
-    return Evaluation(score_unit(bloc, name, stage=stage), warnings, bloc, is_criterion)
+    given = {key: value for key, value in _by_name(figures).items() if value is not None}
+
+    def score() -> Evaluation:
+        reported = with_figures(bloc, name, stage, given)
+        card = score_unit(reported, name, stage=stage)
+        return Evaluation(card, _bearing_on_points(reported.warnings), reported, is_criterion)
+
+    shortcuts = shortcuts_of(bloc, name, stage)
+    if shortcuts is None:
+        return score()
+    totals = shortcuts.totals(given)
+    if totals is not None:
+        total, unrounded = totals
+        return _with_card_deferred(unrounded if is_criterion else total, bloc, score)
+    evaluation = score()
+    reported = evaluation._bloc  # noqa: SLF001
+    is_sound = reported.warnings == bloc.warnings
+    if is_sound and evaluation.card.is_classified and evaluation.card.unrounded.exact is not None:
+        short_names = _short_names(bloc.covenant)
+        keys = [short_names.get(key, key) for key in given]
+        shortcuts.count(tuple(given), keys, evidence_of(reported, stage).of(name))
+    return evaluation
+
+
+def _with_card_deferred(points: Pair, bloc: Bloc, score: Callable[[], Evaluation]) -> Evaluation:
+    """Return the evaluation of sound figures; *score* gives its other fields when one is first read."""
+    evaluation = object.__new__(Evaluation)
+    object.__setattr__(evaluation, "warnings", _bearing_on_points(bloc.warnings))
+    object.__setattr__(evaluation, "_points", formattable(Fraction(*points)))
+    object.__setattr__(evaluation, "_score", score)
+    return evaluation
+
+
+def _bearing_on_points(warnings: Iterable[Diagnostic]) -> tuple[Diagnostic, ...]:
+    return tuple(warning for warning in warnings if warning.affects_results)
 
 
 @once_per_value
@@ -184,7 +244,8 @@ def _at_stage(bloc: Bloc, stage: str | None) -> tuple[Bloc, str]:
     reports = tuple(bloc.at(stage).values())
     if reports and not _units_bear_on_each_other(bloc):
         reports = ()
-    return evolve(bloc, reports=reports), stage
+    warnings = tuple(warning for warning in bloc.warnings if warning.code != NO_UNITS)
+    return evolve(bloc, reports=reports, warnings=warnings), stage
 
 
 def _units_bear_on_each_other(bloc: Bloc) -> bool:

@@ -15,6 +15,7 @@ import polars as pl
 import pytest
 from attrs import evolve
 from tests.properties import linked_years
+from tests.properties.named_figures import by_names
 from tests.support.years import load_without_lints
 
 import covenant_rules as cr
@@ -366,7 +367,7 @@ def scores_of(table):
     return scores
 
 
-ROUTES = {"folder": by_folder, "form": by_form, "frame": by_frame, "batch": by_batch, "workbook": by_workbook}
+ROUTES = {"folder": by_folder, "names": by_names, "form": by_form, "frame": by_frame, "batch": by_batch, "workbook": by_workbook}
 
 
 def input_is_never_ignored(run, tape):

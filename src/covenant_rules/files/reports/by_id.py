@@ -29,6 +29,7 @@ from covenant_rules.files.tabular.cells import (
     Placed,
     plain_text,
 )
+from covenant_rules.files.tabular.frame_reader import plain
 from covenant_rules.files.tabular.grid import Grid, cell_text
 from covenant_rules.files.tabular.labels import is_signature, is_total
 from covenant_rules.files.tabular.values import parse_value
@@ -131,7 +132,7 @@ def _one_figure(
     value = row[VALUE]
     if type(key) is not str or key not in vocabulary.measures:
         return None
-    if key in vocabulary.dates and _numbers({key: value}, vocabulary) is None:
+    if key in vocabulary.dates and exact_figure(key, value, vocabulary) is None:
         return None  # the other dates of a table tell whether the day comes first
     return first._replace(measure=key, value=value, column=column)
 
@@ -148,25 +149,29 @@ def _all_figures(
 
 
 def _numbers(figures: Mapping[str, object], vocabulary: Vocabulary) -> dict[str, Fraction] | None:
-    """Return the exact value of each figure; None if one is invalid, or is text that needs interpreting."""
-    parsers = vocabulary.plain_parsers
     numbers = {}
     for key, value in figures.items():
-        parser = parsers.get(key)
-        if parser is None:
-            return None
-        text = plain_text(value)
-        number = None if text is None else parser(text)
+        number = exact_figure(key, value, vocabulary)
         if number is None:
-            if isinstance(value, str):
-                return None
-            measure = vocabulary.measures[key]
-            try:
-                number = parse_value(value, measure.quantity, title=measure.title.vi)
-            except NumberError:
-                return None
+            return None
         numbers[key] = number
     return numbers
+
+
+def exact_figure(key: str, value: object, vocabulary: Vocabulary) -> Fraction | None:
+    """Return the value of a figure; None if *key* is no id, or *value* is invalid or text that needs interpreting."""
+    parser = vocabulary.plain_parsers.get(key)
+    if parser is None:
+        return None
+    text = plain_text(value)
+    number = None if text is None else parser(text)
+    if number is not None or isinstance(value, str):
+        return number
+    measure = vocabulary.measures[key]
+    try:
+        return parse_value(plain(value), measure.quantity, title=measure.title.vi)
+    except NumberError:
+        return None
 
 
 def _bundled(

@@ -1,0 +1,248 @@
+"""A loop of `evaluate` builds each thing once, and answers as the first call does."""
+
+import copy
+import pickle
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from decimal import Decimal
+from fractions import Fraction
+from typing import Annotated
+from unittest.mock import patch
+
+import numpy as np
+import pytest
+from tests.properties.invariants import Run
+from tests.properties.named_figures import by_names, compare_ways
+from tests.support.years import year_of
+
+import covenant_rules as cr
+from covenant_rules import evaluation
+from covenant_rules import model as m
+from covenant_rules.files import recent
+from covenant_rules.files.reports.repeated_figures import MANY_CALLS
+from covenant_rules.plugin import Number, Points, Quantity, Sector
+
+OFTEN = 2 * MANY_CALLS
+
+
+def on_time(target=90):
+    return cr.Criterion(
+        "1",
+        "On time",
+        60,
+        rule="core.achievement",
+        with_={"target": target},
+        from_={"actual": "share"},
+    )
+
+
+def covenant(source="share", **measures):
+    contents = [
+        m.Content(
+            "1",
+            "Tasks",
+            60,
+            [m.Criterion("1.1", "Share", 60, rule="core.percentage", from_={"value": source})],
+        )
+    ]
+    measures = measures or {"share": m.Measure("Share", "percent", low=0, high=100, decimals=2)}
+    return m.Covenant(
+        "own",
+        "2026",
+        "Own",
+        contents=contents,
+        measures=measures,
+        when_missing="pending",
+        **m.USUAL,
+    )
+
+
+@pytest.fixture
+def loads():
+    recent._recent_criterion.cache_clear()
+    recent._recent_covenant.cache_clear()
+    with patch.object(recent, "load", wraps=recent.load) as load:
+        yield load
+
+
+@pytest.mark.parametrize(
+    ("make", "most"), [(on_time, 60), (covenant, 54), (lambda: m.to_dict(covenant()), 54)]
+)
+def test_equal_definitions_are_loaded_once(make, most, loads):
+    points = [cr.evaluate(make(), {"share": share}).points for share in (0, 45, 90)]
+
+    assert points == [0, most / 2, most]
+    assert loads.call_count == 1
+
+
+def test_a_ready_criterion_is_loaded_once_for_each_target(loads):
+    clearance = cr.Registry.discover().ready("police.clearance")
+    figures = {"solved_cases": 80, "offences": 100}
+
+    points = [
+        cr.evaluate(clearance, figures, points=30, settings={"target": target}).points
+        for target in (75, 85, 75)
+    ]
+
+    assert (points, loads.call_count) == ([30, 0, 30], 2)
+
+
+def test_a_dict_that_was_changed_is_loaded_again():
+    written = m.to_dict(covenant())
+    before = cr.evaluate(written, {"share": 34}).points
+    written["rounding"]["decimals"] = 0
+
+    assert (before, cr.evaluate(written, {"share": 34}).points) == (Fraction("20.4"), 20)
+
+
+def test_true_is_not_taken_for_a_target_of_one():
+    assert cr.evaluate(on_time(1), {"share": 1}).points == 60
+    with pytest.raises(cr.SpecError):
+        cr.evaluate(on_time(target=True), {"share": 1})
+
+
+def test_a_rule_that_is_defined_anew_is_used():
+    def defined(share):
+        sector = Sector("desk", vi="Một cửa", en="Front desk", api=1)
+
+        @sector.rule(vi="Phần", en="Share", better="higher")
+        def part(
+            done: Annotated[Number, Quantity("percent", low=0, high=100)], /, *, points: Points
+        ) -> Points:
+            """A share of the points."""
+            return points * done / 100 / share
+
+        return sector, part
+
+    by_function = [
+        cr.evaluate(cr.Criterion("1", "Part", 60, rule=defined(share)[1]), {"done": 100})
+        for share in (1, 2)
+    ]
+    by_name = cr.Criterion("1", "Part", 60, rule="desk.part")
+    by_registry = [
+        cr.evaluate(by_name, {"done": 100}, registry=cr.Registry.of(defined(share)[0]))
+        for share in (1, 2)
+    ]
+
+    assert [result.points for result in (*by_function, *by_registry)] == [60, 30, 60, 30]
+
+
+def test_a_sector_that_is_switched_off_is_not_remembered(monkeypatch):
+    clearance = cr.Registry.discover().ready("police.clearance")
+    cr.evaluate(clearance, {}, points=30, settings={"target": 75})
+    monkeypatch.setenv("COVENANT_RULES_PLUGINS", "courts")
+
+    with pytest.raises(cr.SpecError, match="E205"):
+        cr.evaluate(clearance, {}, points=30, settings={"target": 75})
+
+
+def test_a_folder_is_read_again_only_when_it_changes(tmp_path, loads):
+    path = tmp_path / "covenant.yaml"
+    path.write_text(m.to_yaml(covenant()), encoding="utf-8")
+    before = [cr.evaluate(tmp_path, {"share": 34}).points for _ in range(2)]
+    path.write_text(
+        path.read_text(encoding="utf-8")
+        .replace("half_up", "down")
+        .replace("decimals: 2", "decimals: 0"),
+        encoding="utf-8",
+    )
+
+    assert before == [Fraction("20.4")] * 2
+    assert (cr.evaluate(tmp_path, {"share": 34}).points, loads.call_count) == (20, 2)
+
+
+def test_the_shortcut_gives_a_whole_result():
+    bloc = cr.load(covenant())
+    figures = {"share": 96.5}
+    first, *_, last = [cr.evaluate(bloc, figures) for _ in range(OFTEN)]
+    figures["share"] = 0
+
+    assert last._points == Fraction("57.9")
+    assert copy.copy(last) == pickle.loads(pickle.dumps(last)) == last == first
+    assert (repr(last), last.text("en")) == (repr(first), first.text("en"))
+
+
+def test_units_that_registered_alike_share_the_shortcut():
+    loaded = cr.load(covenant()).covenant
+
+    with patch.object(evaluation, "with_figures", wraps=evaluation.with_figures) as ordinary:
+        results = [
+            cr.evaluate(loaded, {"share": number}, unit=f"xa-{number}") for number in range(OFTEN)
+        ]
+        assert ordinary.call_count == MANY_CALLS
+
+    assert (results[-1].points, results[-1].card.unit) == (
+        Fraction(60 * (OFTEN - 1), 100),
+        f"xa-{OFTEN - 1}",
+    )
+
+
+@pytest.mark.parametrize(
+    ("what", "name"),
+    [
+        (covenant(share=m.Measure("Share", "percent", low=0, high=100, decimals=2)), "share"),
+        (covenant(share=m.Measure("Share", "percent", low="0.5", high="99.5", decimals=1)), "share"),
+        (covenant(share=m.Measure("Share", "percent", low=0, high=100, decimals=9)), "share"),
+        (covenant(share=m.Measure("Share", "percent", low=0, high=100, decimals=0)), "share"),
+        (cr.Criterion("1", "Meetings", 100, graded="0.5"), "1"),
+        (on_time(), "share"),
+    ],
+)
+def test_every_kind_of_value_is_read_alike(what, name):
+    numbers = [50, 0, -0.0, 0.4, 0.5, 0.95, 1, 1.005, 1.5, 33.3, 57.99999999999999, 0.1 + 0.2, 12.3456789, 99.5, 99.75, 100, 101, -1]
+    others = [10**400, 1e300, float("nan"), float("inf"), True, "50", "50,5", "50 %", "", Decimal("7.50"), Decimal("NaN"), Fraction(1, 3)]
+    arrays = [np.float64(2.5), np.float32(90.5), np.int64(7), np.bool_(1), [50], {}]
+    series = [{name: value} for value in (*numbers, *others, *arrays)]
+
+    assert compare_ways(what, None, series) > 3
+
+
+def test_a_part_above_its_whole_is_still_refused():
+    count = m.Measure("Count", "count", low=0, high=100)
+    ratio = {"ratio": {"of": "done", "to": "due", "if_zero": 100}, "low": 0, "high": 100}
+    bloc = cr.load(covenant(ratio, done=count, due=count))
+    for _ in range(OFTEN):
+        assert cr.evaluate(bloc, {"done": 1, "due": 4}).points == 15
+
+    with pytest.raises(cr.SpecError, match="E521"):
+        cr.evaluate(bloc, {"done": 5, "due": 4})
+
+
+def test_threads_get_their_own_points(loads):
+    cases = [(target, share) for share in range(50) for target in (50, 60, 75, 100)] * 2
+
+    with ThreadPoolExecutor(8) as pool:
+        points = list(
+            pool.map(lambda case: cr.evaluate(on_time(case[0]), {"share": case[1]}).points, cases)
+        )
+
+    assert points == [Fraction(60 * share, target) for target, share in cases]
+    assert loads.call_count <= 4 * 8
+
+
+@pytest.mark.slow
+def test_the_shortcut_answers_for_years_of_the_shared_strategy():
+    assert sum(by_names(Run(year_of(seed)), None) for seed in range(8)) > 20
+
+
+@pytest.mark.slow
+def test_figures_named_by_id_import_no_reader_of_tables():
+    program = f"""
+import sys
+import covenant_rules as cr
+clearance = cr.Registry.discover().ready("police.clearance")
+cr.evaluate(clearance, dict(solved_cases=796, offences=867), points=30, settings=dict(target=75)).text("en")
+cr.score(cr.load({m.to_dict(covenant())!a}, reports=[dict(unit="An B\\u00ecnh", share=96.5)]))
+print(*sys.modules)
+"""
+    imported = subprocess.run(
+        [sys.executable, "-c", program], capture_output=True, text=True, check=True
+    ).stdout.split()
+
+    readers = {
+        f"covenant_rules.files.tabular.{name}"
+        for name in ("layout", "headers", "captions", "code_pages", "csv_reader")
+    }
+    assert "covenant_rules.files.reports.by_id" in imported
+    assert readers.isdisjoint(imported)

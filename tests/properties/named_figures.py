@@ -1,0 +1,106 @@
+"""`evaluate` by its three ways: the reader of tables, cells made directly, and the compiled shortcut."""
+
+from contextlib import contextmanager
+from fractions import Fraction
+from random import Random
+from unittest.mock import patch
+
+from attrs import evolve
+
+import covenant_rules as cr
+from covenant_rules import evaluation
+from covenant_rules.files.reports import readers, repeated_figures
+from covenant_rules.formula.quantity import IN_WORDS
+from covenant_rules.output.data.reports_csv import spelt
+
+VARIATIONS = 6
+
+
+@contextmanager
+def as_a_table():
+    with (
+        patch.object(evaluation, "shortcuts_of", lambda *_: None),
+        patch.object(evaluation, "cells_of_figures", lambda *_: None),
+        patch.object(readers, "cells_of_rows", lambda *_: None),
+    ):
+        yield
+
+
+def outcome(bloc, figures, unit):
+    try:
+        result = cr.evaluate(bloc, figures, unit=unit)
+    except cr.CovenantError as error:
+        return str(error)
+    return (
+        result.points,
+        result.range,
+        [(warning.span, warning.message("en")) for warning in result.warnings],
+    )
+
+
+def compare_ways(bloc, unit, series):
+    """Hold all ways against the reader of tables, and return how often the shortcut answered."""
+    with as_a_table():
+        expected = [outcome(bloc, figures, unit) for figures in series]
+    with patch.object(evaluation, "shortcuts_of", lambda *_: None):
+        assert [outcome(bloc, figures, unit) for figures in series] == expected, (
+            "direct cells differ"
+        )
+    deferring = patch.object(
+        evaluation, "_with_card_deferred", wraps=evaluation._with_card_deferred
+    )
+    with patch.object(repeated_figures, "MANY_CALLS", 1), deferring as shortcut:
+        assert [outcome(bloc, figures, unit) for figures in series] == expected, "shortcut differs"
+    return shortcut.call_count
+
+
+def as_a_program_has(value, quantity):
+    if quantity.unit in IN_WORDS:
+        return spelt(value, quantity)
+    return int(value) if value.denominator == 1 else float(value)
+
+
+def varied(figures, bloc, random):
+    """Return *figures* with one of them at an edge, beyond it, between two steps, or like a fraction."""
+    key = random.choice(sorted(figures))
+    quantity = bloc.covenant.measures[key.partition("@")[0]].quantity
+    ends = [end for end in (quantity.range.low, quantity.range.high) if end is not None]
+    choices = [as_a_program_has(end, quantity) for end in ends]
+    if quantity.unit not in IN_WORDS:
+        near = [
+            Fraction(str(figures[key])) + step
+            for step in (-1, 1, Fraction(1, 10), Fraction(1, 1000))
+        ]
+        choices += [
+            *map(float, near),
+            *(float(end + step) for end in ends for step in (-1, 1)),
+            0,
+            0.9,
+            True,
+        ]
+    return figures | {key: random.choice(choices)}
+
+
+def by_names(run, _folder):
+    """Each unit's figures go by name: beside the other reports, and alone with some of them changed."""
+    random = Random(0)
+    alone = evolve(run.bloc, reports=())
+    answered = 0
+    for result in run.standings:
+        report = run.bloc.at(run.standings.stage).get(result.unit)
+        if report is None or not report.values:
+            continue
+        quantities = {
+            key: run.bloc.covenant.measures[key.partition("@")[0]].quantity for key in report.values
+        }
+        if report == cr.Report(report.unit, report.stage, report.values, notes=report.notes):
+            exact = {key: spelt(value, quantities[key]) for key, value in report.values.items()}
+            assert cr.evaluate(run.bloc, exact, unit=result.unit).range == result.card.total, (
+                "evaluate differs"
+            )
+        figures = {
+            key: as_a_program_has(value, quantities[key]) for key, value in report.values.items()
+        }
+        series = [figures, figures, *(varied(figures, alone, random) for _ in range(VARIATIONS))]
+        answered += compare_ways(alone, result.unit, series)
+    return answered
