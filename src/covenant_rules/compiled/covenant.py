@@ -253,7 +253,8 @@ class Criterion(AddedFields):
     """A scored item of the sheet, with its standard points and the *headings* above it, outermost first.
 
     *wording* is its rule in the words of the office, whether its lines compute that or not. *ready* is the sector's
-    criterion that it was made from.
+    criterion that it was made from. *caution* is printed beside the wording: the words differ from the lines, or
+    nobody has confirmed them.
     """
 
     id: str
@@ -271,6 +272,7 @@ class Criterion(AddedFields):
     headings: tuple[Heading, ...] = field(default=(), repr=False)
     wording: str | None = field(default=None, repr=False, kw_only=True)
     ready: Ready | None = field(default=None, repr=False, kw_only=True)
+    caution: Text | None = field(default=None, eq=False, repr=False, kw_only=True)
 
     __repr__ = brief_repr
 
