@@ -1,7 +1,7 @@
 """What a node of the sheet earns as four numbers, the caps that limit them, and the ties they decide.
 
-A new cap is a field of `Limits`, an entry of `CAPS` and its words in the catalogue (`caps.toml`); a new
-tie-breaker is an entry of `TIE_BREAKERS`. Arithmetic, accounts, files, checks and scenarios read these lists.
+Arithmetic, accounts, checks and scenarios read `CAPS` and `TIE_BREAKERS`. CONTRIBUTING.md lists what else a new
+entry needs.
 """
 
 from __future__ import annotations

@@ -1,0 +1,31 @@
+"""Every cap and tie-breaker has the words that accounts, papers, workbooks and messages ask for."""
+
+import tomllib
+
+import pytest
+
+from covenant_rules.model.caps import CAPS, OF_MEASURES, TIE_BREAKERS
+from covenant_rules.text.diagnostics import catalogue
+from covenant_rules.text.language import CATALOGUE
+
+
+def entries(topic):
+    return tomllib.loads(CATALOGUE.joinpath(f"{topic}.toml").read_text("utf-8"))
+
+
+@pytest.mark.parametrize("cap", CAPS)
+def test_a_cap_has_its_four_words(cap):
+    assert {cap, f"{cap}_told", f"{cap}_took", f"{cap}_stops"} - entries("caps").keys() == set()
+
+
+@pytest.mark.parametrize("kind", [*TIE_BREAKERS, *OF_MEASURES])
+def test_a_tie_breaker_has_its_words(kind):
+    needed = {f"by_{kind}_of"}
+    if kind in TIE_BREAKERS and kind != "points":  # it may also be said of the whole covenant
+        needed.add(f"by_{kind}")
+    advice = catalogue()["E254"].help
+
+    assert needed - entries("standings").keys() == set()
+    assert f"ranking.tie_breakers.{kind}" in entries("choices")
+    assert f"`{kind}:" in advice.vi
+    assert f"`{kind}:" in advice.en
