@@ -43,6 +43,7 @@ __all__ = [
     "Policy",
     "Position",
     "Progress",
+    "Proof",
     "Quantity",
     "Quota",
     "RecordError",
@@ -76,6 +77,7 @@ __all__ = [
     "load",
     "next_year",
     "papers",
+    "prove",
     "questions",
     "rank",
     "read_entries",
@@ -122,6 +124,7 @@ _HOMES = {
     "Policy": "model.policy",
     "Position": "scoring.standing",
     "Progress": "columns.progress",
+    "Proof": "analysis.proofs.proof",
     "Quantity": "formula.quantity",
     "Quota": "model.policy",
     "RecordError": "records.record",
@@ -155,6 +158,7 @@ _HOMES = {
     "load": "files.loader",
     "next_year": "files.next_year",
     "papers": "output.papers",
+    "prove": "analysis.proofs.proof",
     "questions": "files.reports.form_layout",
     "rank": "scoring.standing",
     "read_entries": "files.reports.entries",
@@ -176,6 +180,7 @@ if TYPE_CHECKING:
     from covenant_rules.analysis.assumptions import Assumption, Draws, steps
     from covenant_rules.analysis.impact import Impact
     from covenant_rules.analysis.impact import impact as compare_editions
+    from covenant_rules.analysis.proofs.proof import Proof, prove
     from covenant_rules.analysis.whatif import Scenarios, what_if
     from covenant_rules.awards.conclude import Conclusions, conclude
     from covenant_rules.columns.batch import Batch, ScoredFrame

@@ -19,6 +19,7 @@ AUDIT = "audit.yaml"
 
 def check_command(
     *paths: Path,
+    prove: bool = False,
     lang: Language | None = None,
     format: Literal["text", "json"] = "text",  # noqa: A002
 ) -> int:
@@ -30,6 +31,8 @@ def check_command(
     ----------
     paths
         Folders or covenant.yaml files; a folder of folders is searched.
+    prove
+        Also prove that totals keep their limits, nobody loses by doing better, and all points can be earned.
     lang
         Language: vi or en.
     format
@@ -50,6 +53,10 @@ def check_command(
     )
     if audits:
         found += _check_audits(audits, registry)
+    if prove:
+        from covenant_rules.cli.prove import show_with_proofs  # noqa: PLC0415  (it imports a solver)
+
+        return show_with_proofs(sheets, found, registry, language, format)
     if format == "json":
         from covenant_rules.output.data.standings import diagnostics_json  # noqa: PLC0415  (used here alone)
 

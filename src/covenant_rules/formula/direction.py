@@ -72,6 +72,11 @@ def direction(root: Node, symbol: str, known: Mapping[str, Interval] | None = No
     return _moves(limits, {symbol})[root].get(symbol, STEADY)
 
 
+def directions(limits: Mapping[Node, Interval]) -> dict[Node, dict[str, Direction]]:
+    """Return how every node moves with each symbol under it; *limits* are the `ranges` of the nodes."""
+    return _moves(limits, {node.name for node in limits if isinstance(node, Symbol)})
+
+
 def _moves(
     limits: Mapping[Node, Interval], names: AbstractSet[str]
 ) -> dict[Node, dict[str, Direction]]:

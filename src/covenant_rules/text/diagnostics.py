@@ -517,7 +517,7 @@ class PluginError(CovenantError, ImportError):
 
 
 # Advice names dependencies and not our extra: this package is on no index.
-_NEEDED_TOGETHER = {"columns": "numpy polars pyarrow"}
+_NEEDED_TOGETHER = {"columns": "numpy polars pyarrow", "prove": "z3-solver"}
 
 
 class MissingPackageError(CovenantError, ImportError):

@@ -1,0 +1,1 @@
+"""Proofs of a covenant's invariants for every report, and the figures that refute them."""

@@ -1,0 +1,135 @@
+"""The most points that a covenant says it gives: standard points, caps on bonuses, ceilings and its scale."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from fractions import Fraction
+
+from attrs import frozen
+
+from covenant_rules.compiled.covenant import (
+    Content,
+    Covenant,
+    Criterion,
+    Effect,
+    Group,
+    Item,
+    lines_of,
+)
+from covenant_rules.formula.interval import End, greatest
+from covenant_rules.model.caps import Limits
+from covenant_rules.model.terms import Combine
+
+NOTHING = Fraction(0)
+
+
+@frozen
+class Allowance:
+    """The most that is stated for the total *without_bonus* and *in_all*; None where nothing is."""
+
+    without_bonus: End
+    in_all: End
+
+
+@frozen
+class _Excess:
+    """How far awards and bonuses are allowed to take a node beyond its standard points; None for any distance."""
+
+    award: End
+    bonus: End
+
+
+def allowance_of(covenant: Covenant) -> Allowance:
+    """Return the limits that *covenant* states for its total."""
+    if covenant.limits.ceiling is not None:
+        return Allowance(None, covenant.limits.ceiling)
+    standard = _standard(covenant)
+    excess = _of_parent(covenant, [_of_content(content) for content in covenant.contents])
+    scale = covenant.scale
+    if scale is not None and scale > standard:  # it counts the bonus in
+        return Allowance(None, scale)
+    award = excess.award
+    if scale is not None:
+        standard = scale
+        award = award or NOTHING  # a printed scale holds for open-ended awards too
+    without_bonus = _sum([standard, award])
+    if excess.bonus == 0:
+        return Allowance(None, without_bonus)
+    return Allowance(without_bonus, _sum([without_bonus, excess.bonus]))
+
+
+def _standard(covenant: Covenant) -> Fraction:
+    contents = covenant.contents
+    if covenant.combine is Combine.BEST_OF:
+        return max(content.points for content in contents)
+    if covenant.combine is Combine.MEAN:
+        weighted = sum((content.points * content.weight for content in contents), NOTHING)
+        return weighted / sum(content.weight for content in contents)
+    return sum((content.points for content in contents), NOTHING)
+
+
+def _of_content(content: Content) -> _Excess:
+    excess = _of_parent(content, [_of_criterion(criterion) for criterion in content.criteria])
+    return _under_ceiling(excess, content)
+
+
+def _of_criterion(criterion: Criterion) -> _Excess:
+    awards = (item for item in criterion.items if item.effect is Effect.AWARD)
+    award = _together(criterion.combine, [_beyond_standard(item) for item in awards])
+    bonus = _sum(_cap_of(item) for item in criterion.items if item.effect is Effect.BONUS)
+    if criterion.slot and not criterion.items:
+        bonus = criterion.limits.bonus or NOTHING
+    excess = _Excess(award, _capped(bonus, criterion.limits))
+    return _under_ceiling(excess, criterion)
+
+
+def _beyond_standard(award: Item) -> End:
+    """Return how far an award says that it goes on beyond its standard points, by `exceed: continue`."""
+    if isinstance(award, Group):
+        beyond = _together(award.combine, [_beyond_standard(member) for member in award.members])
+    else:
+        beyond = None if award.bound.get("exceed") == "continue" else NOTHING
+    if beyond is None and award.at_most is not None:
+        return max(award.at_most - min(line.points for line in lines_of([award])), NOTHING)
+    return beyond
+
+
+def _cap_of(item: Item) -> End:
+    if item.at_most is None and isinstance(item, Group):
+        return _together(item.combine, [_cap_of(member) for member in item.members])
+    return item.at_most
+
+
+def _of_parent(parent: Covenant | Content, children: Sequence[_Excess]) -> _Excess:
+    award = _together(parent.combine, [child.award for child in children])
+    bonus = _together(parent.combine, [child.bonus for child in children])
+    return _Excess(award, _capped(bonus, parent.limits))
+
+
+def _under_ceiling(excess: _Excess, node: Content | Criterion) -> _Excess:
+    """Return *excess* under the ceiling of *node*: the room below it may be filled by bonuses or by awards."""
+    if node.limits.ceiling is None:
+        return excess
+    room = max(node.limits.ceiling - node.points, NOTHING)
+    if excess.award == 0 and excess.bonus != 0:
+        return _Excess(NOTHING, room if excess.bonus is None else min(room, excess.bonus))
+    return _Excess(room, NOTHING)
+
+
+def _capped(bonus: End, limits: Limits) -> End:
+    return min(
+        (cap for cap in (bonus, limits.bonus, limits.net_high) if cap is not None), default=None
+    )
+
+
+def _together(combine: Combine, amounts: Sequence[End]) -> End:
+    return _sum(amounts) if combine is Combine.SUM else greatest([NOTHING, *amounts])
+
+
+def _sum(amounts: Iterable[End]) -> End:
+    total = NOTHING
+    for amount in amounts:
+        if amount is None:
+            return None
+        total += amount
+    return total

@@ -1,0 +1,242 @@
+"""The greatest and the least value of a formula over a space of reports.
+
+A formula is taken apart until the questions are small: independent terms are added up, a figure with a proved
+direction stands at its end, and a cap or a rounding is taken off. Only what remains goes to the solver.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from fractions import Fraction
+
+from attrs import frozen
+
+from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, UNKNOWN, Figures, NoFigures
+from covenant_rules.analysis.proofs.space import Space
+from covenant_rules.analysis.proofs.sums import RISING_OPERATORS, replaced, sum_of, terms_of
+from covenant_rules.formula import tree
+from covenant_rules.formula.direction import Direction, directions
+from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.ranges import range_of_operator, ranges
+from covenant_rules.formula.tree import Apply, Constant, Node, Op
+
+UP, DOWN = 1, -1
+MOST_DEPTH = 60  # of taking apart; what lies deeper is asked whole
+MOST_ROUNDS = 14  # of asking the solver for a better value
+MOST_CLIMBED = 2000  # symbols times nodes of a formula that is tried value by value
+CLIMBS = 3
+
+
+@frozen
+class Extreme:
+    """The farthest *value* found in one direction with its *figures*, and a *bound* that no report passes."""
+
+    value: Fraction
+    figures: Figures
+    bound: Fraction | None
+
+    @property
+    def is_exact(self) -> bool:
+        """Whether the value is proved to be the farthest."""
+        return self.value == self.bound
+
+
+def beyond(node: Node, limit: Fraction, sign: int) -> Node:
+    """Return the condition that *node* lies above *limit*, or below it if *sign* is `DOWN`."""
+    sides = (node, Constant(limit))
+    return tree.apply(Op.MORE, *sides[::sign])
+
+
+def _within(node: Node, limit: Fraction, sign: int) -> Node:
+    return tree.apply(Op.NOT, beyond(node, limit, sign))
+
+
+def _end(limits: Interval, sign: int) -> Fraction | None:
+    return limits.high if sign == UP else limits.low
+
+
+def _tighter(first: Fraction | None, second: Fraction | None, sign: int) -> Fraction | None:
+    known = [bound for bound in (first, second) if bound is not None]
+    return min(known, key=lambda bound: sign * bound, default=None)
+
+
+class Extremes:
+    """Finds extremes in one space, and keeps those of all parts."""
+
+    def __init__(self, space: Space) -> None:
+        self.space = space
+        self._known: dict[tuple[Node, int], Extreme] = {}
+
+    def of(self, node: Node, sign: int, depth: int = 0) -> Extreme:
+        """Return the greatest value of *node*, or the least if *sign* is `DOWN`."""
+        if (node, sign) not in self._known:
+            self._known[node, sign] = self._search(node, sign, depth + 1)
+        return self._known[node, sign]
+
+    def passing(self, node: Node, limit: Fraction, sign: int) -> Figures | NoFigures:
+        """Return figures for which *node* lies beyond *limit*, as far as was found."""
+        extreme = self.of(node, sign)
+        if sign * extreme.value > sign * limit:
+            return extreme.figures
+        if extreme.bound is not None and sign * extreme.bound <= sign * limit:
+            return IMPOSSIBLE
+        return self.solve(node, beyond(node, limit, sign))
+
+    def solve(self, node: Node, *wanted: Node) -> Figures | NoFigures:
+        """Return figures for some conditions on *node*; the solver is told the proved bounds of its parts."""
+        return self.space.solve(*wanted, *self._proved_bounds(node))
+
+    def _proved_bounds(self, node: Node) -> Iterator[Node]:
+        for part in tree.arrange([node]):
+            for sign in (UP, DOWN):
+                known = self._known.get((part, sign))
+                if isinstance(part, Apply) and known is not None and known.bound is not None:
+                    yield _within(part, known.bound, sign)
+
+    def _search(self, node: Node, sign: int, depth: int) -> Extreme:
+        if isinstance(node, Constant):
+            return Extreme(node.value, {}, node.value)
+        limits = ranges([node])
+        at_ends = self._directed_ends(node, limits, sign)
+        if at_ends:
+            constants = {name: Constant(value) for name, value in at_ends.items()}
+            rest = self.of(replaced([node], constants)[node], sign, depth)
+            return Extreme(rest.value, {**rest.figures, **at_ends}, rest.bound)
+
+        factors = terms_of(node)
+        groups = self.space.independent(factors)
+        if len(groups) > 1 or (node not in factors and len(factors) <= 1):
+            return self._added_up(node, factors, groups, sign, depth)
+
+        best = Extreme(self.space.value(node, {}), {}, _end(limits[node], sign))
+        if len(limits) * len(self.space.names_in(node)) <= MOST_CLIMBED:
+            best = self._climbed(node, best, sign)
+        if not best.is_exact and depth < MOST_DEPTH:
+            best = self._from_parts(node, factors, best, sign, depth)
+        if not best.is_exact:
+            best = self._solved(node, best, sign)
+        return best
+
+    def _directed_ends(
+        self, node: Node, limits: dict[Node, Interval], sign: int
+    ) -> dict[str, Fraction]:
+        """Return the best end of each symbol that moves *node* one way only, and is tied to no other."""
+        ends = {}
+        for name, move in directions(limits)[node].items():
+            if move is Direction.UNKNOWN or self.space.conditions_on([name]):
+                continue
+            if move is Direction.STEADY:
+                ends[name] = self.space.plain[name]
+                continue
+            end = _end(self.space.symbols[name].quantity.range, sign * move.value)
+            if end is not None:
+                ends[name] = end
+        return ends
+
+    def _added_up(
+        self,
+        node: Node,
+        factors: dict[Node, Fraction],
+        groups: list[list[Node]],
+        sign: int,
+        depth: int,
+    ) -> Extreme:
+        """Return the extreme of a sum from those of *groups* of its terms; exact if they are independent."""
+        figures: dict[str, Fraction] = {}
+        bounds = []
+        weighted = []
+        for group in groups:
+            part = group[0] if len(group) == 1 else sum_of(factors, group)
+            factor = factors[part] if len(group) == 1 else Fraction(1)
+            extreme = self.of(part, sign if factor > 0 else -sign, depth)
+            figures |= self._whole_clusters(extreme.figures)
+            weighted.append((part, factor))
+            if extreme.bound is not None:
+                bounds.append(factor * extreme.bound)
+        value = self.space.value(node, figures)
+        if len(bounds) < len(groups):
+            return Extreme(value, figures, None)
+        varying = sum(factor * self.space.value(part, figures) for part, factor in weighted)
+        return Extreme(value, figures, value - varying + sum(bounds))
+
+    def _whole_clusters(self, figures: Figures) -> dict[str, Fraction]:
+        plain = self.space.plain
+        return {name: figures.get(name, plain[name]) for name in self.space.tied_to(figures)}
+
+    def _from_parts(
+        self, node: Node, factors: dict[Node, Fraction], best: Extreme, sign: int, depth: int
+    ) -> Extreme:
+        """Return *best*, improved by the extremes of the terms or arguments of *node*, each taken alone."""
+        if len(factors) > 1:
+            apart = self._added_up(node, factors, [[term] for term in factors], sign, depth)
+            starts = [apart.figures]
+            bound = apart.bound
+        elif isinstance(node, Apply) and node.op in (*RISING_OPERATORS, Op.WHEN):
+            branches = node.args[1:] if node.op is Op.WHEN else node.args
+            extremes = [self.of(branch, sign, depth) for branch in branches]
+            starts = [self._whole_clusters(extreme.figures) for extreme in extremes]
+            starts.append({name: start[name] for start in starts for name in start})
+            sides = [Interval(*(None, extreme.bound)[::sign]) for extreme in extremes]
+            if node.op is Op.WHEN:
+                sides.insert(0, Interval.of(0, 1))
+            bound = _end(range_of_operator(node, sides), sign)
+        else:
+            return best
+        figures = max([best.figures, *starts], key=lambda one: sign * self.space.value(node, one))
+        return Extreme(self.space.value(node, figures), figures, _tighter(best.bound, bound, sign))
+
+    def _climbed(self, node: Node, start: Extreme, sign: int) -> Extreme:
+        """Return the best that is reached from *start* by changing a figure, or its whole cluster, at a time."""
+        best = start
+        names = self.space.tied_to(self.space.names_in(node))
+        candidates = {name: self.space.values_to_try(name, [node]) for name in names}
+        for _ in range(CLIMBS):
+            before = best
+            for change in self._changes(candidates):
+                if best.is_exact:
+                    return best
+                figures = {**best.figures, **change}
+                value = self.space.value(node, figures)
+                if sign * value > sign * best.value and self.space.allows(figures, change):
+                    best = Extreme(value, figures, best.bound)
+            if best is before:
+                break
+        return best
+
+    def _changes(self, candidates: dict[str, Sequence[Fraction]]) -> Iterator[Figures]:
+        for name, values in candidates.items():
+            yield from ({name: value} for value in values)
+        # A part can rise only together with its whole.
+        for cluster in dict.fromkeys(self.space.tied_to([name]) for name in candidates):
+            if len(cluster) > 1:
+                for value in candidates[cluster[0]]:
+                    yield {name: value for name in cluster if value in candidates[name]}
+
+    def _solved(self, node: Node, start: Extreme, sign: int) -> Extreme:
+        """Return the extreme as far as the solver narrows the gap between the value and the bound."""
+        value = start.value
+        figures = start.figures
+        bound = start.bound
+        for turn in range(MOST_ROUNDS):
+            if value == bound:
+                break
+            # Asking for any better value ends the search; asking for a far better one shortens it.
+            if turn % 2 == 0:
+                limit = value
+            elif bound is None:
+                limit = value + sign * 10 * (abs(value) + 1)
+            else:
+                limit = (value + bound) / 2
+            wanted = beyond(node, limit, sign)
+            if turn == 1 and bound is not None:
+                limit = bound
+                wanted = _within(node, bound, -sign)
+            answer = self.solve(node, wanted)
+            if answer is UNKNOWN and turn != 1:
+                break
+            if answer is IMPOSSIBLE:
+                bound = limit
+            elif not isinstance(answer, NoFigures):
+                figures = answer
+                value = self.space.value(node, figures)
+        return Extreme(value, figures, bound)

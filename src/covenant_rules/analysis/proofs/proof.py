@@ -1,0 +1,177 @@
+"""`prove`: a covenant's invariants, decided for every report."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import date
+from fractions import Fraction
+from os import PathLike
+from typing import Any
+
+from attrs import field, frozen
+
+from covenant_rules import model
+from covenant_rules.analysis.proofs.prover import Prover
+from covenant_rules.analysis.proofs.results import Answer, Question, Reported, Verdict, Witness
+from covenant_rules.analysis.proofs.solver import Solver
+from covenant_rules.analysis.proofs.wording import answer_text, proof_text
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.files.loader import load
+from covenant_rules.formula.interval import Interval, greatest, least
+from covenant_rules.formula.quantity import Exact, exact
+from covenant_rules.rules.ready import Ready
+from covenant_rules.rules.registry import Registry
+from covenant_rules.text.diagnostics import from_extra
+from covenant_rules.text.language import Language, exact_text
+
+Provable = Bloc | Covenant | model.Covenant | Ready | Mapping[str, object] | str | PathLike[str]
+
+
+@frozen(repr=False)
+class Proof:
+    """The answers about one covenant. It is true only if all of them are proved.
+
+    Attributes:
+        answers: each has a `question`, a `verdict`, and `witnesses` with their `figures` and `points`.
+        undirected: the figures of which the rules call neither more nor less better, such as wholes.
+        supposed: what is not registered yet, and was taken to be anything within its limits.
+
+    >>> import covenant_rules as cr
+    >>> proof = cr.prove("specs/nghe-an/du-thao/2025", total=(0, 90))
+    >>> str(proof.verdict), proof.refuted[0].witnesses[0].points
+    ('refuted', Fraction(100, 1))
+    """
+
+    answers: tuple[Answer, ...]
+    undirected: tuple[str, ...]
+    supposed: tuple[str, ...]
+    _bloc: Bloc = field(eq=False)
+
+    def __repr__(self) -> str:
+        """Return how many answers have each verdict."""
+        counts = ", ".join(f"{len(self._with(verdict))} {verdict}" for verdict in Verdict)
+        return f"Proof({counts})"
+
+    def __bool__(self) -> bool:
+        return self.verdict is Verdict.PROVED
+
+    def _with(self, verdict: Verdict) -> tuple[Answer, ...]:
+        return tuple(answer for answer in self.answers if answer.verdict is verdict)
+
+    @property
+    def refuted(self) -> tuple[Answer, ...]:
+        """The answers that show a fault."""
+        return self._with(Verdict.REFUTED)
+
+    @property
+    def undecided(self) -> tuple[Answer, ...]:
+        """The answers that are neither proved nor refuted."""
+        return self._with(Verdict.UNDECIDED)
+
+    @property
+    def verdict(self) -> Verdict:
+        """`refuted` if any answer is, else `undecided` if any is, else `proved`."""
+        if self.refuted:
+            return Verdict.REFUTED
+        return Verdict.UNDECIDED if self.undecided or not self.answers else Verdict.PROVED
+
+    @property
+    def totals(self) -> Interval:
+        """The range that no total leaves; an end is really reached if its answer is proved."""
+        lows = [answer.bound for answer in self.answers if answer.question is Question.LEAST]
+        highs = [answer.bound for answer in self.answers if answer.question is Question.GREATEST]
+        return Interval(least(lows or [None]), greatest(highs or [None]))
+
+    def text(self, language: Language = "vi") -> str:
+        """Return the totals, all that is refuted or undecided, and what was assumed, in plain sentences."""
+        return proof_text(self._bloc, self.answers, self.undirected, self.supposed).in_(language)
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the proof as plain data, with exact numbers as text."""
+        return {
+            "covenant": self._bloc.covenant.id,
+            "edition": self._bloc.covenant.edition,
+            "verdict": str(self.verdict),
+            "totals": {"low": _plain(self.totals.low), "high": _plain(self.totals.high)},
+            "answers": [_answer_data(answer, self._bloc) for answer in self.answers],
+            "undirected": list(self.undirected),
+            "supposed": list(self.supposed),
+        }
+
+
+def prove(
+    covenant: Provable,
+    *,
+    total: tuple[Exact | None, Exact | None] = (None, None),
+    registry: Registry | None = None,
+) -> Proof:
+    """Decide for every report that totals keep their limits, nobody loses by doing better, and all can be earned.
+
+    Args:
+        covenant: a loaded bloc, or anything that `load` takes. Each distinct registration is examined.
+        total: the least and the greatest total that you mean to be possible, beside the limits that it states.
+        registry: the rules that it may name; as in `load`.
+
+    Raises:
+        SpecError: the covenant does not load.
+        MissingPackageError: the extra `prove` is not installed.
+
+    >>> import covenant_rules as cr
+    >>> proof = cr.prove("specs/nghe-an/du-thao/2025", total=(0, 100))
+    >>> bool(proof), str(proof.totals)
+    (True, '0..100')
+    """
+    with from_extra("prove"):
+        solver = Solver.installed()
+    prover = Prover(loaded(covenant, registry), solver)
+    answers = [*prover.extremes(), *prover.limits(limits_of(total))]
+    answers += [*prover.improvements(), *prover.reach()]
+    return Proof(tuple(answers), prover.undirected(), prover.supposed(), prover.bloc)
+
+
+def loaded(covenant: Provable, registry: Registry | None) -> Bloc:
+    """Return *covenant* as a bloc."""
+    if isinstance(covenant, Covenant):
+        return Bloc(covenant, ())
+    return covenant if isinstance(covenant, Bloc) else load(covenant, registry=registry)
+
+
+def limits_of(total: tuple[Exact | None, Exact | None]) -> Interval:
+    """Return a caller's limits of the total as an interval."""
+    low, high = (None if end is None else exact(end) for end in total)
+    return Interval(low, high)
+
+
+def _answer_data(answer: Answer, bloc: Bloc) -> dict[str, Any]:
+    text = answer_text(answer, bloc)
+    return {
+        "question": str(answer.question),
+        "verdict": str(answer.verdict),
+        "units": list(answer.units),
+        "subject": answer.subject,
+        "figure": answer.figure,
+        "better": None if answer.better is None else str(answer.better),
+        "limit": _plain(answer.limit),
+        "is_stated": answer.is_stated,
+        "with_marks": answer.with_marks,
+        "bound": _plain(answer.bound),
+        "witnesses": [_witness_data(witness) for witness in answer.witnesses],
+        "text": {"vi": text.vi, "en": text.en},
+    }
+
+
+def _witness_data(witness: Witness) -> dict[str, Any]:
+    return {
+        "points": _plain(witness.points),
+        "figures": {name: _plain(value) for name, value in witness.figures.items()},
+        "marks": list(witness.marks),
+        "supposed": {name: _plain(value) for name, value in witness.supposed.items()},
+        "others": {name: _plain(value) for name, value in witness.others.items()},
+    }
+
+
+def _plain(value: Reported | None) -> str | bool | None:
+    if isinstance(value, Fraction):
+        return exact_text(value)
+    return value.isoformat() if isinstance(value, date) else value

@@ -1,0 +1,125 @@
+"""All questions about one bloc, asked for each distinct registration."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from functools import cached_property, partial
+
+from attrs import evolve
+
+from covenant_rules.analysis.proofs.claims import better_of
+from covenant_rules.analysis.proofs.improvements import claims_by_figure, improvement_answers
+from covenant_rules.analysis.proofs.limits import extreme_answers, limit_answers
+from covenant_rules.analysis.proofs.parties import Party, parties_of
+from covenant_rules.analysis.proofs.reach import class_answers, criterion_answers
+from covenant_rules.analysis.proofs.reports import Reports
+from covenant_rules.analysis.proofs.results import Answer, Question, Verdict
+from covenant_rules.analysis.proofs.solver import Solver
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.formula.interval import Interval
+from covenant_rules.text.progress import tracked
+
+
+class Prover:
+    """Answers the questions about *bloc*; what one question has found serves the next."""
+
+    def __init__(self, bloc: Bloc, solver: Solver) -> None:
+        self.bloc = bloc
+        self._solver = solver
+        self._reports: dict[tuple[Party, bool], Reports] = {}
+
+    @cached_property
+    def parties(self) -> list[Party]:
+        """The parties with the figures that they take from other years."""
+        return parties_of(self.bloc, with_links=True)
+
+    @cached_property
+    def unlinked_parties(self) -> list[Party]:
+        """The parties with those figures left free: a weak last year puts nothing out of the covenant's reach."""
+        return parties_of(self.bloc, with_links=False) if self.bloc.links.figures else self.parties
+
+    def reports(self, party: Party, *, with_marks: bool = False) -> Reports:
+        """Return all reports of *party*."""
+        if (party, with_marks) not in self._reports:
+            self._reports[party, with_marks] = Reports(party, self._solver, with_marks=with_marks)
+        return self._reports[party, with_marks]
+
+    def _spaces(self, party: Party) -> Iterator[Reports]:
+        """Yield the complete reports of *party*, and those with marks if the covenant allows any."""
+        yield self.reports(party)
+        if self.reports(party).allows_marks:
+            yield self.reports(party, with_marks=True)
+
+    def extremes(self) -> list[Answer]:
+        """Return the least and the greatest total."""
+        return self._ask(self.parties, partial(self._in_each_space, extreme_answers))
+
+    def limits(self, allowed: Interval) -> list[Answer]:
+        """Return whether totals keep within *allowed*, and within what the covenant states."""
+        questions = partial(limit_answers, allowed=allowed)
+        return self._ask(self.parties, partial(self._in_each_space, questions))
+
+    def improvements(self) -> list[Answer]:
+        """Return whether anybody loses by doing better."""
+        return self._ask(self.unlinked_parties, lambda one: improvement_answers(self.reports(one)))
+
+    def reach(self) -> list[Answer]:
+        """Return whether all points and classes can be earned."""
+        return self._ask(self.unlinked_parties, self._reach_answers)
+
+    def undirected(self) -> tuple[str, ...]:
+        """Return the measures of which the rules call neither more nor less better for the total."""
+        measures = (
+            figure.partition("@")[0]
+            for party in self.unlinked_parties
+            for figure, by_part in claims_by_figure(self.reports(party)).items()
+            if better_of(by_part[None]) is None
+        )
+        return tuple(dict.fromkeys(measures))
+
+    def supposed(self) -> tuple[str, ...]:
+        """Return what some party has not registered yet."""
+        names = (name for party in self.parties for name in self.reports(party).supposed)
+        return tuple(dict.fromkeys(names))
+
+    def _reach_answers(self, party: Party) -> Iterator[Answer]:
+        yield from criterion_answers(self.reports(party))
+        if self.bloc.awards is not None and self.bloc.awards.classes:
+            yield from class_answers(list(self._spaces(party)), self.bloc.awards)
+
+    def _in_each_space(
+        self, questions: Callable[[Reports], Iterable[Answer]], party: Party
+    ) -> Iterator[Answer]:
+        for reports in self._spaces(party):
+            yield from questions(reports)
+
+    def _ask(
+        self, parties: list[Party], questions: Callable[[Party], Iterable[Answer]]
+    ) -> list[Answer]:
+        """Return the answers for all *parties*; those that are alike in several parties or periods stand once."""
+        firsts: dict[object, Answer] = {}
+        units: dict[object, dict[str, None]] = {}
+        for party in tracked(parties, "proofs"):
+            if not party.evidence.participation.counting:
+                continue  # not assessed in this year
+            is_void = self.reports(party).space.seems_empty
+            for answer in questions(party):
+                if is_void:
+                    answer = evolve(answer, verdict=Verdict.UNDECIDED, bound=None)  # noqa: PLW2901
+                key = _likeness(answer)
+                firsts.setdefault(key, answer)
+                units.setdefault(key, {}).update(dict.fromkeys(party.units))
+        return [evolve(answer, units=tuple(units[key])) for key, answer in firsts.items()]
+
+
+def _likeness(answer: Answer) -> object:
+    """Return what sets an answer apart; a witness of a refutation holds only for those who signed alike."""
+    measure = None if answer.figure is None else answer.figure.partition("@")[0]
+    shown: object = None
+    if answer.verdict is Verdict.REFUTED and answer.figure is not None:
+        shown = tuple(witness.figures.get(answer.figure) for witness in answer.witnesses)
+    elif answer.question in (Question.LEAST, Question.GREATEST):
+        shown = tuple(witness.points for witness in answer.witnesses)
+    elif answer.subject is None:
+        shown = answer.witnesses
+    return evolve(answer, figure=measure, witnesses=()), shown

@@ -1,0 +1,173 @@
+"""Solutions as real reports: read as a user's figures are, and scored by the exact engine."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import date
+from fractions import Fraction
+
+from attrs import evolve, frozen
+
+from covenant_rules.analysis.proofs.extremes import DOWN, UP
+from covenant_rules.analysis.proofs.reports import Mark, Reports
+from covenant_rules.analysis.proofs.results import Reported, Witness
+from covenant_rules.analysis.proofs.solver import Figures
+from covenant_rules.analysis.proofs.space import values_near
+from covenant_rules.compiled.bloc import Report, Waiver
+from covenant_rules.compiled.switches import role_of
+from covenant_rules.evaluation import with_figures
+from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.formula.tree import Constant, Node, substitute
+from covenant_rules.scoring.evaluation import Evaluation, Formulas
+from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
+from covenant_rules.text.diagnostics import CovenantError
+
+REASON = "?"  # a mark needs one, and it changes no points
+
+
+@frozen(eq=False)
+class Replay:
+    """A report that the reader took, ready to be scored; *shown* is it as a witness, still without points."""
+
+    evidence: UnitEvidence
+    shown: Witness
+
+    def witness(self, node: Node) -> Witness | None:
+        """Return the report with its points in a *node* of the covenant's formula; None while they are open."""
+        if self.shown.supposed:
+            supposed = self.shown.supposed.items()
+            node = substitute(node, {name: Constant(value) for name, value in supposed})
+        points = Evaluation(Formulas([node]), self.evidence).values()[0].exact
+        return None if points is None else evolve(self.shown, points=points)
+
+
+def replay(reports: Reports, values: Figures, others: Figures | None = None) -> Replay | None:
+    """Return the report of exactly these *values*, among units that report *others*; None if it is refused."""
+    party = reports.party
+    marks = [reports.marks[name] for name in reports.marks if values.get(name)]
+    missing = {subject for kind, subject in marks if kind is Mark.MISSING}
+    figures = _as_reported(reports, values, missing)
+    peer_figures = _as_reported(reports, others or {}, ())
+    try:
+        report = _marked(_read(reports, figures), marks)
+        peer_report = _read(reports, peer_figures)
+    except CovenantError:
+        return None
+
+    unit = party.registration.unit
+    peers = [f"{unit}-{number}" for number in range(party.peers if others is not None else 0)]
+    linked = party.bloc.links.figures
+    bloc = evolve(
+        party.bloc,
+        registrations=tuple(evolve(party.registration, unit=one) for one in (unit, *peers)),
+        reports=(report, *(evolve(peer_report, unit=peer) for peer in peers)),
+        links=evolve(party.bloc.links, figures=dict.fromkeys((unit, *peers), linked.get(unit, {}))),
+    )
+    evidence = evidence_of(bloc, party.stage).of(unit)
+    if evidence.participation.counting != party.evidence.participation.counting:
+        return None  # exempt from everything, the unit is not assessed at all
+    shown = Witness(
+        Fraction(0),
+        figures,
+        tuple(f"{kind}:{subject}" for kind, subject in marks),
+        {name: values[name] for name in reports.supposed if name in values},
+        peer_figures if peers else {},
+    )
+    return Replay(evidence, shown)
+
+
+def witnesses_of(reports: Reports, node: Node, values: Figures) -> Iterator[Witness]:
+    """Yield the report of *values* with its points in *node*, once for each of its `surroundings`."""
+    for others in surroundings(reports, values):
+        replayed = replay(reports, values, others)
+        witness = None if replayed is None else replayed.witness(node)
+        if witness is not None:
+            yield witness
+
+
+def _read(reports: Reports, figures: Mapping[str, Reported]) -> Report:
+    party = reports.party
+    unit = party.registration.unit
+    bloc = with_figures(party.bloc, unit, party.stage, figures)
+    return bloc.at(party.stage).get(unit) or Report(unit, party.stage)
+
+
+def _marked(report: Report, marks: Iterable[tuple[Mark, str]]) -> Report:
+    subjects: dict[Mark, list[str]] = {kind: [] for kind in Mark}
+    for kind, subject in marks:
+        subjects[kind].append(subject)
+    return evolve(
+        report,
+        not_applicable=dict.fromkeys(subjects[Mark.NOT_APPLICABLE], REASON),
+        waivers=dict.fromkeys(subjects[Mark.WAIVER], Waiver(REASON, REASON)),
+        invalid=dict.fromkeys(subjects[Mark.INVALID], REASON),
+    )
+
+
+def _as_reported(reports: Reports, values: Figures, left_out: Iterable[str]) -> dict[str, Reported]:
+    return {
+        name: reported_value(values[name], symbol.quantity)
+        for name, symbol in reports.figures.items()
+        if name in values and name not in left_out
+    }
+
+
+def reported_value(value: Fraction, quantity: Quantity) -> Reported:
+    """Return *value* as a program reports it: a level by its name, an answer as a bool, a day as a date."""
+    match quantity.unit:
+        case Unit.LEVEL if quantity.names:
+            return quantity.names[int(value)]
+        case Unit.YES_NO:
+            return bool(value)
+        case Unit.DATE:
+            return date.fromordinal(int(value))
+    return value
+
+
+def surroundings(reports: Reports, values: Figures) -> Iterator[Figures | None]:
+    """Yield figures for the other units that may bring about the aggregates in *values*."""
+    space = reports.space
+    if reports.aggregates.keys().isdisjoint(values):
+        yield None
+        return
+    own = {**space.plain, **values}
+    yield _aimed_at(reports, own)
+    yield own
+    total = reports.fixed(reports.formula.total)
+    for sign in (DOWN, UP):
+        yield {**space.plain, **reports.extremes.of(total, sign).figures}
+    for sign in (DOWN, UP):
+        yield own | _at_ends(reports, sign)
+
+
+def _aimed_at(reports: Reports, own: Figures) -> Figures:
+    """Return the figures with which all other units come nearest to the aggregates in *own*."""
+    others = dict(own)
+    peers = reports.party.peers
+    for name in reports.aggregates:
+        _, (kind, figure) = role_of(name)
+        if figure not in reports.figures or not peers:
+            continue
+        wanted = own[name]
+        if kind == "mean":
+            wanted = (wanted * (peers + 1) - own[figure]) / peers
+        elif kind == "sum":
+            wanted = (wanted - own[figure]) / peers
+        elif kind.startswith("rank") or wanted == own[figure]:
+            continue
+        values = values_near(reports.figures[figure].quantity, frozenset([wanted]))
+        others[figure] = min(values, key=lambda value: abs(value - wanted))
+    return others
+
+
+def _at_ends(reports: Reports, sign: int) -> dict[str, Fraction]:
+    """Return figures that put the other units ahead, or behind, in all that is compared."""
+    figures: dict[str, Fraction] = {}
+    for share in reports.aggregates.values():
+        if share is not None:
+            extreme = reports.extremes.of(share, sign)
+            names = reports.space.tied_to(reports.space.names_in(share))
+            figures |= {
+                name: extreme.figures.get(name, reports.space.plain[name]) for name in names
+            }
+    return figures

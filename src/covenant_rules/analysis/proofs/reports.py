@@ -1,0 +1,292 @@
+"""All reports that one party can give, as a space of symbols, and its covenant's formulas over them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from enum import StrEnum
+from fractions import Fraction
+from functools import cached_property
+from math import ceil, floor, gcd, lcm
+
+from attrs import evolve
+
+from covenant_rules.analysis.proofs.extremes import Extremes
+from covenant_rules.analysis.proofs.parties import Party
+from covenant_rules.analysis.proofs.solver import Solver
+from covenant_rules.analysis.proofs.space import Space
+from covenant_rules.analysis.proofs.sums import replaced
+from covenant_rules.compiled.bloc import FACTS
+from covenant_rules.compiled.covenant import Covenant, Line
+from covenant_rules.compiled.switches import Role, at_period, in_period, role_of
+from covenant_rules.files.reports.computed_values import checks_of
+from covenant_rules.formula import tree
+from covenant_rules.formula.quantity import SWITCH, Quantity
+from covenant_rules.formula.ranges import holds, ranges
+from covenant_rules.formula.rounding import RoundingMode
+from covenant_rules.formula.tree import Constant, Node, Op, Symbol, symbols
+from covenant_rules.model.caps import Parts
+from covenant_rules.model.terms import Unknown
+from covenant_rules.scoring.evidence import ON
+from covenant_rules.scoring.whole import Whole, whole
+from covenant_rules.text.memo import once_per_value
+
+
+class Mark(StrEnum):
+    """What a report may say in place of figures, and so change its points."""
+
+    NOT_APPLICABLE = "not_applicable"  # of a content or criterion
+    WAIVER = "waiver"  # of a penalty
+    MISSING = "missing"  # of a figure whose lines then give and take nothing
+    INVALID = "invalid"  # likewise, if it is rejected
+
+
+@once_per_value
+def formula_of(covenant: Covenant) -> Whole:
+    """Return the formula of *covenant*; an unfilled slot keeps to its standard points and stated limits."""
+    return whole(covenant, usual_slots=True)
+
+
+class Reports:
+    """The reports of a party that `load` takes without doubting them.
+
+    They are complete, and have no marks unless *with_marks*.
+
+    Attributes:
+        figures: the symbols that a report gives.
+        supposed: the symbols that a registration still has to give: targets, the points of slots, facts.
+        aggregates: the symbols that depend on the other units, each with the unit's own share if that is known.
+        marks: the symbols of marks, each with its kind and what it is said of.
+    """
+
+    def __init__(self, party: Party, solver: Solver, *, with_marks: bool = False) -> None:
+        self.party = party
+        self.with_marks = with_marks
+        self.formula = formula_of(party.covenant)
+        self.figures: dict[str, Symbol] = {}
+        self.supposed: dict[str, Symbol] = {}
+        self.aggregates: dict[str, Node | None] = {}
+        self.marks: dict[str, tuple[Mark, str]] = {}
+        self._open: dict[str, Symbol] = {}
+        self._values: dict[str, Node] = {}
+        self._fixed: dict[Node, Node] = {}
+
+        self._declare_figures()
+        numbers = (number for parts in self._criteria() for number in parts.numbers)
+        self._fix(self.formula.total, self.formula.sheet.sides.with_penalty, *numbers)
+        conditions = [*self._checks(), *self._bounds_of_aggregates()]
+        limits = ranges(conditions)
+        # What is true or false whatever is reported says nothing about reports.
+        binding = [one for one in dict.fromkeys(conditions) if holds(limits[one]) is None]
+        self.space = Space(self._open, binding, solver)
+        self.extremes = Extremes(self.space)
+
+    def fixed(self, node: Node) -> Node:
+        """Return a node of the covenant's formula with all that the party has signed in place."""
+        if node not in self._fixed:
+            self._fix(node)
+        return self._fixed[node]
+
+    @cached_property
+    def allows_marks(self) -> bool:
+        """Whether a mark could change the total."""
+        roles = (role_of(symbol.name) for symbol in symbols(self.formula.total))
+        return any(
+            role in (Role.WAIVED, Role.ABSENT)
+            or (role is Role.APPLIES and self._is_optional(key[0]))
+            for role, key in roles
+        )
+
+    @cached_property
+    def numbers_using(self) -> Mapping[str, list[Node]]:
+        """For each symbol, the award, bonus, penalty and points of the criteria that have it."""
+        users: dict[str, list[Node]] = {}
+        for parts in self._criteria():
+            for number in dict.fromkeys(map(self.fixed, parts.numbers)):
+                for name in self.space.names_in(number):
+                    users.setdefault(name, []).append(number)
+        return users
+
+    def _criteria(self) -> Iterator[Parts]:
+        for period, criteria in self.party.evidence.participation.derived.items():
+            nodes = self.formula.periods[period].nodes
+            yield from (nodes[criterion.id] for criterion in criteria)
+
+    def _fix(self, *roots: Node) -> None:
+        for symbol in symbols(*roots):
+            if symbol.name not in self._values:
+                self._values[symbol.name] = self._value_of(symbol)
+        self._fixed |= replaced(roots, self._values)
+
+    @cached_property
+    def _users(self) -> Mapping[str, list[Line]]:
+        """The lines that count for the party, by each figure that they look at, its own or the bloc's."""
+        covenant = self.party.covenant
+        participation = self.party.evidence.participation
+        users: dict[str, list[Line]] = {}
+        for period, criteria in participation.derived.items():
+            lines = (line for criterion in criteria for line in criterion.lines)
+            for line in lines:
+                if participation.in_force_by_name[line.id]:
+                    for measure in measures_of(line, covenant):
+                        users.setdefault(at_period(measure, period), []).append(line)
+        return users
+
+    def _declare_figures(self) -> None:
+        evidence = self.party.evidence
+        measures = self.party.covenant.measures
+        steps: dict[str, list[Fraction]] = {}
+        for check in checks_of(self.party.covenant)[0]:
+            if isinstance(check.node, Symbol) and check.step:
+                steps.setdefault(check.node.name, []).append(Fraction(*check.step))
+        for name in self._users:
+            measure, _, period = name.partition("@")
+            if measure not in measures or name in evidence.linked:
+                continue
+            if not evidence.is_excused(measure, period or None):
+                quantity = _on_grid(measures[measure].quantity, steps.get(name, []))
+                self.figures[name] = self._opened(Symbol(name, quantity))
+        self._values |= self.figures
+
+    def _opened(self, symbol: Symbol) -> Symbol:
+        self._open[symbol.name] = symbol
+        return symbol
+
+    def _value_of(self, symbol: Symbol) -> Node:
+        """Return the constant that a symbol has for the party, or what stands for it while it is open."""
+        role, key = role_of(symbol.name)
+        if role is Role.BLOC:
+            self.aggregates[symbol.name] = None
+            return self._opened(symbol)
+        if role is Role.ABSENT:
+            return self._absence(key[0])
+        known = self.party.evidence.of_symbol(role, key)
+        if role is Role.WAIVED and self.with_marks:
+            return self._mark(Mark.WAIVER, key[0])
+        if role is Role.APPLIES and self.with_marks and known == ON and self._is_optional(key[0]):
+            return tree.apply(Op.NOT, self._mark(Mark.NOT_APPLICABLE, key[0]))
+        if known is not None and known.exact is not None:
+            return Constant(known.exact)
+        limits = known or symbol.quantity.range
+        if role is None and key[0].partition("@")[0] not in FACTS:
+            # Only lines that do not count have it, so any value will do.
+            return Constant(min(symbol.quantity.probes([Fraction(0)]), key=abs))
+        quantity = _on_grid(symbol.quantity.within(limits.low, limits.high), [])
+        self.supposed[symbol.name] = self._opened(Symbol(symbol.name, quantity))
+        return self.supposed[symbol.name]
+
+    def _is_optional(self, mark: str) -> bool:
+        """Say whether a report decides if this applies; a registration does for periods and posts."""
+        node = mark.partition("@")[0]
+        of_posts = (node in nodes for nodes in self.party.covenant.posts.values())
+        return bool(node) and not any(of_posts)
+
+    def _mark(self, kind: Mark, subject: str) -> Symbol:
+        name = f"{kind} {subject}"
+        self.marks[name] = (kind, subject)
+        return self._opened(Symbol(name, SWITCH))
+
+    def _absence(self, line_in_period: str) -> Node:
+        """Return the condition that a line lacks a figure; only gaps that leave no points open are tried."""
+        line, _, period = line_in_period.partition("@")
+        measures = self.party.evidence.participation.lines[line].measures if self.with_marks else ()
+        gaps = []
+        for name in (at_period(measure, period or None) for measure in measures):
+            users = self._users[name] if name in self.figures else []
+            if not users or any(role is Role.BLOC for one in users for role, _ in one.roles):
+                continue
+            if all(one.when_missing is Unknown.ZERO for one in users):
+                gaps.append(self._mark(Mark.MISSING, name))
+            elif all((one.when_invalid or one.when_missing) is Unknown.ZERO for one in users):
+                gaps.append(self._mark(Mark.INVALID, name))
+        return tree.any_of(*gaps)
+
+    def _is_reported(self, node: Node) -> bool:
+        """Say whether a complete report has all figures of *node*; a check of others is never made."""
+        evidence = self.party.evidence
+        for symbol in symbols(node):
+            role, key = role_of(symbol.name)
+            measure, _, period = key[0].partition("@")
+            if role is None and symbol.name not in self.figures:
+                is_known = evidence.of_measure(symbol.name) or measure in FACTS
+                if not (is_known or evidence.is_excused(measure, period or None)):
+                    return False
+        return True
+
+    def _checks(self) -> Iterator[Node]:
+        """Yield what the reader of reports demands of several figures together."""
+        for check in checks_of(self.party.covenant)[0]:
+            if isinstance(check.node, Symbol) or not self._is_reported(check.node):
+                continue
+            value = self.fixed(check.node)
+            if check.low:
+                yield tree.at_least(value, Constant(Fraction(*check.low)))
+            if check.high:
+                yield tree.at_least(Constant(Fraction(*check.high)), value)
+            if check.step and all(one.name in self.figures for one in symbols(check.node)):
+                steps = tree.multiply(Constant(1 / Fraction(*check.step)), value)
+                yield tree.apply(Op.EQUAL, steps, tree.rounded(steps, 0, RoundingMode.FLOOR))
+
+    def _bounds_of_aggregates(self) -> Iterator[Node]:
+        """Yield what follows for the bloc from the unit being in it, and note the unit's own share."""
+        for name in list(self.aggregates):
+            _, (kind, measure) = role_of(name)
+            aggregate = self._open[name]
+            if kind.startswith("rank"):
+                yield tree.at_least(tree.constant(self.party.peers + 1), aggregate)
+            own = self._own_share(measure)
+            self.aggregates[name] = own
+            if own is None:
+                continue
+            least = ranges([own])[own].low
+            is_never_negative = least is not None and least >= 0
+            if kind == "maximum" or (kind == "sum" and is_never_negative):
+                yield tree.at_least(aggregate, own)
+            elif kind == "minimum":
+                yield tree.at_least(own, aggregate)
+            elif kind == "mean" and is_never_negative:
+                units = tree.constant(self.party.peers + 1)
+                yield tree.at_least(tree.multiply(units, aggregate), own)
+
+    def _own_share(self, figure: str) -> Node | None:
+        covenant = self.party.covenant
+        measure, _, period = figure.partition("@")
+        if measure in covenant.computed:
+            node = in_period(covenant.computed[measure].source.clamped, period or None)
+        elif measure in covenant.measures or measure in FACTS:
+            node = Symbol(figure, {**FACTS, **covenant.measures}[measure].quantity)
+        else:
+            return None
+        is_compared = any(role_of(symbol.name)[0] is Role.BLOC for symbol in symbols(node))
+        return self.fixed(node) if self._is_reported(node) and not is_compared else None
+
+
+def measures_of(line: Line, covenant: Covenant) -> list[str]:
+    """Return every measure that *line* looks at, be it the unit's own figure or the bloc's."""
+    measures = []
+    waiting = [key[-1] for role, key in line.roles if role in (None, Role.BLOC)]
+    for measure in waiting:  # it grows by what the bloc's computed figures are made of
+        if measure in covenant.computed:
+            roles = (role_of(one.name) for one in symbols(covenant.computed[measure].source.node))
+            waiting += [key[-1] for role, key in roles if role in (None, Role.BLOC)]
+        else:
+            measures.append(measure)
+    return list(dict.fromkeys(measures))
+
+
+def _on_grid(quantity: Quantity, steps: list[Fraction]) -> Quantity:
+    """Return *quantity* with one step for its decimals and all *steps*, and with ends that lie on that step."""
+    grains = [*steps]
+    if quantity.step is not None:
+        grains.append(quantity.step)
+    if quantity.decimals is not None:
+        grains.append(Fraction(1, 10**quantity.decimals))
+    if not grains:
+        return quantity
+    top = lcm(*(grain.numerator for grain in grains))
+    step = Fraction(top, gcd(*(grain.denominator for grain in grains)))
+    limits = quantity.range
+    low = None if limits.low is None else ceil(limits.low / step) * step
+    high = None if limits.high is None else floor(limits.high / step) * step
+    if low is not None and high is not None and low > high:
+        return quantity  # no value is allowed, which the replay of any witness shows
+    return evolve(quantity, low=low, high=high, step=step)

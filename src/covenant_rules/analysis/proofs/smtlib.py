@@ -1,0 +1,313 @@
+"""Formulas as SMT-LIB, the language of solvers.
+
+The text holds only numbers and numbered names. So no word of a covenant reaches the solver, and criteria of the
+same shape ask the same question.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from fractions import Fraction
+from itertools import combinations, product
+from math import ceil, floor, prod
+
+from attrs import frozen
+
+from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.ranges import ranges
+from covenant_rules.formula.rounding import RoundingMode
+from covenant_rules.formula.table import Band, Table
+from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol, arrange, compute
+
+MOST_CASES = 130  # a factor with so few values is multiplied case by case, which stays linear
+MOST_COMPARED = 24  # quotients or roots of one question whose order is stated pair by pair
+
+_COMPARISONS = {Op.AT_LEAST: ">=", Op.MORE: ">", Op.EQUAL: "="}
+_CONNECTIVES = {Op.ALL: "and true", Op.ANY: "or false", Op.NOT: "not"}
+
+
+class UnknownOperatorError(Exception):
+    """A formula has an operator without a translation; nothing is proved about it."""
+
+
+@frozen
+class Script:
+    """A question for a solver.
+
+    Attributes:
+        symbols: the symbol of each of the variables `v0`, `v1` and so on. One with a grain counts grains.
+        is_linear: whether no product or quotient of two unknowns occurs.
+    """
+
+    text: str
+    symbols: tuple[Symbol, ...]
+    is_linear: bool
+
+
+def translate(conditions: Sequence[Node], *, relaxed: bool = False) -> Script:
+    """Return the question whether all *conditions* can hold together.
+
+    A root or a logarithm is a free value within its range, and if *relaxed* so is a product or a quotient of
+    unknowns. More is then possible than in truth: "no" remains a proof, but "yes" must be checked.
+
+    Raises:
+        UnknownOperatorError: an operator has no translation.
+    """
+    writer = _Writer(conditions, relaxed=relaxed)
+    for node in arrange(conditions):
+        writer.define(node)
+    writer.state_orders()
+    for condition in conditions:
+        writer.require(writer.truth(condition))
+    return Script("\n".join(writer.lines), tuple(writer.symbols), writer.is_linear)
+
+
+def _literal(value: Fraction | int) -> str:
+    top, bottom = value.as_integer_ratio()
+    size = f"{abs(top)}.0" if bottom == 1 else f"(/ {abs(top)}.0 {bottom}.0)"
+    return f"(- {size})" if top < 0 else size
+
+
+def _floor(value: str) -> str:
+    return f"(to_real (to_int {value}))"
+
+
+def _whole_number(value: str, mode: RoundingMode) -> str:
+    """Return *value* rounded to a whole number."""
+    negated = f"(- {value})"
+    half_more = f"(+ {value} 0.5)"
+    match mode:
+        case RoundingMode.FLOOR:
+            return _floor(value)
+        case RoundingMode.CEILING:
+            return f"(- {_floor(negated)})"
+        case RoundingMode.DOWN:
+            return f"(ite (>= {value} 0.0) {_floor(value)} (- {_floor(negated)}))"
+        case RoundingMode.HALF_UP:
+            below_zero = f"(- {_floor(f'(- 0.5 {value})')})"
+            return f"(ite (>= {value} 0.0) {_floor(half_more)} {below_zero})"
+        case RoundingMode.HALF_EVEN:
+            above = _floor(half_more)
+            is_odd_tie = f"(and (= {above} {half_more}) (= (mod (to_int {half_more}) 2) 1))"
+            return f"(ite {is_odd_tie} (- {above} 1.0) {above})"
+    raise UnknownOperatorError(mode)
+
+
+def _in_band(value: str, band: Band) -> str:
+    tests = ["true"]
+    if band.low is not None:
+        tests.append(f"({'>=' if band.with_low else '>'} {value} {_literal(band.low)})")
+    if band.high is not None:
+        tests.append(f"({'<=' if band.with_high else '<'} {value} {_literal(band.high)})")
+    return f"(and {' '.join(tests)})"
+
+
+class _Writer:
+    """Writes one definition for each node, its arguments first."""
+
+    def __init__(self, roots: Sequence[Node], *, relaxed: bool) -> None:
+        self.roots = roots
+        self.relaxed = relaxed
+        self.lines: list[str] = []
+        self.symbols: list[Symbol] = []
+        self.is_linear = True
+        self.numbers: dict[Node, str] = {}
+        self.truths: dict[Node, str] = {}
+        self.cases: dict[Node, Sequence[Fraction]] = {}
+        self.ordered: dict[object, list[Apply]] = {}
+        self._limits: Mapping[Node, Interval] | None = None
+
+    def require(self, condition: str) -> None:
+        self.lines.append(f"(assert {condition})")
+
+    def truth(self, node: Node) -> str:
+        """Return the condition that *node* is not zero."""
+        return self.truths.get(node) or f"(not (= {self.numbers[node]} 0.0))"
+
+    def define(self, node: Node) -> None:
+        if isinstance(node, Constant):
+            self.numbers[node] = _literal(node.value)
+            self.cases[node] = [node.value]
+        elif isinstance(node, Symbol):
+            self.numbers[node] = self._variable(node)
+        elif node.op in _COMPARISONS:
+            left, right = (self.numbers[arg] for arg in node.args)
+            self._define_condition(node, f"({_COMPARISONS[node.op]} {left} {right})")
+        elif node.op in _CONNECTIVES:
+            parts = " ".join(map(self.truth, node.args))
+            self._define_condition(node, f"({_CONNECTIVES[node.op]} {parts})")
+        else:
+            self.numbers[node] = self._named(self._operator(node))
+            self._note_cases(node)
+
+    def _named(self, term: str, sort: str = "Real") -> str:
+        name = f"n{len(self.lines)}"
+        self.lines.append(f"(define-fun {name} () {sort} {term})")
+        return name
+
+    def _define_condition(self, node: Apply, condition: str) -> None:
+        self.truths[node] = self._named(condition, "Bool")
+        self.numbers[node] = f"(ite {self.truths[node]} 1.0 0.0)"
+        self.cases[node] = [Fraction(0), Fraction(1)]
+
+    def _variable(self, symbol: Symbol) -> str:
+        name = f"v{len(self.symbols)}"
+        self.symbols.append(symbol)
+        limits = symbol.quantity.range
+        grain = symbol.quantity.grain
+        if grain is None:
+            self.lines.append(f"(declare-const {name} Real)")
+            self.require(_in_band(name, Band(limits.low, limits.high)))
+            return name
+        first = None if limits.low is None else Fraction(ceil(limits.low / grain))
+        last = None if limits.high is None else Fraction(floor(limits.high / grain))
+        self.lines.append(f"(declare-const {name} Int)")
+        self.require(_in_band(f"(to_real {name})", Band(first, last)))
+        if first is not None and last == first + 1:
+            self.cases[symbol] = [first * grain, (first + 1) * grain]
+        return f"(* {_literal(grain)} (to_real {name}))"
+
+    def _operator(self, node: Apply) -> str:  # noqa: C901  (one case for each operator)
+        args = [self.numbers[arg] for arg in node.args]
+        match node.op:
+            case Op.LABEL:
+                return args[0]
+            case Op.ADD:
+                return f"(+ 0.0 {' '.join(args)})"
+            case Op.SUBTRACT:
+                return f"(- {args[0]} {args[1]})"
+            case Op.MULTIPLY:
+                return self._product(node)
+            case Op.DIVIDE:
+                return self._quotient(node, args[0], node.args[1])
+            case Op.RATIO:
+                quotient = self._quotient(node, args[0], node.args[1])
+                return f"(ite (= {args[1]} 0.0) {args[2]} {quotient})"
+            case Op.MINIMUM | Op.MAXIMUM:
+                return self._extreme(args, "<=" if node.op is Op.MINIMUM else ">=")
+            case Op.WHEN:
+                return f"(ite {self.truth(node.args[0])} {args[1]} {args[2]})"
+            case Op.STEPS:
+                count = self._quotient(None, f"(- {args[0]} {args[1]})", node.args[2])
+                return self._extreme([self._named(_floor(count)), "0.0"], ">=")
+            case Op.ROUND if isinstance(node.data, tuple):
+                decimals, mode = node.data
+                scale = _literal(Fraction(10) ** decimals)
+                scaled = self._named(f"(* {scale} {args[0]})")
+                return f"(/ {_whole_number(scaled, mode)} {scale})"
+            case Op.ROOT | Op.LOGARITHM:
+                self.ordered.setdefault((node.op, node.data), []).append(node)
+                return self._free_value(node)
+            case Op.TABLE if isinstance(node.data, Table):
+                return self._table(node.data, args)
+        raise UnknownOperatorError(node.op)
+
+    def _extreme(self, args: Sequence[str], comparison: str) -> str:
+        best = args[0]
+        for other in args[1:]:
+            best = self._named(f"(ite ({comparison} {best} {other}) {best} {other})")
+        return best
+
+    def _table(self, table: Table, args: Sequence[str]) -> str:
+        points = self._free_value(None) if table.otherwise is None else _literal(table.otherwise)
+        for row in reversed(table.rows):
+            holds = " ".join(map(_in_band, args, row.bands))
+            points = self._named(f"(ite (and true {holds}) {_literal(row.points)} {points})")
+        return points
+
+    def _product(self, node: Apply) -> str:
+        unknown = [arg for arg in node.args if arg not in self.cases]
+        result = f"(* 1.0 {' '.join(self.numbers[arg] for arg in unknown)})" if unknown else "1.0"
+        if len(unknown) > 1:
+            self.is_linear = False
+            if self.relaxed:
+                return self._free_value(node)
+        for factor in (arg for arg in node.args if arg in self.cases):
+            factors = {value: value for value in self.cases[factor]}
+            result = self._by_cases(factor, self._named(result), factors)
+        return result
+
+    def _quotient(self, node: Apply | None, part: str, whole: Node) -> str:
+        """Return *part* / *whole* where that is not zero; *node* is the operator if this is its value."""
+        if whole in self.cases:
+            factors = {value: 1 / value if value else value for value in self.cases[whole]}
+            return self._by_cases(whole, part, factors)
+        self.is_linear = False
+        if node is not None:
+            self.ordered.setdefault(whole, []).append(node)
+        divisor = self.numbers[whole]
+        quotient = self._free_value(node)
+        if not self.relaxed:
+            self.require(f"(or (= {divisor} 0.0) (= (* {quotient} {divisor}) {part}))")
+        # What tells a share from an excess is linear, as a fraction and in per cent.
+        for mark in map(_literal, (0, 1, 100)):
+            for comparison in ("<=", ">="):
+                alike = f"(= ({comparison} {quotient} {mark}) ({comparison} {part} (* {mark} {divisor})))"
+                self.require(f"(=> (> {divisor} 0.0) {alike})")
+        return quotient
+
+    def _by_cases(self, chooser: Node, value: str, factors: Mapping[Fraction, Fraction]) -> str:
+        """Return *value* times the factor for the value that *chooser* has."""
+        first, *others = factors
+        result = f"(* {_literal(factors[first])} {value})"
+        for case in others:
+            is_case = f"(= {self.numbers[chooser]} {_literal(case)})"
+            result = self._named(f"(ite {is_case} (* {_literal(factors[case])} {value}) {result})")
+        return result
+
+    def _free_value(self, like: Node | None) -> str:
+        """Return a new unknown, within the range of a node."""
+        name = f"f{len(self.lines)}"
+        self.lines.append(f"(declare-const {name} Real)")
+        if like is not None:
+            limits = self._range_of(like)
+            self.require(_in_band(name, Band(limits.low, limits.high)))
+        return name
+
+    def _range_of(self, node: Node) -> Interval:
+        if self._limits is None:
+            self._limits = ranges(self.roots)
+        return self._limits[node]
+
+    def _note_cases(self, node: Apply) -> None:
+        """Note all values of *node* if they are few."""
+        values: Iterable[Fraction]
+        inputs = node.args[1:] if node.op is Op.WHEN else node.args
+        if isinstance(node.data, Table) and node.data.otherwise is not None:
+            values = [*(row.points for row in node.data.rows), node.data.otherwise]
+        elif not all(arg in self.cases for arg in inputs):
+            return
+        elif node.op is Op.WHEN:
+            values = [value for arg in inputs for value in self.cases[arg]]
+        elif node.op is Op.ADD:
+            values = {Fraction(0)}
+            for arg in inputs:
+                values = {before + value for before in values for value in self.cases[arg]}
+                if len(values) > MOST_CASES:
+                    return
+        elif node.op in (Op.SUBTRACT, Op.MULTIPLY, Op.RATIO, Op.MINIMUM, Op.MAXIMUM, Op.LABEL):
+            cases = [self.cases[arg] for arg in inputs]
+            if prod(map(len, cases)) > MOST_CASES:
+                return
+            values = [compute(node.op, args, node.data) for args in product(*cases)]
+        else:
+            return
+        distinct = sorted(set(values))
+        if len(distinct) <= MOST_CASES:
+            self.cases[node] = distinct
+
+    def state_orders(self) -> None:
+        """State that roots, logarithms and quotients by the same divisor keep the order of their arguments."""
+        for alike in self.ordered.values():
+            for first, second in combinations(alike[:MOST_COMPARED], 2):
+                left = self.numbers[first.args[0]]
+                right = self.numbers[second.args[0]]
+                if first.op is Op.ROOT:
+                    provided = "true"
+                elif first.op is Op.LOGARITHM:
+                    provided = f"(or (= {left} {right}) (and (> {left} 0.0) (> {right} 0.0)))"
+                else:
+                    provided = f"(> {self.numbers[first.args[1]]} 0.0)"
+                for comparison in ("<=", ">="):
+                    follows = f"({comparison} {self.numbers[first]} {self.numbers[second]})"
+                    self.require(f"(=> (and {provided} ({comparison} {left} {right})) {follows})")

@@ -1,0 +1,134 @@
+"""Whether conditions can hold together, asked of Z3. Every solution is checked in exact arithmetic."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from enum import Enum
+from fractions import Fraction
+from typing import Any
+
+from covenant_rules.analysis.proofs.smtlib import Script, UnknownOperatorError, translate
+from covenant_rules.analysis.proofs.sums import replaced
+from covenant_rules.formula.tree import Apply, Constant, Node, Op, arrange, evaluate, symbols
+
+# In Z3's own steps, never in seconds: a verdict is the same on a slow machine and on a fast one.
+LINEAR_EFFORT = 3_000_000
+NONLINEAR_EFFORT = 300_000
+ROUND_DIVISORS = (100, 1000)
+
+Figures = Mapping[str, Fraction]
+
+
+class NoFigures(Enum):
+    """Why a search ended without figures."""
+
+    IMPOSSIBLE = "impossible"  # proved
+    UNKNOWN = "unknown"
+
+
+IMPOSSIBLE, UNKNOWN = NoFigures
+
+
+class Solver:
+    """The solver of one run, with the answers that it gave; *z3* is the module, or None to decide nothing."""
+
+    def __init__(self, z3: Any) -> None:
+        self._z3 = z3
+        self._answers: dict[str, Sequence[Fraction] | NoFigures] = {}
+
+    @classmethod
+    def installed(cls) -> Solver:
+        """Return a solver that uses Z3.
+
+        Raises:
+            ModuleNotFoundError: Z3 is not installed.
+        """
+        import z3  # noqa: PLC0415  (an extra, and heavy)
+
+        return cls(z3)
+
+    @property
+    def is_installed(self) -> bool:
+        """Whether there is a solver to ask."""
+        return self._z3 is not None
+
+    def solve(self, conditions: Sequence[Node]) -> Figures | NoFigures:
+        """Return values of the symbols for which all *conditions* hold, or why there are none."""
+        if not self.is_installed:
+            return UNKNOWN
+        try:
+            return self._solve(conditions)
+        except UnknownOperatorError:
+            return UNKNOWN
+
+    def _solve(self, conditions: Sequence[Node]) -> Figures | NoFigures:
+        relaxed = translate(conditions, relaxed=True)
+        answer = self._checked(relaxed, conditions, {}, LINEAR_EFFORT)
+        if answer is IMPOSSIBLE or relaxed.is_linear:
+            return answer
+
+        # With its divisors fixed a question is mostly linear, and its figures are round.
+        for fixed in _round_divisors(conditions):
+            simpler = replaced(conditions, {name: Constant(fixed[name]) for name in fixed})
+            script = translate([simpler[condition] for condition in conditions], relaxed=True)
+            figures = self._checked(script, conditions, fixed, LINEAR_EFFORT)
+            if not isinstance(figures, NoFigures):
+                return figures
+        if answer is not UNKNOWN:
+            return answer
+        return self._checked(translate(conditions), conditions, {}, NONLINEAR_EFFORT)
+
+    def _checked(
+        self, script: Script, conditions: Sequence[Node], fixed: Figures, effort: int
+    ) -> Figures | NoFigures:
+        """Return the solver's answer; a solution that the exact arithmetic denies is none."""
+        if script.text not in self._answers:
+            self._answers[script.text] = self._ask(script, effort)
+        values = self._answers[script.text]
+        if isinstance(values, NoFigures):
+            return values
+        figures = dict(fixed)
+        for symbol, value in zip(script.symbols, values, strict=True):
+            figures[symbol.name] = value * (symbol.quantity.grain or 1)
+        for symbol in symbols(*conditions):
+            if symbol.name not in figures:  # a fixed divisor has made it irrelevant
+                figures[symbol.name] = min(symbol.quantity.probes([Fraction(0)]), key=abs)
+            if not symbol.quantity.range.contains(figures[symbol.name]):
+                return UNKNOWN
+        return figures if all(evaluate(conditions, figures)) else UNKNOWN
+
+    def _ask(self, script: Script, effort: int) -> Sequence[Fraction] | NoFigures:
+        z3 = self._z3
+        # In a context of its own, an answer does not depend on the questions before it.
+        context = z3.Context()
+        solver = z3.SimpleSolver(ctx=context)
+        solver.set(rlimit=effort)
+        solver.from_string(script.text)
+        verdict = solver.check()
+        if verdict == z3.unsat:
+            return IMPOSSIBLE
+        if verdict != z3.sat:
+            return UNKNOWN
+        model = solver.model()
+        values = []
+        for number, symbol in enumerate(script.symbols):
+            variable = z3.Real if symbol.quantity.grain is None else z3.Int
+            value = model.eval(variable(f"v{number}", context), model_completion=True)
+            if z3.is_algebraic_value(value):
+                value = value.approx()
+            values.append(Fraction(value.as_string()))
+        return values
+
+
+def _round_divisors(conditions: Sequence[Node]) -> Iterator[Figures]:
+    """Yield values for all symbols by which *conditions* divide: round ones, then the greatest."""
+    quotients = (node for node in arrange(conditions) if isinstance(node, Apply))
+    divisors = symbols(*(node.args[1] for node in quotients if node.op in (Op.DIVIDE, Op.RATIO)))
+    if not divisors:
+        return
+    for wanted in map(Fraction, ROUND_DIVISORS):
+        yield {
+            symbol.name: min(symbol.quantity.probes([wanted]), key=lambda x: abs(x - wanted))
+            for symbol in divisors
+        }
+    yield {symbol.name: symbol.quantity.probes([wanted])[-1] for symbol in divisors}

@@ -1,0 +1,160 @@
+"""The space of reports: the values that figures may take, and the conditions that tie some together."""
+
+from __future__ import annotations
+
+from collections import ChainMap
+from collections.abc import Iterable, Mapping, Sequence
+from fractions import Fraction
+from functools import cached_property, lru_cache
+from math import ceil, floor
+
+from covenant_rules.analysis.proofs.solver import Figures, NoFigures, Solver
+from covenant_rules.formula.quantity import Quantity
+from covenant_rules.formula.table import Table
+from covenant_rules.formula.tree import Apply, Calculation, Constant, Node, Symbol, arrange
+
+FINE_GRAIN = Fraction(1, 100)  # for the values to try of a figure that takes any decimals
+ROUND_NUMBERS = (0, 1, 10, 100, 1000)
+FAR = 1_000_000  # stands for an end that is open
+MOST_CANDIDATES = 60
+
+
+def plainness(value: Fraction) -> tuple[int, Fraction]:
+    """Return the key that sorts numbers for a reader: few digits first, then small ones."""
+    digits = str(abs(value.numerator)).rstrip("0")
+    return len(digits) + value.denominator - 1, abs(value)
+
+
+@lru_cache(maxsize=1024)
+def values_near(quantity: Quantity, marks: frozenset[Fraction] = frozenset()) -> Sequence[Fraction]:
+    """Return the ends of *quantity*, round numbers, and the values at and beside *marks*; plain ones first."""
+    limits = quantity.range
+    grain = quantity.grain or FINE_GRAIN
+    ends = {
+        Fraction(-FAR) if limits.low is None else limits.low,
+        Fraction(FAR) if limits.high is None else limits.high,
+    }
+    values = {floor(Fraction(number) / grain) * grain for number in ROUND_NUMBERS}
+    for mark in marks:
+        below = floor(mark / grain)
+        above = ceil(mark / grain)
+        values |= {count * grain for count in (above - 1, below, above, below + 1)}
+    inside = sorted(filter(limits.contains, values - ends), key=plainness)[:MOST_CANDIDATES]
+    return sorted([*inside, *filter(limits.contains, ends)], key=plainness)
+
+
+def thresholds_in(formula: Node) -> list[Fraction]:
+    """Return the constants of *formula* and the limits of its tables."""
+    thresholds = []
+    for node in arrange([formula]):
+        if isinstance(node, Constant):
+            thresholds.append(node.value)
+        elif isinstance(node, Apply) and isinstance(node.data, Table):
+            bands = (band for row in node.data.rows for band in row.bands)
+            thresholds += [limit for band in bands for limit in band.limits]
+    return thresholds
+
+
+class Space:
+    """All values of some symbols for which some conditions hold.
+
+    Symbols that share a condition, directly or through others, form a *cluster*. Whoever sets one of them sets
+    all, so that figures for different clusters can be merged freely.
+    """
+
+    def __init__(
+        self, symbols: Mapping[str, Symbol], conditions: Sequence[Node], solver: Solver
+    ) -> None:
+        self.symbols = symbols
+        self.solver = solver
+        self._names: dict[Node, tuple[str, ...]] = {}
+        self._calculations: dict[Node, Calculation] = {}
+        self._conditions: dict[str, list[Node]] = {}
+        self._clusters: dict[str, tuple[str, ...]] = {name: (name,) for name in symbols}
+        for condition in conditions:
+            cluster = self.tied_to(self.names_in(condition))
+            for name in cluster:
+                self._clusters[name] = cluster
+            for name in self.names_in(condition):
+                self._conditions.setdefault(name, []).append(condition)
+
+    def names_in(self, node: Node) -> tuple[str, ...]:
+        """Return the names of the symbols under *node*."""
+        if node not in self._names:
+            below = arrange([node])
+            self._names[node] = tuple(one.name for one in below if isinstance(one, Symbol))
+        return self._names[node]
+
+    def tied_to(self, names: Iterable[str]) -> tuple[str, ...]:
+        """Return *names* with all others of their clusters."""
+        return tuple(dict.fromkeys(other for name in names for other in self._clusters[name]))
+
+    def conditions_on(self, names: Iterable[str]) -> list[Node]:
+        """Return the conditions in which one of *names* occurs."""
+        return list(dict.fromkeys(one for name in names for one in self._conditions.get(name, ())))
+
+    def independent(self, nodes: Iterable[Node]) -> list[list[Node]]:
+        """Return *nodes* in groups that have no cluster in common."""
+        groups: dict[Node, list[Node]] = {}  # by their last node
+        leaders: dict[Node, Node] = {}
+        users: dict[str, Node] = {}
+        for node in nodes:
+            names = self.tied_to(self.names_in(node))
+            joined = dict.fromkeys(leaders[users[name]] for name in names if name in users)
+            groups[node] = [member for leader in joined for member in groups.pop(leader)]
+            groups[node].append(node)
+            leaders |= dict.fromkeys(groups[node], node)
+            users |= dict.fromkeys(names, node)
+        return list(groups.values())
+
+    def value(self, node: Node, figures: Figures) -> Fraction:
+        """Return the exact value of *node*; a symbol that *figures* lack has its plain value."""
+        return self._compute(node, ChainMap(figures, self.plain))  # type: ignore[arg-type]
+
+    def _compute(self, node: Node, figures: Figures) -> Fraction:
+        if node not in self._calculations:
+            self._calculations[node] = Calculation.of([node])
+        return self._calculations[node](figures)[0]
+
+    def allows(self, figures: Figures, names: Iterable[str]) -> bool:
+        """Say whether *figures* keep the conditions on *names*."""
+        return all(self.value(condition, figures) for condition in self.conditions_on(names))
+
+    def solve(self, *wanted: Node) -> Figures | NoFigures:
+        """Return figures of this space for which the *wanted* conditions hold too."""
+        names = self.tied_to(name for node in wanted for name in self.names_in(node))
+        return self.solver.solve([*wanted, *self.conditions_on(names)])
+
+    def values_to_try(self, name: str, nodes: Iterable[Node]) -> Sequence[Fraction]:
+        """Return the values of a symbol at which something may happen in *nodes*, plain ones first."""
+        marks = frozenset(mark for node in nodes for mark in thresholds_in(node))
+        return values_near(self.symbols[name].quantity, marks)
+
+    @cached_property
+    def plain(self) -> Figures:
+        """A value for every symbol, near to zero; it keeps the conditions unless the space `seems_empty`."""
+        plain = {
+            name: min(values_near(symbol.quantity), key=abs)
+            for name, symbol in self.symbols.items()
+        }
+        for cluster in dict.fromkeys(self._clusters.values()):
+            conditions = self.conditions_on(cluster)
+            if not all(self._compute(condition, plain) for condition in conditions):
+                plain |= self._any_allowed(cluster, conditions)
+        return plain
+
+    def _any_allowed(self, cluster: Sequence[str], conditions: Sequence[Node]) -> Figures:
+        for number in ROUND_NUMBERS:
+            alike = {
+                name: min(values_near(self.symbols[name].quantity), key=lambda x: abs(x - number))
+                for name in cluster
+            }
+            if all(self._compute(condition, alike) for condition in conditions):
+                return alike
+        solved = self.solver.solve(conditions)
+        return {} if isinstance(solved, NoFigures) else solved
+
+    @cached_property
+    def seems_empty(self) -> bool:
+        """Whether no report was found that keeps the conditions; of no report, anything could be proved."""
+        return not self.allows({}, self.symbols)

@@ -1,0 +1,249 @@
+"""Answers in plain sentences, for somebody who is about to sign the covenant."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from fractions import Fraction
+from functools import partial
+
+from covenant_rules.analysis.proofs.results import Answer, Question, Reported, Verdict, Witness
+from covenant_rules.compiled.bloc import Bloc, every_measure, fill
+from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.compiled.roster import roster_of
+from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.formula.quantity import BARE, Unit
+from covenant_rules.text.language import Text, spoken_text, word
+
+MOST_NAMED = 6
+EXTREMES = (Question.LEAST, Question.GREATEST)
+INDENT = "  "
+
+
+def _word(key: str, **values: object) -> Text:
+    text = word(f"proofs.{key}")
+    return Text.each(
+        lambda language: text.in_(language).format(
+            **{k: v.in_(language) if isinstance(v, Text) else v for k, v in values.items()}
+        )
+    )
+
+
+def _number(value: Fraction | None) -> Text:
+    return Text.same("…") if value is None else Text.each(partial(spoken_text, value))
+
+
+def _listed(names: Sequence[Text]) -> Text:
+    shown = Text.joined(", ", names[:MOST_NAMED])
+    if len(names) <= MOST_NAMED:
+        return shown
+    return _word("and_more", names=shown, count=len(names) - MOST_NAMED)
+
+
+def proof_text(
+    bloc: Bloc, answers: Sequence[Answer], undirected: Sequence[str], supposed: Sequence[str]
+) -> Text:
+    """Return the totals, what is refuted or undecided, the counts, and what was not asked."""
+    covenant = bloc.covenant
+    totals = [answer_text(answer, bloc) for answer in _telling_extremes(answers)]
+    paragraphs = [Text.joined("\n", [covenant.title, *totals])]
+    shown = findings(answers)
+    paragraphs += [answer_text(answer, bloc) for answer in shown]
+
+    counts = {
+        str(verdict): sum(answer.verdict is verdict for answer in answers) for verdict in Verdict
+    }
+    closing = [_word("counts", **counts)]
+    repeated = counts[Verdict.REFUTED] - sum(one.verdict is Verdict.REFUTED for one in shown)
+    if repeated:
+        closing.append(_word("repeated", count=repeated))
+    if undirected:
+        titles = [_figure_title(name, covenant) for name in undirected]
+        closing.append(_word("undirected", figures=_listed(titles)))
+    if supposed:
+        titles = list(dict.fromkeys(_supposed_title(name, covenant) for name in supposed))
+        closing.append(_word("supposed", names=_listed(titles)))
+    return Text.joined("\n\n", [*paragraphs, Text.joined("\n", closing)])
+
+
+def _telling_extremes(answers: Sequence[Answer]) -> Iterator[Answer]:
+    """Yield the extremes, but not those that marks leave as they are."""
+    extremes = [answer for answer in answers if answer.question in EXTREMES]
+    usual: dict[object, set[str]] = {}
+    for answer in extremes:
+        if not answer.with_marks:
+            usual.setdefault((answer.question, answer.bound), set()).update(answer.units)
+    for answer in extremes:
+        alike = usual.get((answer.question, answer.bound))
+        if not answer.with_marks or alike is None or not alike.issuperset(answer.units):
+            yield answer
+
+
+def findings(answers: Sequence[Answer]) -> list[Answer]:
+    """Return what is refuted and then what is undecided, without the answers that repeat a refutation."""
+    refuted = [answer for answer in answers if answer.verdict is Verdict.REFUTED]
+    undecided = [answer for answer in answers if answer.verdict is Verdict.UNDECIDED]
+    return [
+        answer
+        for answer in (*refuted, *undecided)
+        if answer.question not in EXTREMES and not any(_repeats(answer, one) for one in refuted)
+    ]
+
+
+def _repeats(answer: Answer, refuted: Answer) -> bool:
+    """Say whether *answer* is the same question in a wider form: of the total, or with marks."""
+    if answer.question is not refuted.question or not set(answer.units) <= set(refuted.units):
+        return False
+    if answer.question is Question.BETTER:
+        is_wider = answer.subject is None and refuted.subject is not None
+        return is_wider and answer.figure == refuted.figure
+    return answer.with_marks and not refuted.with_marks and answer.limit == refuted.limit
+
+
+def answer_text(answer: Answer, bloc: Bloc) -> Text:
+    """Return one answer as a sentence; the figures of a refutation stand on further lines."""
+    registrations = roster_of(bloc).registrations
+    covenant = bloc.covenant
+    if answer.units:
+        covenant = fill(covenant, registrations[answer.units[0]])
+    sentence = _sentence(answer, covenant, bloc)
+    if answer.with_marks:
+        sentence = _word("with_marks", sentence=sentence)
+    if 0 < len(answer.units) < len(registrations):
+        units = _listed([registrations[unit].title for unit in answer.units])
+        sentence = _word("for_units", sentence=sentence, units=units)
+    if answer.question in EXTREMES:
+        return _word("sentence", sentence=sentence)
+    lines = [_word(str(answer.verdict), sentence=sentence)]
+    if answer.verdict is Verdict.REFUTED and answer.witnesses:
+        lines += _report_lines(answer.witnesses[0], covenant, answer.figure)
+    return Text.joined(f"\n{INDENT}", lines)
+
+
+def _sentence(answer: Answer, covenant: Covenant, bloc: Bloc) -> Text:
+    if answer.question in EXTREMES:
+        return _extreme(answer)
+    if answer.question is Question.BETTER:
+        return _improvement(answer, covenant)
+    if answer.question in (Question.FULL_POINTS, Question.CLASS):
+        return _reach(answer, covenant, bloc)
+    limit = _number(answer.limit)
+    if answer.verdict is not Verdict.REFUTED:
+        return _word(str(answer.question), limit=limit)
+    who = _word("the_covenant" if answer.is_stated else "the_caller")
+    points = _number(answer.witnesses[0].points)
+    return _word(f"not_{answer.question}", points=points, limit=limit, who=who)
+
+
+def _extreme(answer: Answer) -> Text:
+    name = _word(str(answer.question))
+    if answer.verdict is Verdict.PROVED:
+        return _word("extreme", name=name, points=_number(answer.bound))
+    parts = [_word("extreme_undecided", name=name)]
+    if answer.witnesses:
+        parts.append(_word("extreme_found", points=_number(answer.witnesses[0].points)))
+    if answer.bound is None:
+        parts.append(_word("extreme_unlimited"))
+    else:
+        parts.append(_word("extreme_bound", points=_number(answer.bound)))
+    return Text.joined("; ", parts)
+
+
+def _improvement(answer: Answer, covenant: Covenant) -> Text:
+    assert answer.figure is not None
+    figure = _figure_title(answer.figure, covenant)
+    part = _word("the_total") if answer.subject is None else _node_title(answer.subject, covenant)
+    if answer.verdict is not Verdict.REFUTED:
+        return _word(f"better_{answer.better}", figure=figure, part=part)
+    worse, better = answer.witnesses
+    return _word(
+        "not_better",
+        figure=figure,
+        part=part,
+        worse=_value(answer.figure, worse.figures[answer.figure], covenant),
+        better=_value(answer.figure, better.figures[answer.figure], covenant),
+        loss=_number(worse.points - better.points),
+        before=_number(worse.points),
+        after=_number(better.points),
+    )
+
+
+def _reach(answer: Answer, covenant: Covenant, bloc: Bloc) -> Text:
+    assert answer.subject is not None
+    if answer.question is Question.CLASS:
+        assert bloc.awards is not None
+        part = bloc.awards.title(answer.subject)
+    else:
+        part = _node_title(answer.subject, covenant)
+    negation = "not_" if answer.verdict is Verdict.REFUTED else ""
+    sentence = _word(f"{negation}{answer.question}", part=part, limit=_number(answer.limit))
+    if answer.bound is None:
+        return sentence
+    return _word("at_best", sentence=sentence, points=_number(answer.bound))
+
+
+def _report_lines(witness: Witness, covenant: Covenant, changing: str | None) -> Iterator[Text]:
+    """Yield what a report says, but for the figure that the sentence names."""
+    figures = {name: value for name, value in witness.figures.items() if name != changing}
+    yield from _figure_lines(figures, covenant)
+    for mark in witness.marks:
+        kind, _, subject = mark.partition(":")
+        yield _word(f"mark_{kind}", subject=_subject_title(subject, covenant))
+    for name, value in witness.supposed.items():
+        yield _word("if", name=_supposed_title(name, covenant, in_full=True), value=_number(value))
+    if witness.others:
+        differing = {
+            name: value
+            for name, value in witness.others.items()
+            if witness.figures.get(name) != value
+        }
+        yield _word("others" if differing else "others_alike")
+        for name, reported in differing.items():
+            yield Text.joined("", [Text.same(INDENT), _figure_line(name, reported, covenant)])
+
+
+def _figure_lines(figures: Mapping[str, Reported], covenant: Covenant) -> Iterable[Text]:
+    zeros = [name for name, value in figures.items() if isinstance(value, Fraction) and not value]
+    left_out = set(zeros) if len(zeros) > MOST_NAMED else set()
+    for name, value in figures.items():
+        if name not in left_out:
+            yield _figure_line(name, value, covenant)
+    if left_out:
+        yield _word("all_zero" if len(left_out) == len(figures) else "others_zero")
+
+
+def _figure_line(name: str, value: Reported, covenant: Covenant) -> Text:
+    return Text.joined(": ", [_figure_title(name, covenant), _value(name, value, covenant)])
+
+
+def _value(name: str, value: Reported, covenant: Covenant) -> Text:
+    quantity = covenant.measures[name.partition("@")[0]].quantity
+    text = quantity.text(quantity.accept(value))
+    if quantity.unit in (*BARE, Unit.COUNT, Unit.POINTS):
+        return text
+    return Text.joined(" ", [text, quantity.name])
+
+
+def _figure_title(name: str, covenant: Covenant) -> Text:
+    measure = covenant.measures[name.partition("@")[0]]
+    return _word("named", title=measure.title, id=name)
+
+
+def _node_title(node: str, covenant: Covenant) -> Text:
+    return _word("node", id=node, title=covenant.nodes[node].title)
+
+
+def _subject_title(subject: str, covenant: Covenant) -> Text:
+    """Return the title of a figure, a criterion or a line, perhaps in one period."""
+    name = subject.partition("@")[0]
+    titled = {**{line.id: line for line in covenant.lines}, **covenant.nodes, **covenant.measures}
+    return _word("named", title=titled[name].title, id=subject)
+
+
+def _supposed_title(name: str, covenant: Covenant, *, in_full: bool = False) -> Text:
+    role, key = role_of(name)
+    if role is Role.TARGET:
+        return _word("target", line=key[0], setting=key[1])
+    if role is Role.SLOT:
+        return _word(f"slot_{key[1]}" if in_full else "slot", id=key[0])
+    fact = every_measure(covenant).get(name.partition("@")[0])
+    return Text.same(name) if fact is None else fact.title

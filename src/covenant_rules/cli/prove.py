@@ -1,0 +1,58 @@
+"""`covenant-rules check --prove`: the diagnostics of covenants, and the proofs of their invariants."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import Literal
+
+from covenant_rules.analysis.proofs.proof import Proof, prove
+from covenant_rules.cli.screen import CLEAN, ERRORS, fitted, show, write
+from covenant_rules.files.loader import load
+from covenant_rules.output.data.standings import json_document
+from covenant_rules.rules.registry import Registry
+from covenant_rules.text.diagnostics import Diagnostic, Severity, SpecError
+from covenant_rules.text.language import Language, say
+from covenant_rules.text.progress import tracked
+
+
+def show_with_proofs(
+    paths: Sequence[Path],
+    problems: Sequence[Diagnostic],
+    registry: Registry,
+    language: Language,
+    format: Literal["text", "json"],  # noqa: A002
+) -> int:
+    """Show the *problems* that `check` found and the proof of each covenant; return the exit code."""
+    proofs = dict(_proofs(paths, registry))
+    if format == "json":
+        documents = [
+            {"path": str(path), **({"verdict": None} if proof is None else proof.to_dict())}
+            for path, proof in proofs.items()
+        ]
+        diagnostics = [problem.to_dict() for problem in problems]
+        write(json_document({"diagnostics": diagnostics, "proofs": documents}))
+    else:
+        if problems or not proofs:  # "no errors" would stand oddly before a refutation
+            show(problems, language)
+        texts = (_text(path, proof, language) for path, proof in proofs.items())
+        write("\n".join(map(fitted, texts)))
+    has_errors = any(problem.severity is Severity.ERROR for problem in problems)
+    is_refuted = any(proof is not None and proof.refuted for proof in proofs.values())
+    return ERRORS if has_errors or is_refuted else CLEAN
+
+
+def _proofs(paths: Sequence[Path], registry: Registry) -> Iterator[tuple[Path, Proof | None]]:
+    """Yield the proof of each covenant; None for one that does not load, whose errors `check` has found."""
+    for path in tracked(paths, "covenants"):
+        try:
+            bloc = load(path, registry=registry)
+        except SpecError:
+            yield path, None
+        else:
+            yield path, prove(bloc)
+
+
+def _text(path: Path, proof: Proof | None, language: Language) -> str:
+    text = say("proofs.not_loaded", language) if proof is None else proof.text(language)
+    return f"{path}\n{text}\n"
