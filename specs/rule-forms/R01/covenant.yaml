@@ -6,7 +6,6 @@ title:
   vi: "Theo tỷ lệ, không giới hạn trên"
   en: "Proportional, uncapped above"
 source: "Bộ Tư pháp, CV 7727/BTP-TĐKT năm 2012 về QĐ 2561/QĐ-BTP [S1]"
-scale: 10
 rounding: {decimals: 2, mode: half_up, at: total}
 ranking: {method: dense, precision: exact, ties: shared}
 when_missing: pending
