@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import csv
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from fractions import Fraction
 from functools import reduce
 from io import StringIO
@@ -11,13 +11,14 @@ from operator import add
 
 from hypothesis import strategies as st
 
-from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect, Line
-from covenant_rules.compiled.switches import Role
+from covenant_rules.analysis.proofs.claims import SIGNS, better_of
+from covenant_rules.analysis.proofs.improvements import claims_by_figure
+from covenant_rules.analysis.proofs.reports import measures_of
+from covenant_rules.analysis.proofs.space import FINE_GRAIN
+from covenant_rules.compiled.covenant import Content, Covenant, Criterion
 from covenant_rules.engine import score
 from covenant_rules.files.loader import with_frame
-from covenant_rules.formula.direction import Direction, direction
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.tree import symbols
 from covenant_rules.model.terms import Unknown
 from covenant_rules.output.data.reports_csv import reports_csv
 from covenant_rules.rules.rule import Better
@@ -25,7 +26,7 @@ from covenant_rules.scoring.ledger import explain
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.standing import score_unit
 from covenant_rules.scoring.statement.rows import RowKind, statement
-from covenant_rules.testing.covenants.trials import Trial, measures_of
+from covenant_rules.testing.covenants.trials import Trial
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import exact_text
 
@@ -35,7 +36,7 @@ Faults = Iterator[str]
 def totals_within_limits(trial: Trial, allowed: Interval) -> Faults:
     """The total lies within *allowed*, and no part passes a limit that the covenant sets for it."""
     card = trial.card
-    if not card.is_classified:
+    if not card.is_classified or trial.is_doubted:
         return
     if card.total.exact is not None and not card.total.within(allowed):
         yield f"the total is {_shown(card.total)}, outside {allowed}"
@@ -74,70 +75,52 @@ def _beyond_limits(
             yield f"{name} has {what} {_shown(value)}, above its limit of {exact_text(high)}"
 
 
-def better_never_scores_less(trial: Trial, data: st.DataObject) -> Faults:
-    """Where the rules call a figure better, the criteria that take it earn no less, and neither does the unit."""
+def better_never_scores_less(
+    trial: Trial, data: st.DataObject, measures: Collection[str]
+) -> Faults:
+    """Where the rules call one of *measures* better, its criteria earn no less, and neither does the unit."""
     subject = trial.subject
-    covenant = subject.covenant
-    measures = {name.partition("@")[0] for name in trial.figures}
-    directed = {measure for measure in measures if _users(covenant.lines, measure)[0]}
-    names = [name for name in trial.figures if name.partition("@")[0] in directed]
+    names = [name for name in trial.figures if name.partition("@")[0] in measures]
     if not names:
         return
     name = data.draw(st.sampled_from(names), label="the figure that changes")
-    value = data.draw(subject.values(name), label="its other value")
+    quantity = subject.quantities[name]
+    # A fall of a few hundredths shows only between neighbours.
+    value = data.draw(subject.values(name), label="its value")
+    neighbour = value - (quantity.grain or FINE_GRAIN)
+    other = data.draw(st.just(neighbour) | subject.values(name), label="its other value")
+    if not quantity.range.contains(other):
+        return
     try:
-        other = subject.tried({**trial.figures, name: value})
+        lower, higher = (
+            subject.tried({**trial.figures, name: one}) for one in sorted((value, other))
+        )
     except CovenantError:
         return
-    lower, higher = sorted((trial, other), key=lambda tried: tried.figures[name])
+    if not (lower.is_doubted or higher.is_doubted):
+        yield from losses_between(lower, higher, name)
 
-    parts = {}
-    for criterion in covenant.criteria:
-        with_lower = lower.card.score(criterion.id).points
-        with_higher = higher.card.score(criterion.id).points
-        parts[f"criterion {criterion.id}"] = (criterion.lines, with_lower, with_higher)
-    parts["the total"] = (covenant.lines, lower.card.total, higher.card.total)
-    for part, (lines, with_lower, with_higher) in parts.items():
-        claims, is_unanimous = _users(lines, name)
-        if not is_unanimous or with_lower.exact is None or with_higher.exact is None:
+
+def losses_between(lower: Trial, higher: Trial, name: str) -> Faults:
+    """Yield the parts in which the better of two values of one figure earns less."""
+    subject = lower.subject
+    for criterion, claims in claims_by_figure(subject.reports).get(name, {}).items():
+        better = better_of(claims)
+        with_lower, with_higher = (
+            trial.card.total if criterion is None else trial.card.score(criterion).points
+            for trial in (lower, higher)
+        )
+        if better is None or with_lower.exact is None or with_higher.exact is None:
             continue
-        gain = with_higher.exact - with_lower.exact
-        better = "more"
-        if claims == {Direction.FALLING}:
-            gain = -gain
-            better = "less"
-        if gain < 0:
+        if SIGNS[better] * (with_higher.exact - with_lower.exact) < 0:
             low = subject.written(lower.figures)[name]
             high = subject.written(higher.figures)[name]
+            way = "more" if better is Better.HIGHER else "less"
+            part = "the total" if criterion is None else f"criterion {criterion}"
             yield (
-                f"{better} of `{name}` is better, but {part} has {_shown(with_lower)} points "
+                f"{way} of `{name}` is better, but {part} has {_shown(with_lower)} points "
                 f"for {low} and {_shown(with_higher)} for {high}"
             )
-
-
-def _users(lines: Iterator[Line], figure: str) -> tuple[set[Direction], bool]:
-    """Return which way the *lines* that use a figure call better, and whether all of them say the same."""
-    measure = figure.partition("@")[0]
-    scored = (line for line in lines if line.effect is not Effect.VETO)
-    claims = {_claim(line, measure) for line in scored if measure in measures_of(line)}
-    is_unanimous = len(claims) == 1 and Direction.UNKNOWN not in claims
-    return claims - {Direction.UNKNOWN}, is_unanimous
-
-
-def _claim(line: Line, measure: str) -> Direction:
-    """Return whether the rule of *line* calls more or less of a measure better."""
-    better = line.rule.better or line.bound.get("better")
-    if better not in tuple(Better) or not line.sources:
-        return Direction.UNKNOWN
-    first, *others = (source.node for source in line.sources.values())
-    is_compared = any(role is Role.BLOC and key[-1] == measure for role, key in line.roles)
-    is_used_again = any(symbol.name == measure for symbol in symbols(*others))
-    if is_compared or is_used_again:
-        return Direction.UNKNOWN
-    moves = direction(first, measure)
-    if moves is Direction.STEADY:
-        return Direction.UNKNOWN
-    return moves if better == Better.HIGHER else -moves
 
 
 def ranges_hold(trial: Trial, data: st.DataObject) -> Faults:
@@ -145,7 +128,7 @@ def ranges_hold(trial: Trial, data: st.DataObject) -> Faults:
     subject = trial.subject
     # A covenant that gives no points for a missing figure has settled it, and shows no range.
     settling = (line for line in subject.covenant.lines if line.when_missing is not Unknown.PENDING)
-    settled = {measure for line in settling for measure in measures_of(line)}
+    settled = {measure for line in settling for measure in measures_of(line, subject.covenant)}
     names = [name for name in trial.figures if name.partition("@")[0] not in settled]
     if not names or not trial.card.is_classified:
         return

@@ -2,27 +2,45 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from functools import cache
+import warnings
+from collections.abc import Callable, Mapping, Sequence
+from functools import cache, cached_property, partial
 from os import PathLike
 
 from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 
 from covenant_rules import model
+from covenant_rules.analysis.proofs.proof import limits_of, loaded
+from covenant_rules.analysis.proofs.prover import Prover
+from covenant_rules.analysis.proofs.results import Answer, Question, Verdict
+from covenant_rules.analysis.proofs.solver import Solver
+from covenant_rules.analysis.proofs.wording import answer_text, findings
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.files.loader import load
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import Exact, exact
+from covenant_rules.formula.quantity import Exact
 from covenant_rules.rules.registry import Registry
 from covenant_rules.testing.covenants import laws
+from covenant_rules.testing.covenants.refutations import refutation_message
 from covenant_rules.testing.covenants.trials import (
     Subject,
     Trial,
+    extreme_trials,
     require_targets,
     subjects_of,
     trials,
 )
+
+INVARIANTS = (
+    "totals_within_limits",
+    "better_never_scores_less",
+    "ranges_hold",
+    "accounts_add_up",
+    "routes_agree",
+)
+NO_SOLVER = "nothing was proved, and reports were only tried: run `pip install z3-solver`"
+
+Law = Callable[[Trial, st.DataObject], laws.Faults]
 
 
 def invariants(
@@ -32,14 +50,15 @@ def invariants(
     examples: int = 50,
     registry: Registry | None = None,
 ) -> Callable[..., None]:
-    """Return a test that draws figures for *covenant* and checks five invariants on them.
+    """Return a test of five invariants of *covenant*.
 
-    Totals keep their limits; a figure that a rule calls better never scores less; ranges hold; accounts add up;
-    and a file and a data frame score alike. Every run draws the same figures. A failure prints the smallest
-    ones that show it.
+    That totals keep their limits, and that a figure which the rules call better never scores less, is proved as
+    by `prove`. Hypothesis attacks what stays undecided, from the best and the worst report. From there it also
+    tests that ranges hold, accounts add up, and a file and a data frame score alike. Every run draws the same
+    figures. Points and classes that nobody can earn give a warning.
 
     Args:
-        covenant: a loaded bloc, or anything that `load` takes. Each registered unit is tried with what it signed.
+        covenant: a loaded bloc, or anything that `load` takes. Each distinct registration is examined.
         total: the least and the greatest total that you mean to be possible.
         examples: how many reports are drawn for each invariant.
         registry: the rules that it may name; as in `load`.
@@ -48,43 +67,121 @@ def invariants(
     """
     import pytest  # noqa: PLC0415  (the rest of this package runs without pytest)
 
-    allowed = Interval(*(None if end is None else exact(end) for end in total))
-    checks: dict[str, Callable[[Trial, st.DataObject], laws.Faults]] = {
-        "totals_within_limits": lambda trial, _: laws.totals_within_limits(trial, allowed),
-        "better_never_scores_less": laws.better_never_scores_less,
-        "ranges_hold": laws.ranges_hold,
-        "accounts_add_up": lambda trial, _: laws.accounts_add_up(trial),
-        "routes_agree": lambda trial, _: laws.routes_agree(trial),
-    }
+    allowed = limits_of(total)
 
     # Loaded inside the test, so that a wrong covenant fails it and does not stop pytest's collection.
     @cache
-    def subjects() -> list[Subject]:
-        if isinstance(covenant, Bloc):
-            return subjects_of(covenant)
-        return subjects_of(load(covenant, registry=registry))
+    def suite() -> _Suite:
+        return _Suite(loaded(covenant, registry), allowed, examples)
 
-    @pytest.mark.parametrize("invariant", checks)
+    @pytest.mark.parametrize("invariant", INVARIANTS)
     def test(invariant: str) -> None:
-        if invariant == "totals_within_limits" and total != (None, None):
-            require_targets(subjects())
+        __tracebackhide__ = True
+        getattr(suite(), invariant)()
 
+    return test
+
+
+class _Suite:
+    """The invariants of one bloc, each a method; they share what the prover has found."""
+
+    def __init__(self, bloc: Bloc, allowed: Interval, examples: int) -> None:
+        self.allowed = allowed
+        self.examples = examples
+        try:
+            solver = Solver.installed()
+        except ImportError:
+            solver = Solver(None)
+        self.has_solver = solver.is_installed
+        self.prover = Prover(bloc, solver)
+
+    @cached_property
+    def subjects(self) -> list[Subject]:
+        return subjects_of(self.prover, self.prover.parties)
+
+    def totals_within_limits(self) -> None:
+        __tracebackhide__ = True
+        if self.allowed != Interval(None, None):
+            require_targets(self.subjects)
+        answers = self.prover.limits(self.allowed)
+        # Whoever gives a greatest total knows that the standard points are not the limit.
+        overruled = [answer for answer in answers if self._is_overruled(answer)]
+        binding = [answer for answer in answers if answer not in overruled]
+        self._fail_if_refuted(binding, self.subjects)
+
+        law = partial(laws.totals_within_limits, allowed=self.allowed)
+        for trial in extreme_trials(self.subjects):
+            _fail_on(law(trial), trial)
+        if not self.has_solver or any(one.verdict is Verdict.UNDECIDED for one in binding):
+            self._attack(self.subjects, lambda trial, _: law(trial))
+        self._warn([*answers, *self.prover.reach()])
+
+    def _is_overruled(self, answer: Answer) -> bool:
+        high = self.allowed.high
+        if high is None or answer.limit is None or answer.question is Question.AT_LEAST:
+            return False
+        return answer.is_stated and answer.limit < high
+
+    def better_never_scores_less(self) -> None:
+        __tracebackhide__ = True
+        answers = self.prover.improvements()
+        subjects = subjects_of(self.prover, self.prover.unlinked_parties)
+        self._fail_if_refuted(answers, subjects)
+        undecided = [answer for answer in answers if answer.verdict is Verdict.UNDECIDED]
+        if undecided or not self.has_solver:
+            measures = {(answer.figure or "").partition("@")[0] for answer in undecided or answers}
+            self._attack(subjects, partial(laws.better_never_scores_less, measures=measures))
+        self._warn(answers)
+
+    def ranges_hold(self) -> None:
+        __tracebackhide__ = True
+        self._attack(self.subjects, laws.ranges_hold)
+
+    def accounts_add_up(self) -> None:
+        __tracebackhide__ = True
+        self._attack(self.subjects, lambda trial, _: laws.accounts_add_up(trial))
+
+    def routes_agree(self) -> None:
+        __tracebackhide__ = True
+        self._attack(self.subjects, lambda trial, _: laws.routes_agree(trial))
+
+    def _fail_if_refuted(self, answers: Sequence[Answer], subjects: list[Subject]) -> None:
+        __tracebackhide__ = True
+        refuted = [answer for answer in findings(answers) if answer.verdict is Verdict.REFUTED]
+        if refuted:
+            bloc = self.prover.bloc
+            first = refutation_message(refuted[0], bloc, subjects, self.allowed)
+            others = (answer_text(answer, bloc).en for answer in refuted[1:])
+            raise AssertionError("\n\n".join([first, *others]))
+
+    def _warn(self, answers: Sequence[Answer]) -> None:
+        """Warn of what is neither proved nor a failure."""
+        if not self.has_solver:
+            warnings.warn(NO_SOLVER, stacklevel=3)
+        for answer in findings(answers):
+            if self.has_solver or answer.verdict is Verdict.REFUTED:
+                warnings.warn(answer_text(answer, self.prover.bloc).en, stacklevel=3)
+
+    def _attack(self, subjects: list[Subject], law: Law) -> None:
         @settings(
-            max_examples=examples,
+            max_examples=self.examples,
             derandomize=True,
             deadline=None,
             phases=[Phase.generate, Phase.shrink],  # `explain` would point into the engine
             report_multiple_bugs=False,
             suppress_health_check=list(HealthCheck),
         )
-        @given(trials(subjects()), st.data())
+        @given(trials(subjects), st.data())
         def holds(trial: Trial, data: st.DataObject) -> None:
             __tracebackhide__ = True
-            fault = next(checks[invariant](trial, data), None)
-            if fault is not None:
-                raise AssertionError(f"{fault}\nwhen {trial!r}")
+            _fail_on(law(trial, data), trial)
 
         __tracebackhide__ = True
         holds()
 
-    return test
+
+def _fail_on(faults: laws.Faults, trial: Trial) -> None:
+    __tracebackhide__ = True
+    fault = next(faults, None)
+    if fault is not None:
+        raise AssertionError(f"{fault}\nwhen {trial!r}")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import cached_property
 from math import ceil, floor
@@ -11,25 +11,28 @@ from typing import Any
 from attrs import evolve, frozen
 from hypothesis import strategies as st
 
-from covenant_rules.compiled.bloc import Bloc, Registration, fill
-from covenant_rules.compiled.covenant import Covenant, Line
-from covenant_rules.compiled.switches import Role, at_period
-from covenant_rules.evaluation import ANY_UNIT, with_figures
+from covenant_rules.analysis.proofs.extremes import DOWN, UP
+from covenant_rules.analysis.proofs.parties import Party, settled_links
+from covenant_rules.analysis.proofs.prover import Prover
+from covenant_rules.analysis.proofs.reports import Reports
+from covenant_rules.analysis.proofs.space import FINE_GRAIN
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.compiled.links import Links
+from covenant_rules.compiled.switches import Role
+from covenant_rules.evaluation import with_figures
 from covenant_rules.formula.quantity import Quantity
-from covenant_rules.formula.table import Table
 from covenant_rules.output.data.reports_csv import spelt
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.standing import score_unit
 from covenant_rules.text.diagnostics import CovenantError, SpecError, diagnostic
-from covenant_rules.text.language import word
-from covenant_rules.text.stages import FINAL
 
 NO_TARGETS = "E598"
 
 Figures = Mapping[str, Fraction]
-FINE_GRAIN = Fraction(1, 100)  # of a measure that takes any decimals
 OPEN_END = 1000  # how far a measure without a limit is drawn
+MOST_CHANGES = 4  # to the best or the worst report
 
 
 @frozen(repr=False)
@@ -37,28 +40,35 @@ class Subject:
     """One unit of a bloc. Where its rules look at the others, these keep their reports."""
 
     bloc: Bloc
-    unit: str
-    stage: str
+    reports: Reports
 
-    @cached_property
+    @property
+    def unit(self) -> str:
+        """Its id."""
+        return self.reports.party.registration.unit
+
+    @property
+    def stage(self) -> str:
+        """The stage at which it reports."""
+        return self.reports.party.stage
+
+    @property
     def covenant(self) -> Covenant:
         """The covenant as the unit signed it."""
-        return evidence_of(self.bloc, self.stage).of(self.unit).covenant
+        return self.reports.party.covenant
 
     @cached_property
     def quantities(self) -> Mapping[str, Quantity]:
         """The values that each figure of the unit's report may take."""
-        covenant = self.covenant
-        periods = evidence_of(self.bloc, self.stage).of(self.unit).participation.counting
-        linked = self.bloc.links.figures_of(self.unit, self.stage)
-        asked = {measure for line in covenant.lines for measure in measures_of(line)}
-        return {
-            at_period(name, period): measure.quantity
-            for name, measure in covenant.measures.items()
-            if name in asked and covenant.jurors.get(name) != self.unit
-            for period in periods
-            if at_period(name, period) not in linked and name not in linked
-        }
+        return {name: symbol.quantity for name, symbol in self.reports.figures.items()}
+
+    @cached_property
+    def extremes(self) -> Sequence[Figures]:
+        """The worst and the best report that are known."""
+        total = self.reports.fixed(self.reports.formula.total)
+        plain = self.reports.space.plain
+        ends = (self.reports.extremes.of(total, sign).figures for sign in (DOWN, UP))
+        return [{name: end.get(name, plain[name]) for name in self.quantities} for end in ends]
 
     @cached_property
     def plainest(self) -> Figures:
@@ -67,28 +77,13 @@ class Subject:
 
     def values(self, name: str) -> st.SearchStrategy[Fraction]:
         """Return the strategy of one figure: any value that it may take, and often one beside a threshold."""
-        quantity = self.quantities[name]
-        grain, first, last = _steps(quantity)
-        steps = st.integers(first, last)
-        near = {
-            floor(threshold / grain) + distance
-            for threshold in self._thresholds(name.partition("@")[0])
-            for distance in (-1, 0, 1)
-        }
-        inside = sorted(step for step in near if first <= step <= last)
-        if inside:
-            steps |= st.sampled_from(inside)
-        return steps.map(lambda step: step * grain)
+        grain, first, last = _steps(self.quantities[name])
+        anywhere = st.integers(first, last).map(lambda step: step * grain)
+        return anywhere | st.sampled_from(self.notable_values(name))
 
-    def _thresholds(self, measure: str) -> Iterator[Fraction]:
-        targets = evidence_of(self.bloc, self.stage).of(self.unit).registration.targets
-        for line in self.covenant.lines:
-            if measure not in line.measures:
-                continue
-            yield from line.settings.values()
-            yield from (target for (owner, _), target in targets.items() if owner == line.id)
-            for table in (setting for setting in line.bound.values() if isinstance(setting, Table)):
-                yield from (end for row in table.rows for band in row.bands for end in band.limits)
+    def notable_values(self, name: str) -> Sequence[Fraction]:
+        """Return the ends of a figure, and the values at and beside its thresholds; plain ones first."""
+        return self.reports.space.values_to_try(name, self.reports.numbers_using.get(name, []))
 
     def written(self, figures: Figures) -> dict[str, str]:
         """Return *figures* as a report writes them."""
@@ -153,50 +148,69 @@ class Trial:
         """What the unit scores."""
         return score_unit(self.bloc, self.subject.unit, stage=self.subject.stage)
 
+    @property
+    def is_doubted(self) -> bool:
+        """Whether the reader warns that the figures contradict each other, as of a part above its whole."""
+        space = self.subject.reports.space
+        reported = self.figures.keys()
+        conditions = space.conditions_on(reported)
+        checked = (one for one in conditions if reported >= set(space.names_in(one)))
+        return not all(space.value(condition, self.figures) for condition in checked)
 
-def measures_of(line: Line) -> set[str]:
-    """Return every measure that *line* looks at, be it the unit's own figure or the bloc's."""
-    return {key[-1].partition("@")[0] for _, key in line.roles}
 
-
-def subjects_of(bloc: Bloc) -> list[Subject]:
-    """Return the units of *bloc*; a covenant that nobody has signed gets one."""
-    if not bloc.registrations:
-        bloc = evolve(bloc, registrations=(Registration(ANY_UNIT, word("standings.unit")),))
-    stage = FINAL if FINAL in bloc.stages or not bloc.stages else bloc.stages[-1]
+def subjects_of(prover: Prover, parties: Sequence[Party]) -> list[Subject]:
+    """Return one unit of each of *parties*."""
     subjects = []
-    for registration in bloc.registrations:
-        lines = fill(bloc.covenant, registration).lines
-        roles = {role for line in lines for role, _ in line.roles}
-        needs_others = Role.BLOC in roles or bloc.links.own or bloc.covenant.jurors
-        alone = evolve(bloc, registrations=(registration,), reports=(), awards=None)
-        subjects.append(Subject(bloc if needs_others else alone, registration.unit, stage))
+    for party in parties:
+        reports = prover.reports(party)
+        needs_others = party.units and (reports.aggregates or party.covenant.jurors)
+        bloc = _among_others(party, prover.bloc) if needs_others else party.bloc
+        subjects.append(Subject(bloc, reports))
     return subjects
 
 
+def _among_others(party: Party, bloc: Bloc) -> Bloc:
+    """Return *bloc* with the party's unit in it, and with all links settled once and for all."""
+    every = evidence_of(bloc, party.stage)
+    unit = party.registration.unit
+    figures = {one.unit: settled_links(every.of(one.unit)) for one in bloc.registrations}
+    figures[unit] = dict(party.bloc.links.figures.get(unit, {}))
+    registrations = (party.registration if one.unit == unit else one for one in bloc.registrations)
+    links = Links(figures={name: linked for name, linked in figures.items() if linked})
+    return evolve(bloc, registrations=tuple(registrations), links=links, awards=None)
+
+
 def require_targets(subjects: list[Subject]) -> None:
-    """Refuse units that all lack a target: every total would be a range, and so within any limit.
+    """Refuse units that all lack a target: no report of theirs has a total yet.
 
     Raises:
         SpecError: no unit registered all its targets.
     """
     lacking = []
     for subject in subjects:
-        evidence = evidence_of(subject.bloc, subject.stage).of(subject.unit)
+        registered = subject.reports.party.registration.targets
         roles = [role for line in subject.covenant.lines for role in line.roles]
         targets = [key for role, key in roles if role is Role.TARGET]
-        lacking.append(
-            [".".join(key) for key in targets if key not in evidence.registration.targets]
-        )
+        lacking.append([".".join(key) for key in targets if key not in registered])
     if all(lacking):
         raise SpecError(diagnostic(NO_TARGETS, targets=", ".join(lacking[0])))
 
 
+def extreme_trials(subjects: list[Subject]) -> Iterator[Trial]:
+    """Yield the worst and the best report of each unit."""
+    for subject in subjects:
+        yield from map(subject.accepted, subject.extremes)
+
+
 @st.composite
 def trials(draw: st.DrawFn, subjects: list[Subject]) -> Trial:
-    """Draw a unit and a whole report that the covenant accepts."""
+    """Draw a unit and a whole report that the covenant accepts: one near its worst or its best, or any."""
     subject = subjects[draw(st.integers(0, len(subjects) - 1))]
-    return subject.accepted({name: draw(subject.values(name)) for name in subject.quantities})
+    names = list(subject.quantities)
+    start = draw(st.sampled_from([*subject.extremes, {}]))
+    if start:
+        names = draw(st.lists(st.sampled_from(names), max_size=MOST_CHANGES, unique=True))
+    return subject.accepted({**start, **{name: draw(subject.values(name)) for name in names}})
 
 
 def _steps(quantity: Quantity) -> tuple[Fraction, int, int]:
