@@ -24,6 +24,7 @@ def values():
         cr.conclude(standings), cr.Registry.discover(), cr.Quantity("percent", low=0, high=100),
         bloc.covenant.title, wrong.diagnostics[0], wrong, cr.verify(cr.record(bloc)),
         cr.Assumption("weight", "1", cr.steps(1, 2)), cr.Draws(10, seed=1), cr.Format("module:function"),
+        cr.prove("specs/nghe-an/du-thao/2025", total=(0, 90)),
         cr.Entries(()), first.card.total, first.status, cr.Severity.ERROR, cr.Registration("a", cr.Text.same("A")),
         *(kind(wrong.diagnostics) for kind in (cr.SpecError, cr.ReportError, cr.UnknownUnitError)),
         *(kind(wrong.diagnostics) for kind in (cr.RecordError, cr.InferenceError, cr.MissingPackageError, cr.FileError, cr.WriteError)),

@@ -77,7 +77,7 @@ def improvement_answers(reports: Reports) -> Iterator[Answer]:
 
 def _replayed(reports: Reports, node: Node, step: Step, sign: int) -> tuple[Witness, ...] | None:
     """Return the worse report and the better one, if the engine gives the better one fewer points."""
-    scope = None if node is reports.formula.total else reports.fixed(node)
+    scope = None if node is reports.formula.total else node
     ends = [completed(reports, scope, values) for values in (step.figures, step.after)]
 
     def still_loses(several: Sequence[Figures]) -> bool:

@@ -58,7 +58,7 @@ def _reaches(reports: Reports, asked: Answer, node: Node, band: Band) -> Answer:
         return evolve(asked, verdict=Verdict.REFUTED, bound=bound if is_too_low else None)
     if isinstance(figures, NoFigures):
         return asked
-    scope = None if asked.question is Question.CLASS else fixed
+    scope = None if asked.question is Question.CLASS else node
     for witness in witnesses_of(reports, node, completed(reports, scope, figures)):
         if band.holds(witness.points):
             return evolve(asked, verdict=Verdict.PROVED, witnesses=(witness,))

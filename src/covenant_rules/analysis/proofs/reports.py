@@ -158,7 +158,7 @@ class Reports:
             self.aggregates[symbol.name] = None
             return self._opened(symbol)
         if role is Role.ABSENT:
-            return self._absence(key[0])
+            return tree.any_of(*self._gaps(symbol))
         known = self.party.evidence.of_symbol(role, key)
         if role is Role.WAIVED and self.with_marks:
             return self._mark(Mark.WAIVER, key[0])
@@ -185,20 +185,25 @@ class Reports:
         self.marks[name] = (kind, subject)
         return self._opened(Symbol(name, SWITCH))
 
-    def _absence(self, line_in_period: str) -> Node:
-        """Return the condition that a line lacks a figure; only gaps that leave no points open are tried."""
-        line, _, period = line_in_period.partition("@")
-        measures = self.party.evidence.participation.lines[line].measures if self.with_marks else ()
-        gaps = []
-        for name in (at_period(measure, period or None) for measure in measures):
+    def _gaps(self, absent: Symbol) -> Iterator[Node]:
+        """Yield the conditions under which a line is *absent*; only gaps that leave no points open are tried."""
+        _, (line_in_period,) = role_of(absent.name)
+        line_id, _, period = line_in_period.partition("@")
+        evidence = self.party.evidence
+        line = evidence.participation.lines[line_id]
+        lacks_fact = any(one in FACTS and not evidence.of_measure(one) for one in line.measures)
+        if lacks_fact and line.when_missing is Unknown.ZERO:
+            self.supposed[absent.name] = self._opened(absent)
+            yield absent
+        for measure in line.measures if self.with_marks else ():
+            name = at_period(measure, period or None)
             users = self._users[name] if name in self.figures else []
             if not users or any(role is Role.BLOC for one in users for role, _ in one.roles):
                 continue
             if all(one.when_missing is Unknown.ZERO for one in users):
-                gaps.append(self._mark(Mark.MISSING, name))
+                yield self._mark(Mark.MISSING, name)
             elif all((one.when_invalid or one.when_missing) is Unknown.ZERO for one in users):
-                gaps.append(self._mark(Mark.INVALID, name))
-        return tree.any_of(*gaps)
+                yield self._mark(Mark.INVALID, name)
 
     def _is_reported(self, node: Node) -> bool:
         """Say whether a complete report has all figures of *node*; a check of others is never made."""

@@ -13,11 +13,12 @@ from covenant_rules.formula.tree import Node
 
 
 def completed(reports: Reports, node: Node | None, values: Figures) -> dict[str, Fraction]:
-    """Return *values* for all symbols that bear on *node*, or for a whole report if it is None."""
+    """Return *values* for all symbols of a *node* of the covenant's formula, or for a whole report if it is None."""
     space = reports.space
     if node is None:
         return {**space.plain, **values}
-    names = list(space.names_in(node))
+    # A figure that a target of zero makes irrelevant must still be reported.
+    names = [name for name in space.names_in(node) if name in space.symbols]
     for name in list(names):
         if (share := reports.aggregates.get(name)) is not None:
             names += space.names_in(share)

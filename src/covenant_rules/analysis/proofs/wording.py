@@ -245,5 +245,7 @@ def _supposed_title(name: str, covenant: Covenant, *, in_full: bool = False) -> 
         return _word("target", line=key[0], setting=key[1])
     if role is Role.SLOT:
         return _word(f"slot_{key[1]}" if in_full else "slot", id=key[0])
+    if role is Role.ABSENT:
+        return _word("undated", id=key[0])
     fact = every_measure(covenant).get(name.partition("@")[0])
     return Text.same(name) if fact is None else fact.title
