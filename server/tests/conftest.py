@@ -30,7 +30,15 @@ def pytest_addoption(parser):
     parser.addoption("--kills", type=int, default=1, help="how often the server is killed in the storm")
     parser.addoption("--sequences", type=int, default=2, help="how many sequences are drawn from each of 12 openings")
     parser.addoption("--acts", type=int, default=6, help="how many acts a sequence has at most")
+    parser.addoption("--long-sequences", type=int, default=3, help="how many sequences of 50 acts begin in an empty year")
+    parser.addoption("--first-seed", type=int, default=0, help="the seed of the first of them")
     parser.addoption("--pictures", type=Path, help="add the pictures of pages that this folder lacks")
+
+
+def pytest_generate_tests(metafunc):
+    if "long_sequence" in metafunc.fixturenames:
+        first = metafunc.config.getoption("first_seed")
+        metafunc.parametrize("long_sequence", range(first, first + metafunc.config.getoption("long_sequences")))
 
 
 def execute(database, statement):

@@ -68,7 +68,9 @@ class Visitor:
         return self.submit(page or f"units/{unit}", typed, having="seen", to=then and f"units/{unit}/{then}")
 
     def approve(self, *units):
-        return self.submit("", {"unit": list(units)}, having="approve")
+        """Approve units, also where the page asks whether to shut their jurors out."""
+        page = self.submit("", {"unit": list(units)}, having="approve")
+        return self.submit(page, {"unit": list(units)}, having="asked") if "?ask=" in page.url else page
 
     def publish(self):
         return self.submit("", having="publish")

@@ -61,10 +61,26 @@ class SampleYear:
     people: dict
 
 
-def open_sample(kind, **settings):
+def awards(kind):
+    """Classes for the staff; for a bloc, a flag that needs a ballot, and an election."""
+    policy = {"covenant": "thu", "compare": "rounded"}
+    if kind == "staff":
+        return policy | {"classes": [{"id": "tot", "title": "Tốt", "points": ">= 70"}, {"id": "dat", "title": "Đạt", "points": "< 70"}]}
+    ballot = {"members": 3, "denominator": "members", "passes": "> 50 %", "manner": "secret", "written": False, "quorum": {"share": "none"}}
+    quota = {"at_most": 1, "order": "rank", "ties": "all", "unused": "lost"}
+    return policy | {
+        "ballots": [{"id": "xet", "title": "Bình xét", **ballot}, {"id": "bau", "title": "Bầu", **ballot}],
+        "awards": [{"id": "co", "title": "Cờ", "when": [{"passed": "xet"}], "quota": quota}],
+        "elections": [{"id": "truong", "title": "Khối trưởng", "ballot": "bau", "seats": 1, "ties": "undecided"}],
+    }
+
+
+def open_sample(kind, *, with_awards=False, **settings):
     parts = {"covenant": covenant(kind), "registrations": {"covenant": "thu", "units": [{"unit": unit, "title": NAMES[unit]} for unit in UNITS]}}
     if kind == "staff":
         parts["links"] = {"sources": {"staff": {"path": ".", "match": {"a": ["b"]}}}, "figures": {"failing": FAILING}}
+    if with_awards:
+        parts["awards"] = awards(kind)
     rules = load_rules(parts, {})
     year = years.open_year(Actor(), Draft(rules, []), rates_persons=kind == "staff", **settings)
     add_rounds(year, rules, [Round.Kind.PERIOD])

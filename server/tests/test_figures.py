@@ -48,7 +48,7 @@ def test_a_figure_that_contradicts_a_saved_one_is_named(bloc):
     clerk = bloc.enter("xa-a")
     clerk.fill("xa-a", {"points:1.1": "45"})
     page = clerk.fill("xa-a", {"rate": "10", "trees": "5"})
-    assert ("1 mục chưa lưu được" in page.text, page.text.count("Điểm ghi thẳng") > 1) == (True, True)
+    assert ("1 mục chưa lưu được" in page.text, page.text.count("Điểm ghi sẵn") > 1) == (True, True)
     assert bloc.total("xa-a") == 65
 
 

@@ -12,8 +12,8 @@ from covenant_rules_server.advice import explain
 from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Membership, Publication, Sheet, Signature
 from covenant_rules_server.state import results
-from covenant_rules_server.state.agenda import due_round
 from covenant_rules_server.state.keys import Key, Mark
+from covenant_rules_server.state.rounds_due import due_round
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.storage import backups
 
@@ -46,11 +46,17 @@ def test_each_role_is_told_the_next_thing(database):
     assert [next_step(who) for who in (clerk, head)] == ["Điền và nộp phiếu", "Đang chờ 3 đơn vị nộp phiếu."]
     assert next_step(sample.people["board"]) == "Xem các khối đã làm đến đâu"
     clerk.fill("a", {"rate": "90"}, then="hand-in")
-    assert [next_step(who) for who in (clerk, appraiser)] == ["Chấm chéo cho 2 đơn vị", "Thẩm định 1 phiếu"]
+    assert next_step(clerk) == "Chấm chéo cho 2 đơn vị"
+    assert next_step(appraiser) == "Đang chờ 2 đơn vị nộp phiếu. Phiếu đã nộp đang chờ điểm chấm chéo của Tên-Bình; Tên-Chi."
+    for juror in "abc":
+        sample.people[juror].submit("cross-scores", {f"value:{unit}/mark-{juror}": "30" for unit in "abc"})
+    assert [next_step(who) for who in (appraiser, head)] == ["Thẩm định 1 phiếu", "Đang chờ 2 đơn vị nộp phiếu. Đang chờ thẩm định 1 phiếu."]
     assert "Đã trả lại phiếu" in appraiser.post("units/a/send-back", {"reason": "thiếu"}).text
     assert next_step(clerk) == "Sửa phiếu bị trả lại"
     appraiser.fill("a", then="appraise")
     assert next_step(head) == "Phê duyệt 1 phiếu"
+    for unit in "bc":
+        appraiser.fill(unit, {"rate": "50"}, "theo sổ")
     head.approve("a", "b", "c")
     assert next_step(head) == "Xem lại rồi công bố kết quả"
     assert "Khối đã công bố0 / 1 Phiếu đã nộp3 / 3" in sample.people["board"].get("/board").text

@@ -1,6 +1,9 @@
 """Whatever all roles do, in any order, five promises hold. The acts are requests, as a browser sends them.
 
-A long run: `pytest server/tests/test_invariants.py --sequences 167 --acts 12 --hypothesis-seed 1`.
+From wherever they leave a year, doing the next thing ends it published with every result decided.
+
+Long runs: `pytest server/tests/test_invariants.py --sequences 167 --acts 12 --hypothesis-seed 1`, and
+`pytest server/tests/test_invariants.py -k fifty --long-sequences 200`.
 """
 
 import csv
@@ -10,6 +13,7 @@ from functools import partial
 from io import BytesIO, StringIO
 from itertools import count
 from pathlib import Path
+from random import Random
 from tempfile import TemporaryDirectory
 from zipfile import ZipFile
 
@@ -35,6 +39,7 @@ from covenant_rules_server.state import results
 from covenant_rules_server.state.progress import progress_of_all
 from covenant_rules_server.state.snapshots import CHECKPOINT, Snapshot
 
+from .followers import assert_decided, do_next_thing, finish
 from .pages import text_of
 from .people import Person, upload
 from .sample_years import KINDS, NAMES, UNITS, open_sample
@@ -75,6 +80,7 @@ class Office(RuleBasedStateMachine):
         self.last_period = ""
         self.known = {}  # the snapshot and the statuses of each round, until the next act
         self.compared = None
+        self.random = Random(0)  # of the figures that somebody who follows the advice enters
 
     def period(self, period):
         return period if period in self.rounds else ""
@@ -223,6 +229,21 @@ class Office(RuleBasedStateMachine):
         self.known.clear()
         self.closed.clear()
 
+    @rule(who=st.sampled_from([*UNITS, "appraiser", "assessor", "head"]))
+    def somebody_does_the_next_thing(self, who):
+        before = {period: self.statuses(period) for period in self.rounds}
+        for page in do_next_thing(self.people.get(who, self.people["appraiser"]), self.random):
+            self.known.clear()
+            self.note_what_peers_see()
+            self.search(who if who in self.people else "appraiser", page.url, page.content)
+        for period in self.rounds:
+            for unit, status in self.statuses(period).items():
+                if status == "approved" and before[period][unit] != "approved":
+                    self.approved[period, unit] = self.totals(period)[unit]
+                elif who == "head" and status == "draft" and before[period][unit] != "draft":
+                    self.approved.pop((period, unit), None)
+                    self.closed.pop(period, None)
+
     def note_what_peers_see(self):
         """Peers may see the figures that stand on a form which is no draft, or in an approved year."""
         if self.kind == "staff":
@@ -243,7 +264,7 @@ class Promises(Office):
                 assert self.totals(period)[unit] == total
             elif unit in (self.last_unit, "a"):
                 page = self.people["head"].get(f"/rounds/{self.rounds[period].pk}/units/{unit}")
-                assert any(words in page.text for words in ("Phê duyệt không còn hiệu lực:", "Hủy phê duyệt:", "Trả lại phiếu:", "Đã thẩm định"))
+                assert any(words in page.text for words in ("Phê duyệt không còn hiệu lực:", "Hủy phê duyệt:", "Trả lại phiếu:", "Đã thẩm định", "Phải thẩm định lại"))
         for period, round_ in self.rounds.items():
             if publication := Publication.objects.filter(round=round_).only("summary").last():
                 now = {unit: total.exact for unit, total in self.totals(period).items()}
@@ -343,6 +364,7 @@ KNOWN = {
     "a month follows the published year": ("bloc with months", [("head_approves_all_and_publishes", ""), ("enter", "a", "a", "t2", "rate", "10")]),
     "a month contradicts the year's points": ("bloc with months", [("enter", "a", "a", "", "points:1.1", "48"), ("enter", "a", "a", "t2", "rate", "10"), ("enter", "a", "a", "t2", "points:1.1", "6")]),
     "two months contradict the year's points": ("bloc with months", [("enter", "a", "a", "", "points:1.1", "48"), ("enter", "a", "a", "t2", "rate", "80"), ("appraiser_corrects", "a", "t2", "100")]),
+    "a subordinate contradicts the leader's points": ("staff", [("enter", "a", "a", "t1", "points:2.1", "40"), ("enter", "b", "b", "t1", "rate", "10"), ("enter", "b", "b", "t1", "points:2.1", "40")]),
     "an assessor looks around": ("staff", [("head_approves_all_and_publishes", "t1"), ("somebody_opens_everything", "assessor", "t1"), ("somebody_opens_everything", "board", "t1")]),
 }
 
@@ -394,8 +416,12 @@ class Sequence(Promises):
 def play(office, acts):
     for act, *arguments in acts:
         getattr(office, act)(*arguments)
-        for promise in PROMISES:
-            getattr(office, promise)()
+        keep_promises(office)
+
+
+def keep_promises(office):
+    for promise in PROMISES:
+        getattr(office, promise)()
 
 
 @pytest.mark.slow
@@ -420,8 +446,41 @@ def test_the_promises_hold_whatever_anybody_does(any_database, database, pytestc
         database=None,
         suppress_health_check=list(HealthCheck),
     )
-    opening = Promises(kind, open_sample(kind))
+    opening = Promises(kind, open_sample(kind, with_awards=True))
     for name, acts in OPENINGS.items():
         print(f"{kind}: from the year {name}", flush=True)
         play(opening, acts)
         run_state_machine_as_test(partial(Sequence, opening), settings=options)
+
+
+ACTS = {name: member.hypothesis_stateful_rule for name, member in (vars(Office) | vars(Promises)).items() if hasattr(member, "hypothesis_stateful_rule")}
+LONG_SEQUENCE = 50
+
+
+def draw_act(office, random, advised):
+    """Return one act of the machine with its arguments; a share *advised* of them follow the advice."""
+    possible = [name for name, act in ACTS.items() if all(holds(office) for holds in act.preconditions)]
+    name = "somebody_does_the_next_thing" if random.random() < advised else random.choice(possible)
+    return name, {argument: random.choice(values.elements) for argument, values in ACTS[name].arguments.items()}
+
+
+@pytest.mark.slow
+def test_fifty_acts_from_an_empty_year_and_then_the_advice(any_database, database, long_sequence):
+    """Drawn by a plain seed: of few examples, Hypothesis would spend the first on one act repeated."""
+    random = Random(long_sequence)
+    kind = KINDS[long_sequence % len(KINDS)]
+    locks = random.random() < 0.75
+    advised = random.choice([0, 0.3, 0.6, 1])
+    office = Promises(kind, open_sample(kind, with_awards=True, locks=locks))
+    office.locks = locks
+    office.random = random
+    for _ in range(LONG_SEQUENCE):
+        name, arguments = draw_act(office, random, advised)
+        print(name, arguments)
+        getattr(office, name)(**arguments)
+        keep_promises(office)
+    # The advice leaves a published result alone, even one that the head published by hand with gaps.
+    if advised < 1:
+        Publication.objects.filter(round=office.rounds[""]).delete()
+    finish([person for role, person in office.people.items() if role != "board"], random)
+    assert_decided(office.sample.year)

@@ -26,10 +26,10 @@ REMEDIES = {
     **dict.fromkeys(("E941", "E950"), CHOOSE_COLUMNS),
     **dict.fromkeys(("W953", "W960"), _("ở “Tải bảng điểm khác”, mở “Chọn bảng, cột và tệp khác”")),
     **dict.fromkeys(("E622", "E905", "E907", "E909"), USE_OWN_FORM),
-    "E522": _("sửa hoặc xóa điểm của tiêu chí ấy ở phần “Điểm ghi thẳng”, cuối phiếu"),
+    "E522": _("sửa hoặc xóa điểm của tiêu chí ấy ở phần “Điểm ghi sẵn”, cuối phiếu"),
 }
 FORM_REMEDIES = {
-    "E151": _("ghi một số, ví dụ 0 hoặc 3,5"),
+    "E151": _("chỉ ghi số, không kèm lời giải thích; không có trường hợp nào thì ghi 0"),
     "E156": _("ghi số trong khoảng ấy; nếu số đã đúng thì báo Trưởng khối"),
     "E157": _("làm tròn số; số vụ việc thì ghi số nguyên"),
     "W303": _("ở “Thiết lập”, sửa điểm chuẩn của tiêu chí, hoặc sửa “Tổng điểm chuẩn”"),

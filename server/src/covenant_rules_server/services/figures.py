@@ -140,7 +140,7 @@ def _clearings(
     """Yield the figures that clear stated points. Where the appraiser's give way, the appraiser must look again."""
     answers = now.of_round(now.round.part_of or now.round).answers(unit)
     for stage, key in displaced:
-        yield stage, key, Answer(note=_("Điểm ghi thẳng được bỏ vì đã có số liệu hoặc điểm chấm chéo khác với nó."))
+        yield stage, key, Answer(note=_("Điểm ghi sẵn được bỏ vì đã có số liệu hoặc điểm chấm chéo khác với nó."))
         if stage != writer and (SELF, key) not in displaced:
             yield SELF, key, answers.own.get(key, Answer())  # a later own figure leaves a decision open
 

@@ -12,8 +12,7 @@ from covenant_rules_server.state.keys import Key, Mark, period_of
 from covenant_rules_server.state.questions import reserved_keys
 from covenant_rules_server.state.reports import InvalidFiguresError, read_reports, try_changes
 from covenant_rules_server.state.snapshots import SELF, Answer, Answers, Snapshot
-
-IMPOSSIBLE_POINTS = "E522"
+from covenant_rules_server.state.stated_points import IMPOSSIBLE_POINTS
 
 
 @frozen

@@ -6,7 +6,7 @@ from attrs import frozen
 
 from covenant_rules_server.models import Round
 from covenant_rules_server.state import results
-from covenant_rules_server.state.keys import Key
+from covenant_rules_server.state.keys import Key, period_of
 from covenant_rules_server.state.questions import questionnaire
 from covenant_rules_server.state.snapshots import FINAL, Snapshot
 from covenant_rules_server.state.targets import lacks_targets
@@ -38,13 +38,29 @@ def missing_keys(snapshot: Snapshot, unit: str) -> set[str]:
         given = {key for key, answer in snapshot.answers(unit).at(FINAL).items() if answer.value}
         needed = {key for key, question in questions.items() if not question.target and Key.parse(key).part != "bonus"}
         return needed - given if lacks_targets(snapshot.rules, unit) else set()
-    missing = {row for key in results.scorecard(snapshot, unit).missing for row in _rows_giving(key)}
+    missing = {row for key in _missing_figures(snapshot, unit) for row in _rows_giving(key)}
     return {key for key in missing if key in questions and not questions[key].spare}
+
+
+def missing_periods(snapshot: Snapshot, unit: str) -> set[str]:
+    """Return the periods of which a unit lacks figures."""
+    return set(map(period_of, _missing_figures(snapshot, unit)))
+
+
+def is_undetermined(snapshot: Snapshot, unit: str) -> bool:
+    """Say whether a unit lacks targets, or figures on which its points, rank or awards depend."""
+    if snapshot.round.kind == Round.Kind.TARGETS:
+        return bool(missing_keys(snapshot, unit))
+    card = results.scorecard(snapshot, unit)
+    if not card.is_classified or not snapshot.rules.registrations[unit].ranked:
+        return False
+    points = (card.unrounded, *(content.points for content in card.contents.values()))
+    return any(part.exact is None for part in points) or bool(card.open_vetoes or _deciding_gaps(snapshot, unit))
 
 
 def awaited_figures(snapshot: Snapshot, unit: str) -> Awaited:
     """Return from whom the missing figures of a unit are to come."""
-    missing = results.scorecard(snapshot, unit).missing
+    missing = _missing_figures(snapshot, unit)
     if not missing:
         return Awaited()
     rules = snapshot.rules
@@ -68,6 +84,26 @@ def is_blank(snapshot: Snapshot, unit: str) -> bool:
     own = {key for key, question in questions.items() if question.juror is None}
     given = {key for key, answer in snapshot.answers(unit).at(FINAL).items() if answer.value}
     return own.isdisjoint(given) and not own.isdisjoint(missing_keys(snapshot, unit))
+
+
+def _missing_figures(snapshot: Snapshot, unit: str) -> set[str]:
+    return {*results.scorecard(snapshot, unit).missing, *_deciding_gaps(snapshot, unit)}
+
+
+def _deciding_gaps(snapshot: Snapshot, unit: str) -> set[str]:
+    """Return the empty rows that only tie-breakers, classes or awards look at; a scorecard does not miss them."""
+    bloc = snapshot.rules.bloc
+    decides_by_figures = bool(bloc.awards and bloc.awards.measures) or any(
+        breaker.source for breaker in bloc.covenant.ranking.tie_breakers
+    )
+    if snapshot.round.kind == Round.Kind.MIDYEAR or not decides_by_figures:
+        return set()
+    if not results.scorecard(snapshot, unit).is_classified:
+        return set()
+    form = questionnaire(snapshot, unit)
+    group = results.group_of(snapshot, unit)
+    given = {key for answers in group for key, answer in answers.at(FINAL).items() if answer.value}
+    return {key for key in form.deciding - given if key in form.by_key and not form.by_key[key].spare}
 
 
 def _rows_giving(key: str) -> tuple[str, str]:

@@ -27,7 +27,7 @@ KINDS = {
     **dict(Event.Kind.choices),
 }
 MARKS = {
-    "points": _("điểm ghi thẳng"),
+    "points": _("điểm ghi sẵn"),
     "agreed": _("điểm thống nhất"),
     "self_score": _("điểm tự cho"),
     "not_applicable": _("không áp dụng"),

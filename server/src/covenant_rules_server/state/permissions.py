@@ -158,6 +158,12 @@ class FormRights:
         """The periods whose figures are entered in rounds of their own."""
         return frozenset(self.round.parts.values_list("period", flat=True))
 
+    @property
+    def takes_marks(self) -> bool:
+        """Whether the time for marks and opinions is not over."""
+        is_closed = self.progress.is_appraised or self.is_year_approved
+        return self.round.takes_disputes and not (self.round.year.locks and is_closed)
+
     @cached_property
     def lock(self) -> str:
         """Why nothing can be changed now; empty where something can."""
@@ -166,7 +172,7 @@ class FormRights:
         if locks and self.is_year_approved:
             return _("Phiếu tổng kết năm đã được phê duyệt. Muốn sửa, đề nghị Trưởng khối trả lại phiếu ấy.")
         if self.stage is None or self.juror:
-            if not self.round.takes_disputes or (locks and self.progress.is_appraised):
+            if not self.takes_marks:
                 return _("Đã hết thời gian cho ý kiến và chấm chéo phiếu này.")
         elif locks and status == Status.APPROVED:
             return _("Phiếu đã được phê duyệt. Muốn sửa, đề nghị Trưởng khối trả lại phiếu.")

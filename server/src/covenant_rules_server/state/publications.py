@@ -14,6 +14,12 @@ def publication_in_force(round_: Round) -> Publication | None:
     return published.only("round", "at", "audience").last()
 
 
+def has_current_publication(round_: Round) -> bool:
+    """Say whether a round is published, and nothing that its results rest on has changed since."""
+    publication = publication_in_force(round_)
+    return publication is not None and not age_of(publication)
+
+
 def age_of(publication: Publication) -> str:
     """Return `replaced` if there is a later one, `outdated` if what it rests on has changed, else nothing."""
     round_ = publication.round

@@ -70,9 +70,10 @@ class Section:
 
 @frozen
 class Questionnaire:
-    """A whole form."""
+    """A whole form; the *deciding* rows give no points, but may settle a tie, a class or an award."""
 
     sections: tuple[Section, ...]
+    deciding: frozenset[str] = frozenset()
 
     @cached_property
     def by_key(self) -> dict[str, Question]:
@@ -181,18 +182,23 @@ def _questionnaire(rules: Rules, unit: str, period: str, in_language: Language) 
     leave = Section(_heading(_("Nghỉ cả kỳ, không đánh giá")), [], seldom=True)
     agreed = Section(_heading(_("Điểm do hội nghị thống nhất")), [], seldom=True)
     sections.append(leave)
+    deciding = Section(_heading(""), [])
     for question in questions_of(others):
         key = Key.parse(question.key)
         if question.kind == "section":
-            title = _("Điểm ghi thẳng, khi không có số liệu để tính") if question.key == "#points" else question.title
+            title = _("Điểm ghi sẵn, khi không có số liệu để tính") if question.key == "#points" else question.title
             sections.append(Section(_heading(title), [], seldom=question.key != "#deciding"))
+            if question.key == "#deciding":
+                deciding = sections[-1]
         elif (key.mark, key.name) == (Mark.NOT_APPLICABLE, ""):
             leave.questions.append(evolve(question, spare=False))
         elif key.mark == Mark.AGREED:
             agreed.questions.append(evolve(question, juror=""))
         else:
             sections[-1].questions.append(question)
-    return Questionnaire((*sections, agreed))
+    wholes = {pair.whole for pair in covenant.parts}  # these are asked only to check their parts
+    keys = (question.key for question in deciding.questions if Key.parse(question.key).name not in wholes)
+    return Questionnaire((*sections, agreed), frozenset(keys))
 
 
 def _told_apart(questions: list[Question]) -> list[Question]:
@@ -248,7 +254,7 @@ def _question(row: Any, rules: Rules, period: str) -> Question:
         row.title,
         row.number,
         row.points,
-        row.target,
+        "" if _is_marked_in_points(row, covenant) else row.target,
         row.how,
         row.quantity,
         _choices(row),
@@ -256,6 +262,19 @@ def _question(row: Any, rules: Rules, period: str) -> Question:
         juror=juror,
         spare=is_task_sum or is_extra or juror == row.unit,
     )
+
+
+def _is_marked_in_points(row: Any, covenant: cr.Covenant) -> bool:
+    """Say whether a row is about points that people give. Their `target` is only the most that they may give."""
+    if not row.target:
+        return False
+    if row.kind == "measure":
+        names = [Key.parse(row.key).name]
+    else:
+        criteria = (criterion for criterion in covenant.criteria if criterion.id == row.number)
+        names = [name for criterion in criteria for line in criterion.lines for name in line.measures]
+    measures = [covenant.measures.get(name) for name in names]
+    return bool(measures) and all(measure and measure.quantity.unit == "points" for measure in measures)
 
 
 def _unit_hint(measure: str, title: cr.Text, registration: cr.Registration) -> str:

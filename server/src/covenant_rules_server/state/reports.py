@@ -95,32 +95,37 @@ def answers_in(entries: cr.Entries) -> dict[str, dict[str, dict[str, Answer]]]:
 def _read_stage(rules: Rules, group: Iterable[Answers], stage: str) -> cr.Bloc:
     rows = []
     keys = []  # of the figure that each row comes from
+    of_tasks: list[cr.Diagnostic] = []
     for answers in group:
         for key, answer in answers.at(stage).items():
             if not answer.value:
                 continue
-            for row in _rows(rules, answers.unit, stage, key, answer):
+            for row in _rows(rules, answers.unit, stage, key, answer, of_tasks):
                 rows.append({**row, "stage": stage})
                 keys.append(key)
     try:
-        return cr.with_frame(rules.reading_bloc, rows) if rows else rules.bloc
+        bloc = cr.with_frame(rules.reading_bloc, rows) if rows else rules.bloc
     except cr.CovenantError as error:
         key_at = dict(enumerate(keys, start=1))
         by_key = defaultdict(list)
         for diagnostic in error.diagnostics:
             by_key[key_at.get(diagnostic.span.line if diagnostic.span else 0, "")].append(diagnostic)
         raise InvalidFiguresError(stage, by_key) from error
+    return evolve(bloc, warnings=(*bloc.warnings, *of_tasks)) if of_tasks else bloc
 
 
-def _rows(rules: Rules, unit: str, stage: str, key: str, answer: Answer) -> list[dict[str, str]]:
+def _rows(
+    rules: Rules, unit: str, stage: str, key: str, answer: Answer, warnings: list[cr.Diagnostic]
+) -> list[dict[str, str]]:
+    """Return the rows of a figure. A list of tasks gives its sums, and adds what is odd in it to *warnings*."""
     if not tasks.is_task_list(key):
         return [{"unit": unit, "measure": key, "value": answer.value, "note": answer.note}]
     try:
-        sums = list(
-            cr.read_entries(cr.with_frame(rules.reading_bloc, tasks.task_rows(unit, key, answer.value))).figures
-        )
+        listed = cr.with_frame(rules.reading_bloc, tasks.task_rows(unit, key, answer.value))
     except cr.CovenantError as error:
         raise InvalidFiguresError(stage, {key: list(error.diagnostics)}) from error
+    warnings += [warning for warning in listed.warnings if "task" in warning.values]
+    sums = list(cr.read_entries(listed).figures)
     if sums:  # a record holds only the sums, so the first of them names the tasks
         names = "; ".join(task["task"] for task in tasks.load_tasks(answer.value))
         sums[0]["note"] = f"{answer.note}\nNhiệm vụ: {names}"[:MAX_NOTE].strip()

@@ -14,7 +14,10 @@ from covenant_rules_server.state.caching import MAX_UNITS, MAX_YEARS, cached
 from covenant_rules_server.state.reports import join_reports, stored_reports
 from covenant_rules_server.state.rules import HALF_YEAR, Rules, bloc_of_period, recorded_standings, without_awards
 from covenant_rules_server.state.snapshots import FINAL, Answers, Snapshot
+from covenant_rules_server.state.stated_points import Overruled, without_impossible_points
 from covenant_rules_server.wording import both_languages, points
+
+IN_SEVERAL_GROUPS = "W670"
 
 
 def group_of(snapshot: Snapshot, unit: str) -> tuple[Answers, ...]:
@@ -24,7 +27,7 @@ def group_of(snapshot: Snapshot, unit: str) -> tuple[Answers, ...]:
 
 def scorecard(snapshot: Snapshot, unit: str, stage: str = FINAL) -> cr.Scorecard:
     """Return the points of a unit, or of the one into which it was merged."""
-    if snapshot.rules.compares_units or unit in snapshot.rules.superiors:
+    if snapshot.rules.depends_on_others(unit):
         return _standings_at(snapshot, stage)[snapshot.rules.registrations[unit].unit].card
     group = group_of(snapshot, unit)
     is_decided = any(answers.decided for answers in group)
@@ -35,13 +38,15 @@ def trial_scorecard(snapshot: Snapshot, unit: str, stage: str, reports: cr.Bloc)
     """Return the points that unsaved *reports* of a unit would give."""
     rules = snapshot.rules
     together = rules.scored_together(unit)
-    parts = [reports]
-    needs_others = rules.compares_units or unit in rules.superiors
-    if needs_others:
+    bloc = bloc_of_period(rules, snapshot.round.period)
+    if rules.depends_on_others(unit):
         saved = _all_reports(snapshot)
-        parts.append(evolve(saved, reports=[report for report in saved.reports if report.unit not in together]))
-    bloc = join_reports(bloc_of_period(rules, snapshot.round.period), parts)
-    bloc = _with_facts(bloc, snapshot) if needs_others else evolve(bloc, links=rules.reading_bloc.links)
+        others = evolve(saved, reports=[report for report in saved.reports if report.unit not in together])
+        whole = _with_facts(join_reports(rules.bloc, [reports, others]), snapshot)
+        whole, _overruled = without_impossible_points(rules, whole)
+        bloc = _with_facts(join_reports(bloc, [whole]), snapshot)
+    else:
+        bloc = evolve(join_reports(bloc, [reports]), links=rules.reading_bloc.links)
     return cr.score_unit(scorable(bloc, stage), together[0], stage=stage)
 
 
@@ -59,9 +64,17 @@ def positions(snapshot: Snapshot) -> dict[str, cr.Position]:
 
 
 def read_all(rules: Rules, answers_of: Callable[[str], Answers]) -> cr.Bloc:
-    """Return the bloc with the reports of all its units."""
-    groups = (rules.scored_together(registration.unit) for registration in rules.bloc.registrations)
-    return join_reports(rules.bloc, [stored_reports(rules, tuple(map(answers_of, group))) for group in groups])
+    """Return the bloc with the reports of all its units, as far as they can count together."""
+    bloc, _overruled = without_impossible_points(rules, _joined_reports(rules, answers_of))
+    return bloc
+
+
+def overruled_points(snapshot: Snapshot) -> list[Overruled]:
+    """Return the stated points that do not count, because the figures of other units contradict them."""
+    if snapshot.round.kind == Round.Kind.TARGETS or not (snapshot.rules.compares_units or snapshot.rules.superiors):
+        return []
+    _bloc, overruled = _reconciled_reports(snapshot)
+    return overruled
 
 
 def decided_bloc(round_: Round, rules: Rules, reports: cr.Bloc) -> tuple[cr.Bloc, str]:
@@ -100,17 +113,6 @@ def classes(snapshot: Snapshot) -> dict[str, cr.Text]:
     return {unit: policy.title(name) for unit, name in cr.conclude(standings(snapshot)).classes.items() if name}
 
 
-@cached(MAX_YEARS)
-def warnings(snapshot: Snapshot) -> list[cr.Diagnostic]:
-    """Return the warnings that can affect a result: of the texts, the facts, and the figures that count."""
-    rules = snapshot.rules
-    blocs = [snapshot.rules_with_facts.bloc]
-    blocs += [stored_reports(rules, group_of(snapshot, registration.unit)) for registration in rules.bloc.registrations]
-    of_texts = set(map(id, rules.bloc.warnings))  # every unit's bloc repeats them
-    candidates = [*blocs[0].warnings, *(one for bloc in blocs[1:] for one in bloc.warnings if id(one) not in of_texts)]
-    return list({warning.message("vi"): warning for warning in candidates if warning.affects_results}.values())
-
-
 def undecided(conclusions: cr.Conclusions, *sorts: str) -> dict[str, list[cr.Text]]:
     """Return the titles of the classes or awards that are still open, by whom they concern."""
     titles = defaultdict(list)
@@ -127,6 +129,40 @@ def open_decisions(snapshot: Snapshot) -> list[cr.Text]:
         return []
     by_unit = undecided(cr.conclude(standings(snapshot)), "class", "award")
     return list(dict.fromkeys(title for titles in by_unit.values() for title in titles))
+
+
+def has_open_ranks(snapshot: Snapshot) -> bool:
+    """Say whether a unit that is ranked has no rank yet."""
+    return any(position.best and not position.rank for position in positions(snapshot).values())
+
+
+def is_incomplete(snapshot: Snapshot) -> bool:
+    """Say whether a publication would leave a rank, class or award open."""
+    return snapshot.round.kind != Round.Kind.TARGETS and (has_open_ranks(snapshot) or bool(open_decisions(snapshot)))
+
+
+def awaits_ballots(snapshot: Snapshot) -> bool:
+    """Say whether a ballot is not counted yet while some class or award is open."""
+    policy = snapshot.rules_with_facts.bloc.awards
+    if policy is None or all(ballot.id in policy.year.ballots for ballot in policy.ballots):
+        return False
+    return bool(open_decisions(snapshot))
+
+
+@cached(MAX_YEARS)
+def awaiting_facts(snapshot: Snapshot) -> list[str]:
+    """Return those whose class or award stays open until the office states a fact, or takes one back."""
+    if not open_decisions(snapshot):
+        return []
+    bloc = snapshot.rules_with_facts.bloc
+    subjects = [warning.values["who"].vi for warning in bloc.warnings if warning.code == IN_SEVERAL_GROUPS]
+    verdicts = (verdict for verdict in cr.conclude(standings(snapshot)).verdicts if verdict.state == "open")
+    subjects += [verdict.who for verdict in verdicts if any(map(_is_pending, verdict.facts))]
+    return list(dict.fromkeys(subjects))
+
+
+def _is_pending(fact: Any) -> bool:
+    return bool(fact.what == "unclassified" and fact.value.exact is None)
 
 
 def summarise(results: cr.Standings) -> Iterator[dict[str, Any]]:
@@ -180,17 +216,27 @@ def _scorecard(rules: Rules, period: str, group: tuple[Answers, ...], stage: str
     return cr.score_unit(scorable(bloc, stage), group[0].unit, stage=stage)
 
 
-@cached(MAX_YEARS)
+def _joined_reports(rules: Rules, answers_of: Callable[[str], Answers]) -> cr.Bloc:
+    groups = (rules.scored_together(registration.unit) for registration in rules.bloc.registrations)
+    return join_reports(rules.bloc, [stored_reports(rules, tuple(map(answers_of, group))) for group in groups])
+
+
 def _all_reports(snapshot: Snapshot) -> cr.Bloc:
     if snapshot.round.kind == Round.Kind.TARGETS:
         return snapshot.rules.bloc
-    return read_all(snapshot.rules, snapshot.answers)
+    bloc, _overruled = _reconciled_reports(snapshot)
+    return bloc
+
+
+@cached(MAX_YEARS)
+def _reconciled_reports(snapshot: Snapshot) -> tuple[cr.Bloc, list[Overruled]]:
+    bloc = _with_facts(_joined_reports(snapshot.rules, snapshot.answers), snapshot)
+    return without_impossible_points(snapshot.rules, bloc)
 
 
 @cached(16)
 def _standings_at(snapshot: Snapshot, stage: str) -> cr.Standings:
-    bloc = _with_facts(_all_reports(snapshot), snapshot)
-    return cr.score(scorable(bloc, stage), stage=stage, period=snapshot.round.period or None)
+    return cr.score(scorable(_all_reports(snapshot), stage), stage=stage, period=snapshot.round.period or None)
 
 
 def _with_facts(bloc: cr.Bloc, snapshot: Snapshot) -> cr.Bloc:

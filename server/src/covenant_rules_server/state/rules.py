@@ -126,6 +126,10 @@ class Rules:
         """The bloc that reads the figures of one unit, without scoring all staff for their superiors each time."""
         return evolve(self.bloc, links=evolve(self.bloc.links, own=None)) if self.bloc.links.own else self.bloc
 
+    def depends_on_others(self, unit: str) -> bool:
+        """Say whether the points of a unit may follow the figures of other units."""
+        return self.compares_units or unit in self.superiors
+
     def scored_together(self, unit: str) -> tuple[str, ...]:
         """Return the units whose figures make one result with those of *unit*, itself among them."""
         registration = self.registrations[unit]

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from attrs import frozen
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
@@ -9,20 +11,32 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.models import Round, Year
 from covenant_rules_server.state.agenda import Action, NextStep, next_step
 from covenant_rules_server.state.permissions import Access
+from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.wording import spoken
 
 # What the link says, and the page that it opens.
 LINKS = {
     Action.ADD_UNITS: (_("Ghi danh sách đơn vị"), "add_units"),
     Action.REVIEW_PROPOSAL: (_("Xem bản sửa giao ước đang chờ"), "changes"),
+    Action.SETTLE_ROWS: (_("Xem {} dòng chưa rõ của bảng điểm"), "setup"),
     Action.INVITE: (_("Gửi lời mời cho các đơn vị"), "members"),
+    Action.INVITE_APPRAISER: (_("Mời người thẩm định cho {} phiếu"), "members"),
     Action.CORRECT: (_("Sửa phiếu bị trả lại"), "unit"),
     Action.FILL_IN: (_("Điền và nộp phiếu"), "unit"),
     Action.CROSS_SCORE: (_("Chấm chéo cho {} đơn vị"), "cross_scores"),
     Action.APPRAISE: (_("Thẩm định {} phiếu"), "unit"),
+    Action.COMPLETE: (_("Bổ sung hoặc trả lại {} phiếu còn thiếu số liệu"), "unit"),
+    Action.REOPEN: (_("Trả lại {} phiếu đã khóa mà chưa xong"), "unit"),
+    Action.LOOK_INTO: (_("Xem {} phiếu chưa tính được điểm"), "unit"),
     Action.APPROVE: (_("Phê duyệt {} phiếu"), "home"),
+    Action.COUNT_BALLOTS: (_("Ghi kết quả kiểm phiếu"), "votes"),
+    Action.STATE_FACTS: (_("Xem lại nhóm và dữ kiện của {name}"), "facts"),
     Action.PUBLISH: (_("Xem lại rồi công bố kết quả"), "home"),
     Action.READ_RESULTS: (_("Xem kết quả đã công bố"), "summary"),
 }
+# What follows the address of the page.
+SUFFIXES = {Action.APPROVE: "#units", Action.PUBLISH: "#publish", Action.STATE_FACTS: "?section=groups"}
+MAX_NAMES = 3
 
 
 @frozen
@@ -37,18 +51,33 @@ class Prompt:
 def prompt_for(access: Access, year: Year) -> Prompt:
     """Return the one next thing for an account in a year."""
     step = next_step(access, year)
-    if step.action != Action.WAIT:
-        text, route = LINKS[step.action]
-        return Prompt(step.round, text.format(step.count), _url(step, route))
-    if step.count:
-        return Prompt(step.round, _("Đang chờ {} đơn vị nộp phiếu.").format(step.count))
-    return Prompt(step.round, str(_("Hiện bạn không có việc gì phải làm.")))
+    if step.action == Action.WAIT:
+        return Prompt(step.round, " ".join(_waits(step)) or str(_("Hiện bạn không có việc gì phải làm.")))
+    text, route = LINKS[step.action]
+    name = ""
+    if step.action == Action.STATE_FACTS:
+        name = spoken(Snapshot.of(step.round).rules_with_facts.names.get(step.unit, step.unit))
+    return Prompt(step.round, text.format(step.count, name=name), _url(step, route))
+
+
+def _waits(step: NextStep) -> Iterator[str]:
+    """Yield a sentence for each role that the round waits for."""
+    wait = step.wait
+    if wait.drafts:
+        yield _("Đang chờ {} đơn vị nộp phiếu.").format(len(wait.drafts))
+    if wait.jurors:
+        titles = Snapshot.of(step.round).rules.titles
+        names = "; ".join(spoken(titles[juror]) for juror in wait.jurors[:MAX_NAMES])
+        if len(wait.jurors) > MAX_NAMES:
+            names += f" (+{len(wait.jurors) - MAX_NAMES})"
+        yield _("Phiếu đã nộp đang chờ điểm chấm chéo của {}.").format(names)
+    if wait.unappraised:
+        yield _("Đang chờ thẩm định {} phiếu.").format(len(wait.unappraised))
 
 
 def _url(step: NextStep, route: str) -> str:
     if step.publication:
         return reverse(route, args=[step.publication.pk])
-    if step.unit:
+    if route == "unit":
         return reverse(route, args=[step.round.pk, step.unit])
-    anchors = {Action.APPROVE: "#units", Action.PUBLISH: "#publish"}
-    return reverse(route, args=[step.round.pk]) + anchors.get(step.action, "")
+    return reverse(route, args=[step.round.pk]) + SUFFIXES.get(step.action, "")

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Collection
+from urllib.parse import urlencode
 
 import covenant_rules as cr
 from attrs import evolve, frozen
@@ -17,12 +19,14 @@ from django.views.decorators.http import require_POST
 from covenant_rules_server.models import Proposal, Round
 from covenant_rules_server.services import workflow
 from covenant_rules_server.state import results
+from covenant_rules_server.state.debts import Debts, Staffing, debts_of
 from covenant_rules_server.state.gaps import Awaited, awaited_figures
 from covenant_rules_server.state.log import recent_restore
-from covenant_rules_server.state.progress import Progress, Status, late_units, progress_of_all
+from covenant_rules_server.state.progress import Progress, Status, Step, late_units, participants, progress_of_all
 from covenant_rules_server.state.publications import age_of, publication_in_force
 from covenant_rules_server.state.snapshots import SELF, Snapshot
 from covenant_rules_server.state.sources import outdated_sources
+from covenant_rules_server.views.confirmations import QUESTION, describe_debts, must_ask
 from covenant_rules_server.views.errors import shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_head, for_members, seen_version
 from covenant_rules_server.views.next_steps import prompt_for
@@ -30,6 +34,7 @@ from covenant_rules_server.views.notices import warnings_for
 from covenant_rules_server.wording import points, spoken
 
 UNITS_PER_PAGE = 20
+MAX_QUESTIONS = 25  # units that one address names; any further ones stay unapproved
 
 
 @frozen
@@ -65,8 +70,10 @@ def home(request: Request) -> HttpResponse:
     positions = results.positions(snapshot) if has_points and access.oversees else {}
     ranks = {unit: position.rank for unit, position in positions.items() if position.rank}
     units = [unit for unit, state in progress.items() if request.GET.get("status", "") in ("", state.status)]
+    debts = _debts(request, snapshot, request.GET.getlist(QUESTION)) if access.is_head else {}
+    units = list(debts) or units
     units.sort(key=lambda unit: (ranks.get(unit, len(positions) + 1), unit not in access.units))
-    page = Paginator(units, UNITS_PER_PAGE, orphans=5).get_page(request.GET.get("page"))
+    page = Paginator(units, max(UNITS_PER_PAGE, len(debts)), orphans=5).get_page(request.GET.get("page"))
     counts = Counter(state.status for state in progress.values())
     publication = publication_in_force(round_)
     context = {
@@ -75,6 +82,7 @@ def home(request: Request) -> HttpResponse:
         "prompt": prompt_for(access, round_.year),
         "restore": recent_restore(round_.year),
         "warnings": warnings_for(access, snapshot),
+        "debts": [describe_debts(owed, snapshot.rules) for owed in debts.values()],
         "page": page,
         "rows": [_row(request, snapshot, unit, progress[unit], positions.get(unit)) for unit in page],
         "counts": [(status, counts[status]) for status in Status if counts[status]],
@@ -84,7 +92,7 @@ def home(request: Request) -> HttpResponse:
         "late": set(late_units(snapshot, progress)),
         "is_juror": has_points and not set(access.units).isdisjoint(snapshot.rules.bloc.covenant.jurors.values()),
         "is_ready": bool(progress) and all(state.is_settled for state in progress.values()),
-        "is_pending": any(position.best and not position.rank for position in positions.values()),
+        "is_pending": bool(positions) and results.has_open_ranks(snapshot),
         "has_proposal": access.is_head and Proposal.objects.filter(year=round_.year).exists(),
         "publication": publication,
         "is_outdated": publication and age_of(publication),
@@ -94,21 +102,36 @@ def home(request: Request) -> HttpResponse:
         context["outdated"] = [spoken(extracts[name].label) for name in outdated_sources(round_.year, snapshot.rules)]
     if access.is_head and context["is_ready"]:
         context["open_decisions"] = results.open_decisions(snapshot)
+        context["asks_to_publish"] = QUESTION in request.GET and results.is_incomplete(snapshot)
     return render(request, "home.html", context)
 
 
 @for_head
 @require_POST
 def approve(request: Request) -> HttpResponse:
-    """Approve the chosen units, or all that are appraised."""
+    """Approve the chosen units, or all that are appraised; ask first about those for which others still owe work."""
+    snapshot = Snapshot.of(request.round)
     units = set(request.POST.getlist("unit"))
     if "appraised" in request.POST:
-        progress = progress_of_all(Snapshot.of(request.round))
-        units |= {unit for unit, state in progress.items() if state.status == Status.APPRAISED}
+        units |= {unit for unit, state in progress_of_all(snapshot).items() if state.status == Status.APPRAISED}
+    held = [unit for unit, debts in _debts(request, snapshot, units).items() if must_ask(request, debts)]
     with shown_as_message(request):
-        for problem in workflow.approve(actor(request), request.round, units, seen_version(request)):
+        for problem in workflow.approve(actor(request), request.round, units.difference(held), seen_version(request)):
             messages.error(request, problem)
-    return redirect("home", request.round.pk)
+    page = reverse("home", args=[request.round.pk])
+    if held:
+        return redirect(f"{page}?{urlencode({QUESTION: held[:MAX_QUESTIONS]}, doseq=True)}")
+    return redirect(page)
+
+
+def _debts(request: Request, snapshot: Snapshot, units: Collection[str]) -> dict[str, Debts]:
+    """Return what approving would close, for those of *units* where it closes anything."""
+    if not units:
+        return {}
+    staffing = Staffing.of(request.round.year)
+    chosen = (unit for unit in participants(snapshot) if unit in units)
+    debts = (debts_of(snapshot, unit, Step.APPROVE, request.access, staffing) for unit in chosen)
+    return {owed.unit: owed for owed in debts if owed}
 
 
 def _row(request: Request, snapshot: Snapshot, unit: str, progress: Progress, position: cr.Position | None) -> UnitRow:

@@ -12,6 +12,7 @@ from django.db.models import QuerySet
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.views.decorators.gzip import gzip_page
 from django.views.decorators.http import require_POST
 
@@ -23,6 +24,7 @@ from covenant_rules_server.state.publications import age_of
 from covenant_rules_server.state.rules import recorded_standings
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.words import words_of
+from covenant_rules_server.views.confirmations import QUESTION, is_first_press
 from covenant_rules_server.views.errors import shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_head, for_overseers, seen_version
 from covenant_rules_server.views.notices import published_warnings
@@ -42,8 +44,10 @@ def preview(request: Request) -> HttpResponse:
 @for_head
 @require_POST
 def publish(request: Request) -> HttpResponse:
-    """Publish the results, once every unit is approved and nothing is undecided."""
+    """Publish the results, once every unit is approved and nothing is disputed; ask first if a result is open."""
     seen = seen_version(request) if "seen" in request.POST else None  # the form of version 0.1 had none
+    if is_first_press(request) and results.is_incomplete(Snapshot.of(request.round)):
+        return redirect(f"{reverse('home', args=[request.round.pk])}?{QUESTION}=#publish")
     with shown_as_message(request):
         return redirect("summary", publishing.publish(actor(request), request.round, seen).pk)
     return redirect("home", request.round.pk)

@@ -19,6 +19,7 @@ from covenant_rules_server.state.snapshots import SELF
 from covenant_rules_server.views.form_rows import form_sections
 from covenant_rules_server.views.form_steps import form_steps
 from covenant_rules_server.views.guards import Request, finds_round
+from covenant_rules_server.views.notices import form_warnings
 from covenant_rules_server.views.units import readable_snapshot
 
 
@@ -42,6 +43,7 @@ def review(request: Request, unit: str) -> HttpResponse:
         "answers": [(step, [row for row in step.rows if row.answer.value or row.files]) for step in steps],
         "gaps": [(step, gaps) for step in steps if (gaps := [row for row in step.rows if row.is_own_gap])],
         "months": [(part, by_period[part.period]) for part in request.round.parts.all() if by_period[part.period]],
+        "warnings": form_warnings(request.access, snapshot, unit),
         "gap_count": by_period.total(),
     }
     if request.round.kind != Round.Kind.TARGETS:

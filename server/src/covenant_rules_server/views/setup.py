@@ -21,10 +21,10 @@ from covenant_rules_server.forms.years import RoundForm, YearForm, changes_of
 from covenant_rules_server.models import Round
 from covenant_rules_server.services import editions, years
 from covenant_rules_server.services.rounds import possible_rounds
-from covenant_rules_server.state.agenda import due_round
 from covenant_rules_server.state.differences import differences
 from covenant_rules_server.state.questions import sample_rows
 from covenant_rules_server.state.renames import doubts
+from covenant_rules_server.state.rounds_due import due_round
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import linkable_publications, newer_publications

@@ -19,7 +19,7 @@ from covenant_rules_server.forms.accounts import AccountForm, JoinForm, SignInFo
 from covenant_rules_server.models import Event, Invitation, Member, Membership
 from covenant_rules_server.services import accounts
 from covenant_rules_server.services.acts import Actor
-from covenant_rules_server.state.agenda import due_round
+from covenant_rules_server.state.rounds_due import due_round
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.views.guards import PERSON, Request, actor, posted
 from covenant_rules_server.wording import spoken

@@ -20,16 +20,19 @@ from covenant_rules_server.models import Round, Sheet
 from covenant_rules_server.services import figures, workflow
 from covenant_rules_server.state import results
 from covenant_rules_server.state.conflicts import try_entry
+from covenant_rules_server.state.debts import Debts, Staffing, debts_of
 from covenant_rules_server.state.gaps import awaited_figures, is_blank, missing_keys
 from covenant_rules_server.state.permissions import FormRights
 from covenant_rules_server.state.progress import Step, progress_of
 from covenant_rules_server.state.questions import key_title, questionnaire
 from covenant_rules_server.state.snapshots import FINAL, SELF, Answer, Snapshot
 from covenant_rules_server.state.targets import lacks_targets
+from covenant_rules_server.views.confirmations import QUESTION, describe_debts, must_ask
 from covenant_rules_server.views.errors import shown_as_message
 from covenant_rules_server.views.form_rows import form_sections
 from covenant_rules_server.views.form_steps import form_steps
 from covenant_rules_server.views.guards import Request, actor, for_members, seen_version
+from covenant_rules_server.views.notices import form_warnings
 from covenant_rules_server.wording import points
 
 STAGE_OF_STEP: dict[str, str] = {Step.SUBMIT: SELF, Step.APPRAISE: FINAL}
@@ -47,7 +50,7 @@ def unit_page(request: Request, unit: str, step: str = "") -> HttpResponse:
     form, outcome = _save(request, seen_snapshot(request, snapshot), unit, stage)
     if outcome.displaced:
         titles = "; ".join(key_title(snapshot.rules, key) for key in dict.fromkeys(outcome.displaced))
-        messages.warning(request, _("Điểm ghi thẳng trái với số liệu mới nên đã được bỏ: {}.").format(titles))
+        messages.warning(request, _("Điểm ghi sẵn trái với số liệu mới nên đã được bỏ: {}.").format(titles))
     if problems := form.problems() | outcome.problems:
         unsaved = {key: answer for key, answer in form.typed.items() if key in problems}
         return render_form(request, Snapshot.of(request.round), unit, unsaved, problems)
@@ -55,6 +58,9 @@ def unit_page(request: Request, unit: str, step: str = "") -> HttpResponse:
         report_saved(request, outcome.saved)
     if step == Step.SUBMIT and _needs_review(request, unit):
         return redirect("review", request.round.pk, unit)
+    page = reverse("unit", args=[request.round.pk, unit])
+    if step == Step.APPRAISE and must_ask(request, _debts(request, Snapshot.of(request.round), unit)):
+        return redirect(f"{page}?{QUESTION}=1")
     with shown_as_message(request):
         if step == Step.SUBMIT:
             workflow.submit(actor(request), request.round, unit)
@@ -62,7 +68,6 @@ def unit_page(request: Request, unit: str, step: str = "") -> HttpResponse:
         elif step == Step.APPRAISE:
             workflow.appraise(actor(request), request.round, unit, seen_version(request))
             messages.success(request, _("Đã thẩm định xong phiếu này."))
-    page = reverse("unit", args=[request.round.pk, unit])
     following = request.POST.get("next", "")
     return redirect(f"{page}#step-{following}" if following.isascii() and following.isdecimal() else page)
 
@@ -159,6 +164,7 @@ def render_form(
         "progress": progress,
         "rights": rights,
         "note_label": _("Lý do") if rights.needs_reason else _("Minh chứng, ghi chú"),
+        "warnings": form_warnings(access, snapshot, unit),
         "steps": form_steps(sections),
         "errors": [(row.question.key, row.question.title, row.problem) for row in rows if row.problem],
         "due": [row.question for row in rows if row.due],
@@ -166,7 +172,13 @@ def render_form(
         "may_comment": not rights.stage and request.access.comments(progress) and not rights.lock,
         "reads_evidence": request.access.reads_evidence(unit, progress),
     }
+    if QUESTION in request.GET and rights.stage == FINAL and (debts := _debts(request, snapshot, unit)):
+        context["debts"] = [describe_debts(debts, snapshot.rules)]
     return render(request, "unit.html", context)
+
+
+def _debts(request: Request, snapshot: Snapshot, unit: str) -> Debts:
+    return debts_of(snapshot, unit, Step.APPRAISE, request.access, Staffing.of(request.round.year))
 
 
 def _needs_review(request: Request, unit: str) -> bool:

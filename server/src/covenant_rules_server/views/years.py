@@ -19,10 +19,10 @@ from covenant_rules_server.forms.new_year import PROVINCE, STARTERS, StarterYear
 from covenant_rules_server.models import Publication, Round, Year
 from covenant_rules_server.services import years as year_services
 from covenant_rules_server.state import results
-from covenant_rules_server.state.agenda import due_round
 from covenant_rules_server.state.permissions import Access
 from covenant_rules_server.state.progress import Status, late_units, progress_of_all
 from covenant_rules_server.state.publications import publication_in_force
+from covenant_rules_server.state.rounds_due import due_round
 from covenant_rules_server.state.rules import recorded_standings
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import LAST_YEAR

@@ -1,0 +1,126 @@
+"""What other roles still owe on a form, which an appraisal or approval would close."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Mapping
+
+from attrs import frozen
+from django.utils.timezone import now
+
+from covenant_rules_server.models import Role, Round, Year
+from covenant_rules_server.state.gaps import is_undetermined, missing_keys
+from covenant_rules_server.state.keys import period_of
+from covenant_rules_server.state.permissions import Access, FormRights
+from covenant_rules_server.state.progress import Status, Step, progress_of
+from covenant_rules_server.state.questions import questionnaire
+from covenant_rules_server.state.snapshots import FINAL, SELF, Snapshot
+
+
+@frozen
+class Staffing:
+    """The accounts of a year.
+
+    Attributes:
+        clerks: the ids of the accounts that speak for each unit.
+        appraisers: the ids of those that appraise all units.
+        assigned: the people who have an assessor of their own.
+        invited: the units with an invitation that still works.
+    """
+
+    clerks: Mapping[str, set[int]]
+    appraisers: set[int]
+    assigned: set[str]
+    invited: set[str]
+
+    @classmethod
+    def of(cls, year: Year) -> Staffing:
+        """Return the staffing of a year as it is now."""
+        clerks = defaultdict(set)
+        appraisers = set()
+        assigned = set()
+        for member, role, unit in year.memberships.values_list("member", "role", "unit"):
+            if role == Role.UNIT:
+                clerks[unit].add(member)
+            elif role == Role.APPRAISER:
+                appraisers.add(member)
+            elif role == Role.ASSESSOR:
+                assigned.add(unit)
+        invitations = year.invitation_set.filter(role=Role.UNIT, expires__gt=now())
+        return cls(dict(clerks), appraisers, assigned, set(invitations.values_list("unit", flat=True)))
+
+    def has_appraiser(self, unit: str) -> bool:
+        """Say whether somebody may appraise a unit; nobody appraises their own."""
+        return unit in self.assigned or bool(self.appraisers - self.clerks.get(unit, set()))
+
+    def reaches(self, unit: str) -> bool:
+        """Say whether a unit has an account or an invitation."""
+        return unit in self.clerks or unit in self.invited
+
+
+@frozen
+class Debts:
+    """The work of others that a step on the form of *unit* would shut out.
+
+    Attributes:
+        jurors: the units whose marks it lacks, and that may still give them.
+        submission: whether the unit has an account and has not handed in.
+        figures: whether its result is open for want of other figures.
+        appraisal: whether somebody else has yet to appraise it.
+    """
+
+    unit: str
+    jurors: tuple[str, ...] = ()
+    submission: bool = False
+    figures: bool = False
+    appraisal: bool = False
+
+    def __bool__(self) -> bool:
+        return bool(self.jurors) or self.submission or self.figures or self.appraisal
+
+
+def debts_of(snapshot: Snapshot, unit: str, step: str, access: Access, staffing: Staffing) -> Debts:
+    """Return what the appraisal or approval of a unit would close. Without locks it closes nothing."""
+    progress = progress_of(snapshot, unit)
+    is_taken = progress.is_appraised if step == Step.APPRAISE else progress.status == Status.APPROVED
+    if is_taken or not snapshot.round.year.locks:
+        return Debts(unit)
+    marks = awaited_marks(snapshot, unit)
+    submission = progress.status == Status.DRAFT and unit in staffing.clerks and unit not in access.units
+    if step == Step.APPRAISE:  # that of the year-end locks no month
+        rights = FormRights(snapshot.round, progress, FINAL)
+        marks = {key: juror for key, juror in marks.items() if not rights.is_elsewhere(key)}
+        return Debts(unit, jurors_among(snapshot, marks), submission)
+    return Debts(
+        unit,
+        jurors_among(snapshot, marks),
+        submission,
+        figures=is_undetermined(snapshot, unit) and bool(missing_keys(snapshot, unit) - marks.keys()),
+        appraisal=not progress.is_appraised and staffing.has_appraiser(unit) and access.stage_for(unit) != FINAL,
+    )
+
+
+def awaited_marks(snapshot: Snapshot, unit: str) -> dict[str, str]:
+    """Return the juror of each mark that a unit lacks and that may still be given, by its key."""
+    rules = snapshot.rules
+    is_merged = rules.registrations[unit].unit != unit
+    if snapshot.round.kind == Round.Kind.TARGETS or not rules.bloc.covenant.jurors or is_merged:
+        return {}
+    questions = questionnaire(snapshot, unit).by_key
+    given = {key for key, answer in snapshot.answers(unit).own.items() if answer.value}
+    lacking = {key: juror for key in missing_keys(snapshot, unit) - given if (juror := questions[key].juror)}
+    if not lacking:
+        return {}
+    months = {part.period: part for part in snapshot.round.parts.select_related("year")}
+    open_periods = {
+        period
+        for period in set(map(period_of, lacking))
+        if FormRights.of(snapshot.of_round(months.get(period, snapshot.round)), unit, SELF).takes_marks
+    }
+    return {key: juror for key, juror in lacking.items() if period_of(key) in open_periods}
+
+
+def jurors_among(snapshot: Snapshot, marks: Mapping[str, str]) -> tuple[str, ...]:
+    """Return the jurors of some marks, each once, in the order of the units."""
+    jurors = set(marks.values())
+    return tuple(unit for unit in snapshot.rules.titles if unit in jurors)

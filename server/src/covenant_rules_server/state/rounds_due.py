@@ -1,0 +1,80 @@
+"""Which round of a year is due, and which earlier ones still need work."""
+
+from __future__ import annotations
+
+from django.utils.timezone import localdate
+
+from covenant_rules_server.models import Round, Sheet, Signature, Year
+from covenant_rules_server.state.gaps import is_undetermined, missing_periods
+from covenant_rules_server.state.permissions import Access
+from covenant_rules_server.state.progress import participants, progress_of_all
+from covenant_rules_server.state.publications import has_current_publication, publication_in_force
+from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.state.targets import asks_for_targets, lacks_targets
+
+LAST_MONTH_OF_MIDYEAR = 9
+
+
+def due_round(year: Year) -> Round:
+    """Return the round to work on. Targets are behind once all are approved, and so is a mid-year that was missed."""
+    passed = []
+    for round_ in year.rounds.filter(kind__in=(Round.Kind.TARGETS, Round.Kind.MIDYEAR)):
+        if round_.kind == Round.Kind.MIDYEAR:
+            is_passed = _came_too_late(round_)
+        else:
+            progress = progress_of_all(Snapshot.of(round_))
+            is_passed = bool(progress) and all(state.is_settled for state in progress.values())
+        if is_passed:
+            passed.append(round_.pk)
+    return year.current_round(passed)
+
+
+def rounds_under_way(access: Access, due: Round) -> list[Round]:
+    """Return the due round, after the earlier ones that it rests on or that were begun and are not published."""
+    year = due.year
+    earlier = [round_ for round_ in year.rounds.filter(position__lt=due.position) if round_.has_opened]
+    if not earlier:
+        return [due]
+    signed = set(Signature.objects.filter(round__year=year).order_by().values_list("round", flat=True).distinct())
+    needed = _needed_rounds(access, Snapshot.of(due), earlier)
+    rounds = []
+    for round_ in earlier:
+        is_begun = round_.pk in signed or round_.due is not None
+        if round_ in needed or (is_begun and not _is_closed(round_)):
+            rounds.append(round_)
+    return [*rounds, due]
+
+
+def _needed_rounds(access: Access, due: Snapshot, earlier: list[Round]) -> list[Round]:
+    """Return the rounds of the targets and months for want of which a result of the due round is open."""
+    if has_current_publication(due.round):
+        return []
+    rules = due.rules
+    covenant = rules.bloc.covenant
+    is_juror = not set(access.units).isdisjoint(covenant.jurors.values())
+    units = [unit for unit in participants(due) if is_juror or access.is_insider(unit)]
+    needed = []
+    if asks_for_targets(covenant) and any(lacks_targets(rules, unit) for unit in units):
+        needed += [round_ for round_ in earlier if round_.kind == Round.Kind.TARGETS]
+    if months := [round_ for round_ in earlier if round_.part_of_id == due.round.pk]:
+        periods = {period for unit in units if is_undetermined(due, unit) for period in missing_periods(due, unit)}
+        needed += [month for month in months if month.period in periods]
+    return needed
+
+
+def _is_closed(round_: Round) -> bool:
+    """Say whether a round is published, and nobody has signed anything in it since."""
+    publication = publication_in_force(round_)
+    if publication is None:
+        return False
+    last_step = Signature.objects.filter(round=round_).last()
+    return last_step is None or last_step.at <= publication.at
+
+
+def _came_too_late(midyear: Round) -> bool:
+    """Say whether a year was opened in the browser after its mid-year, of which nobody has made anything."""
+    year = midyear.year
+    if year.folder_digests is not None or midyear.opens or midyear.due or midyear.has_acts:
+        return False
+    opened = localdate(Sheet.objects.filter(year=year).values_list("at", flat=True).first())
+    return year.edition.isdecimal() and (opened.year, opened.month) > (int(year.edition), LAST_MONTH_OF_MIDYEAR)

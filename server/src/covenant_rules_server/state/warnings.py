@@ -1,0 +1,81 @@
+"""The warnings that can affect a result: of a whole round, and of the figures of one unit."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+import covenant_rules as cr
+from django.utils.timezone import localdate
+
+from covenant_rules_server.models import Round
+from covenant_rules_server.state import results
+from covenant_rules_server.state.caching import MAX_YEARS, cached
+from covenant_rules_server.state.keys import Key
+from covenant_rules_server.state.reports import stored_reports
+from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.state.snapshots import FINAL, Answers, Snapshot
+from covenant_rules_server.state.targets import targets_problem, with_targets
+
+OTHER_SCALE = "W655"
+SCALED_UNITS = ("percent", "money", "number")
+MAX_COMPARED = 100  # units; to compare them, every save makes the next page read their figures again
+
+
+@cached(MAX_YEARS)
+def of_round(snapshot: Snapshot) -> list[cr.Diagnostic]:
+    """Return the warnings of the texts, the facts, and the figures that count."""
+    rules = snapshot.rules
+    of_units = [
+        warning for registration in rules.bloc.registrations for warning in of_form(snapshot, registration.unit)
+    ]
+    return _distinct([*snapshot.rules_with_facts.bloc.warnings, *of_units, *outliers(snapshot, rules.titles)])
+
+
+def of_form(snapshot: Snapshot, unit: str) -> list[cr.Diagnostic]:
+    """Return the warnings that the figures of a unit raise by themselves, with those of units merged with it."""
+    if snapshot.round.kind == Round.Kind.TARGETS:
+        return _of_targets(snapshot, unit)
+    rules = snapshot.rules
+    of_texts = set(map(id, rules.bloc.warnings))  # every unit's bloc repeats them
+    bloc = stored_reports(rules, results.group_of(snapshot, unit))
+    return _distinct(warning for warning in bloc.warnings if id(warning) not in of_texts)
+
+
+def outliers(snapshot: Snapshot, units: Iterable[str]) -> list[cr.Diagnostic]:
+    """Return the figures among those of *units* that seem to be written in another scale than the rest."""
+    if snapshot.round.kind == Round.Kind.TARGETS or len(snapshot.rules.titles) > MAX_COMPARED:
+        return []
+    return _outliers(snapshot.rules, tuple(map(snapshot.answers, units)))
+
+
+@cached(MAX_YEARS)
+def _outliers(rules: Rules, forms: tuple[Answers, ...]) -> list[cr.Diagnostic]:
+    covenant = rules.bloc.covenant
+    scaled = {name for name, measure in covenant.measures.items() if measure.quantity.unit in SCALED_UNITS}
+    rows = [
+        {"unit": answers.unit, "measure": key, "value": answer.value}
+        for answers in forms
+        for key, answer in answers.at(FINAL).items()
+        if answer.value and Key.parse(key).subject in scaled
+    ]
+    try:
+        bloc = cr.with_frame(rules.reading_bloc, rows) if rows else rules.bloc
+    except cr.CovenantError:  # some figures are right only beside the others of their form
+        return []
+    return [warning for warning in bloc.warnings if warning.code == OTHER_SCALE]
+
+
+def _of_targets(snapshot: Snapshot, unit: str) -> list[cr.Diagnostic]:
+    """Return the warnings that the targets of a unit would add to those of the texts."""
+    if not snapshot.answers(unit).at(FINAL) or targets_problem(snapshot, unit):
+        return []
+    try:
+        registered = with_targets(snapshot, {unit: localdate()})
+    except cr.CovenantError:  # handing in refuses them, and says why
+        return []
+    known = {warning.message("vi") for warning in snapshot.rules.bloc.warnings}
+    return _distinct(warning for warning in registered.bloc.warnings if warning.message("vi") not in known)
+
+
+def _distinct(warnings: Iterable[cr.Diagnostic]) -> list[cr.Diagnostic]:
+    return list({warning.message("vi"): warning for warning in warnings if warning.affects_results}.values())

@@ -1,0 +1,44 @@
+"""The one question that is put to whoever closes what another role still owes."""
+
+from __future__ import annotations
+
+from django.http import HttpRequest
+from django.utils.translation import gettext as _
+
+from covenant_rules_server.state.debts import Debts
+from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.wording import spoken
+
+QUESTION = "ask"  # in the address of a page that puts the question
+
+
+def is_first_press(request: HttpRequest) -> bool:
+    """Say whether somebody pressed a button on a page that has not put the question yet."""
+    is_pressed = "pressed" in request.POST or request.POST.get("appraised") == "pressed"
+    return is_pressed and "asked" not in request.POST
+
+
+def must_ask(request: HttpRequest, debts: Debts) -> bool:
+    """Say whether a step waits for a second press.
+
+    Programs of earlier releases press no button and expect the step at once. One that sends the page's own
+    fields is held back only from shutting jurors out.
+    """
+    if is_first_press(request):
+        return bool(debts)
+    return "guarded" in request.POST and "asked" not in request.POST and bool(debts.jurors)
+
+
+def describe_debts(debts: Debts, rules: Rules) -> str:
+    """Return the name of a unit with what its form still waits for."""
+    parts = []
+    if debts.submission:
+        parts.append(_("chưa nộp phiếu"))
+    if debts.figures:
+        parts.append(_("còn thiếu số liệu"))
+    if debts.jurors:
+        jurors = "; ".join(spoken(rules.titles[juror]) for juror in debts.jurors)
+        parts.append(f"{_('chờ điểm chấm chéo của')} {jurors}")
+    if debts.appraisal:
+        parts.append(_("chưa được thẩm định"))
+    return f"{spoken(rules.titles[debts.unit])}: {' · '.join(parts)}"
