@@ -11,7 +11,7 @@
 >>> @hookimpl
 ... def covenant_rules_sector() -> Sector:
 ...     return police
->>> response_time(Number(18), target=Number(15), points=Number(10))
+>>> response_time(Number(18), target=Number(15), points=10)
 Fraction(8, 1)
 """
 
@@ -40,15 +40,16 @@ from covenant_rules.formula.algebra import (
     steps,
     when,
 )
+from covenant_rules.formula.number import AnyNumber as _AnyNumber
 from covenant_rules.formula.quantity import ANY, POINTS, Measure, Quantity
 from covenant_rules.formula.reading import Like, Shape, TableOver, Within, Yield
 from covenant_rules.formula.table import Band, Row, Table
 from covenant_rules.rules.ready import Citation, Ready, percent_of
 from covenant_rules.rules.sector import Profile, Sector, hookimpl
 
-Points = Annotated[Number, POINTS, Yield.WITHIN_STANDARD]
-Amount = Annotated[Number, POINTS, Yield.NOT_NEGATIVE]
-Signed = Annotated[Number, Quantity("points", decimals=None), Yield.SIGNED]
+Points = Annotated[_AnyNumber, POINTS, Yield.WITHIN_STANDARD]
+Amount = Annotated[_AnyNumber, POINTS, Yield.NOT_NEGATIVE]
+Signed = Annotated[_AnyNumber, Quantity("points", decimals=None), Yield.SIGNED]
 
 __all__ = [
     "ANY", "Amount", "Band", "Citation", "Like", "Measure", "Number", "Points", "Profile", "Quantity", "Ready",

@@ -267,6 +267,7 @@ def test_every_code_of_plugins_is_documented():
 
 
 RULE = """\
+import math
 from typing import Annotated
 
 from covenant_rules.plugin import *

@@ -1,5 +1,6 @@
 """Rules with one fault each. A comment names what must be underlined: `# here: text`."""
 
+import math
 from typing import Annotated, Literal
 
 from covenant_rules.formula.quantity import POINTS
@@ -41,11 +42,11 @@ def uses_assert(a: Value, /, *, points: Points) -> Points:
 
 
 def uses_float_call(a: Value, /, *, points: Points) -> Points:
-    return points * float(a)  # here: float(a)
+    return points * math.exp(a)  # here: math.exp(a)
 
 
-def uses_int(a: Value, /, *, points: Points) -> Points:
-    return points * int(a)  # here: int(a)
+def uses_square_root(a: Value, /, *, points: Points) -> Points:
+    return points * math.sqrt(a)  # here: math.sqrt(a)
 
 
 def uses_power_of(a: Value, /, *, points: Points) -> Points:
@@ -79,20 +80,20 @@ def uses_tilde(a: Value, /, *, points: Points) -> Points:
 
 
 def uses_f_string(a: Value, /, *, points: Points) -> Points:
-    return points * len(f"{a}")  # here: f"{a}"
+    return points * len(f"{a}")  # here: len(f"{a}")
 
 
 def uses_str(a: Value, /, *, points: Points) -> Points:
-    return points * len(str(a))  # here: str(a)
+    return points * len(str(a))  # here: len(str(a))
 
 
 def uses_float_literal(a: Value, /, *, points: Points) -> Points:
-    return points * clamp(a - 0.5, 0, 1)  # here: a - 0.5
+    return points * clamp(a - math.pi, 0, 1)  # here: a - math.pi
 
 
 def uses_float_in_a_word(a: Value, /, *, points: Points) -> Points:
     """The đồng sign ₫ before the place takes three bytes, the caret must not move."""
-    return {"₫": points * clamp(a, 0, 0.5)}["₫"]  # here: clamp(a, 0, 0.5)
+    return {"₫": points * clamp(a, 0, math.pi)}["₫"]  # here: clamp(a, 0, math.pi)
 
 
 def uses_text_as_number(a: Value, /, *, points: Points) -> Points:
@@ -108,7 +109,7 @@ def gives_nothing(a: Value, /, *, points: Points) -> Points:  # here: all
 
 
 def gives_a_float(a: Value, /, *, points: Points) -> Points:  # here: all
-    return 0.5
+    return math.pi
 
 
 def raises(a: Value, /, *, points: Points) -> Points:

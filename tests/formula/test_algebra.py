@@ -102,23 +102,18 @@ def test_all_words_are_tested_here():
 
 @pytest.mark.parametrize(
     "word",
-    [lambda: clamp(0.5, 0, 1), lambda: minimum(1, 0.5), lambda: when(True, 0.5, 1)],
+    [lambda: clamp(0.1, 0, 1), lambda: minimum(1, 0.1), lambda: when(True, 0.1, 1)],
     ids=["clamp", "minimum", "when"],
 )
-def test_a_float_is_refused_on_numbers_too(word):
-    """A rule called directly refuses a float that reaches a word, and says how to write it."""
-    with pytest.raises(FormulaError) as caught:
-        word()
-    (found,) = caught.value.diagnostics
-    assert found.code == "P120"
-    assert 'Fraction("0.5")' in found.help("en")
+def test_a_float_is_its_decimal_on_numbers_too(word):
+    assert word() == Fraction(1, 10)
 
 
 def test_nodes():
     """Whole numbers, Fractions and finite Decimals are constants; anything else is refused."""
     assert node_of(Decimal("0.5")) == node_of(Fraction(1, 2)) == Constant(Fraction(1, 2))
     assert node_of(Expression(Symbol("a"))) == Symbol("a")
-    for value, name in ((Decimal("NaN"), "Decimal"), (None, "NoneType"), ("7", "str")):
+    for value, name in ((None, "NoneType"), ("7", "str")):
         with pytest.raises(FormulaError) as caught:
             node_of(value)
         (found,) = caught.value.diagnostics
@@ -154,21 +149,21 @@ class Chatty(Table):
     """A table that an author made his own."""
 
 
+def test_a_table_whose_code_is_the_authors_is_refused():
+    with pytest.raises(FormulaError, match=r"P123.*Chatty"):
+        bands(Fraction(1), Chatty(("value",), BANDS.rows, Fraction(0)))
+
+
 @pytest.mark.parametrize(
-    ("made", "code", "used", "word"),
+    "made",
     [
-        (Chatty(("value",), BANDS.rows, Fraction(0)), "P123", "Chatty", "Table"),
-        (Table(("value",), BANDS.rows, 0.5), "P120", "0.5", 'Fraction("0.5")'),
-        (Table(("value",), (Row((Band(),), 0.5),), Fraction(0)), "P120", "0.5", 'Fraction("0.5")'),
-        (Table(("value",), (Row((Band(0.5),), Fraction(1)),), Fraction(0)), "P120", "0.5", 'Fraction("0.5")'),
+        Table(("value",), (), 0.7),
+        Table(("value",), (Row((Band(),), 0.7),), Fraction(0)),
+        Table(("value",), (Row((Band(0.9),), Fraction(7, 10)),), Fraction(0)),
     ],
 )
-def test_a_table_of_an_author_is_a_table_of_exact_numbers(made, code, used, word):
-    """A table whose code is the author's own, or that holds a float anywhere, is refused."""
-    with pytest.raises(FormulaError) as caught:
-        bands(Fraction(1), made)
-    (found,) = caught.value.diagnostics
-    assert (found.code, found.values["used"].en, found.values["word"].en) == (code, used, word)
+def test_the_floats_in_a_table_of_an_author_are_decimals(made):
+    assert bands(Fraction(9, 10), made) == Fraction(7, 10)
 
 
 @pytest.mark.parametrize(

@@ -107,17 +107,17 @@ def test_the_proofs_use_what_a_branch_knows(body, points):
         ("if share > 50:\n    return points\nif share < 50:\n    return 0", "P125"),
         ("points * bands(share + 1, {'>= 50': 1}) if share > 60 else 0", "E330"),
         (
-            "try:\n    return points * Fraction(share) / 100\nexcept Exception:\n    return 0",
+            "try:\n    return points * math.sqrt(share) / 10\nexcept Exception:\n    return 0",
             "P122",
         ),
         ("points * cleaned(share) / 100", "P163"),
         ("points if hard is True else 0", "P164"),
-        ("points * {'good': 1}.get(level, 0)", "P165"),
+        ("points if share == 'good' else 0", "P165"),
         ("points if share > 50 + counted() else 0", "P162"),
         ("global last\nlast = 1\nreturn points if hard else 0", "P168"),
-        ("points if hard and random.random() < 2 else 0", "P169"),
+        ("points if hard and random.random() < 0.5 else 0", "P169"),
         ("points if hard else points * counted()", "P168"),
-        ("points * (share.__module__ == 'fractions')", "P170"),
+        ("points * share.__module__.endswith('written')", "P170"),
     ],
 )
 def test_what_no_formula_can_say_is_refused_in_the_rule(body, code):
@@ -127,10 +127,8 @@ def test_what_no_formula_can_say_is_refused_in_the_rule(body, code):
     assert problem.span.file == "<string>"
 
 
-def test_a_cache_may_not_keep_a_figure():
-    cached = "import functools\nhalf = functools.cache(lambda value: value / 2)"
-
-    assert refusal_of("points * half(hard)", before=cached).code == "P171"
+def test_a_figure_may_not_be_kept():
+    assert refusal_of("kept.append(share)\nreturn points * bool(kept[0] > 5)", before="import collections\nkept = collections.deque()").code == "P171"
 
 
 @pytest.mark.parametrize(

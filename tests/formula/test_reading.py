@@ -18,23 +18,23 @@ from covenant_rules.text.language import Text
 LESSONS = {
     "uses_while": ("P161", "200", None),
     "uses_assert": ("P124", "AssertionError", None),
-    "uses_float_call": ("P122", "float()", "Fraction, root(…), logarithm(…)"),
-    "uses_int": ("P122", "int()", "math.trunc(x)"),
-    "uses_power_of": ("P122", "**", "bands(value, table)"),
+    "uses_float_call": ("P176", "float", None),
+    "uses_square_root": ("P122", "math.sqrt()", "root(x, 2, decimals=9)"),
+    "uses_power_of": ("P176", "2 ** x", None),
     "uses_for": ("P122", "for", "for x in (a, b)"),
     "uses_sum": ("P122", "for", "for x in (a, b)"),
     "uses_len": ("P122", "len()", "len((a, b))"),
     "uses_in": ("P122", "in", "x in (a, b)"),
-    "uses_index": ("P122", "[]", "bands(value, table)"),
+    "uses_index": ("P122", "[]", "table[int(x)]"),
     "uses_tilde": ("P122", "~", "not a"),
-    "uses_f_string": ("P122", "str()", "label(name, value)"),
-    "uses_str": ("P122", "str()", "label(name, value)"),
-    "uses_float_literal": ("P120", "0.5", 'Fraction("0.5")'),
-    "uses_float_in_a_word": ("P120", "0.5", 'Fraction("0.5")'),
+    "uses_f_string": ("P174", "", None),
+    "uses_str": ("P174", "", None),
+    "uses_float_literal": ("P120", "3.141592653589793", "3.14159265359"),
+    "uses_float_in_a_word": ("P120", "3.141592653589793", "3.14159265359"),
     "uses_text_as_number": ("P123", "str", "Fraction"),
-    "gives_text": ("P125", "str", None),
+    "gives_text": ("P177", "ten points", None),
     "gives_nothing": ("P125", "NoneType", None),
-    "gives_a_float": ("P125", "float", None),
+    "gives_a_float": ("P120", "3.141592653589793", "3.14159265359"),
     "raises": ("P124", "KeyError: 'no such measure'", None),
     "loops_for_ever": ("P124", "RecursionError", None),
 }
@@ -184,7 +184,7 @@ def test_a_function_without_source_is_still_told():
     """A rule typed at a prompt has no line to show, but its lesson comes all the same."""
     space = dict(vars(faulty_rules))
     exec(
-        "def typed(a: Value, /, *, points: Points) -> Points:\n    return points * float(a)",
+        "def typed(a: Value, /, *, points: Points) -> Points:\n    return points * math.sqrt(a)",
         space,
     )
     with pytest.raises(FormulaError) as caught:

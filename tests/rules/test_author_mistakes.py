@@ -1,5 +1,6 @@
 """What the author of a first sector writes either works, or is refused with a fix."""
 
+import math
 from datetime import date
 from fractions import Fraction
 from typing import Annotated
@@ -70,8 +71,8 @@ def kit_failures(share_of_points):
         (lambda share: bands(share, {">= 30": 0, ">= 50": 1, "otherwise": 0}), "`>= 50` never counts"),
         (lambda share: bands(share / 2, {">= 30": 0, ">= 40": 1, "otherwise": 0}), "`>= 40` never counts"),
         (lambda share: clamp(share / 100, 1, 0), "clamp(value, 0, 1)"),
-        (lambda share: share / 100 * Fraction(0.1), 'Fraction("0.1")'),
-        (lambda share: bands(share, {">= 30": Fraction(0.7), "otherwise": 0}), 'Fraction("0.7")'),
+        (lambda share: share / 400 * Fraction(math.pi), 'Fraction("3.14159265359")'),
+        (lambda share: bands(share, {">= 30": Fraction(1 / math.e), "otherwise": 0}), 'Fraction("0.367879441171")'),
     ],
 )
 def test_the_kit_finds_a_slip_that_function_and_formula_share(body, expected):

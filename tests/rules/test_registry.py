@@ -62,9 +62,9 @@ FAULTS = {
     "no hook": ("x = 1", "P144", "`list`"),
     "another id": (HEALTHY.replace('Sector("{id}"', 'Sector("{id}_other"'), "P146", "`{id}_other`"),
     "rule cannot be read": (
-        HEALTHY.replace("return points", "return float(points)"),
+        HEALTHY.replace("return points", "return len(points)"),
         "P122",
-        "`float()`",
+        "`len()`",
     ),
     "rule breaks its promise": (
         HEALTHY.replace("return points", "return points * 2"),

@@ -1,5 +1,7 @@
 """Sectors: what an author declares, read and proved as a whole."""
 
+import inspect
+
 import pytest
 from tests.formula import faulty_rules
 
@@ -53,8 +55,11 @@ def test_a_sector_collects_and_loads():
 
 
 def test_the_function_stays_an_ordinary_function():
-    """Declaring a rule gives back the very function."""
-    assert tourism().rule(vi="Đủ", en="Full")(full) is full
+    """Declaring a rule gives back a function of the same name, signature and help."""
+    declared = tourism().rule(vi="Đủ", en="Full")(full)
+
+    assert (declared.__name__, declared.__doc__) == (full.__name__, full.__doc__)
+    assert inspect.signature(declared) == inspect.signature(full)
 
 
 def test_an_unknown_direction_is_refused_at_once():
@@ -81,7 +86,7 @@ def test_all_faults_are_told_at_once():
     """A sector enters whole or not at all, and each of its faults is named."""
     sector = tourism()
     sector.rule(vi="Đủ", en="Full")(full)
-    for name in ("uses_float_call", "divides_by_zero", "more_than_the_standard", "plain_parameter"):
+    for name in ("uses_square_root", "divides_by_zero", "more_than_the_standard", "plain_parameter"):
         sector.rule(vi=name, en=name)(getattr(faulty_rules, name))
     assert {p.code for p in problems(sector)} == {"P122", "P103", "P104", "P128"}
 

@@ -1,16 +1,20 @@
-"""Reads a rule as the releases before 0.3.0 did, so that a record made with a wrongly read rule still verifies.
+"""Reads a rule as earlier releases did, so that their records and committed fingerprints still hold.
 
-They called a function once, on symbols that refused every branch, and never compared the formula with the function.
+Before 0.4.0 they traced the function itself: a float was no decimal, a level no name, and `int(x)` took a path for
+each value. Before 0.3.0 they called it once, on symbols that refused every branch, and never compared the formula
+with the function.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from typing import Never
+from collections.abc import Callable, Iterator, Mapping
+from typing import Any, Never
 
 from covenant_rules.formula.expression import Expression, build, node_of
+from covenant_rules.formula.paths import IntPaths
 from covenant_rules.formula.reading import Reading, read
 from covenant_rules.formula.tree import Node, Op, Symbol
+from covenant_rules.rules.rule import Rule, fingerprint_of
 from covenant_rules.text.diagnostics import FormulaError, diagnostic
 
 
@@ -49,13 +53,36 @@ class _FormerExpression(Expression):
         return _FormerExpression
 
 
-def read_as_released(function: Callable[..., object]) -> Reading | None:
-    """Return what the earlier releases made of *function*, or None where they refused it."""
+def _trace_once(call: Callable[..., object], symbols: Mapping[str, Symbol]) -> Node:
+    return node_of(call({name: _FormerExpression(node) for name, node in symbols.items()}))
 
-    def trace_once(call: Callable[..., object], symbols: Mapping[str, Symbol]) -> Node:
-        return node_of(call({name: _FormerExpression(node) for name, node in symbols.items()}))
 
+def _read_or_none(function: Callable[..., object], **manner: Any) -> Reading | None:
     try:
-        return read(function, trace_once)
+        return read(function, **manner)
     except Exception:  # noqa: BLE001  (the function is its author's)
         return None
+
+
+def former_readings(function: Callable[..., object]) -> Iterator[tuple[Reading, str | None]]:
+    """Yield what earlier releases made of *function*, each with the correction that ended it.
+
+    The first reading needs none: it has another formula than today's, but the same values.
+    """
+    manners: list[tuple[dict[str, Any], str | None]] = [
+        ({"int_paths": IntPaths.ALWAYS}, None),
+        ({"literally": True}, "rule-means-what-is-written"),
+        ({"former_tracer": _trace_once}, "rule-equals-python"),
+    ]
+    for manner, correction in manners:
+        reading = _read_or_none(function, **manner)
+        if reading is not None:
+            yield reading, correction
+
+
+def had_fingerprint(rule: Rule, fingerprint: str) -> bool:
+    """Say whether *rule* has that *fingerprint*, or had it with the same meaning while `int(x)` took paths."""
+    if rule.fingerprint == fingerprint or rule.function is None:
+        return rule.fingerprint == fingerprint
+    former = _read_or_none(rule.function, int_paths=IntPaths.ALWAYS)
+    return former is not None and fingerprint_of(former) == fingerprint

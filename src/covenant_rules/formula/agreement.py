@@ -6,6 +6,7 @@ Samples prove nothing, but they show what no symbol can notice, and they tell a 
 from __future__ import annotations
 
 import math
+import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from decimal import Decimal
 from fractions import Fraction
@@ -16,7 +17,7 @@ from types import CodeType
 from attrs import frozen
 
 from covenant_rules.formula.paths import OUTSIDE_A_TRACE
-from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit
+from covenant_rules.formula.quantity import IN_WORDS, Quantity
 from covenant_rules.formula.table import Band, Row, Table
 from covenant_rules.formula.tree import Apply, Calculation, Constant, Node, Op, arrange, rewrite
 from covenant_rules.text.diagnostics import CovenantError, FormulaError
@@ -45,15 +46,14 @@ class Trial:
     """
 
     function: Callable[..., object]
-    call: Callable[[Mapping[str, object], Callable[[str], Table]], object]
+    call: Callable[[Mapping[str, Fraction], Callable[[str], Table]], object]
     formula: Node
     quantities: Mapping[str, Quantity]
 
     def disagreement(self, *, thorough: bool) -> Disagreement | None:
         """Return the first sample on which the two differ.
 
-        With *thorough* there are many, answers are also given as `True` and `False`, and an exception counts.
-        Otherwise it does not: `points * Decimal("0.5")` has a formula, though a `Fraction` refuses it.
+        With *thorough* there are many, and an exception counts.
 
         Raises:
             FormulaError: the function has kept a symbol from its trace.
@@ -76,17 +76,9 @@ class Trial:
             result = self._result(values, table)
             if _differs(result, expected) or (thorough and isinstance(result, BaseException)):
                 return Disagreement(values, result, expected)
-            answers = {n: bool(v) for n, v in values.items() if self._is_answer(n)}
-            if thorough and answers:
-                result = self._result({**values, **answers}, table)
-                if _differs(result, expected):
-                    return Disagreement(values, result, expected)
         return None
 
-    def _is_answer(self, name: str) -> bool:
-        return self.quantities[name].unit is Unit.YES_NO
-
-    def _result(self, values: Mapping[str, object], table: Callable[[str], Table]) -> object:
+    def _result(self, values: Mapping[str, Fraction], table: Callable[[str], Table]) -> object:
         try:
             return self.call(values, table)
         except (Exception, SystemExit) as error:
@@ -128,6 +120,8 @@ def _integers_in(constant: object) -> Iterator[int]:
             yield from _integers_in(inner)
     elif isinstance(constant, int):
         yield constant
+    elif isinstance(constant, str):  # a figure's text may be compared with it
+        yield from map(int, re.findall(r"[0-9]{1,12}", constant))
 
 
 def _sample_table(width: int) -> Table:
@@ -142,7 +136,7 @@ def _with_table(node: Node, tables: Mapping[str, Table]) -> Node:
 
 
 def _differs(result: object, expected: Fraction) -> bool:
-    if isinstance(result, float):  # `(a + b) / 2` of two truths
+    if isinstance(result, float):  # `(a + b) / 2` of two truths, without a source file
         return not math.isclose(result, expected, abs_tol=1 / 10**9)
     if isinstance(result, int | Fraction | Decimal):
         return result != expected

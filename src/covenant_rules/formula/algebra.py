@@ -12,7 +12,17 @@ from typing import Any, cast
 
 from attrs import evolve
 
-from covenant_rules.formula.expression import MOST, Expression, build, node_of, refusal
+from covenant_rules.formula.expression import (
+    MOST,
+    UNKNOWN_TEXT,
+    USED_AS_TEXT,
+    Expression,
+    build,
+    node_of,
+    refusal,
+)
+from covenant_rules.formula.floats import is_infinite
+from covenant_rules.formula.levels import Level, number_of_level
 from covenant_rules.formula.places import author_place
 from covenant_rules.formula.quantity import exact
 from covenant_rules.formula.rounding import RoundingMode
@@ -34,7 +44,8 @@ class TableSetting:
 def _word(op: Op, *values: object, data: Hashable = None) -> Number:
     """Compute on exact numbers; build the tree as soon as one value is a symbol."""
     if isinstance(data, Table):
-        _refuse_foreign(data)
+        data = _exact_table(data)
+    values = tuple(value.figure if isinstance(value, Level) else value for value in values)
     if isinstance(data, TableSetting):
         data = data.name
         return cast("Number", build(op, *values, data=data))
@@ -44,14 +55,29 @@ def _word(op: Op, *values: object, data: Hashable = None) -> Number:
     return compute(op, constants, data)
 
 
-def _refuse_foreign(table: Table) -> None:
-    """Raise a lesson where a table of an author's own making holds a float, or code of its own."""
+def _exact_table(table: Table) -> Table:
+    """Return a table of an author's own making with its numbers as plain fractions."""
     if type(table) is not Table:  # a subclass would run while units are scored
         raise refusal("P123", used=type(table).__name__, word="Table")
     limits = [x for row in table.rows for band in row.bands for x in band.limits]
     rest = [] if table.otherwise is None else [table.otherwise]
-    for number in (*limits, *(row.points for row in table.rows), *rest):
-        node_of(number)
+    numbers = (*limits, *(row.points for row in table.rows), *rest)
+    if all(type(number) in (Fraction, int) for number in numbers):
+        return table
+    rows = tuple(Row(tuple(map(_exact_band, row.bands)), _fixed(row.points)) for row in table.rows)
+    return Table(table.columns, rows, None if table.otherwise is None else _fixed(table.otherwise))
+
+
+def _exact_band(band: Band) -> Band:
+    low, high = (None if x is None or is_infinite(x) else _fixed(x) for x in (band.low, band.high))
+    return evolve(band, low=low, high=high)
+
+
+def _fixed(number: object) -> Fraction:
+    node = node_of(number)
+    if not isinstance(node, Constant):
+        raise refusal("P122", used="Table(… x …)", word="points * bands(value, {…})")
+    return node.value
 
 
 def _count(value: object, least: int) -> int:
@@ -62,7 +88,7 @@ def _count(value: object, least: int) -> int:
     return value
 
 
-def ratio(part: Number | int, whole: Number | int, *, if_zero: Number | int) -> Number:
+def ratio(part: Number | float, whole: Number | float, *, if_zero: Number | float) -> Number:
     """Return *part* / *whole*, or *if_zero* where *whole* is zero.
 
     >>> ratio(3, 4, if_zero=1), ratio(3, 0, if_zero=1)
@@ -71,7 +97,7 @@ def ratio(part: Number | int, whole: Number | int, *, if_zero: Number | int) -> 
     return _word(Op.RATIO, part, whole, if_zero)
 
 
-def minimum(*values: Number | int) -> Number:
+def minimum(*values: Number | float) -> Number:
     """Return the smallest value.
 
     >>> minimum(3, 7, 5)
@@ -80,7 +106,7 @@ def minimum(*values: Number | int) -> Number:
     return _word(Op.MINIMUM, *values)
 
 
-def maximum(*values: Number | int) -> Number:
+def maximum(*values: Number | float) -> Number:
     """Return the greatest value.
 
     >>> maximum(3, 7, 5)
@@ -89,7 +115,7 @@ def maximum(*values: Number | int) -> Number:
     return _word(Op.MAXIMUM, *values)
 
 
-def clamp(value: Number | int, low: Number | int, high: Number | int) -> Number:
+def clamp(value: Number | float, low: Number | float, high: Number | float) -> Number:
     """Return *value*, but at least *low* and at most *high*.
 
     >>> clamp(12, 0, 10)
@@ -98,7 +124,7 @@ def clamp(value: Number | int, low: Number | int, high: Number | int) -> Number:
     return minimum(maximum(value, low), high)
 
 
-def equals(a: Number | int, b: Number | int) -> bool:
+def equals(a: Number | float, b: Number | float) -> bool:
     """Say whether two numbers are equal.
 
     >>> bool(equals(mean(1, 3), 2))
@@ -134,7 +160,7 @@ def none_of(*conditions: bool) -> bool:
     return cast("bool", _word(Op.NOT, any_of(*conditions)))
 
 
-def when(condition: bool, then: Number | int, otherwise: Number | int) -> Number:  # noqa: FBT001
+def when(condition: bool, then: Number | float, otherwise: Number | float) -> Number:  # noqa: FBT001
     """Return *then* where the condition holds, else *otherwise*.
 
     >>> when(95 >= 90, 10, 0)
@@ -143,7 +169,7 @@ def when(condition: bool, then: Number | int, otherwise: Number | int) -> Number
     return _word(Op.WHEN, condition, then, otherwise)
 
 
-def steps(value: Number | int, over: Number | int, step: Number | int) -> Number:
+def steps(value: Number | float, over: Number | float, step: Number | float) -> Number:
     """Return how many whole *step*s *value* lies above *over*; zero at or below it.
 
     >>> steps(94, 80, 5)
@@ -152,7 +178,7 @@ def steps(value: Number | int, over: Number | int, step: Number | int) -> Number
     return _word(Op.STEPS, value, over, step)
 
 
-def mean(*values: Number | int) -> Number:
+def mean(*values: Number | float) -> Number:
     """Return the arithmetic mean.
 
     >>> mean(100, 50, 100)
@@ -161,7 +187,7 @@ def mean(*values: Number | int) -> Number:
     return _word(Op.DIVIDE, _word(Op.ADD, *values), len(values))
 
 
-def rounded(value: Number | int, decimals: int, mode: str) -> Number:
+def rounded(value: Number | float, decimals: int, mode: str) -> Number:
     """Return *value* rounded by a named mode, where the rule itself rounds.
 
     >>> rounded(Number("2.125"), 2, "half_up")
@@ -172,7 +198,7 @@ def rounded(value: Number | int, decimals: int, mode: str) -> Number:
     return _word(Op.ROUND, value, data=(_count(decimals, 0), RoundingMode(mode)))
 
 
-def root(value: Number | int, degree: int, *, decimals: int) -> Number:
+def root(value: Number | float, degree: int, *, decimals: int) -> Number:
     """Return the root of *value*, rounded half up to *decimals*.
 
     >>> root(2, 2, decimals=2)
@@ -181,7 +207,7 @@ def root(value: Number | int, degree: int, *, decimals: int) -> Number:
     return _word(Op.ROOT, value, data=(_count(degree, 1), _count(decimals, 0)))
 
 
-def logarithm(value: Number | int, *, decimals: int) -> Number:
+def logarithm(value: Number | float, *, decimals: int) -> Number:
     """Return the natural logarithm, half up to *decimals*.
 
     >>> logarithm(10, decimals=3)
@@ -191,19 +217,22 @@ def logarithm(value: Number | int, *, decimals: int) -> Number:
 
 
 def label(
-    name: str, value: Number | int, *, vi: str | None = None, en: str | None = None
+    name: str, value: Number | float, *, vi: str | None = None, en: str | None = None
 ) -> Number:
     """Return *value*, named as a step of the explanation; *vi* or *en* say the name in that language.
 
     >>> label("days late", 3, vi="số ngày chậm")
     Fraction(3, 1)
     """
+    if any(UNKNOWN_TEXT in f"{text} " for text in (name, vi, en)):
+        raise refusal(USED_AS_TEXT)
+    name = str(name) if isinstance(name, Level) else name
     both = vi is not None or en is not None
     called = Text(vi=name if vi is None else vi, en=name if en is None else en) if both else name
     return _word(Op.LABEL, value, data=called)
 
 
-def bands(value: Number | int, table: Table | Mapping[Any, Number | int]) -> Number:
+def bands(value: Number | float, table: Table | Mapping[Any, Number | float]) -> Number:
     """Return the points of the band that holds *value*.
 
     *table* is a setting, or what the rule itself fixes, written like the table of a covenant.
@@ -211,10 +240,26 @@ def bands(value: Number | int, table: Table | Mapping[Any, Number | int]) -> Num
     >>> bands(85, {">= 90": 5, "80 ..< 90": 4, "otherwise": 0})
     Fraction(4, 1)
     """
-    return _word(Op.TABLE, value, data=_own_table(table) if isinstance(table, Mapping) else table)
+    if not isinstance(table, Mapping):
+        return _word(Op.TABLE, value, data=table)
+    return _word(Op.TABLE, value, data=_own_table(_by_number(table, value)))
 
 
-def _own_table(written: Mapping[Any, Number | int]) -> Table:
+def _by_number(
+    written: Mapping[Any, Number | float], value: object
+) -> Mapping[Any, Number | float]:
+    """Return a table over the level *value* with the numbers of the levels in place of their names."""
+    if not isinstance(value, Expression | Level) or not value.names:
+        return written
+    named = {band: number_of_level(band, value.names) for band in written}
+    if all(number is None or str(band).isdecimal() for band, number in named.items()):
+        return written
+    if isinstance(value, Expression):
+        value.check_not_a_level()  # a direct call must get the names too
+    return {band if named[band] is None else named[band]: written[band] for band in written}
+
+
+def _own_table(written: Mapping[Any, Number | float]) -> Table:
     """Return the table of one column that an author writes."""
     points: dict[str, Fraction] = {}
     for band, given in written.items():
@@ -230,7 +275,7 @@ def _own_table(written: Mapping[Any, Number | int]) -> Table:
     return Table(("value",), tuple(rows), otherwise)
 
 
-def grid(row: Number | int, column: Number | int, table: Table) -> Number:
+def grid(row: Number | float, column: Number | float, table: Table) -> Number:
     """Return the points of the cell of a two-dimensional table.
 
     >>> from covenant_rules.plugin import Band, Number, Row, Table
@@ -242,7 +287,7 @@ def grid(row: Number | int, column: Number | int, table: Table) -> Number:
     return _word(Op.TABLE, row, column, data=table)
 
 
-def decide(table: Table, *values: Number | int) -> Number:
+def decide(table: Table, *values: Number | float) -> Number:
     """Return the points of the first row of a decision table that holds for *values*.
 
     >>> from covenant_rules.plugin import Band, Number, Row, Table

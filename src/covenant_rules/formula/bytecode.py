@@ -1,6 +1,7 @@
-"""What a symbol cannot notice for itself, read from the bytecode of a rule; a rule needs no source file.
+"""What a symbol cannot notice for itself, read from the bytecode of a rule.
 
-Python tells no object that it stands in `x is True` or `type(x)`, nor in which set it is looked up.
+That is state, chance and `type(x)`; and for a function without a source file, `x is True` and the set in which a
+figure is looked up. Instructions change with every Python, so one that is not known here refuses nothing.
 """
 
 from __future__ import annotations
@@ -8,9 +9,10 @@ from __future__ import annotations
 import builtins
 import dis
 import operator
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
-from functools import partial
+from enum import Enum
+from functools import lru_cache, partial
 from inspect import getattr_static
 from io import IOBase
 from numbers import Number
@@ -35,6 +37,7 @@ _CLOCKS = ("now", "today", "utcnow", "time", "time_ns", "monotonic", "perf_count
 _CHANCE_MODULES = ("random", "secrets", "uuid", "numpy.random")
 
 
+@lru_cache(maxsize=256)  # every path of a rule asks again
 def _instructions(code: CodeType) -> list[dis.Instruction]:
     return [one for one in dis.get_instructions(code) if one.opname != "EXTENDED_ARG"]
 
@@ -47,19 +50,23 @@ def _loaded(
     if last.opname in ("LOAD_CONST", "LOAD_SMALL_INT"):
         return last.argval, 1
     if last.opname == "LOAD_COMMON_CONSTANT":
-        # Python 3.14 gives only the number and the name of the constant.
-        return (last.argrepr if last.argval == last.arg else last.argval), 1
+        # Python 3.14 gives only the number of the constant, which is never a number or a text there.
+        return (None if last.argval == last.arg else last.argval), 1
     if last.opname in _GLOBAL_LOADS:
         return names.get(last.argval, vars(builtins).get(last.argval, _UNKNOWN)), 1
     if last.opname == "LOAD_DEREF" or last.opname.startswith("LOAD_FAST"):
         # Since Python 3.13 one instruction may load two variables.
         name = last.argval if isinstance(last.argval, str) else last.argval[-1]
-        if name.startswith("@py_"):  # a variable of pytest's rewritten `assert`
-            return None, 1
         return own.get(name, _UNKNOWN), 1
     if last.opname in _ATTRIBUTE_LOADS and not last.is_jump_target:
         owner, length = _loaded(before[:-1], names, own)
-        if isinstance(owner, ModuleType | type):
+        if isinstance(owner, ModuleType):
+            return vars(vars(owner).get("__wrapped__", owner)).get(
+                last.argval, _UNKNOWN
+            ), length + 1
+        if isinstance(owner, type) and issubclass(owner, Enum):
+            return owner.__members__.get(last.argval, _UNKNOWN), length + 1
+        if isinstance(owner, type):
             return getattr_static(owner, last.argval, _UNKNOWN), length + 1
     return _UNKNOWN, 1
 
@@ -74,26 +81,32 @@ def searched_constants(frame: FrameType | None) -> set[object] | None:
     container, _ = _loaded(before, frame.f_globals, frame.f_locals)
     if not isinstance(container, set | frozenset | dict):
         return None
-    if not all(member is None or isinstance(member, Number | str) for member in container):
+    if not all(member is None or isinstance(member, Number | str | Enum) for member in container):
         return None  # the symbol may be part of a tuple that is looked up
     return set(container)
 
 
-def is_literal(value: float, frame: FrameType | None) -> bool:
-    """Say whether the float *value* is written out in the code of *frame*."""
-    constants = () if frame is None else frame.f_code.co_consts
-    return any(constant is value for constant in constants)
+def consults(code: CodeType, parameter: str) -> bool:
+    """Say whether *code* reads its *parameter*."""
+    for instruction in _instructions(code):
+        names = instruction.argval if type(instruction.argval) is tuple else (instruction.argval,)
+        is_variable = instruction.opcode in (*dis.haslocal, *dis.hasfree)
+        if is_variable and "LOAD" in instruction.opname and parameter in names:
+            return True
+    return False
 
 
-def words_in_sight(frame: FrameType | None) -> Iterator[str]:
-    """Yield the texts among the constants of *frame*, and in the sets and dicts that it names."""
-    if frame is None:
-        return
-    code = frame.f_code
-    values = [*code.co_consts, *frame.f_locals.values(), *map(frame.f_globals.get, code.co_names)]
-    for value in values:
-        members = value if type(value) in (tuple, set, frozenset, dict) else (value,)
-        yield from (member for member in members if type(member) is str)
+@frozen
+class IdentityTest:
+    """An `is` that may stand beside a figure.
+
+    Attributes:
+        other: the constant beside it, if that is known.
+    """
+
+    code: CodeType
+    doubt: Diagnostic
+    other: object
 
 
 @frozen
@@ -105,24 +118,29 @@ class Survey:
     """
 
     doubts: tuple[Diagnostic, ...]
+    identity_tests: tuple[IdentityTest, ...]
     containers: tuple[tuple[object, Sequence[object]], ...]
 
     @classmethod
-    def of(cls, function: Callable[..., object]) -> Survey:
-        """Look at *function* without calling it."""
+    def of(cls, function: Callable[..., object], copies: Collection[object] = ()) -> Survey:
+        """Look at *function* without calling it; it gets *copies* in place of some containers."""
         waiting: list[object] = [function]
         seen: dict[int, object] = {}
-        doubts: list[Diagnostic] = []
+        found: list[Diagnostic | IdentityTest] = []
         while waiting and len(seen) < MAX_VISITED:
             value = waiting.pop()
             if id(value) in seen:
                 continue
             seen[id(value)] = value
-            if isinstance(value, FunctionType) and is_authors_module(value.__module__):
-                doubts += _doubts_in_code(value.__code__, value.__globals__, _cells(value), waiting)
+            if isinstance(value, FunctionType) and _is_authors(value):
+                found += _doubts_in_code(value.__code__, value.__globals__, _cells(value), waiting)
             waiting += filter(_may_hold_code, _parts(value))
-        contents = ((value, _contents(value)) for value in seen.values())
-        return cls(tuple(doubts), tuple((v, held) for v, held in contents if held is not None))
+        contents = ((value, _contents(value)) for value in (*seen.values(), *copies))
+        return cls(
+            tuple(one for one in found if isinstance(one, Diagnostic)),
+            tuple(one for one in found if isinstance(one, IdentityTest)),
+            tuple((value, held) for value, held in contents if held is not None),
+        )
 
     def changed(self) -> object | None:
         """Return a container that a call has changed, if there is one."""
@@ -131,6 +149,10 @@ class Survey:
             if len(now) != len(before) or any(map(operator.is_not, now, before)):
                 return container
         return None
+
+
+def _is_authors(function: FunctionType) -> bool:
+    return is_authors_module(function.__globals__.get("__name__"))
 
 
 def _contents(value: object) -> Sequence[object] | None:
@@ -178,7 +200,7 @@ def _parts(value: object) -> Sequence[object]:
 
 def _doubts_in_code(
     code: CodeType, names: Mapping[str, object], cells: Mapping[str, object], named: list[object]
-) -> Iterator[Diagnostic]:
+) -> Iterator[Diagnostic | IdentityTest]:
     """Yield the doubts in *code* and its inner functions, and add to *named* what they name."""
     cells = {name: value for name, value in cells.items() if name in code.co_freevars}
     instructions = _instructions(code)
@@ -188,8 +210,10 @@ def _doubts_in_code(
         if isinstance(value, CodeType):
             yield from _doubts_in_code(value, names, cells, named)
         elif instruction.opname == "IS_OP":
-            if instruction.is_jump_target or _may_test_figure(instructions[:number], names, cells):
-                problem = (IDENTITY_TEST, "is")
+            unknown, other = _operands(instructions[:number], names, cells)
+            if instruction.is_jump_target or unknown:
+                place = instruction_place(code, instruction.offset)
+                yield IdentityTest(code, diagnostic(IDENTITY_TEST, place, used="is"), other)
         elif instruction.opname == "STORE_GLOBAL" or (
             instruction.opname == "STORE_DEREF" and instruction.argval in cells
         ):
@@ -206,16 +230,18 @@ def _doubts_in_code(
             yield diagnostic(problem[0], place, used=problem[1])
 
 
-def _may_test_figure(
+def _operands(
     before: Sequence[dis.Instruction], names: Mapping[str, object], cells: Mapping[str, object]
-) -> bool:
-    """Say whether `is` may tell a symbol from a number: never beside `None` or a member of an enum."""
+) -> tuple[bool, object]:
+    """Return whether a figure may be an operand of `is`, and the other operand where that is a constant."""
     right, length = _loaded(before, names, cells)
-    if right is not _UNKNOWN and not isinstance(right, Number):
-        return False
-    if right is _UNKNOWN or before[-length].is_jump_target:
-        return True
-    return _loaded(before[:-length], names, cells)[0] is _UNKNOWN
+    if right is _UNKNOWN:
+        left, _ = _loaded(before[:-1], names, cells)
+        return True, None if left is _UNKNOWN else left
+    if not isinstance(right, Number | str | Enum):
+        return False, right
+    left, _ = _loaded(before[:-length], names, cells)
+    return left is _UNKNOWN or before[-length].is_jump_target, right
 
 
 def _is_chance(value: object) -> bool:

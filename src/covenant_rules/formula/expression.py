@@ -5,24 +5,31 @@ It does what a `Fraction` does and builds the tree on the way, or refuses with t
 
 from __future__ import annotations
 
+import decimal
 import math
+import numbers
+import operator
+import re
 import sys
 from collections.abc import Callable, Hashable
 from decimal import Decimal
 from enum import Enum
 from fractions import Fraction
 from functools import reduce
-from operator import mul
 from typing import Any, Never
 
-from covenant_rules.formula.bytecode import is_literal, searched_constants, words_in_sight
+from covenant_rules.formula.bytecode import searched_constants
 from covenant_rules.formula.facts import is_whole
+from covenant_rules.formula.floats import SHORT_DIGITS, is_infinite, number_meant
 from covenant_rules.formula.interval import NOTHING, Interval
+from covenant_rules.formula.levels import Level, RespellError, number_of_level
 from covenant_rules.formula.paths import MAX_DECISIONS, current_trace, required_trace
 from covenant_rules.formula.places import author_frame, author_place, is_tool_asking
+from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.ranges import may_be_zero, range_of
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.tree import ZERO, Apply, Constant, Node, Op, Symbol
+from covenant_rules.formula.written import DECIMAL_MODES, decimals_like
 from covenant_rules.text.diagnostics import CovenantError, FormulaError, diagnostic
 
 POINTS_SETTING = "points"
@@ -34,9 +41,14 @@ FLOAT = "P120"
 UNSUPPORTED = "P122"
 NO_NUMBER = "P123"
 TYPE_TEST = "P163"
+IDENTITY_TEST = "P164"
 COMPARED_WITH_WORD = "P165"
 TOO_MANY_KEYS = "P166"
-DIVIDES_INTEGERS = "P167"
+USED_AS_TEXT = "P174"
+INFINITE = "P175"
+NO_FORMULA = "P176"
+
+UNKNOWN_TEXT = "⟨figure⟩"  # what a figure prints as while it is not known
 
 
 class Kind(Enum):
@@ -65,21 +77,49 @@ def refusal(code: str, **values: Any) -> FormulaError:
     return FormulaError(problem)
 
 
-def _doubt(used: str) -> None:
+def _note_fault(code: str, **values: Any) -> None:
+    """Refuse what the author is doing just now, but only once all such places are known."""
+    trace = current_trace()
+    if trace is None or trace.is_literal:
+        raise refusal(code, **values)
+    if not is_tool_asking():
+        trace.faults.append(diagnostic(code, author_place(), **values))
+
+
+def note_doubt(used: str, code: str = TYPE_TEST) -> None:
+    """Note that the rule has *used* something to which a number might answer otherwise."""
     trace = current_trace()
     if trace is not None and not is_tool_asking():
-        trace.doubts.append(diagnostic(TYPE_TEST, author_place(), used=used))
+        trace.doubts.append(diagnostic(code, author_place(), used=used))
+
+
+def _is_literal() -> bool:
+    trace = current_trace()
+    return trace is not None and trace.is_literal
 
 
 def _operator(op: Op, *, swapped: bool = False) -> Callable[[Expression, object], Expression]:
     """Return the method of a Python operator; *swapped* where the expression stands on the right."""
 
     def method(self: Expression, other: object) -> Expression:
+        if isinstance(other, str) and not isinstance(other, Level):
+            self.check_not_a_level()
         left, right = (other, self) if swapped else (self, other)
-        if op in (Op.AT_LEAST, Op.MORE):
-            _refuse_word(self, other)
-            return Expression(build(op, left, right).node, Kind.TRUTH)
         return Expression(build(op, left, right).node, _kind_of_result(left, right))
+
+    return method
+
+
+def _ordering(op: Op, *, swapped: bool = False) -> Callable[[Expression, Any], Expression | bool]:
+    """Return the method of `>=` or `>`; *swapped* for `<=` or `<`."""
+
+    def method(self: Expression, other: Any) -> Expression | bool:
+        if is_infinite(other):
+            return bool(other > 0) == swapped
+        if _is_word(self, other):
+            return False
+        left, right = (other, self) if swapped else (self, other)
+        return Expression(build(op, left, right).node, Kind.TRUTH)
 
     return method
 
@@ -87,10 +127,36 @@ def _operator(op: Op, *, swapped: bool = False) -> Callable[[Expression, object]
 def _refused(used: str, word: str) -> Callable[..., Never]:
     """Return the method of something that no formula can say; the error names the *word* for it."""
 
-    def method(*_: object) -> Never:
+    def method(self: Expression, *_: object) -> Never:
+        self.check_not_a_level()
         raise refusal(UNSUPPORTED, used=used, word=word)
 
     return method
+
+
+class FigureText(str):  # noqa: SLOT000  (it holds its figure)
+    """The text of a figure that is not known: good for a log, or to be made a number again."""
+
+    figure: Expression
+    spec: str
+
+    def number(self) -> Expression:
+        """Return the number that the text writes, as in `Decimal(str(x))` or `float(f"{x:.2f}")`."""
+        if not self.spec:
+            return self.figure
+        decimals = re.fullmatch(r"\.(\d+)f", self.spec)
+        if decimals is None:
+            self._refuse()
+        return round(self.figure, int(decimals[1]))
+
+    def _refuse(self, *_: object) -> Never:
+        raise refusal(USED_AS_TEXT)
+
+    __eq__ = __ne__ = __lt__ = __le__ = __gt__ = __ge__ = __hash__ = _refuse
+    __len__ = __iter__ = __getitem__ = __contains__ = _refuse
+
+    def __bool__(self) -> bool:
+        return True
 
 
 class Expression:
@@ -102,26 +168,60 @@ class Expression:
         self.node = node
         self.kind = kind
 
+    @property
+    def names(self) -> tuple[str, ...]:
+        """The names of its levels, if it is a parameter that has some."""
+        return self.node.quantity.names if isinstance(self.node, Symbol) else ()
+
+    @property
+    def is_truth(self) -> bool:
+        """Whether it is a condition or an answer, and so `True` or `False`."""
+        is_answer = isinstance(self.node, Symbol) and self.node.quantity.unit is Unit.YES_NO
+        return self.kind is Kind.TRUTH or (is_answer and self.kind is Kind.FRACTION)
+
+    @property
+    def is_whole(self) -> bool:
+        """Whether it is surely a whole number."""
+        return self.kind is not Kind.FRACTION or is_whole(self.node)
+
+    def name_wanted(self) -> RespellError:
+        """Return the error that has the rule traced again, with this level given by name."""
+        return required_trace().spellings.use_name(self._name())
+
+    def check_not_a_level(self) -> None:
+        """Have the rule traced again if this is a level, which is being used as a text."""
+        if self.names and current_trace() and not _is_literal() and not is_tool_asking():
+            raise self.name_wanted()
+
+    def _name(self) -> str:
+        return self.node.name if isinstance(self.node, Symbol) else "…"
+
     __add__, __radd__ = _operator(Op.ADD), _operator(Op.ADD, swapped=True)
     __sub__, __rsub__ = _operator(Op.SUBTRACT), _operator(Op.SUBTRACT, swapped=True)
     __mul__, __rmul__ = _operator(Op.MULTIPLY), _operator(Op.MULTIPLY, swapped=True)
-    __ge__, __le__ = _operator(Op.AT_LEAST), _operator(Op.AT_LEAST, swapped=True)
-    __gt__, __lt__ = _operator(Op.MORE), _operator(Op.MORE, swapped=True)
+    __ge__, __le__ = _ordering(Op.AT_LEAST), _ordering(Op.AT_LEAST, swapped=True)
+    __gt__, __lt__ = _ordering(Op.MORE), _ordering(Op.MORE, swapped=True)
 
     def __bool__(self) -> bool:
         return required_trace().decide(self.node)
 
     def __eq__(self, other: object) -> Expression | bool:  # type: ignore[override]
-        _refuse_word(self, other)
+        if isinstance(other, Enum) and self.is_truth and not _is_literal():
+            other = other.value if isinstance(other.value, bool) else other
+        if is_infinite(other) or _is_word(self, other):
+            return False
         if not _is_number(other):
             return NotImplemented
+        trace = current_trace()
+        if trace is not None:
+            trace.spellings.note_match(with_figure=isinstance(other, Expression | Level))
         return Expression(build(Op.EQUAL, self, other).node, Kind.TRUTH)
 
     def __ne__(self, other: object) -> Expression | bool:  # type: ignore[override]
-        _refuse_word(self, other)
-        if not _is_number(other):
-            return NotImplemented
-        return Expression(build(Op.NOT, self == other).node, Kind.TRUTH)
+        equal = self.__eq__(other)
+        if isinstance(equal, Expression):
+            return Expression(build(Op.NOT, equal).node, Kind.TRUTH)
+        return NotImplemented if equal is NotImplemented else not equal
 
     def __neg__(self) -> Expression:
         return 0 - self
@@ -134,10 +234,10 @@ class Expression:
         return Expression(build(Op.MAXIMUM, self, -self, 0).node, _kind_of_result(self))
 
     def __truediv__(self, other: object) -> Expression:
-        return _true_quotient(self, other)
+        return _quotient(self, other)
 
     def __rtruediv__(self, other: object) -> Expression:
-        return _true_quotient(other, self)
+        return _quotient(other, self)
 
     def __floordiv__(self, other: object) -> Expression:
         return _quotient(self, other).__floor__()
@@ -158,9 +258,28 @@ class Expression:
         return self.__rfloordiv__(other), self.__rmod__(other)
 
     def __pow__(self, exponent: object) -> Expression:
-        if type(exponent) is not int or not 1 <= exponent <= MOST:
-            raise refusal(UNSUPPORTED, used="**", word="x ** 2, 1 / x, root(x, 2, decimals=4)")
-        return reduce(mul, [self] * exponent)
+        power = node_of(exponent)
+        if not isinstance(power, Constant):
+            raise refusal(UNSUPPORTED, used="x ** y", word="x ** 2")
+        times, degree = power.value.as_integer_ratio()
+        if degree != 1:
+            base = "x" if times == 1 else f"x ** {times}"
+            word = f"root({base}, {degree}, decimals=9)"
+            raise refusal(UNSUPPORTED, used=f"x ** {exponent}", word=word)
+        if abs(times) > MOST:
+            raise refusal(NO_FORMULA, used=f"x ** {exponent}")
+        if times == 0:
+            return Expression(Constant(Fraction(1)))
+        product: Expression = reduce(operator.mul, [self] * abs(times))
+        return product if times > 0 else 1 / product
+
+    def __rpow__(self, base: object) -> Fraction:
+        """A power with a figure above is a path for each value of the figure."""
+        exponent = self.one_of_few() if self.is_whole else None
+        number = node_of(base)
+        if exponent is None or not isinstance(number, Constant):
+            raise refusal(NO_FORMULA, used=f"{base} ** x")
+        return number.value**exponent
 
     def __floor__(self) -> Expression:
         return self._whole(RoundingMode.FLOOR)
@@ -183,42 +302,65 @@ class Expression:
             node = build(Op.ROUND, self, data=(decimals, RoundingMode.HALF_EVEN)).node
         return Expression(node, _kind_of_result(self))
 
+    def quantize(self, exp: Fraction | Decimal, rounding: str | None = None) -> Expression:
+        """Round as `Decimal.quantize` does."""
+        decimals = decimals_like(exp)
+        mode = DECIMAL_MODES.get(rounding or decimal.getcontext().rounding)
+        if mode is None or not 0 <= decimals <= MOST:
+            raise refusal(NO_FORMULA, used=f".quantize({exp}, {rounding})")
+        return build(Op.ROUND, self, data=(decimals, mode))
+
+    def is_integer(self) -> Expression | bool:
+        """Say whether the number is whole."""
+        return self == self.__floor__()
+
     def _whole(self, mode: RoundingMode) -> Expression:
         return Expression(build(Op.ROUND, self, data=(0, mode)).node, Kind.INTEGER)
 
     def __int__(self) -> int:
         """Python insists on a real `int` here, so each value is a path."""
-        whole = self if self._is_whole() else self._whole(RoundingMode.DOWN)
-        value = _one_of_few(whole)
+        whole = self if self.is_whole else self._whole(RoundingMode.DOWN)
+        value = whole.one_of_few()
         if value is None:
-            raise refusal(UNSUPPORTED, used="int()", word="math.trunc(x)")
+            raise refusal(TOO_MANY_KEYS)
         return value
 
     def __index__(self) -> int:
-        if self.kind is Kind.FRACTION:
+        if not self.is_whole:
             raise refusal(UNSUPPORTED, used="[x], range(x)", word="[int(x)], range(int(x))")
         return int(self)
 
     def __hash__(self) -> int:
         """A set or a dict is being searched, so each key that may be found is a path."""
-        required_trace()
-        frame = author_frame()
-        for word in words_in_sight(frame):
-            if isinstance(self.node, Symbol) and word in self.node.quantity.names:
-                _refuse_word(self, word)
-        members = searched_constants(frame)
+        trace = required_trace()
+        members = searched_constants(author_frame())
         if members is not None:
             for member in sorted(members, key=repr):
                 if self == member:
                     return hash(member)
             return 0  # whatever shares this hash was just found to differ
-        value = _one_of_few(self) if self._is_whole() else None
+        value = self.one_of_few() if self.is_whole else None
         if value is None:
             raise refusal(TOO_MANY_KEYS)
+        trace.spellings.note_search(self._name(), self.names)
         return hash(value)
 
-    def _is_whole(self) -> bool:
-        return self.kind is not Kind.FRACTION or is_whole(self.node)
+    def one_of_few(self) -> int | None:
+        """Return the value of a whole number on this path; None where it may have too many."""
+        trace = required_trace()
+        limits = trace.facts.range_of(self.node)
+        if limits.low is None or limits.high is None or limits.high - limits.low > MAX_DECISIONS:
+            return None
+        trace.has_int_paths = True
+        low = math.ceil(limits.low)
+        high = math.floor(limits.high)
+        while low < high:
+            middle = (low + high + 1) // 2
+            if self >= middle:
+                low = middle
+            else:
+                high = middle - 1
+        return low
 
     def __and__(self, other: object) -> Expression:
         return _of_truths(Op.ALL, self, other, used="&", word="a and b")
@@ -229,73 +371,92 @@ class Expression:
     __rand__ = __and__
     __ror__ = __or__
 
-    __float__ = _refused("float()", "Fraction, root(…), logarithm(…)")
-    __rpow__ = _refused("**", "bands(value, table)")
+    def __float__(self) -> Never:
+        raise refusal(NO_FORMULA, used="float")
+
     __iter__ = _refused("for", "for x in (a, b)")
     __len__ = _refused("len()", "len((a, b))")
-    __getitem__ = _refused("[]", "bands(value, table)")
+    __getitem__ = _refused("[]", "table[int(x)]")
     __contains__ = _refused("in", "x in (a, b)")
     __xor__ = __rxor__ = _refused("^", "bool(a) != bool(b)")
     __invert__ = _refused("~", "not a")
-    __str__ = __format__ = _refused("str()", "label(name, value)")
+
+    def __format__(self, spec: str) -> str:
+        self.check_not_a_level()
+        if _is_literal():
+            raise refusal(USED_AS_TEXT)
+        self._note_text()
+        text = FigureText(UNKNOWN_TEXT)
+        text.figure = self
+        text.spec = spec
+        return text
+
+    def __str__(self) -> str:
+        return self.__format__("")
 
     def __repr__(self) -> str:
-        _doubt("repr()")
+        self._note_text()
+        if current_trace() is not None and not is_tool_asking():
+            return UNKNOWN_TEXT
         return f"<{self.node.name if isinstance(self.node, Symbol) else 'expression'}>"
+
+    def _note_text(self) -> None:
+        trace = current_trace()
+        if trace is not None and not trace.suspicions and not is_tool_asking():
+            trace.suspicions.append(diagnostic(USED_AS_TEXT, author_place()))
 
     def __getattr__(self, name: str) -> object:
         if self.kind is not Kind.FRACTION and name == "as_integer_ratio":
             return lambda: (int(self), 1)  # what `Fraction(x)` asks first since Python 3.15
         if self.kind is not Kind.FRACTION and name in ("numerator", "denominator"):
             return int(self) if name == "numerator" else 1
+        if not name.startswith("_") and (hasattr("", name) or name in ("name", "value")):
+            self.check_not_a_level()
         if hasattr(NOTHING, name) or (self.kind is not Kind.FRACTION and hasattr(0, name)):
-            raise refusal(UNSUPPORTED, used=f".{name}", word="x == math.floor(x), round(x, 2)")
+            raise refusal(NO_FORMULA, used=f".{name}")
         raise AttributeError(f"'Fraction' object has no attribute {name!r}")
 
     @property  # type: ignore[misc]
     def __class__(self) -> type:
         """`isinstance` and `case Fraction()` ask for this once the real type has not matched."""
         frame = sys._getframe(1)  # noqa: SLF001  (the one way to know who asks)
+        wanted = None
         while frame.f_back is not None and frame.f_globals.get("__name__") == "abc":
+            wanted = frame.f_locals.get("cls")
             frame = frame.f_back
         module = str(frame.f_globals.get("__name__"))
         if module == "fractions" and frame.f_code.co_name == "__new__":
             if self.kind is Kind.FRACTION:
                 raise refusal(UNSUPPORTED, used="Fraction(x), Fraction(x, y)", word="x, x / y")
             return int
-        # An operator of Fraction asks before it lets the symbol compute.
-        if module != "fractions" and not module.startswith(f"{__package__}."):
-            _doubt("isinstance()")
+        # The operators of `Fraction` and `Decimal` ask before they let the symbol compute.
+        is_operator = module == "fractions" or (wanted is numbers.Rational and not _is_literal())
+        if not is_operator and not module.startswith(f"{__package__}."):
+            note_doubt("isinstance()")
         return Expression
 
 
-def _one_of_few(whole: Expression) -> int | None:
-    """Return the value of a whole number on this path; None where it may have too many."""
-    limits = required_trace().facts.range_of(whole.node)
-    if limits.low is None or limits.high is None or limits.high - limits.low > MAX_DECISIONS:
-        return None
-    low = math.ceil(limits.low)
-    high = math.floor(limits.high)
-    while low < high:
-        middle = (low + high + 1) // 2
-        if whole >= middle:
-            low = middle
-        else:
-            high = middle - 1
-    return low
-
-
 def _is_number(value: object) -> bool:
-    return isinstance(value, Expression | int | Fraction | Decimal | float | complex)
+    return isinstance(value, Expression | Level | int | Fraction | Decimal | float | complex)
 
 
-def _refuse_word(figure: Expression, other: object) -> None:
-    """Refuse `level == "good"`, which Python would find false for every level."""
-    if not isinstance(other, str):
-        return
-    names = figure.node.quantity.names if isinstance(figure.node, Symbol) else ()
-    numbers = ", ".join(f"{number} = {name}" for number, name in enumerate(names))
-    raise refusal(COMPARED_WITH_WORD, word=other, numbers=numbers or "0, 1, 2, …")
+def _is_word(figure: Expression, other: object) -> bool:
+    """Say whether *other* is a word, which no number equals. A level is then traced again, by its name."""
+    if isinstance(other, Level):
+        if other.names != figure.names:
+            figure.check_not_a_level()
+        return False
+    if isinstance(other, Enum) and _is_literal():
+        is_word = isinstance(other, str)
+    elif isinstance(other, int):  # a member of an `IntEnum` may bear the name of another level
+        is_word = number_of_level(other, figure.names) not in (None, other)
+    else:
+        is_word = isinstance(other, str | Enum)
+    if is_word:
+        figure.check_not_a_level()
+        if other != "":
+            _note_fault(COMPARED_WITH_WORD, word=other)
+    return is_word
 
 
 def _kind(value: object) -> Kind:
@@ -314,16 +475,9 @@ def _kind_of_result(*values: object) -> Kind:
 
 
 def _of_truths(op: Op, left: object, right: object, *, used: str, word: str) -> Expression:
-    if _kind(left) is not Kind.TRUTH or _kind(right) is not Kind.TRUTH:
+    if not all(x.is_truth if isinstance(x, Expression) else type(x) is bool for x in (left, right)):
         raise refusal(UNSUPPORTED, used=used, word=word)
     return Expression(build(op, left, right).node, Kind.TRUTH)
-
-
-def _true_quotient(part: object, whole: object) -> Expression:
-    # A quotient of tallies is a float too, but releases took it for the exact number, and such rules must load.
-    if _kind_of_result(part, whole) is Kind.INTEGER:
-        raise refusal(DIVIDES_INTEGERS)
-    return _quotient(part, whole)
 
 
 def _quotient(part: object, whole: object) -> Expression:
@@ -365,18 +519,28 @@ def node_of(value: object) -> Node:
     """Return *value* as a node of the tree.
 
     Raises:
-        FormulaError: the value is a float, or nothing that a formula can hold.
+        FormulaError: the value is nothing that a formula can hold.
     """
     if isinstance(value, Expression):
         return value.node
+    if isinstance(value, Level):
+        return node_of(value.figure)
     if isinstance(value, int | Fraction) or (isinstance(value, Decimal) and value.is_finite()):
         return Constant(Fraction(value))
-    if isinstance(value, float):
-        trace = current_trace()
-        if trace is not None and trace.has_decisions and not is_literal(value, author_frame()):
-            raise refusal(DIVIDES_INTEGERS)  # such as `min(x, 50) / 50` where the 50 is the smaller
-        raise refusal(FLOAT, used=repr(value), word=f'Fraction("{value!r}")')
+    if isinstance(value, float | Decimal):
+        return Constant(_number_of_float(float(value)))
     raise refusal(NO_NUMBER, used=type(value).__name__, word="Fraction")
+
+
+def _number_of_float(value: float) -> Fraction:
+    if not math.isfinite(value):
+        raise refusal(INFINITE, used=repr(value))
+    number = None if _is_literal() else number_meant(value)
+    if number is not None:
+        return number
+    nearest = f"{value:.{SHORT_DIGITS}g}"
+    _note_fault(FLOAT, used=repr(value), word=nearest)
+    return Fraction(nearest)
 
 
 def build(op: Op, *values: object, data: Hashable = None) -> Expression:

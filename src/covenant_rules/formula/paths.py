@@ -8,10 +8,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from contextvars import ContextVar
+from enum import Enum
 
 from attrs import define, field, frozen
 
 from covenant_rules.formula.facts import Facts
+from covenant_rules.formula.levels import Spellings
 from covenant_rules.formula.places import author_place
 from covenant_rules.formula.tree import Node
 from covenant_rules.text.diagnostics import Diagnostic, FormulaError, Span, diagnostic
@@ -23,6 +25,14 @@ OUTSIDE_A_TRACE = "P171"
 TOO_MANY_PATHS = "P160"
 TOO_MANY_DECISIONS = "P161"
 NOT_REPEATABLE = "P162"
+
+
+class IntPaths(Enum):
+    """Where `int(x)` takes a path for each value; releases before 0.4.0 did so always."""
+
+    NEVER = "never"
+    WHERE_FEW = "where_few"  # as of a condition or a level
+    ALWAYS = "always"
 
 
 @frozen
@@ -57,14 +67,23 @@ class Trace:
     """The calls of one rule on symbols.
 
     Attributes:
+        is_literal: whether the function itself is traced, as before 0.4.0, and not its copy with exact decimals.
+        faults: what refuses the rule, but lets the trace go on to find more of its kind.
         doubts: what the rule did that a symbol may answer otherwise than a number would.
+        suspicions: what is mostly harmless, such as a figure in a log; many samples decide.
         has_decisions: whether Python ever asked for the truth of a figure.
     """
 
     place: Span
+    spellings: Spellings = field(factory=Spellings)
+    int_paths: IntPaths = IntPaths.WHERE_FEW
+    is_literal: bool = False
     paths: list[Path] = field(factory=list)
+    faults: list[Diagnostic] = field(factory=list)
     doubts: list[Diagnostic] = field(factory=list)
+    suspicions: list[Diagnostic] = field(factory=list)
     has_decisions: bool = False
+    has_int_paths: bool = False
     _start: Facts = field(factory=Facts, init=False)
     _waiting: list[Sequence[Decision]] = field(factory=list, init=False)
     _script: Sequence[Decision] = field(default=(), init=False)

@@ -8,26 +8,45 @@ from __future__ import annotations
 
 import inspect
 from collections.abc import Callable, Mapping
-from enum import StrEnum
+from contextlib import suppress
+from enum import Enum, StrEnum
+from fractions import Fraction
 from functools import partial
 from itertools import product
 from typing import Annotated, Any, Literal, cast, get_args, get_origin, get_type_hints
 
-from attrs import evolve, field, frozen
+from attrs import define, evolve, field, frozen
 
 from covenant_rules.formula.agreement import Trial
 from covenant_rules.formula.algebra import TableSetting
-from covenant_rules.formula.bytecode import Survey
+from covenant_rules.formula.bytecode import CHANCE, CHANGING_STATE, Survey, consults
+from covenant_rules.formula.copying import Copier, as_declared
 from covenant_rules.formula.expression import POINTS_SETTING, Expression
 from covenant_rules.formula.joining import join
+from covenant_rules.formula.levels import Level, Spellings, number_of_level
 from covenant_rules.formula.narrowing import narrowed
-from covenant_rules.formula.paths import Trace
+from covenant_rules.formula.paths import NOT_REPEATABLE, TOO_MANY_PATHS, IntPaths, Trace
 from covenant_rules.formula.places import definition_place
-from covenant_rules.formula.quantity import ANY, POINTS, SWITCH, Quantity
-from covenant_rules.formula.tracing import check_agreement, check_tables, trace, with_proved_limits
+from covenant_rules.formula.quantity import ANY, POINTS, SWITCH, Quantity, Unit
+from covenant_rules.formula.slips import slips_in
+from covenant_rules.formula.tracing import (
+    check_agreement,
+    check_tables,
+    note_identity_tests,
+    trace,
+    with_proved_limits,
+)
 from covenant_rules.formula.tree import ONE, Apply, Node, Op, Symbol, arrange, rewrite, symbols
+from covenant_rules.formula.written import Written
 from covenant_rules.text.added_fields import AddedFields
-from covenant_rules.text.diagnostics import CovenantError, FormulaError, RuleError, Span, diagnostic
+from covenant_rules.text.diagnostics import (
+    CovenantError,
+    Diagnostic,
+    FormulaError,
+    RuleError,
+    Span,
+    diagnostic,
+)
 from covenant_rules.text.frozen import FrozenDict
 
 
@@ -130,6 +149,7 @@ class Reading(AddedFields):
     """A function as read: its parameters, its promise, and a formula for every choice of words.
 
     A function that gives a figure instead of points has the quantity of that figure as its *result*.
+    Its *warnings* name what is allowed but hardly meant, such as a figure that changes nothing.
     """
 
     parameters: tuple[Parameter, ...]
@@ -137,6 +157,7 @@ class Reading(AddedFields):
     formulas: Mapping[tuple[str, ...], Node] = field(hash=False)
     place: Span
     result: Quantity | None = None
+    warnings: tuple[Diagnostic, ...] = field(default=(), eq=False, repr=False, kw_only=True)
 
     def formula(self, choices: Mapping[str, str]) -> Node:
         """Return the formula for the given *choices*, one for each choice setting."""
@@ -145,55 +166,222 @@ class Reading(AddedFields):
 
 
 EVERY = "*"
+_OF_ANY_READING = (TOO_MANY_PATHS, NOT_REPEATABLE, CHANGING_STATE, CHANCE)
 
 
 Tracer = Callable[[Callable[..., object], Mapping[str, Symbol]], Node]
 
 
-def read(function: Callable[..., object], former_tracer: Tracer | None = None) -> Reading:
-    """Return the formula that *function* computes; only old records ask for a *former_tracer*.
+def read(
+    function: Callable[..., object],
+    former_tracer: Tracer | None = None,
+    *,
+    int_paths: IntPaths = IntPaths.WHERE_FEW,
+    literally: bool = False,
+) -> Reading:
+    """Return the formula that *function* means.
+
+    The other arguments read it as earlier releases did: by a *former_tracer*, with other *int_paths*, or
+    *literally*, which takes no float for a decimal and no level for its name.
 
     Raises:
         FormulaError: the function does something that no formula can say; the place is in it.
         RuleError: its signature or its annotations are not those of a rule.
     """
+    function = as_declared(function)
     place = definition_place(function.__code__)
-    parameters, promise, result = _signature(function, place)
+    parameters, promise, result = signature_of(function)
     choices = [p for p in parameters if p.kind is ParameterKind.CHOICE]
     formulas = {}
+    warnings: list[Diagnostic] = []
     for chosen in product(*(choice.choices for choice in choices)):
         words = dict(zip((c.name for c in choices), chosen, strict=True))
         if former_tracer is None:
-            formulas[chosen] = _formula(function, parameters, words, promise, place)
+            reader = Reader(function, parameters, words, result, int_paths, literally)
+            formulas[chosen] = reader.formula(promise)
+            warnings += reader.warnings
         else:
             call = partial(_call, function, parameters, words, table=TableSetting)
             formulas[chosen] = former_tracer(call, _symbols(parameters))
-    return Reading(parameters, promise, FrozenDict(formulas), place, result)
+    code = inspect.unwrap(function).__code__
+    evidence = (p.name for p in parameters if p.kind is ParameterKind.EVIDENCE)
+    consulted = [name for name in evidence if consults(code, name)]
+    warnings += slips_in(list(formulas.values()), consulted, place)
+    unique = tuple(dict.fromkeys(warnings))
+    return Reading(parameters, promise, FrozenDict(formulas), place, result, warnings=unique)
 
 
-def _check_every(
-    function: Callable[..., object],
-    parameters: tuple[Parameter, ...],
-    words: Mapping[str, str],
-    formula: Node,
-    place: Span,
-) -> None:
-    """Raise a lesson where a rule over every piece of evidence counts them, or picks some of them.
+def literal_reading(function: Callable[..., object], refusal: CovenantError) -> Reading | None:
+    """Return the reading of the function itself, if its copy met a *refusal* and the function is sound as it is.
 
-    One symbol stands for them all, so they can only be asked of a table, together.
+    Such a rule may hand a float to another library, or owe its limits to the paths of `int(x)`. It loaded before
+    0.4.0, and must keep loading.
     """
-    every = [one for one in parameters if one.kind is ParameterKind.EVERY_EVIDENCE]
-    if not every:
-        return
-    second = evolve(every[0], name=EVERY * 2, kind=ParameterKind.EVIDENCE)
+    if any(problem.code in _OF_ANY_READING for problem in refusal.diagnostics):
+        return None
     try:
-        twice = join(_trace(function, (*parameters, second), words, place).paths)
+        reading = read(function, literally=True)
     except CovenantError:
+        return None
+    return None if reading.warnings else reading
+
+
+@define
+class Reader:
+    """Reads a function for one choice of *words*.
+
+    Attributes:
+        result: the quantity of the figure that the function gives, if it gives no points.
+        spellings: how the function spells its levels; known once it was traced.
+    """
+
+    function: Callable[..., object]
+    parameters: tuple[Parameter, ...]
+    words: Mapping[str, str]
+    result: Quantity | None
+    int_paths: IntPaths = IntPaths.WHERE_FEW
+    literally: bool = False
+    spellings: Spellings = field(init=False)
+    warnings: list[Diagnostic] = field(factory=list, init=False)
+    _copier: Copier = field(init=False)
+
+    def __attrs_post_init__(self) -> None:
+        self._copier = Copier(self.function)
+        self.spellings = Spellings(self._copier.enums, self._copier.texts)
+
+    def formula(self, promise: Yield) -> Node:
+        """Return the formula, compared with the function and held to the limits that its paths prove."""
+        try:
+            traced = self.trace(self.parameters)
+            self.warnings += self.spellings.vain_searches()
+            formula = join(traced.paths)
+            self._check_every(formula)
+            for node in arrange([formula]):
+                _check_columns(node, self.parameters)
+            trial = Trial(self.function, self._on_numbers, formula, _quantities(self.parameters))
+            check_agreement(traced, trial, partial(self.trace, self.parameters))
+        finally:
+            self._copier.write_back()
+        if traced.has_decisions:
+            check_tables(formula)
+            evidence = {p.name for p in self.parameters if p.is_evidence}
+            formula = narrowed(formula, traced.paths, evidence)
+        if promise is Yield.SIGNED:
+            return formula
+        standard: Node | None = None
+        if promise is Yield.WITHIN_STANDARD:
+            given = _symbols(self.parameters)
+            standard = given.get(POINTS_SETTING, ONE)
+        return with_proved_limits(formula, traced, standard=standard)
+
+    def trace(self, parameters: tuple[Parameter, ...]) -> Trace:
+        """Return the paths of the function, which is traced again until its levels are spelt as it spells them.
+
+        Raises:
+            CovenantError: with all floats and names that stand in the way, and what ended the trace.
+        """
+        survey = Survey.of(self.function, self._copier.containers)
+        place = definition_place(self.function.__code__)
+        levels = () if self.result is None else self.result.names
+        while True:
+            self.spellings.begin()
+            traced = Trace(place, self.spellings, self.int_paths, self.literally)
+            try:
+                trace(partial(self._on_symbols, parameters), traced, survey, levels)
+            except CovenantError as error:
+                if self._should_try_again(traced, error):
+                    continue
+                faults = [*traced.faults, *self.spellings.unknown_words()]
+                if not faults:
+                    raise
+                raise FormulaError([*faults, *error.diagnostics]) from error
+            if self.literally or not self.spellings.learn(has_failed=False):
+                break
+        faults = [*traced.faults, *self.spellings.unknown_words()]
+        if faults:
+            raise FormulaError(faults)
+        rewritten = () if self.literally else self._copier.rewritten
+        names = [name for parameter in parameters for name in parameter.quantity.names]
+        note_identity_tests(traced, survey, rewritten, names)
+        return traced
+
+    def _should_try_again(self, traced: Trace, error: CovenantError) -> bool:
+        """Change how the function is traced, if that may avoid *error*; say whether something was changed."""
+        if self.literally:
+            return False
+        is_too_long = error.diagnostics[0].code == TOO_MANY_PATHS
+        if is_too_long and traced.has_int_paths and self.int_paths is IntPaths.WHERE_FEW:
+            self.int_paths = IntPaths.NEVER
+            return True
+        cause = error.__cause__
+        if isinstance(cause, TypeError) and Expression.__name__ in str(cause):
+            # What is written in C, such as `"".join` or `re.match`, takes only a real text.
+            for name, quantity in _quantities(self.parameters).items():
+                if quantity.names:
+                    self.spellings.use_name(name)
+        return self.spellings.learn(has_failed=True)
+
+    def _on_symbols(self, parameters: tuple[Parameter, ...]) -> object:
+        figures: dict[str, object] = {}
+        for name, symbol in _symbols(parameters).items():
+            figure = Expression(symbol)
+            figures[name] = figure
+            if self.spellings.is_named(name):
+                *others, last = range(len(figure.names))
+                number = next((number for number in others if figure == number), last)
+                figures[name] = Level.of(name, figure.names, number, figure, self.spellings)
+        return _call(self._callee(), parameters, self.words, figures, TableSetting)
+
+    def _on_numbers(
+        self, numbers: Mapping[str, Fraction], table: Callable[[str], object]
+    ) -> object:
+        quantities = _quantities(self.parameters)
+        figures = {name: self.figure(name, quantities[name], numbers[name]) for name in numbers}
+        result = _call(self._callee(), self.parameters, self.words, figures, table)
+        return number_of_result(result, self.result)
+
+    def figure(self, name: str, quantity: Quantity, number: Fraction) -> object:
+        """Return what the function gets for the parameter *name*: an answer, a level or an exact number."""
+        if self.literally:
+            return number
+        if quantity.unit is Unit.YES_NO and number in (0, 1):
+            return bool(number)
+        if self.spellings.is_named(name) and number in range(len(quantity.names)):
+            return Level.of(name, quantity.names, int(number), Written(number), self.spellings)
+        return Written(number)
+
+    def _callee(self) -> Callable[..., object]:
+        return self.function if self.literally else self._copier.function
+
+    def _check_every(self, formula: Node) -> None:
+        """Raise a lesson where a rule over every piece of evidence counts them, or picks some of them.
+
+        One symbol stands for them all, so they can only be asked of a table, together.
+        """
+        every = [one for one in self.parameters if one.kind is ParameterKind.EVERY_EVIDENCE]
+        if not every:
+            return
+        second = evolve(every[0], name=EVERY * 2, kind=ParameterKind.EVIDENCE)
         twice = None
-    outline = _without_tables(formula)
-    picked = any(symbol.name == EVERY for symbol in symbols(outline))
-    if picked or twice is None or _without_tables(twice) != outline:
-        raise FormulaError(diagnostic("P133", place, parameter=every[0].name))
+        with suppress(CovenantError):
+            twice = join(self.trace((*self.parameters, second)).paths)
+        outline = _without_tables(formula)
+        picked = any(symbol.name == EVERY for symbol in symbols(outline))
+        if picked or twice is None or _without_tables(twice) != outline:
+            place = definition_place(self.function.__code__)
+            raise FormulaError(diagnostic("P133", place, parameter=every[0].name))
+
+
+def number_of_result(value: object, quantity: Quantity | None) -> object:
+    """Return the number of the level or answer that a function has returned; any other *value* as it is."""
+    number = number_of_level(value, () if quantity is None else quantity.names)
+    if number is not None:
+        return number
+    if isinstance(value, Level):
+        return value.number
+    if isinstance(value, Enum) and isinstance(value.value, bool):
+        return value.value
+    return value
 
 
 def _without_tables(formula: Node) -> Node:
@@ -254,47 +442,15 @@ def _symbols(parameters: tuple[Parameter, ...]) -> dict[str, Symbol]:
     return {name: Symbol(name, quantity) for name, quantity in _quantities(parameters).items()}
 
 
-def _trace(
+def signature_of(
     function: Callable[..., object],
-    parameters: tuple[Parameter, ...],
-    words: Mapping[str, str],
-    place: Span,
-) -> Trace:
-    numbers = {name: Expression(symbol) for name, symbol in _symbols(parameters).items()}
-    call = partial(_call, function, parameters, words, numbers, TableSetting)
-    return trace(call, Survey.of(function), place)
-
-
-def _formula(
-    function: Callable[..., object],
-    parameters: tuple[Parameter, ...],
-    words: Mapping[str, str],
-    promise: Yield,
-    place: Span,
-) -> Node:
-    """Return the formula of *function* for one choice of *words*."""
-    traced = _trace(function, parameters, words, place)
-    formula = join(traced.paths)
-    _check_every(function, parameters, words, formula, place)
-    for node in arrange([formula]):
-        _check_columns(node, parameters)
-    call = partial(_call, function, parameters, words)
-    check_agreement(traced, Trial(function, call, formula, _quantities(parameters)))
-    if traced.has_decisions:
-        check_tables(formula)
-        formula = narrowed(formula, traced.paths, {p.name for p in parameters if p.is_evidence})
-    if promise is Yield.SIGNED:
-        return formula
-    standard: Node | None = None
-    if promise is Yield.WITHIN_STANDARD:
-        given = (Symbol(p.name, p.quantity) for p in parameters if p.name == POINTS_SETTING)
-        standard = next(given, ONE)
-    return with_proved_limits(formula, traced, standard=standard)
-
-
-def _signature(
-    function: Callable[..., object], place: Span
 ) -> tuple[tuple[Parameter, ...], Yield, Quantity | None]:
+    """Return the parameters of *function*, its promise, and the quantity of its result if that is a figure.
+
+    Raises:
+        RuleError: they are not those of a rule.
+    """
+    place = definition_place(function.__code__)
     try:
         hints = _hints(function)
     except Exception as error:
@@ -306,7 +462,7 @@ def _signature(
     promises = [m for m in _metadata(hints.get("return")) if isinstance(m, Yield)]
     if len(promises) == 1:
         return parameters, promises[0], None
-    result = SWITCH if hints.get("return") is bool else _marks(hints.get("return")).get("quantity")
+    result = _marks(hints.get("return")).get("quantity")
     if promises or result is None or result.unit is ANY.unit:
         raise RuleError(diagnostic("P127", place))
     return parameters, Yield.SIGNED, result
@@ -356,6 +512,8 @@ def _parameter(parameter: inspect.Parameter, hints: Mapping[str, Any], place: Sp
 
 def _marks(annotation: object) -> dict[str, Any]:
     """Return what the annotation of a parameter says: its quantity, its likeness, its limits, its table."""
+    if annotation is bool:
+        return {"quantity": SWITCH}
     names = {Quantity: "quantity", Like: "like", Within: "within", TableOver: "table"}
     marks = _metadata(annotation)
     found: dict[str, Any] = {names[type(mark)]: mark for mark in marks if type(mark) in names}

@@ -2,25 +2,34 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection, Sequence
+from enum import Enum
 from fractions import Fraction
+from numbers import Number
+from types import CodeType
+
+from attrs import evolve
 
 from covenant_rules.formula.agreement import Disagreement, Trial
-from covenant_rules.formula.bytecode import CHANGING_STATE, Survey
+from covenant_rules.formula.bytecode import CHANCE, CHANGING_STATE, Survey
 from covenant_rules.formula.expression import (
     POINTS_SETTING,
     SAMPLE_STANDARDS,
+    Expression,
+    FigureText,
     GuardlessDivisionError,
     node_of,
 )
 from covenant_rules.formula.facts import is_whole
 from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.joining import join
+from covenant_rules.formula.levels import Level, no_such_level, number_of_level
 from covenant_rules.formula.paths import Path, Trace
 from covenant_rules.formula.places import instruction_place, is_authors
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.table import Table, coverage
-from covenant_rules.formula.tree import ZERO, Apply, Node, Op, Symbol, arrange
+from covenant_rules.formula.tree import ZERO, Apply, Constant, Node, Op, Symbol, arrange
 from covenant_rules.text.diagnostics import (
     CovenantError,
     Diagnostic,
@@ -34,17 +43,20 @@ from covenant_rules.text.language import Text, exact_text
 IN_NO_BAND = "E330"
 RAISES = "P124"
 RETURNS_NO_NUMBER = "P125"
-DIVIDES_INTEGERS = "P167"
 DISAGREES = "P170"
+RETURNS_A_WORD = "P177"
 LONGEST_ERROR = 200
+CALLS_FOR_CHANCE = 200  # of a rule that names chance, to see whether it matters
+LEAST_TRACES_FOR_CHANCE = 8
 
 
-def trace(call: Callable[[], object], survey: Survey, place: Span) -> Trace:
-    """Return all paths of *call*, which runs the function defined at *place* on symbols.
+def trace(call: Callable[[], object], traced: Trace, survey: Survey, levels: Sequence[str]) -> None:
+    """Follow all paths of *call*, which runs a function on symbols; its result may be one of *levels*.
 
     Raises:
         CovenantError: on some path the function fails, or does what no formula can say.
     """
+    place = traced.place
 
     def result() -> Node:
         try:
@@ -60,18 +72,36 @@ def trace(call: Callable[[], object], survey: Survey, place: Span) -> Trace:
         changed = survey.changed()
         if changed is not None:
             traced.doubts.append(diagnostic(CHANGING_STATE, place, used=type(changed).__name__))
+        return _node_of_result(value, traced, levels)
+
+    traced.explore(result)
+    traced.doubts += survey.doubts
+
+
+def _node_of_result(value: object, traced: Trace, levels: Sequence[str]) -> Node:
+    number = None if isinstance(value, FigureText) else number_of_level(value, levels)
+    if isinstance(value, Expression) and levels and value.names not in ((), tuple(levels)):
+        value.check_not_a_level()
+    if number is not None and not traced.is_literal:
+        return Constant(Fraction(number))
+    if isinstance(value, Expression | Level | Number):
+        faults = len(traced.faults)
         try:
             return node_of(value)
         except FormulaError as error:
-            if isinstance(value, float) and traced.has_decisions:
-                raise FormulaError(diagnostic(DIVIDES_INTEGERS, place)) from error
-            problem = diagnostic(RETURNS_NO_NUMBER, place, found=type(value).__name__)
-            raise FormulaError(problem) from error
-
-    traced = Trace(place)
-    traced.explore(result)
-    traced.doubts += survey.doubts
-    return traced
+            raise FormulaError([evolve(d, span=traced.place) for d in error.diagnostics]) from error
+        finally:
+            # The function has returned, so its definition is the nearest place.
+            traced.faults[faults:] = [evolve(d, span=traced.place) for d in traced.faults[faults:]]
+    if isinstance(value, Enum) and isinstance(value.value, bool):
+        return Constant(Fraction(value.value))
+    if not isinstance(value, str | Enum) or isinstance(value, FigureText):
+        raise FormulaError(diagnostic(RETURNS_NO_NUMBER, traced.place, found=type(value).__name__))
+    if levels:
+        traced.faults.append(no_such_level(value, levels, traced.place))
+    else:
+        traced.faults.append(diagnostic(RETURNS_A_WORD, traced.place, word=value))
+    return ZERO
 
 
 def _place_of(error: Exception) -> Span | None:
@@ -85,22 +115,46 @@ def _place_of(error: Exception) -> Span | None:
     return place
 
 
-def check_agreement(traced: Trace, trial: Trial) -> None:
+def note_identity_tests(
+    traced: Trace, survey: Survey, rewritten: Collection[CodeType], levels: Sequence[str]
+) -> None:
+    """Note each `is` that was not *rewritten*: a doubt beside a number or one of *levels*, else a suspicion."""
+    for test in survey.identity_tests:
+        if test.code in rewritten:
+            continue
+        if isinstance(test.other, Number) or number_of_level(test.other, levels) is not None:
+            traced.doubts.append(test.doubt)
+        elif test.other is None:
+            traced.suspicions.append(test.doubt)
+
+
+def check_agreement(traced: Trace, trial: Trial, trace_again: Callable[[], Trace]) -> None:
     """Refuse a formula that may differ from its function.
 
-    A doubt refuses a rule with branches. One without may have been written for an earlier release, and must keep
-    loading if it is right, so there a doubt only calls for many more samples.
+    A doubt refuses a rule with branches, since samples may miss the path on which it matters. Without branches it
+    only calls for many more samples, as a suspicion always does. Chance is harmless if it changes no trace.
 
     Raises:
         FormulaError: at the first doubt, or with values on which the two differ.
     """
-    doubts = traced.doubts
-    for doubt in doubts:
-        if traced.has_decisions:
-            raise FormulaError(doubt)
-    disagreement = trial.disagreement(thorough=bool(doubts))
+    if traced.has_decisions:
+        for doubt in traced.doubts:
+            if doubt.code != CHANCE:
+                raise FormulaError(doubt)
+        if traced.doubts and not _is_repeatable(traced, trial.formula, trace_again):
+            raise FormulaError(traced.doubts[0])
+    reasons = [*traced.doubts, *traced.suspicions]
+    disagreement = trial.disagreement(thorough=bool(reasons))
     if disagreement is not None:
-        raise FormulaError(doubts[0] if doubts else _described(disagreement, traced.place))
+        raise FormulaError(reasons[0] if reasons else _described(disagreement, traced.place))
+
+
+def _is_repeatable(traced: Trace, formula: Node, trace_again: Callable[[], Trace]) -> bool:
+    times = max(LEAST_TRACES_FOR_CHANCE, CALLS_FOR_CHANCE // len(traced.paths))
+    try:
+        return all(join(trace_again().paths) == formula for _ in range(times))
+    except CovenantError:
+        return False
 
 
 def _described(disagreement: Disagreement, place: Span) -> Diagnostic:

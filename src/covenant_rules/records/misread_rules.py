@@ -10,7 +10,7 @@ from typing import Any
 from attrs import evolve
 
 from covenant_rules.compat.corrections import rule_corrections_since
-from covenant_rules.compat.former_tracing import read_as_released
+from covenant_rules.compat.former_tracing import former_readings
 from covenant_rules.formula.reading import Reading, read
 from covenant_rules.records.record import Record
 from covenant_rules.rules.loading import Plugin, ask_hook, find_claims
@@ -49,15 +49,15 @@ def as_released(record: Record, registry: Registry) -> tuple[Registry, list[Diag
             continue
         plugins.append(Plugin.of(sector))
         former = Registry((plugins[-1],))
-        # A sound rule is missing today only because its sector is refused as a whole.
-        misread = [
-            name for name in changed if _has(former, name, own[name]) and _is_misread(former[name])
-        ]
-        warnings += [
-            diagnostic(MISREAD, rule=name, name=correction.name, description=correction.description)
-            for name in misread
-            for correction in corrections
-        ]
+        for name in changed:
+            if not _has(former, name, own[name]):
+                continue
+            ended_by = _correction_of(former[name])
+            warnings += [
+                diagnostic(MISREAD, rule=name, name=one.name, description=one.description)
+                for one in corrections
+                if one.name == ended_by
+            ]
     return evolve(registry, plugins=tuple(plugins)), warnings
 
 
@@ -68,11 +68,13 @@ def _has(registry: Registry, name: str, fingerprint: str) -> bool:
         return False
 
 
-def _is_misread(rule: Rule) -> bool:
-    try:
-        return rule.function is None or fingerprint_of(read(rule.function)) != rule.fingerprint
-    except CovenantError:
-        return True
+def _correction_of(rule: Rule) -> str | None:
+    """Return the correction that ended the reading of *rule*; None if it was right.
+
+    A sound rule may be missing today only because its sector is refused as a whole.
+    """
+    readings = () if rule.function is None else former_readings(rule.function)
+    return next((name for one, name in readings if fingerprint_of(one) == rule.fingerprint), None)
 
 
 def _reads_whole(plugin: Plugin) -> bool:
@@ -119,19 +121,22 @@ def _declared_sector(plugin: Plugin) -> Sector | None:
 def _as_recorded(rule: Rule, recorded: Collection[str]) -> Rule:
     if rule.function is None or rule.fingerprint in recorded:
         return rule
-    former = read_as_released(rule.function)
-    if former is None or fingerprint_of(former) not in recorded:
-        return rule
-    return evolve(rule, reading=former)
+    former = _recorded_reading(rule.function, recorded)
+    return rule if former is None else evolve(rule, reading=former)
+
+
+def _recorded_reading(function: Callable[..., Any], recorded: Collection[str]) -> Reading | None:
+    readings = (reading for reading, _ in former_readings(function))
+    return next((reading for reading in readings if fingerprint_of(reading) in recorded), None)
 
 
 def _reading(function: Callable[..., Any], recorded: Collection[str]) -> Reading:
-    former = read_as_released(function)
-    if former is not None and fingerprint_of(former) in recorded:
+    former = _recorded_reading(function, recorded)
+    if former is not None:
         return former
     try:
         return read(function)
     except CovenantError:
-        if former is None:
-            raise
-        return former
+        for reading, _ in former_readings(function):
+            return reading
+        raise

@@ -18,13 +18,21 @@ from covenant_rules.formula.expression import SAMPLE_STANDARDS
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Exact, Quantity, Unit, exact
 from covenant_rules.formula.ranges import range_of
-from covenant_rules.formula.reading import EVERY, Parameter, ParameterKind, Reading, Yield, read
+from covenant_rules.formula.reading import (
+    EVERY,
+    Parameter,
+    ParameterKind,
+    Reading,
+    Yield,
+    literal_reading,
+    read,
+)
 from covenant_rules.formula.table import Table, coverage
 from covenant_rules.formula.tree import Apply, Node, Op, Symbol, amount, arrange, evaluate, rewrite
 from covenant_rules.formula.words import canonical, fingerprint
 from covenant_rules.rules.figures import prove_figure
 from covenant_rules.text.added_fields import AddedFields
-from covenant_rules.text.diagnostics import RuleError, diagnostic
+from covenant_rules.text.diagnostics import CovenantError, RuleError, diagnostic
 from covenant_rules.text.language import Text
 
 UNKNOWN_GAP = "E562"
@@ -232,12 +240,25 @@ def build(  # noqa: PLR0913  (all that an author declares)
         FormulaError: the function does something that no formula can say.
         RuleError: it may divide by zero (P103) or leave the limits it promises (P104).
     """
-    reading = reader(function)
     doc = inspect.cleandoc(function.__doc__ or "")
-    rule = Rule(rule_id, title, reading, origin, doc, better, edition, formerly, function)
-    for formula in reading.formulas.values():
-        _prove(rule, formula)
-    prove_figure(rule_id, reading)
+
+    def proved(reading: Reading) -> Rule:
+        rule = Rule(rule_id, title, reading, origin, doc, better, edition, formerly, function)
+        for formula in reading.formulas.values():
+            _prove(rule, formula)
+        prove_figure(rule_id, reading)
+        return rule
+
+    try:
+        rule = proved(reader(function))
+    except CovenantError as refusal:
+        reading = literal_reading(function, refusal)
+        if reading is None:
+            raise
+        try:
+            rule = proved(reading)
+        except CovenantError:
+            raise refusal from None
     return rule if wording is None else evolve(rule, wording=_checked_wording(rule, wording))
 
 

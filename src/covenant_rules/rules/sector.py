@@ -10,12 +10,13 @@ import re
 import sys
 from collections.abc import Callable, Mapping, Sequence
 from datetime import date
-from functools import cache, partial
+from functools import partial
 from itertools import accumulate
 from typing import Any, ParamSpec, Self, TypeVar
 
 from attrs import field, frozen, has
 
+from covenant_rules.formula.calling import as_meant
 from covenant_rules.formula.quantity import NO_SUCH_CHOICE, Exact, Measure, Quantity, exact
 from covenant_rules.rules.lazy import LazyRules
 from covenant_rules.rules.ready import Citation, Kind, Ready, day_text
@@ -81,6 +82,13 @@ class RuleDraft:
     name: str
     edition: int
     read: Callable[..., Rule]
+    _rules: dict[tuple[str, Origin], Rule] = field(factory=dict, init=False, eq=False, repr=False)
+
+    def rule(self, rule_id: str, origin: Origin) -> Rule:
+        """Return the proved rule. It is read once, however many registries hold its sector."""
+        if (rule_id, origin) not in self._rules:
+            self._rules[rule_id, origin] = self.read(rule_id, origin=origin)
+        return self._rules[rule_id, origin]
 
 
 DECLARED_AS = "_covenant_rules_name"
@@ -116,6 +124,13 @@ def declared_name(function: Callable[..., object]) -> str:
     if name is None:
         raise TypeError(f"{function!r} is no rule; declare it with `@sector.rule(...)`")
     return name
+
+
+def _build(rule_id: str, functions: tuple[Callable[..., object], ...], **declared: Any) -> Rule:
+    """Build a rule from the one of *functions* that its module holds, since a pickle finds it by name."""
+    written = functions[0]
+    named = getattr(sys.modules.get(written.__module__), written.__name__, None)
+    return build(rule_id, written if named is written else functions[-1], **declared)
 
 
 def _with_names(value: Any) -> Any:
@@ -176,7 +191,7 @@ class Sector:
         formerly: Sequence[str] = (),
         wording: Mapping[str, str] | None = None,
     ) -> Callable[[Callable[P, R]], Callable[P, R]]:
-        """Declare a rule; the function itself stays an ordinary function on exact numbers.
+        """Declare a rule, and return the function to call in tests: it gives the points that the engine gives.
 
         A rule may be declared once for each edition: older ones stay for the covenants and the decision
         records that name them. *wording* says its figures in accounts and papers, such as
@@ -190,9 +205,10 @@ class Sector:
             raise RuleError(diagnostic(NO_SUCH_CHOICE, used=better, word=", ".join(Better)))
 
         def declare(function: Callable[P, R]) -> Callable[P, R]:
+            declared = as_meant(function)
             read = partial(
-                build,
-                function=function,
+                _build,
+                functions=(function, declared),
                 title=Text(vi=vi, en=en),
                 better=None if better is None else Better(better),
                 edition=edition,
@@ -204,7 +220,9 @@ class Sector:
             declarations = getattr(function, "__dict__", {})
             if not hasattr(function, DECLARED_AS) or hasattr(function, "__wrapped__"):
                 declarations[DECLARED_AS] = DeclaredName(f"{self.id}.{name}@{edition}", self)
-            return function
+            if hasattr(function, DECLARED_AS):
+                setattr(declared, DECLARED_AS, getattr(function, DECLARED_AS))
+            return declared
 
         return declare
 
@@ -474,7 +492,7 @@ def load_sector(sector: Sector, origin: Origin, *, lazy: bool = False) -> Loaded
         if name in editions:
             problems.append(diagnostic("P102", name=rule_id))
             continue
-        editions[name] = cache(partial(draft.read, rule_id, origin=origin))
+        editions[name] = partial(draft.rule, rule_id, origin)
         latest[rule_id] = max(draft.edition, latest.get(rule_id, draft.edition))
         if lazy:
             continue

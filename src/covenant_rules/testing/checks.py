@@ -19,11 +19,14 @@ import numpy as np
 from attrs import evolve, frozen
 
 from covenant_rules.columns.program import ColumnProgram
+from covenant_rules.compat.former_tracing import had_fingerprint
 from covenant_rules.formula.direction import Direction, direction
+from covenant_rules.formula.levels import NEVER_FOUND
 from covenant_rules.formula.lowering import Shape, lower
 from covenant_rules.formula.program import BeyondError
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.reading import ParameterKind, read
+from covenant_rules.formula.slips import HIDDEN_BAND, INEXACT_CONSTANT, REVERSED_CLAMP
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Constant, Node, arrange, evaluate, symbols
 from covenant_rules.formula.words import spoken, steps_of
@@ -32,7 +35,6 @@ from covenant_rules.rules.rule import Better, Rule, build, keeps
 from covenant_rules.rules.sector import IDENTIFIER
 from covenant_rules.testing.samples import Call, quantity_of, samples, written
 from covenant_rules.testing.schemas import disagreements
-from covenant_rules.testing.slips import hidden_bands, inexact_constants, reversed_clamps
 from covenant_rules.testing.subject import Subject, beside_broken, elsewhere, forbidden_imports
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Language, Text, exact_text, word
@@ -56,6 +58,12 @@ class Check:
 @cache
 def _samples(rule: Rule) -> tuple[Call, ...]:
     return tuple(samples(rule))
+
+
+def _warned(rule: Rule, *codes: str) -> Failures:
+    for warning in rule.reading.warnings:
+        if warning.code in codes:
+            yield f"{warning.message('en')}: {warning.help('en')}"
 
 
 def identity(subject: Subject, rule: Rule) -> Failures:
@@ -88,7 +96,7 @@ def words(subject: Subject, rule: Rule) -> Failures:
 
 def faithful(_: Subject, rule: Rule) -> Failures:
     """Check that calling the author's function on exact numbers equals folding the formula."""
-    yield from inexact_constants(rule)
+    yield from _warned(rule, INEXACT_CONSTANT, NEVER_FOUND)
     for call in _samples(rule):
         by_function, by_formula = call.by_function(), call.by_formula()
         if by_function != by_formula:
@@ -235,8 +243,7 @@ MOST_EDGES = 12
 
 def edges(_: Subject, rule: Rule) -> Failures:
     """Check that on and beside each threshold the function and the formula are on the same side."""
-    yield from hidden_bands(rule)
-    yield from reversed_clamps(rule)
+    yield from _warned(rule, HIDDEN_BAND, REVERSED_CLAMP)
     for call in _samples(rule)[:12]:
         for name in call.evidence:
             for value in _near(call, rule, name):
@@ -298,7 +305,7 @@ def stable(subject: Subject, rule: Rule) -> Failures:
             f"`{name}` has no committed fingerprint; when the rule is meant as it is, run"
             f" `covenant-rules plugins check {subject.name} --commit`"
         )
-    elif known[name] != rule.fingerprint:
+    elif not had_fingerprint(rule, known[name]):
         yield f"the formula of `{name}` changed: raise its edition, or undo the change"
 
 

@@ -8,6 +8,7 @@ from typing import Any
 
 from attrs import frozen
 
+from covenant_rules.compat.former_tracing import had_fingerprint
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.rule import Rule
 from covenant_rules.testing.checks import CHECKS, Check
@@ -181,6 +182,8 @@ def commit(found: Subject) -> str:
     known = found.committed
     now = fingerprints(found.sector) | ready_fingerprints(found.sector)
     changed = [name for name, mark in now.items() if known.get(name, mark) != mark]
+    rules = found.sector.editions
+    changed = [n for n in changed if n not in rules or not had_fingerprint(rules[n], known[n])]
     released = found.sector.origin.version[:1] in set("123456789")
     if changed and released:
         raise ConformanceFailure(

@@ -13,8 +13,9 @@ from hypothesis import HealthCheck, Phase, given
 from hypothesis import settings as configure
 from hypothesis import strategies as st
 
+from covenant_rules.formula.calling import as_meant
 from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit, like
-from covenant_rules.formula.reading import ParameterKind, Shape
+from covenant_rules.formula.reading import ParameterKind, Shape, number_of_result
 from covenant_rules.formula.table import EVERYTHING, Band, Row, Table
 from covenant_rules.formula.tree import Apply, Node, Symbol, arrange, constant, evaluate
 from covenant_rules.rules.rule import POINTS_SETTING, Rule, bind
@@ -253,7 +254,10 @@ class Call:
     def by_function(self) -> object:
         """Return what the author's own function returns on exact numbers."""
         function = self.rule.function
-        return None if function is None else function(*self.evidence.values(), **self.settings)
+        if function is None:
+            return None
+        result = as_meant(function)(*self.evidence.values(), **self.settings)
+        return number_of_result(result, self.rule.reading.result)
 
 
 def samples(rule: Rule, count: int = SAMPLES) -> list[Call]:

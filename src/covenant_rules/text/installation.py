@@ -11,7 +11,7 @@ import os
 import shlex
 import sys
 from collections.abc import Mapping, Sequence
-from importlib.metadata import PackageNotFoundError, distribution
+from importlib.metadata import PackageNotFoundError, distribution, entry_points
 from importlib.util import find_spec
 from pathlib import Path
 from subprocess import list2cmdline
@@ -35,8 +35,22 @@ BUNDLED = FrozenDict(
 )
 
 
+def _is_installed(sector: str) -> bool:
+    try:
+        return bool(entry_points(group="covenant_rules", name=sector))
+    except Exception:  # noqa: BLE001  (the metadata of any package may be broken)
+        return False
+
+
+def absence_of(sector: str) -> Text:
+    """Return why a registry lacks *sector*."""
+    return word("installation.left_out" if _is_installed(sector) else "installation.not_installed")
+
+
 def install_advice(sector: str) -> Text:
-    """Return how to install *sector*: a command, wherever its package can be found."""
+    """Return how to get *sector*: a command, wherever its package can be found, unless it is installed already."""
+    if _is_installed(sector):
+        return word("installation.discover")
     if sector not in BUNDLED:
         return word("installation.from_its_author")
     needed = BUNDLED[sector]

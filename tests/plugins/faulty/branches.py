@@ -1,4 +1,4 @@
-# P164: a branch on `is True`, which no formula can follow.
+# P164: a branch on which object a number is, which no formula can follow.
 
 from typing import Annotated
 
@@ -11,7 +11,7 @@ Percent = Annotated[Number, Quantity("percent", low=0, high=100)]
 @sector.rule(vi="Tỷ lệ", en="Share")
 def share(actual: Percent, /, *, points: Points) -> Points:
     """Points in proportion to the percentage reached."""
-    if (actual >= 90) is True:
+    if actual is points:
         return points
     return points * actual / 100
 

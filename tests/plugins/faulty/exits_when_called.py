@@ -1,6 +1,7 @@
 # K03 K04 K11: the function ends the program, without an error, when it is called on numbers.
 
 import sys
+from traceback import walk_stack
 from typing import Annotated
 
 from covenant_rules.plugin import Number, Points, Quantity, Sector, hookimpl
@@ -11,7 +12,7 @@ Percent = Annotated[Number, Quantity("percent", low=0, high=100)]
 
 def called_by_the_kit() -> bool:
     """Tell the kit's numbers from symbols in a way that the loader cannot see."""
-    return sys._getframe(2).f_code.co_name == "by_function"
+    return any(frame.f_code.co_name == "by_function" for frame, _ in walk_stack(sys._getframe()))
 
 
 @sector.rule(vi="Tỷ lệ", en="Share")

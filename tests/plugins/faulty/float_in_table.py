@@ -1,4 +1,4 @@
-# P120: a table of the author's own holds a float, which would reach the points.
+# P120: a table of the author's own holds a float that is no decimal.
 
 from fractions import Fraction
 from typing import Annotated
@@ -9,7 +9,7 @@ from covenant_rules.plugin import Number, Points, Quantity, Sector, Table, bands
 sector = Sector("float_in_table", vi="Thử lỗi", en="Faulty", api=1)
 Percent = Annotated[Number, Quantity("percent", low=0, high=100)]
 HALF = Band(Fraction(50))
-TABLE = Table(("actual",), (Row((HALF,), 0.7),), Fraction(0))
+TABLE = Table(("actual",), (Row((HALF,), 2**-0.5),), Fraction(0))
 
 
 @sector.rule(vi="Tỷ lệ", en="Share")

@@ -1,4 +1,4 @@
-# P120: a weight is written as a float, which is not the number that was meant.
+# P120: a weight is a float that is no decimal.
 
 from typing import Annotated
 
@@ -11,7 +11,7 @@ Percent = Annotated[Number, Quantity("percent", low=0, high=100)]
 @sector.rule(vi="Tỷ lệ", en="Share")
 def share(actual: Percent, /, *, points: Points) -> Points:
     """Points in proportion to the percentage reached."""
-    return points * actual / 100 * 0.7
+    return points * actual / 100 * 2**-0.5
 
 
 @hookimpl

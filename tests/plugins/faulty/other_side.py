@@ -1,6 +1,7 @@
 # K11: exactly on its threshold the function gives more than the formula.
 
 import sys
+from traceback import walk_stack
 from typing import Annotated
 
 from covenant_rules.plugin import Number, Points, Quantity, Sector, hookimpl, when
@@ -11,7 +12,7 @@ Percent = Annotated[Number, Quantity("money", low=0, high=10**12)]
 
 def called_by_the_kit() -> bool:
     """Tell the kit's numbers from symbols in a way that the loader cannot see."""
-    return sys._getframe(2).f_code.co_name == "by_function"
+    return any(frame.f_code.co_name == "by_function" for frame, _ in walk_stack(sys._getframe()))
 
 
 @sector.rule(vi="Tỷ lệ", en="Share")

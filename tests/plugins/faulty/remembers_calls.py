@@ -1,6 +1,7 @@
 # K03 K08 K11: the function remembers how often it was called on numbers, and gives less each time.
 
 import sys
+from traceback import walk_stack
 from typing import Annotated
 
 from covenant_rules.plugin import Number, Points, Quantity, Sector, hookimpl
@@ -12,7 +13,7 @@ CALLS: list[object] = []
 
 def called_by_the_kit() -> bool:
     """Tell the kit's numbers from symbols in a way that the loader cannot see."""
-    return sys._getframe(2).f_code.co_name == "by_function"
+    return any(frame.f_code.co_name == "by_function" for frame, _ in walk_stack(sys._getframe()))
 
 
 @sector.rule(vi="Tỷ lệ", en="Share")

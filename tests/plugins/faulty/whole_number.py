@@ -1,4 +1,4 @@
-# P122: `int()` of what has too many values.
+# P166: an index that has too many values.
 
 from typing import Annotated
 
@@ -11,7 +11,7 @@ Percent = Annotated[Number, Quantity("percent", low=0, high=100)]
 @sector.rule(vi="Tỷ lệ", en="Share")
 def share(actual: Percent, /, *, points: Points) -> Points:
     """Points in proportion to the percentage reached."""
-    return points * int(actual * 10) / 1000
+    return points * range(1001)[int(actual * 10)] / 1000
 
 
 @hookimpl

@@ -1,0 +1,146 @@
+"""Calling a declared rule directly, as a unit test does: it computes what the engine has read from it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from datetime import date
+from enum import Enum
+from fractions import Fraction
+from functools import cached_property, wraps
+from itertools import chain, repeat
+from typing import Any, ParamSpec, TypeVar, cast
+
+from covenant_rules.formula.copying import Copier, as_declared, is_of_the_library
+from covenant_rules.formula.expression import Expression
+from covenant_rules.formula.levels import Level, no_such_level, number_of_level
+from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.formula.reading import (
+    EVERY,
+    Parameter,
+    ParameterKind,
+    Reader,
+    literal_reading,
+    read,
+    signature_of,
+)
+from covenant_rules.formula.written import Written, as_written
+from covenant_rules.text.diagnostics import CovenantError, FormulaError
+
+P = ParamSpec("P")
+R = TypeVar("R")
+
+
+def as_meant(function: Callable[P, R]) -> Callable[P, R]:
+    """Return a function that runs *function* with exact decimals, and with levels and answers as the engine has them.
+
+    >>> from covenant_rules.plugin import Points
+    >>> names = {"Points": Points, "__name__": "office"}
+    >>> exec("def most(*, points: Points) -> Points: return points * 0.9", names)
+    >>> as_meant(names["most"])(points=1)
+    Fraction(9, 10)
+    """
+    is_plain = hasattr(function, "__code__") and as_declared(function) is function
+    if not is_plain or is_of_the_library(function):
+        return function
+    caller = _Caller(function)
+
+    @wraps(function)
+    def declared(*args: P.args, **kwargs: P.kwargs) -> R:
+        return cast("R", caller.call(args, kwargs))
+
+    return declared
+
+
+class _Caller:
+    """Calls one rule. Its copy is made anew each time, so that a test may patch what the rule names."""
+
+    def __init__(self, function: Callable[..., object]) -> None:
+        self._function = function
+        self._readers: dict[tuple[tuple[str, str], ...], Reader] = {}
+
+    def call(self, args: tuple[object, ...], kwargs: Mapping[str, Any]) -> object:
+        if any(isinstance(value, Expression) for value in (*args, *kwargs.values())):
+            return self._function(*args, **kwargs)  # another rule is being traced
+        reader = self._reader(kwargs)
+        copier = Copier(self._function)
+        every = [p for p in reader.parameters if p.kind is ParameterKind.EVERY_EVIDENCE]
+        evidence = [p for p in reader.parameters if p.kind is ParameterKind.EVIDENCE]
+        positional = chain(evidence, repeat(every[0] if every else None))
+        by_name = {parameter.name: parameter for parameter in reader.parameters}
+        # With its source a rule divides integers exactly, so they can stay what they are.
+        keeps_ints = self._function.__code__ in copier.rewritten
+
+        def figure(value: object, parameter: Parameter | None) -> object:
+            given = _argument(value, parameter, reader)
+            return value if keeps_ints and type(value) is int and type(given) is Written else given
+
+        figures = list(map(figure, args, positional))
+        settings = {name: figure(value, by_name.get(name)) for name, value in kwargs.items()}
+        try:
+            return _plain(copier.function(*figures, **settings))
+        except Exception:
+            if not self._is_read_literally:
+                raise
+            return self._function(*args, **kwargs)
+        finally:
+            copier.write_back()
+
+    def _reader(self, kwargs: Mapping[str, Any]) -> Reader:
+        """Return the reader for the choices in *kwargs*, which knows how the rule spells its levels."""
+        parameters, result = self._signature
+        choices = (p for p in parameters if p.kind is ParameterKind.CHOICE)
+        words = {choice.name: kwargs.get(choice.name, choice.default) for choice in choices}
+        key = tuple(words.items())
+        if key not in self._readers:
+            reader = Reader(self._function, parameters, words, result)
+            if any(parameter.quantity.names for parameter in parameters):
+                with suppress(CovenantError):  # loading the rule says what is wrong
+                    reader.trace(parameters)
+            self._readers[key] = reader
+        return self._readers[key]
+
+    @cached_property
+    def _signature(self) -> tuple[tuple[Parameter, ...], Quantity | None]:
+        try:
+            parameters, _, result = signature_of(self._function)
+        except CovenantError:
+            return (), None
+        return parameters, result
+
+    @cached_property
+    def _is_read_literally(self) -> bool:
+        try:
+            read(self._function)
+        except CovenantError as refusal:
+            return literal_reading(self._function, refusal) is not None
+        return False
+
+
+def _argument(value: object, parameter: Parameter | None, reader: Reader) -> object:
+    """Return what the rule gets for *value*, which may be a float, a day, an answer or the name of a level."""
+    if parameter is None or parameter.kind in (ParameterKind.CHOICE, ParameterKind.TABLE):
+        return as_written(value)
+    quantity = parameter.quantity
+    number = number_of_level(value, quantity.names)
+    if number is not None:
+        value = number
+    elif quantity.names and isinstance(value, str | Enum) and not isinstance(value, int):
+        raise FormulaError(no_such_level(value, quantity.names, None))
+    elif isinstance(value, date) and quantity.unit is Unit.DATE:
+        value = value.toordinal()
+    elif isinstance(value, str) and quantity.unit in (Unit.YES_NO, Unit.DATE):
+        value = quantity.read(value)
+    value = as_written(value)
+    if not isinstance(value, int | Fraction):
+        return value
+    name = EVERY if parameter.kind is ParameterKind.EVERY_EVIDENCE else parameter.name
+    return reader.figure(name, quantity, Fraction(value))
+
+
+def _plain(result: object) -> object:
+    """Return *result* as an object of Python's own."""
+    if isinstance(result, Level):
+        return str(result)
+    result = as_written(result)
+    return Fraction(result) if isinstance(result, Written) else result

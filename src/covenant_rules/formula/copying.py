@@ -1,0 +1,289 @@
+"""The copy of a rule's function that means what is written.
+
+In the copy a decimal is exact, and `int`, `float` and their like are stand-ins. So it is in the helpers, constants
+and tables that the function names. The author's own objects are never changed.
+"""
+
+from __future__ import annotations
+
+import builtins
+import sys
+from collections import OrderedDict, defaultdict
+from collections.abc import Callable
+from contextlib import suppress
+from decimal import Decimal
+from enum import Enum
+from fractions import Fraction
+from functools import lru_cache, partial
+from operator import is_
+from types import (
+    BuiltinMethodType,
+    CellType,
+    CodeType,
+    FunctionType,
+    MappingProxyType,
+    MethodType,
+    ModuleType,
+    SimpleNamespace,
+)
+from typing import Any
+
+from covenant_rules.formula import stand_ins
+from covenant_rules.formula.expression import Expression, FigureText
+from covenant_rules.formula.levels import Level
+from covenant_rules.formula.places import is_authors_module
+from covenant_rules.formula.source import HELPERS, inner_codes, recompiled
+from covenant_rules.formula.written import Written, as_written
+
+_LIBRARY = "covenant_rules"
+_MODULES_WITH_STAND_INS = (_LIBRARY, "builtins", "decimal", "fractions", "math", "statistics")
+_BUILTINS_WITH_STAND_INS = ("int", "float", "type", "isinstance", "round")
+_UNCHANGING = (int, bool, type(None), Written)
+_CONTAINERS = (list, tuple, dict, set, frozenset, MappingProxyType)
+
+
+def as_declared(function: Callable[..., Any]) -> Callable[..., Any]:
+    """Return the function that its author wrote, if *function* is what `Sector.rule` made of it."""
+    names = getattr(function, "__globals__", {})
+    if names.get("__name__") == f"{__package__}.calling":
+        written: Callable[..., Any] = vars(function)["__wrapped__"]
+        return written
+    return function
+
+
+def is_of_the_library(function: Callable[..., object]) -> bool:
+    """Say whether *function* is one of ours, which holds no float."""
+    return _package_of(getattr(function, "__globals__", {})) == _LIBRARY
+
+
+def _package_of(module_names: dict[str, Any]) -> str:
+    return str(module_names.get("__name__")).partition(".")[0]
+
+
+class Copier:
+    """Makes the copy of one rule, and of all that it reaches while it runs.
+
+    Attributes:
+        function: the copy.
+        rewritten: the original code of the functions that were compiled again from their source.
+        containers: the copies of lists, dicts and sets.
+        enums: the enums that the rule can reach.
+        texts: the texts that it can reach.
+    """
+
+    def __init__(self, function: Callable[..., object]) -> None:
+        self.rewritten: set[CodeType] = set()
+        self.containers: list[object] = []
+        self.enums: list[type[Enum]] = []
+        self.texts: set[str] = set()
+        self._package = _package_of(getattr(function, "__globals__", {}))
+        self._copies: dict[int, tuple[object, object]] = {}  # the original keeps its id taken
+        self._modules: dict[int, _Globals] = {}
+        self._builtins = self._own_builtins()
+        self.function: Callable[..., object] = self.copy(function)
+
+    def _own_builtins(self) -> dict[str, object]:
+        names = dict(vars(builtins))
+        names |= {name: stand_ins.stand_in(names[name]) for name in _BUILTINS_WITH_STAND_INS}
+        names["__import__"] = lambda *args, **kwargs: self.copy(__import__(*args, **kwargs))
+        names[HELPERS] = SimpleNamespace(
+            decimal=_decimal,
+            divisor=stand_ins.divisor,
+            member=self._member,
+            is_same=stand_ins.is_same,
+            is_in=stand_ins.is_in,
+            is_in_fixed=stand_ins.is_in_fixed,
+            yes=stand_ins.TruthPattern(truth=True),
+            no=stand_ins.TruthPattern(truth=False),
+        )
+        return names
+
+    def copy(self, value: Any) -> Any:
+        """Return *value* as the rule means it; *value* itself where that is no different."""
+        kind = type(value)
+        if kind in _UNCHANGING:
+            return value
+        if kind is str:
+            self.texts.add(value)
+            return value
+        if kind in (Expression, Level, FigureText):
+            return value
+        if issubclass(kind, Enum) or (isinstance(value, type) and issubclass(value, Enum)):
+            enum = kind if issubclass(kind, Enum) else value
+            if enum not in self.enums:
+                self.enums.append(enum)
+            return value
+        if issubclass(kind, float | Decimal | Fraction):
+            return as_written(value)
+        if kind is MethodType:
+            return MethodType(self.copy(value.__func__), value.__self__)
+        if kind is BuiltinMethodType and not isinstance(value.__self__, ModuleType):
+            is_get = type(value.__self__) is dict and value.__name__ == "get"
+            return stand_ins.getter(value.__self__) if is_get else value
+        if id(value) not in self._copies:
+            self._copies[id(value)] = (value, value)  # a container may hold itself
+            self._copies[id(value)] = (value, self._new_copy(value))
+        return self._copies[id(value)][1]
+
+    def _member(self, value: Any) -> Any:
+        """Return an attribute or an item as the rule means it.
+
+        A container that the rule has just made is left as it is, since other names may lead to it.
+        """
+        if isinstance(value, _CONTAINERS):
+            return self._copies.get(id(value), (value, value))[1]
+        is_number_or_word = isinstance(value, float | Decimal | Fraction | str | Enum)
+        return self.copy(value) if is_number_or_word or callable(value) else value
+
+    def _new_copy(self, value: Any) -> object:
+        kind: type = type(value)
+        replacement: Any = stand_ins.stand_in(value)
+        if replacement is not value:
+            return replacement
+        if kind is FunctionType:
+            return self._function(value)
+        if kind is ModuleType:
+            package = _package_of(vars(value))
+            is_wanted = package in _MODULES_WITH_STAND_INS or self._is_authors(vars(value))
+            return _Module(value, self.copy) if is_wanted else value
+        if kind is partial:
+            return partial(
+                self.copy(value.func), *self.copy(value.args), **self.copy(value.keywords)
+            )
+        if kind is type(_decimal):  # a cache must not keep a symbol
+            helper = self.copy(value.__wrapped__)
+            return lambda *args, **kwargs: (
+                helper(*args, **kwargs) if args or kwargs else self.copy(value())
+            )
+        if isinstance(value, _CONTAINERS):
+            return self._container(value)
+        self._copy_attributes(value)
+        return value
+
+    def _copy_attributes(self, value: object) -> None:
+        """Copy the tables that a class or an object of settings holds; `_member` hands them out."""
+        owner = value if isinstance(value, type) else type(value)
+        module = sys.modules.get(owner.__module__)
+        is_authors = self._is_authors(vars(module) if module else {"__name__": owner.__module__})
+        if not is_authors and owner is not SimpleNamespace:
+            return
+        for holder in (value, *owner.__mro__[:-1]):
+            for name, attribute in list(getattr(holder, "__dict__", {}).items()):
+                if not name.startswith("__") and not callable(attribute):
+                    self.copy(attribute)
+
+    def _container(self, value: Any) -> object:
+        kind = type(value)
+        is_mapping = kind in (dict, OrderedDict, defaultdict, MappingProxyType)
+        is_named_tuple = issubclass(kind, tuple) and hasattr(kind, "_make")
+        if not (is_mapping or is_named_tuple or kind in (list, tuple, set, frozenset)):
+            return value
+        parts = [*value, *value.values()] if is_mapping else list(value)
+        copies = [self.copy(part) for part in parts]
+        if all(new is old or type(old) is Fraction for new, old in zip(copies, parts, strict=True)):
+            return value
+        if is_mapping:
+            made = {} if kind is MappingProxyType else value.copy()
+            made.clear()
+            made.update(zip(copies[: len(value)], copies[len(value) :], strict=True))
+        else:
+            made = kind._make(copies) if is_named_tuple else kind(copies)
+        self.containers.append(made)
+        return made
+
+    def _is_authors(self, module_names: dict[str, Any]) -> bool:
+        """Say whether a module belongs to the rule's own program or to a sector, and not to a library."""
+        package = _package_of(module_names)
+        if package == _LIBRARY or not is_authors_module(module_names.get("__name__")):
+            return False
+        if package == self._package or package.startswith(f"{_LIBRARY}_"):
+            return True
+        file = str(getattr(sys.modules.get(package), "__file__", ""))
+        return "site-packages" not in file and "dist-packages" not in file
+
+    def _function(self, function: FunctionType) -> object:
+        declared = as_declared(function)
+        if declared is not function:
+            return self.copy(declared)
+        is_a_copy = function.__globals__.get("__builtins__") is self._builtins
+        if is_a_copy or not self._is_authors(function.__globals__):
+            return function
+        code = recompiled(function.__code__, function.__globals__)
+        if code is not None:
+            self.rewritten.update(inner_codes(function.__code__))
+        module = self._modules.get(id(function.__globals__))
+        if module is None:
+            module = _Globals(function.__globals__, self._builtins)
+            self._modules[id(function.__globals__)] = module
+        originals = function.__closure__ or ()
+        cells = tuple(cell if _is_unchanging(cell) else CellType() for cell in originals)
+        made = FunctionType(self._code(code or function.__code__), module.names, closure=cells)
+        self._copies[id(function)] = (function, made)  # it may name itself
+        for cell, original in zip(cells, originals, strict=True):
+            if cell is not original:
+                cell.cell_contents = self.copy(original.cell_contents)
+        made.__defaults__ = self.copy(function.__defaults__)
+        made.__kwdefaults__ = self.copy(function.__kwdefaults__)
+        made.__dict__ = function.__dict__
+        for inner in inner_codes(made.__code__):
+            module.copy_in(inner.co_names, self.copy)
+        return made
+
+    def _code(self, code: CodeType) -> CodeType:
+        constants = tuple(
+            self._code(constant) if isinstance(constant, CodeType) else self.copy(constant)
+            for constant in code.co_consts
+        )
+        if all(map(is_, constants, code.co_consts)):
+            return code
+        return code.replace(co_consts=constants)
+
+    def write_back(self) -> None:
+        """Give the author's modules what the rule has assigned to their globals."""
+        for module in self._modules.values():
+            module.write_back()
+
+
+@lru_cache(maxsize=4096)
+def _decimal(text: str) -> Written:
+    return Written.of(Fraction(text), float(text))
+
+
+def _is_unchanging(cell: CellType) -> bool:
+    with suppress(ValueError):  # not assigned yet
+        return type(cell.cell_contents) in _UNCHANGING
+    return True
+
+
+class _Globals:
+    """The globals of one module, as the copies of its functions see them."""
+
+    def __init__(self, original: dict[str, Any], own_builtins: dict[str, object]) -> None:
+        self._original = original
+        self.names = {**original, "__builtins__": own_builtins}
+        self._given: dict[str, object] = {}
+
+    def copy_in(self, names: tuple[str, ...], copy: Callable[[object], object]) -> None:
+        for name in names:
+            if name not in self._given and name != "__builtins__":
+                self._given[name] = self._original.get(name)
+                if name in self._original:
+                    self._given[name] = copy(self._original[name])
+                    self.names[name] = self._given[name]
+
+    def write_back(self) -> None:
+        for name, given in self._given.items():
+            if self.names.get(name) is not given:
+                self._original[name] = self.names.get(name)
+
+
+class _Module(ModuleType):
+    """A module whose members are copied when they are asked for."""
+
+    def __init__(self, module: ModuleType, copy: Callable[[object], object]) -> None:
+        super().__init__(module.__name__)
+        vars(self)["__getattr__"] = lambda name: copy(getattr(module, name))
+        vars(self)["__wrapped__"] = module
+
+    def __setattr__(self, name: str, value: object) -> None:
+        setattr(vars(self)["__wrapped__"], name, value)

@@ -1,0 +1,293 @@
+"""Levels by name: how a rule spells a level, and the value that it gets when it uses the names.
+
+A level is both a name and a number, but Python lets a value have only one hash and one truth. So a rule first gets
+the number. As soon as it uses a name, or searches a dict without ever finding the number, it is traced again.
+"""
+
+from __future__ import annotations
+
+import operator
+from collections.abc import Callable, Iterator, Sequence
+from enum import Enum
+from typing import Any, Self
+
+from attrs import define, field
+
+from covenant_rules.formula.bytecode import searched_constants
+from covenant_rules.formula.places import author_frame, author_place
+from covenant_rules.text.diagnostics import Diagnostic, FormulaError, Span, diagnostic, did_you_mean
+from covenant_rules.text.language import normalise
+
+NO_SUCH_LEVEL = "P172"
+ORDER_OF_NAMES = "P173"
+NEVER_FOUND = "W346"
+
+# How the keys of a dict spell a level: as `int`, as `str`, or as the members of an enum.
+Spelling = type
+
+
+def number_of_level(value: object, names: Sequence[str]) -> int | None:
+    """Return the number of the level that a text or the member of an enum names, if any."""
+    if isinstance(value, Enum):
+        by_value = number_of_level(value.value, names)
+        constants = [name.upper().replace(" ", "_").replace("-", "_") for name in names]
+        if by_value is None and value.name.upper() in constants:
+            return constants.index(value.name.upper())
+        return by_value
+    if isinstance(value, str):
+        name = normalise(str.__str__(value))
+        return names.index(name) if name in names else None
+    return None
+
+
+def no_such_level(word: object, names: Sequence[str], place: Span | None) -> Diagnostic:
+    """Return the error for a *word* that names no level."""
+    shown = f"{type(word).__name__}.{word.name}" if isinstance(word, Enum) else str(word)
+    listed = ", ".join(f"`{name}`" for name in names)
+    near = did_you_mean(shown.lower(), names)
+    return diagnostic(NO_SUCH_LEVEL, place, word=shown, names=listed, suggestion=near)
+
+
+class RespellError(Exception):
+    """Ends a trace in which a level turned out to be used by name."""
+
+
+@define
+class _Search:
+    """What happened at one place where figures were hashed."""
+
+    figures: dict[str, Sequence[str]] = field(factory=dict)  # with the names of their levels
+    found_key: bool = False
+    found_figure: bool = False
+
+
+@define
+class Spellings:
+    """How one rule spells its levels, as learnt from tracing it.
+
+    Attributes:
+        enums: the enums that the rule can reach.
+        texts: the texts that it can reach.
+        by_name: the parameters that were compared with a word, or used as a text.
+        keys: the spelling at each place where a dict or a set is searched; `int` if there is none.
+    """
+
+    enums: list[type[Enum]] = field(factory=list)
+    texts: set[str] = field(factory=set)
+    by_name: set[str] = field(factory=set)
+    keys: dict[Span | None, Spelling] = field(factory=dict)
+    _by_key: dict[Span | None, set[str]] = field(factory=dict, init=False)
+    _settled: set[Span | None] = field(factory=set, init=False)
+    _searches: dict[Span | None, _Search] = field(factory=dict, init=False)
+    _words: dict[tuple[tuple[str, ...], object], Span | None] = field(factory=dict, init=False)
+    _has_changed: bool = field(default=False, init=False)
+
+    def is_named(self, parameter: str) -> bool:
+        """Say whether the level *parameter* is given to the rule by name."""
+        return parameter in self.by_name or any(parameter in p for p in self._by_key.values())
+
+    def begin(self) -> None:
+        """Forget what the last trace noted, but not what was learnt from it."""
+        self._searches = {}
+        self._words = {}
+        self._has_changed = False
+
+    def use_name(self, parameter: str) -> RespellError:
+        """Learn that *parameter* is used by name, and return the error that ends this trace."""
+        self._has_changed = self._has_changed or parameter not in self.by_name
+        self.by_name.add(parameter)
+        return RespellError()
+
+    def note_search(self, figure: str, names: Sequence[str]) -> Spelling:
+        """Note that *figure* is being hashed, and return the spelling to try."""
+        place = author_place()
+        search = self._searches.pop(place, _Search())  # the latest search stands last
+        search.figures[figure] = names
+        self._searches[place] = search
+        return self.keys.get(place, int)
+
+    def note_match(self, *, with_figure: bool) -> None:
+        """Note that a figure is compared with an equal key; in a search, that is a find."""
+        search = self._searches.get(author_place()) if self._searches else None
+        if search is not None and with_figure:
+            search.found_figure = True
+        elif search is not None:
+            search.found_key = True
+
+    def note_word(self, word: object, names: tuple[str, ...]) -> None:
+        """Note that a level of *names* is compared with *word*."""
+        if word != "" and (names, word) not in self._words:
+            self._words[names, word] = author_place()
+
+    def learn(self, *, has_failed: bool) -> bool:
+        """Choose another spelling wherever a level was never found; say whether to trace again."""
+        if self._has_changed:
+            return True
+        places = list(self._searches)
+        if has_failed:  # the other searches may not have met their key yet
+            places = places[-1:]
+        for place in places:
+            search = self._searches[place]
+            levels = {figure: names for figure, names in search.figures.items() if names}
+            if levels and not search.found_key and place not in self._settled:
+                self._respell(place, levels, has_failed=has_failed)
+        return self._has_changed
+
+    def _respell(
+        self, place: Span | None, levels: dict[str, Sequence[str]], *, has_failed: bool
+    ) -> None:
+        names = [name for own in levels.values() for name in own]
+        enums = [
+            enum
+            for enum in self.enums
+            if any(number_of_level(member, names) is not None for member in enum)
+        ]
+        spellings: list[Spelling] = [int, str, *enums]
+        untried = spellings[spellings.index(self.keys.get(place, int)) + 1 :]
+        if untried:
+            spelling = untried[0]
+        else:
+            # The rule may be filling a set of its own, which it then searches by name.
+            self._settled.add(place)
+            spelling = str if has_failed or not self.texts.isdisjoint(names) else int
+        self.keys[place] = spelling
+        self._by_key[place] = set() if spelling is int else set(levels)
+        self._has_changed = True
+
+    def unknown_words(self) -> Iterator[Diagnostic]:
+        """Yield an error for each word that names no level and may be a misspelling of one."""
+        for (names, word), place in self._words.items():
+            if number_of_level(word, names) is not None:
+                continue
+            met = {number_of_level(other, names) for own, other in self._words if own == names}
+            met_names = [names[number].casefold() for number in met if number is not None]
+            if len(met_names) < len(names) and str(word).casefold() not in met_names:
+                yield no_such_level(word, names, place)
+
+    def vain_searches(self) -> Iterator[Diagnostic]:
+        """Yield a warning for each place where no value of a figure is ever found."""
+        for place, search in self._searches.items():
+            if not search.found_key and not search.found_figure:
+                yield diagnostic(NEVER_FOUND, place, name=", ".join(search.figures))
+
+
+def _as_number(compute: Callable[..., Any], *, swapped: bool = False) -> Callable[..., Any]:
+    """Return the method that computes with the number of a level."""
+
+    def method(self: Level, *others: Any) -> Any:
+        operands = [self.figure, *(o.figure if isinstance(o, Level) else o for o in others)]
+        if any(isinstance(operand, str) for operand in operands):  # two texts are joined
+            operands[0] = str(self)
+        return compute(*(reversed(operands) if swapped else operands))
+
+    return method
+
+
+def _ordering(compare: Callable[[Any, Any], Any]) -> Callable[[Level, Any], Any]:
+    def method(self: Level, other: Any) -> Any:
+        if isinstance(other, Level):
+            return compare(self.number, other.number)
+        if not isinstance(other, str | Enum):
+            return compare(self.number, other)
+        limit = number_of_level(other, self.names)
+        if limit is None and isinstance(other, int):
+            return compare(self.number, other)
+        if limit is None:
+            raise FormulaError(no_such_level(other, self.names, author_place()))
+        by_rank = [name for number, name in enumerate(self.names) if compare(number, limit)]
+        if isinstance(other, str) and by_rank != [n for n in self.names if compare(n, other)]:
+            listed = repr(tuple(by_rank)).replace("'", '"')
+            raise FormulaError(diagnostic(ORDER_OF_NAMES, author_place(), word=other, names=listed))
+        return compare(self.number, limit)
+
+    return method
+
+
+class Level(str):  # noqa: SLOT000  (a subclass of `str` can have no slots with values on every Python)
+    """The name of a level, which also equals its number and the member of an enum that spells it.
+
+    Attributes:
+        figure: the number to compute with; the symbol of the parameter while the rule is traced.
+    """
+
+    parameter: str
+    names: tuple[str, ...]
+    number: int
+    figure: Any
+    spellings: Spellings
+
+    @classmethod
+    def of(
+        cls,
+        parameter: str,
+        names: tuple[str, ...],
+        number: int,
+        figure: object,
+        spellings: Spellings,
+    ) -> Self:
+        """Return the level of that *number* among *names*."""
+        level = cls(names[number])
+        level.parameter = parameter
+        level.names = names
+        level.number = number
+        level.figure = figure
+        level.spellings = spellings
+        return level
+
+    def __eq__(self, other: object) -> Any:
+        if isinstance(other, Level):
+            is_same = str.__eq__(self, other)
+        elif isinstance(other, str | Enum):
+            number = number_of_level(other, self.names)
+            if number is None and isinstance(other, int):
+                return self == int(other)
+            self.spellings.note_word(other, self.names)
+            is_same = number == self.number
+        else:
+            is_same = self.number == other
+        if is_same is True:
+            self.spellings.note_match(with_figure=isinstance(other, Level))
+        return is_same
+
+    def __ne__(self, other: object) -> bool:
+        return not self == other
+
+    def __hash__(self) -> int:
+        members = searched_constants(author_frame())
+        if members is not None:
+            return hash(next((member for member in members if self == member), None))
+        spelling = self.spellings.note_search(self.parameter, self.names)
+        if spelling is int:
+            return hash(self.number)
+        if issubclass(spelling, Enum):
+            return hash(self._member_of(spelling))
+        return str.__hash__(self)
+
+    def _member_of(self, enum: type[Enum]) -> Enum | None:
+        return next((m for m in enum if number_of_level(m, self.names) == self.number), None)
+
+    def __getattr__(self, name: str) -> object:
+        """Answer `.value` and `.name` like the member of the one enum that spells this level."""
+        if name in ("value", "name"):
+            members = {self._member_of(enum) for enum in self.spellings.enums} - {None}
+            answers = {getattr(member, name) for member in members} or {str(self)}
+            if len(answers) == 1:
+                return answers.pop()
+        raise AttributeError(f"the level `{self}` has no attribute {name!r}")
+
+    def __index__(self) -> int:
+        return self.number
+
+    __lt__, __le__ = _ordering(operator.lt), _ordering(operator.le)
+    __gt__, __ge__ = _ordering(operator.gt), _ordering(operator.ge)
+    __add__, __radd__ = _as_number(operator.add), _as_number(operator.add, swapped=True)
+    __sub__, __rsub__ = _as_number(operator.sub), _as_number(operator.sub, swapped=True)
+    __mul__, __rmul__ = _as_number(operator.mul), _as_number(operator.mul, swapped=True)
+    __truediv__ = _as_number(operator.truediv)
+    __rtruediv__ = _as_number(operator.truediv, swapped=True)
+    __floordiv__ = _as_number(operator.floordiv)
+    __mod__ = _as_number(operator.mod)
+    __pow__ = _as_number(operator.pow)
+    __neg__ = _as_number(operator.neg)
+    __abs__ = _as_number(abs)
+    __round__ = _as_number(round)

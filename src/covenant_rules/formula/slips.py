@@ -1,0 +1,93 @@
+"""Slips that a function and its formula share, so that comparing the two shows nothing."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from fractions import Fraction
+
+from covenant_rules.formula import tree
+from covenant_rules.formula.floats import MAX_BINARY_DENOMINATOR, SHORT_DIGITS
+from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.formula.ranges import range_of
+from covenant_rules.formula.table import Table, coverage
+from covenant_rules.formula.tree import Apply, Constant, Node, Op, arrange, rewrite, symbols
+from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Span, diagnostic
+from covenant_rules.text.language import exact_text
+
+IDLE_FIGURE = "W345"
+HIDDEN_BAND = "W347"
+REVERSED_CLAMP = "W348"
+INEXACT_CONSTANT = "W349"
+
+
+def slips_in(formulas: Sequence[Node], consulted: Sequence[str], place: Span) -> list[Diagnostic]:
+    """Return a warning for each slip in the *formulas* of the rule at *place*, which *consulted* these figures."""
+    nodes = arrange(formulas)
+    return [
+        *_idle_figures(formulas, consulted, place),
+        *_hidden_bands(nodes),
+        *_reversed_clamps(nodes),
+        *_inexact_constants(nodes, place),
+    ]
+
+
+def _idle_figures(
+    formulas: Sequence[Node], consulted: Sequence[str], place: Span
+) -> Iterator[Diagnostic]:
+    deciding = symbols(*(rewrite(formula, _constant_if_fixed) for formula in formulas))
+    names = {symbol.name for symbol in deciding}
+    for name in consulted:
+        if name not in names:
+            yield diagnostic(IDLE_FIGURE, place, name=name)
+
+
+def _constant_if_fixed(node: Node) -> Node:
+    """Return the only value of an operation on figures and numbers, such as `share > 100`, if it has but one."""
+    if not isinstance(node, Apply) or node.op is Op.TABLE:
+        return node
+    with suppress(CovenantError, ZeroDivisionError):  # the proofs speak of a divisor
+        if any(isinstance(arg, Apply) for arg in node.args):
+            return tree.apply(node.op, *node.args, data=node.data)
+        limits = range_of(node)
+        if limits.low is not None and limits.low == limits.high:
+            return Constant(limits.low)
+    return node
+
+
+def _own_tables(nodes: Sequence[Node]) -> Iterator[tuple[Table, Span | None]]:
+    for node in nodes:
+        if isinstance(node, Apply) and isinstance(node.data, Table):
+            yield node.data, node.place
+
+
+def _hidden_bands(nodes: Sequence[Node]) -> Iterator[Diagnostic]:
+    any_number = Quantity(Unit.ANY, decimals=None)
+    for table, place in _own_tables(nodes):
+        if len(table.columns) != 1:
+            continue
+        for position in coverage(table, {table.columns[0]: any_number}, in_order=True).idle:
+            band = table.rows[position].bands[0].written(exact_text)
+            yield diagnostic(HIDDEN_BAND, place, band=band)
+
+
+def _reversed_clamps(nodes: Sequence[Node]) -> Iterator[Diagnostic]:
+    for node in nodes:
+        match node:
+            case Apply(
+                op=Op.MINIMUM,
+                args=(Apply(op=Op.MAXIMUM, args=(_, Constant(value=low))), Constant(value=high)),
+            ) if low > high:
+                yield diagnostic(REVERSED_CLAMP, node.place, low=low, high=high)
+
+
+def _inexact_constants(nodes: Sequence[Node], place: Span) -> Iterator[Diagnostic]:
+    """Yield a warning for each number that is still a float's binary value, as from `Fraction(math.pi)`."""
+    numbers = {node.value for node in nodes if isinstance(node, Constant)}
+    for table, _ in _own_tables(nodes):
+        numbers.update(row.points for row in table.rows)
+        numbers.add(table.otherwise or Fraction(0))
+    for number in sorted(numbers):
+        if number.denominator >= MAX_BINARY_DENOMINATOR and number.denominator.bit_count() == 1:
+            decimal = f"{float(number):.{SHORT_DIGITS}g}"
+            yield diagnostic(INEXACT_CONSTANT, place, used=repr(float(number)), word=decimal)

@@ -1,0 +1,175 @@
+"""Compiles a function again from its source, so that it computes what is written.
+
+Python folds `0.1 * 3` before it runs, divides two integers into a float, and tells no object that it stands beside
+`is`. In the syntax tree these become calls of `__rule__`, which `formula/copying.py` supplies.
+"""
+
+from __future__ import annotations
+import __future__
+
+import ast
+import linecache
+import math
+from collections.abc import Iterator
+from functools import lru_cache
+from itertools import pairwise
+from types import CodeType
+
+HELPERS = "__rule__"
+
+
+def recompiled(code: CodeType, module_names: dict[str, object]) -> CodeType | None:
+    """Return the rewritten *code*; None where its source is missing, or is no longer what Python compiled."""
+    lines = linecache.getlines(code.co_filename, module_names)
+    return _recompiled(code, code.co_filename, "".join(lines)) if lines else None
+
+
+@lru_cache(maxsize=1024)
+def _recompiled(code: CodeType, file: str, source: str) -> CodeType | None:
+    flags = code.co_flags & __future__.annotations.compiler_flag
+    try:
+        statement = ast.parse(_statement_at(source, code.co_firstlineno), file)
+        # A notebook compiles each statement alone; in a module, the imports change the instructions.
+        position = _position(code, compile(statement, file, "exec", flags, dont_inherit=True))
+        if position is None:
+            position = _position(code, _compiled_module(source, file, flags))
+        if position is None:
+            return None
+        tree = ast.fix_missing_locations(_AsWritten().visit(statement))
+        namesakes = _namesakes(code, compile(tree, file, "exec", flags, dont_inherit=True))
+    except (SyntaxError, ValueError, RecursionError):
+        return None
+    if position >= len(namesakes) or namesakes[position].co_freevars != code.co_freevars:
+        return None
+    return namesakes[position]
+
+
+@lru_cache(maxsize=16)
+def _compiled_module(source: str, file: str, flags: int) -> CodeType:
+    module: CodeType = compile(source, file, "exec", flags, dont_inherit=True)
+    return module
+
+
+@lru_cache(maxsize=16)
+def _last_lines(source: str) -> list[int]:
+    return [statement.end_lineno or 0 for statement in ast.parse(source).body]
+
+
+def _statement_at(source: str, line: int) -> str:
+    """Return the statement of the module that holds *line*, on its own lines."""
+    for before, last in pairwise([0, *_last_lines(source)]):
+        if line <= last:
+            return "\n" * before + "\n".join(source.split("\n")[before:last])
+    return ""
+
+
+def inner_codes(code: CodeType) -> Iterator[CodeType]:
+    """Yield *code* and that of all functions inside it."""
+    yield code
+    for constant in code.co_consts:
+        if isinstance(constant, CodeType):
+            yield from inner_codes(constant)
+
+
+def _namesakes(code: CodeType, module: CodeType) -> list[CodeType]:
+    """Return the functions of *module* with the name and line of *code*; lambdas may share both."""
+    wanted = (code.co_qualname, code.co_firstlineno)
+    return [one for one in inner_codes(module) if (one.co_qualname, one.co_firstlineno) == wanted]
+
+
+def _position(code: CodeType, module: CodeType) -> int | None:
+    namesakes = _namesakes(code, module)
+    if code in namesakes:
+        return namesakes.index(code)
+    has_rewritten_assert = any("@pytest_ar" in inner.co_names for inner in inner_codes(code))
+    return 0 if has_rewritten_assert and len(namesakes) == 1 else None
+
+
+def _helper(name: str) -> ast.Attribute:
+    return ast.Attribute(ast.Name(HELPERS, ast.Load()), name, ast.Load())
+
+
+def _call(name: str, at: ast.expr, *arguments: ast.expr) -> ast.expr:
+    return ast.copy_location(ast.Call(_helper(name), list(arguments), []), at)
+
+
+def _is_none(node: ast.expr) -> bool:
+    return isinstance(node, ast.Constant) and node.value is None
+
+
+class _AsWritten(ast.NodeTransformer):
+    """Rewrites what Python would compute in floats, or decide without asking a symbol."""
+
+    def visit_Constant(self, node: ast.Constant) -> ast.expr:
+        if isinstance(node.value, float) and math.isfinite(node.value):
+            return _call("decimal", node, ast.Constant(repr(node.value)))
+        return node
+
+    def visit_BinOp(self, node: ast.BinOp) -> ast.expr:
+        self.generic_visit(node)
+        if isinstance(node.op, ast.Div):
+            node.right = _call("divisor", node.right, node.right)
+        return node
+
+    def visit_AugAssign(self, node: ast.AugAssign) -> ast.stmt:
+        self.generic_visit(node)
+        if isinstance(node.op, ast.Div):
+            node.value = _call("divisor", node.value, node.value)
+        return node
+
+    def visit_Attribute(self, node: ast.Attribute) -> ast.expr:
+        self.generic_visit(node)
+        return _call("member", node, node) if isinstance(node.ctx, ast.Load) else node
+
+    def visit_Subscript(self, node: ast.Subscript) -> ast.expr:
+        self.generic_visit(node)
+        return _call("member", node, node) if isinstance(node.ctx, ast.Load) else node
+
+    def visit_Compare(self, node: ast.Compare) -> ast.expr:
+        is_named = isinstance(node.comparators[-1], ast.Name | ast.Attribute)
+        last = node.comparators[-1]
+        is_literal = isinstance(last, ast.Set) and not any(
+            isinstance(part, ast.Name) for part in ast.walk(last)
+        )
+        self.generic_visit(node)
+        if not any(isinstance(op, ast.Is | ast.IsNot | ast.In | ast.NotIn) for op in node.ops):
+            return node
+        operands = pairwise([node.left, *node.comparators])
+        tests = [
+            self._test(node, op, left, right, is_fixed=is_named or is_literal)
+            for op, (left, right) in zip(node.ops, operands, strict=True)
+        ]
+        return (
+            tests[0] if len(tests) == 1 else ast.copy_location(ast.BoolOp(ast.And(), tests), node)
+        )
+
+    def _test(
+        self, at: ast.expr, op: ast.cmpop, left: ast.expr, right: ast.expr, *, is_fixed: bool
+    ) -> ast.expr:
+        if isinstance(op, ast.In | ast.NotIn):
+            name = "is_in_fixed" if is_fixed else "is_in"
+        elif isinstance(op, ast.Is | ast.IsNot) and not _is_none(left) and not _is_none(right):
+            name = "is_same"
+        else:
+            return ast.copy_location(ast.Compare(left, [op], [right]), at)
+        test = _call(name, at, left, right)
+        if isinstance(op, ast.NotIn | ast.IsNot):
+            return ast.copy_location(ast.UnaryOp(ast.Not(), test), at)
+        return test
+
+    def visit_match_case(self, node: ast.match_case) -> ast.match_case:
+        """A pattern may hold no call, so its floats are left to the pass over the constants."""
+        pattern = _TruthPatterns().visit(node.pattern)
+        node.pattern = ast.MatchAs()
+        self.generic_visit(node)
+        node.pattern = pattern
+        return node
+
+
+class _TruthPatterns(ast.NodeTransformer):
+    """Rewrites `case True`, which compares by `is`."""
+
+    def visit_MatchSingleton(self, node: ast.MatchSingleton) -> ast.pattern:
+        if node.value is None:
+            return node
+        return ast.copy_location(ast.MatchValue(_helper("yes" if node.value else "no")), node)

@@ -1,0 +1,311 @@
+"""What a rule gets in place of `int`, `float`, `Decimal`, `math.isnan` and their like.
+
+The real ones insist on a real `int` or `float`, which a symbol cannot give. These keep a value exact, and work alike
+on symbols and on numbers. On anything else they call the real one.
+"""
+
+from __future__ import annotations
+
+import math
+import statistics
+from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Set as AbstractSet
+from decimal import Decimal
+from enum import Enum
+from fractions import Fraction
+from functools import cache
+from typing import Any
+
+from attrs import frozen
+
+from covenant_rules.formula.expression import (
+    IDENTITY_TEST,
+    UNSUPPORTED,
+    Expression,
+    FigureText,
+    Kind,
+    note_doubt,
+    refusal,
+)
+from covenant_rules.formula.levels import Level, number_of_level
+from covenant_rules.formula.paths import IntPaths, required_trace
+from covenant_rules.formula.ranges import range_of
+from covenant_rules.formula.tree import Symbol
+from covenant_rules.formula.written import Written, as_written
+from covenant_rules.text.diagnostics import did_you_mean
+
+FEW_VALUES = 6
+
+
+def _number(value: object) -> Any:
+    """Return the symbol or the exact number behind *value*, or *value* itself."""
+    if isinstance(value, Level):
+        return str(value) if value.isdecimal() else value.figure
+    if isinstance(value, FigureText):
+        return value.number()
+    return as_written(value)
+
+
+def _int(*arguments: Any, **base: int) -> Any:
+    if len(arguments) != 1 or base:
+        return int(*arguments, **base)
+    value = _number(arguments[0])
+    if not isinstance(value, Expression):
+        return int(value)
+    # Earlier releases took a path for each value. Where those are few, a rule keeps that formula.
+    paths = required_trace().int_paths
+    if paths is IntPaths.ALWAYS or (paths is IntPaths.WHERE_FEW and _has_few_values(value)):
+        return int(value)
+    return Expression(value.node, Kind.INTEGER) if value.is_whole else math.trunc(value)
+
+
+def _has_few_values(value: Expression) -> bool:
+    limits = range_of(value.node)
+    if limits.low is None or limits.high is None:
+        return False
+    return bool(value.names) or limits.high - limits.low <= FEW_VALUES
+
+
+def _float(value: Any = 0, /) -> Any:
+    value = _number(value)
+    if isinstance(value, Expression):
+        return Expression(value.node)
+    if isinstance(value, Written):
+        return value
+    if isinstance(value, int):
+        return Written.of(value, float(value))
+    if isinstance(value, str) and "/" in value:  # from `str(x)` of an exact number
+        return Written(value)
+    return as_written(float(value))
+
+
+def _decimal(value: Any = 0, context: Any = None) -> Any:
+    value = _number(value)
+    if isinstance(value, Expression | Written) or (isinstance(value, str) and "/" in value):
+        return _float(value)
+    return as_written(Decimal(value, context))
+
+
+def _fraction(numerator: Any = 0, denominator: Any = None) -> Any:
+    parts = [_number(part) for part in (numerator, denominator) if part is not None]
+    parts = [_whole_on_its_path(part) for part in parts]
+    if not any(isinstance(part, Expression) for part in parts):
+        return Written(*parts)
+    return _float(parts[0]) if denominator is None else parts[0] / parts[1]
+
+
+def _whole_on_its_path(value: Any) -> Any:
+    """Return a symbol for an `int` as the real one of this path, as earlier releases did, if it has few values."""
+    if not isinstance(value, Expression) or value.kind is Kind.FRACTION:
+        return value
+    if required_trace().int_paths is IntPaths.NEVER:
+        return value
+    whole = value.one_of_few()
+    return value if whole is None else whole
+
+
+def _type(*arguments: Any) -> Any:
+    """Return the type of a value as the rule knows it, so that `type(5) is int` still holds."""
+    found: type = type(*arguments)
+    if found is Written:
+        found = type(getattr(arguments[0], "source", Fraction()))
+    return stand_in(found)
+
+
+def _isinstance(value: Any, kinds: Any) -> bool:
+    """Say what a figure is, where the answer is the same however its number is held."""
+    if isinstance(value, Level):
+        return isinstance(value, kinds) or isinstance(Fraction(), kinds)
+    if not isinstance(value, Expression | Written):
+        return isinstance(value, kinds)
+    as_int, as_float, as_fraction, as_decimal, as_bool = (
+        isinstance(example, kinds) for example in (1, 0.5, Fraction(), Decimal(), True)
+    )
+    if as_int and (as_float or as_fraction):
+        return True
+    if isinstance(value, Written):
+        if hasattr(value, "source"):
+            return as_fraction or isinstance(value.source, kinds)
+        return as_fraction or (as_int and value.is_integer())
+    if value.names and isinstance("", kinds):
+        raise value.name_wanted()
+    if value.is_truth:
+        return as_bool
+    quantity = value.node.quantity if isinstance(value.node, Symbol) else None
+    is_parameter = quantity is not None and value.kind is Kind.FRACTION
+    is_count = quantity is not None and quantity.decimals == 0
+    if is_parameter and (as_fraction or (as_int and is_count)):
+        return True
+    if as_int or as_float or as_fraction or as_decimal:
+        note_doubt("isinstance()")
+    return False
+
+
+class _StandInType(type):
+    """The class of a stand-in for a class: calling it converts, and its instances are those of the real one."""
+
+    real_class: type
+    convert: Callable[..., object]
+
+    def __call__(cls, *arguments: object, **keywords: object) -> Any:
+        return cls.convert(*arguments, **keywords)
+
+    def __instancecheck__(cls, value: object) -> bool:
+        return _isinstance(value, cls.real_class)
+
+    def __subclasscheck__(cls, subclass: type) -> bool:
+        return issubclass(subclass, cls.real_class)
+
+    def __eq__(cls, other: object) -> bool:
+        return other is cls or other is cls.real_class
+
+    def __hash__(cls) -> int:
+        return hash(cls.real_class)
+
+
+def _class_like(real: type, convert: Callable[..., object]) -> type:
+    names = ["convert", *(name for name in ("from_float", "from_decimal") if hasattr(real, name))]
+    members = {"real_class": real, **dict.fromkeys(names, staticmethod(convert))}
+    # `Fraction` is an abstract base class, which would ask each of its subclasses in every `isinstance`.
+    bases = () if real is Fraction else (real,)
+    return _StandInType(real.__name__, bases, members)
+
+
+def _on_exact(real: Callable[..., object]) -> Callable[..., object]:
+    """Return *real*, for which a float that Python computed is the number that was meant."""
+    return lambda value, *rest, **keywords: real(_number(value), *rest, **keywords)
+
+
+def _always(real: Callable[[Any], bool], *, answer: bool) -> Callable[[object], bool]:
+    return lambda value: answer if isinstance(value, Expression) else real(value)
+
+
+def _inexact(real: Callable[..., float], word: str) -> Callable[..., object]:
+    def function(*values: object) -> object:
+        if any(isinstance(value, Expression) for value in values):
+            raise refusal(UNSUPPORTED, used=f"math.{real.__name__}()", word=word)
+        return as_written(real(*values))
+
+    return function
+
+
+def _mean(values: Iterable[Any]) -> object:
+    numbers = list(values)
+    return sum(numbers) / Written(len(numbers))
+
+
+@cache
+def _stand_ins() -> Mapping[int, object]:
+    natural = "logarithm(x, decimals=9)"
+    pairs: list[tuple[object, object]] = [
+        (int, _class_like(int, _int)),
+        (float, _class_like(float, _float)),
+        (Fraction, _class_like(Fraction, _fraction)),
+        (Decimal, _class_like(Decimal, _decimal)),
+        (type, _class_like(type, _type)),
+        (isinstance, _isinstance),
+        *((real, _on_exact(real)) for real in (round, math.floor, math.ceil, math.trunc)),
+        (math.isnan, _always(math.isnan, answer=False)),
+        (math.isinf, _always(math.isinf, answer=False)),
+        (math.isfinite, _always(math.isfinite, answer=True)),
+        (math.fabs, lambda value: abs(_float(value))),
+        (math.fsum, lambda values: sum(map(_float, values), Written())),
+        (math.pow, lambda base, exponent: _float(base) ** exponent),
+        (math.sqrt, _inexact(math.sqrt, "root(x, 2, decimals=9)")),
+        (math.log, _inexact(math.log, natural)),
+        (math.log1p, _inexact(math.log1p, "logarithm(1 + x, decimals=9)")),
+        (math.log2, _inexact(math.log2, f"{natural} / logarithm(2, decimals=9)")),
+        (math.log10, _inexact(math.log10, f"{natural} / logarithm(10, decimals=9)")),
+        (statistics.mean, _mean),
+        (statistics.fmean, _mean),
+    ]
+    return {id(real): replacement for real, replacement in pairs}
+
+
+def stand_in(value: object) -> object:
+    """Return the stand-in for *value*, or *value* itself if it needs none."""
+    return _stand_ins().get(id(value), value)
+
+
+def divisor(value: object) -> object:
+    """Return a divisor by which an `int` is divided exactly."""
+    return Written(value) if isinstance(value, int) else as_written(value)
+
+
+def is_same(left: Any, right: Any) -> bool:
+    """Return `left is right`, where an answer is `True` or `False` and a level is the member of an enum."""
+    if not isinstance(left, Expression | Level):
+        left, right = right, left
+    if isinstance(left, Level):
+        return bool(left == right) if isinstance(right, str | Enum) else left is right
+    if not isinstance(left, Expression) or left is right:
+        return left is right
+    if left.names and isinstance(right, str | Enum):
+        raise left.name_wanted()
+    if left.is_truth and (type(right) is bool or (type(right) is Expression and right.is_truth)):
+        return bool(left == right)
+    is_known = type(right) is bool and isinstance(left.node, Symbol)
+    if not is_known and isinstance(right, Expression | int | Fraction):
+        note_doubt("is", IDENTITY_TEST)
+    return False
+
+
+@frozen(eq=False)
+class TruthPattern:
+    """Stands for `True` or `False` after `case`."""
+
+    truth: bool
+
+    def __eq__(self, subject: object) -> bool:
+        return is_same(subject, self.truth)
+
+    def __hash__(self) -> int:
+        return hash(self.truth)
+
+
+def _has_no_hash(value: object) -> bool:
+    if type(value) is tuple:
+        return any(map(_has_no_hash, value))
+    return isinstance(value, Expression) and not value.is_whole
+
+
+def is_in(item: Any, container: Any) -> bool:
+    """Return `item in container`; a figure with many values is compared with each key."""
+    if isinstance(container, AbstractSet | dict) and _has_no_hash(item):
+        return _equals_a_key(item, container)
+    return item in container
+
+
+def is_in_fixed(item: Any, container: Any) -> bool:
+    """Return `item in container` for a container that is written out or named; any figure is compared with each key."""
+    if isinstance(container, AbstractSet | dict) and isinstance(item, Expression | Level):
+        return _equals_a_key(item, container)
+    return is_in(item, container)
+
+
+def _equals_a_key(item: object, keys: Iterable[object]) -> bool:
+    return any(item == key for key in sorted(keys, key=repr))
+
+
+def getter(table: dict[Any, Any]) -> Callable[..., object]:
+    """Return `table.get`, for which any figure may be the key."""
+
+    def get(key: Any, default: object = None, /) -> object:
+        if _has_no_hash(key):
+            return next((value for known, value in table.items() if key == known), default)
+        if isinstance(key, Level):
+            _note_misspelt_keys(key, table)
+        return table.get(key, default)
+
+    return get
+
+
+def _note_misspelt_keys(level: Level, table: dict[Any, Any]) -> None:
+    """Note the keys that are nearly a level's name; the table may hold others for other scales."""
+    words = [key for key in table if type(key) is str]
+    if any(number_of_level(word, level.names) == level.number for word in words):
+        return
+    for word in words:
+        is_known = number_of_level(word, level.names) is not None
+        if is_known or did_you_mean(word.lower(), [str(level).lower()]) is not None:
+            level.spellings.note_word(word, level.names)
