@@ -142,6 +142,8 @@ class Diagnostic:
     >>> problem = cr.check({})[0]
     >>> problem.code, problem.message("en")
     ('E202', '`covenant` is missing')
+    >>> print(problem)
+    covenant: E202: `covenant` is missing
     """
 
     code: str
@@ -153,6 +155,11 @@ class Diagnostic:
     def __repr__(self) -> str:
         """Return the code and the place."""
         return f"Diagnostic({self.code}{f' at {self.span}' if self.span else ''})"
+
+    def __str__(self) -> str:
+        """Return the location, the code and the English message on one line."""
+        place = f"{_shown(str(self.span).removesuffix(':'))}: " if self.span else ""
+        return f"{place}{self.code}: {self.message('en')}"
 
     @property
     def severity(self) -> Severity:
