@@ -64,7 +64,7 @@ class Written(Fraction):
     __truediv__, __rtruediv__ = _exactly("__truediv__"), _exactly("__rtruediv__")
     __floordiv__, __rfloordiv__ = _exactly("__floordiv__"), _exactly("__rfloordiv__")
     __mod__, __rmod__ = _exactly("__mod__"), _exactly("__rmod__")
-    __pow__, __rpow__ = _exactly("__pow__"), _exactly("__rpow__")
+    __pow__ = _exactly("__pow__")
     __lt__, __le__ = _exactly("__lt__"), _exactly("__le__")
     __gt__, __ge__ = _exactly("__gt__"), _exactly("__ge__")
     __neg__, __pos__ = _exactly("__neg__"), _exactly("__pos__")
@@ -72,6 +72,12 @@ class Written(Fraction):
     __round__ = _exactly("__round__")
     __eq__ = _exactly("__eq__")
     __hash__ = Fraction.__hash__
+
+    def __rpow__(self, base: Any) -> Any:  # type: ignore[override]
+        base = as_written(base)
+        if not isinstance(base, int | float | Fraction):
+            return NotImplemented
+        return as_written(Fraction(base) ** Fraction(self))
 
     def __index__(self) -> int:
         if self.denominator != 1:

@@ -219,7 +219,15 @@ class Diagnostic:
             "{install}" in text
         ):  # it depends on the computer where it is read, so it is never stored
             words["install"] = _shown(_how_to_install(words["sector"]).in_(language))
+        if "{absent}" in text:
+            words["absent"] = _why_absent(words["sector"]).in_(language)
         return text.format_map(words)
+
+
+def _why_absent(sector: str) -> Text:
+    from covenant_rules.text.installation import absence_of  # noqa: PLC0415  (commands start sooner)
+
+    return absence_of(sector)
 
 
 def _how_to_install(sector: str) -> Text:
