@@ -71,7 +71,8 @@ class _Placer:
         open_rows = self.last.ancestry()[-MAX_DEPTH:]
         if item.label.parts:  # no heading stands under a criterion of a running list
             last_running = max((i for i, row in enumerate(open_rows) if row.is_running), default=-1)
-            open_rows = open_rows[last_running + 1 :]
+            if not _is_part_of_running(item, open_rows):
+                open_rows = open_rows[last_running + 1 :]
         if item.is_running:
             parent = next((row for row in open_rows if row.label.parts or row.is_section), None)
         elif item.is_section:
@@ -161,6 +162,16 @@ class _Placer:
             elif not is_note and row not in self.rules and _introduces(row, item):
                 return row
         return None
+
+
+def _is_part_of_running(item: Item, open_rows: Sequence[Item]) -> bool:
+    """Say whether a row is the `3a` of the running number 3, and not the next heading after `3.a`."""
+    if item.is_running:
+        return False
+    running = next((row for row in open_rows if row.is_running), None)
+    if running is None or not item.label.extends(running.label):
+        return False
+    return not any(item.label.follows(row.label) for row in running.ancestry())
 
 
 def _sibling(label: Label, open_rows: Sequence[Item]) -> Item | None:
