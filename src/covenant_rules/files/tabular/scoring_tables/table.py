@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
@@ -63,7 +64,22 @@ class ScoringTable:
 
     def hint(self, column: int) -> Hint:
         """Return what the header of a column suggests."""
-        return _column_hint(self.headers.get(column, ()))
+        return _column_hint(self.headers, column)
+
+    @property
+    def unread_columns(self) -> list[int]:
+        """The columns whose own header speaks of points or weights, and whose cells are not read."""
+        columns = self.columns
+        read = {columns.points, columns.detail, columns.method, columns.bonus, columns.penalty}
+        unread = []
+        for column in sorted(self.headers.keys() - read - {columns.text, *columns.groups}):
+            cells = [row[column] for row in self.body.values() if column in row]
+            hint = self.hint(column)
+            is_scale = hint in (Hint.WEIGHT, Hint.STANDARD) and bool(cells)
+            is_amount = hint in (Hint.POINTS, Hint.BONUS, Hint.PENALTY)
+            if is_scale or (is_amount and any(map(match_points, cells))):
+                unread.append(column)
+        return unread
 
     def origin(self, row: int, column: int) -> tuple[int, int]:
         """Return where a cell of the body stands in the grid."""
@@ -109,7 +125,7 @@ def _scoring_table(
     }
     headers = _headers(grid, header)
     aligned, origins = _align(grid, header, body)
-    hints = {column: _column_hint(texts) for column, texts in headers.items()}
+    hints = {column: _column_hint(headers, column) for column in headers}
     columns = choose_columns([*aligned.values()], hints, choice)
     if columns is None:
         return None
@@ -144,12 +160,21 @@ def _headers(grid: Grid, header: Sequence[int]) -> Headers:
     return headers
 
 
-def _column_hint(texts: Sequence[str]) -> Hint:
+def _column_hint(headers: Headers, column: int) -> Hint:
     """Return the hint of the lowest header cell that has one; what stands under a score is none of the standard."""
+    texts = headers.get(column, ())
     hints = [hint for hint in map(hint_of, reversed(texts)) if hint]
-    if Hint.SCORE in hints and hints[0] is Hint.POINTS:
+    if Hint.SCORE in hints and hints[0] is Hint.POINTS and not _details_standard(headers, column):
         return Hint.SCORE
     return hints[0] if hints else Hint.NONE
+
+
+def _details_standard(headers: Headers, column: int) -> bool:
+    """Say whether a column names a kind of points, under a header that holds the standard too."""
+    *above, own = headers[column]
+    is_named = re.search(r"(?i)chi tiết|thành phần|tối thiểu|từng|mức", own) is not None
+    beside = (texts for texts in headers.values() if [*texts[:-1]] == above)
+    return is_named and any(hint_of(texts[-1]) is Hint.STANDARD for texts in beside)
 
 
 def _align(
