@@ -148,9 +148,9 @@ def test_the_real_table(tmp_path, capsys):
     )
     assert [len(content.criteria) for content in covenant.contents] == [9 + 4 + 11 + 2, 2, 3, 3, 2]
     assert said.startswith("The table prints a total of 100; a perfect unit gets 100 before bonuses: they agree.")
-    assert [line.split(":")[0].strip() for line in said.splitlines() if line.startswith("  ")] == ["11", "34", "62, 182", "78", "81", "132", "147"]
+    assert [line.split(":")[0].strip() for line in said.splitlines() if line.startswith("  ")] == ["11", "19", "21", "22", "34", "62, 182", "78", "81", "132", "147"]
     rows = openpyxl.load_workbook(folder / "covenant.xlsx")["Criteria"].iter_rows(values_only=True)
-    assert sum(str(cell).startswith("CHƯA RÕ: ") for row in rows for cell in row) == 7  # rows 78 and 81 share a criterion
+    assert sum(str(cell).startswith("CHƯA RÕ: ") for row in rows for cell in row) == 8  # rows 78 and 81 share a criterion
 
 
 @pytest.mark.slow
@@ -161,13 +161,14 @@ def test_the_yaml_for_those_who_ask_for_it_says_the_same(tmp_path):
         for name, options in (("workbook", ()), ("yaml", ("--yaml",)))
     )
     assert evolve(found, digest="") == evolve(written, digest="")
-    assert (tmp_path / "yaml/covenant.yaml").read_text(encoding="utf-8").count("CHƯA RÕ: ") == 8
+    assert (tmp_path / "yaml/covenant.yaml").read_text(encoding="utf-8").count("CHƯA RÕ: ") == 11
 
 
 @pytest.mark.slow
 def test_a_form_of_the_real_table_scores_as_by_hand(tmp_path):
     answers = {
         "a1.1": 2, "a1.2": 2,  # 2 × 0.5 + 2 × 0.5 = 2, at most 1.5
+        "a4.1.1": 0, "a4.1.2": 0,  # entered, since a count would not use their per cents
         "a.7.6": 1,  # + 1
         "b2.2": 3,  # 1.5, at most 1
         "C1": "Tỷ lệ thu gom chất thải đô thị đạt từ 97% đến dưới 98%.",  # 4 of 5
@@ -199,9 +200,9 @@ def test_a_landscape_table_with_merged_heads(tmp_path, capsys):
 def test_a_worksheet_with_sections(tmp_path, capsys):
     folder = imported(tables.sections(tmp_path / "bang.xlsx"), tmp_path / "khoi")
 
-    assert "(1):\n  4: the table does not say where the steps start" in capsys.readouterr().out
-    answers = {"A.1": 100, "A.1-1": 12, "A.2": 90, "B.1-1": 3, "B.2": 2, "C.1": "Có", "C.2": 3}
-    # 20 and 6, at most 5; 90 % of 30; 40 less 4.5, at most 4; 10 less 2 × 0.25; a model 2, three initiatives 3
+    assert "(1):\n  4: the reading does not use the threshold or per cent of “Cứ vượt 1%" in capsys.readouterr().out
+    answers = {"A.1": 100, "A.1-1": 5, "A.2": 90, "B.1-1": 3, "B.2": 2, "C.1": "Có", "C.2": 3}
+    # 20, and 5 entered; 90 % of 30; 40 less 4.5, at most 4; 10 less 2 × 0.25; a model 2, three initiatives 3
     assert total(folder, answers) == 20 + 5 + 27 + 36 + Fraction("9.5") + 2 + 3
 
 

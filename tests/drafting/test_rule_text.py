@@ -239,11 +239,6 @@ def questions_of(result):
             {("Nợ dưới 9 triệu",): 6},
             "they do not add up",
         ),
-        (
-            "Mỗi vụ mất từ 300 triệu đến 1 tỷ trừ 1 điểm, trên 1 tỷ trừ 2 điểm",
-            {(2, 3): 2},
-            "the number of cases",
-        ),
     ],
 )
 def test_what_a_rule_leaves_open_is_asked(text, points_by_answers, question):
@@ -267,8 +262,8 @@ def test_a_fall_from_an_earlier_year_is_not_measured_against_the_plan():
     )
     result = cr.import_table(as_csv(rows_of(table)))
 
-    assert totals(result.definition(), [(0,), (3,)]) == [10, 7]
-    assert "where the steps start" in questions_of(result)
+    assert totals(result.definition(), [(0,), (3,)]) == [0, 3]  # entered by a person
+    assert "only proposed" in questions_of(result)
 
 
 def test_a_penalty_belongs_to_the_part_in_its_line():

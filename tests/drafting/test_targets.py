@@ -107,8 +107,9 @@ def test_a_bonus_inside_the_scale_is_earned_case_by_case():
         ("Chậm mỗi ngày trừ 5 điểm, trừ tối đa 10 điểm", "Số ngày chậm"),
         ("không gửi báo cáo trừ 3 điểm/lần", "Số lần không gửi báo cáo"),
         ("Trừ 5 điểm/trường hợp, tối đa 10 điểm", "Kỷ luật: số trường hợp"),
-        ("Mỗi vụ trừ 1 điểm nếu bị khởi tố", "Mỗi vụ trừ 1 điểm nếu bị khởi tố"),
-        ("Cứ giảm 1% trừ 3 điểm", "Kỷ luật: số lần giảm 1%"),
+        ("Mỗi vụ trừ 1 điểm nếu bị khởi tố", "Số vụ bị khởi tố"),
+        ("Nộp chậm: trừ 3 điểm", "Số lần nộp chậm"),
+        ("Mỗi lần hỏng thiết bị trừ 3 điểm", "Số lần hỏng thiết bị"),
     ],
 )
 def test_a_count_is_named_for_what_is_counted(method, title):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from contextlib import suppress
 from enum import StrEnum
 from fractions import Fraction
 
@@ -26,8 +27,10 @@ from covenant_rules.compiler.rule_text.statements import (
     Statement,
     Unread,
 )
+from covenant_rules.compiler.rule_text.unused import unused_words
 from covenant_rules.compiler.rule_text.writer import Writer, WrittenLine
 from covenant_rules.drafting.arithmetic import is_proved
+from covenant_rules.drafting.guesses import entered_instead, left_unused, unused_in_cells
 from covenant_rules.drafting.items import Item
 from covenant_rules.drafting.printed_amounts import MAX_UNPRINTED, PrintedAmounts
 from covenant_rules.drafting.rule_text import has_cells, statements_of
@@ -54,6 +57,7 @@ class CriterionReader:
     notes: list[Note] = field(factory=list)
     outer_caps: list[Cap] = field(factory=list)  # of the section in which a mere remark stands
     is_left: bool = False
+    proposed: Writer | None = None  # a reading that is not applied, since it leaves words unused
 
     def read(self) -> tuple[Writer, RuleState]:
         """Return the criterion. A rule is applied only when all of its words were read."""
@@ -62,7 +66,8 @@ class CriterionReader:
         writer = self._limited(item.sign, item.limit) if item.sign and item.limit else self._plain()
         writer.notes[:0] = self.notes
         members = [member for line in writer.lines for member in line.members]
-        if self.is_left:
+        # Without its exemption a rule still holds for the other units, but it is not all read.
+        if self.is_left or any(note.key == "exempt" for note in writer.notes):
             return writer, RuleState.LEFT
         if all("core.graded" in member.values() for member in members):
             return writer, RuleState.LEFT if writer.notes else RuleState.NONE
@@ -127,9 +132,38 @@ class CriterionReader:
         except NotUnderstoodError as error:
             self._leave(error.note, statements)
             return self._by_hand(statements, printed, holds_levels=True)
+        if self._is_guess(writer, statements):
+            return self._without_guess(writer, statements, printed)
         if not (printed or self._stated(statements)):
             self._check_title()
         return writer
+
+    def _is_guess(self, writer: Writer, statements: Sequence[Statement]) -> bool:
+        """List the words that the lines leave unused. If there are any, the lines are only proposed."""
+        unused = left_unused(self.item, writer, statements, self.notes)
+        self.notes += unused
+        if not unused or not any(line.clauses for line in writer.lines):
+            return False
+        self.proposed = writer
+        self.is_left = True
+        self._note(self.item, "proposed")
+        return True
+
+    def _without_guess(
+        self, guess: Writer, statements: Sequence[Statement], printed: Sequence[Clause]
+    ) -> Writer:
+        """Return the criterion with the amounts that were read whole; a person enters the others."""
+        entered = entered_instead(guess, [*statements, *printed])
+        amounts = [entered.get(one, one) for one in printed]
+        writer = self._writer()
+        with suppress(NotUnderstoodError):
+            compose(writer, [entered.get(one, one) for one in statements], amounts)
+            clauses = [clause for line in writer.lines for clause in line.clauses]
+            # Penalties alone need no lines of their own: they are within the points that are entered.
+            says_more = any(not one.is_entered or one.sign == "bonus" for one in clauses)
+            if says_more and not left_unused(self.item, writer, statements, self.notes):
+                return writer
+        return self._by_hand(statements, amounts, holds_levels=True)
 
     def _stated(self, statements: Sequence[Statement]) -> list[Statement]:
         """Return the statements that are about points, and say more than the standard."""
@@ -235,6 +269,11 @@ class CriterionReader:
                 compose(writer, words, amounts, by_hand=True)
             except NotUnderstoodError:
                 continue
+            if amounts is printed and (unused := unused_in_cells(writer, printed)):
+                self.notes += unused
+                entered = entered_instead(writer, printed)
+                sound = [entered.get(one, one) for one in printed]
+                return self._by_hand(statements, sound, holds_levels=holds_levels)
             self._enter_spoken(writer, stated)
             return writer
         return self.entered()
@@ -251,6 +290,8 @@ class CriterionReader:
         try:
             compose(writer, [one for one in statements if one.origin.row not in unread], printed)
         except NotUnderstoodError:
+            return None
+        if unused_words(writer, "\n".join(row.text for row in self.item.walk())):
             return None
         self._enter_spoken(writer, [one for one in statements if one.origin.row in unread])
         return writer
@@ -293,7 +334,7 @@ class CriterionReader:
         except NotUnderstoodError as error:
             self._leave(error.note, statements)
             return self.entered()
-        return writer
+        return self.entered() if self._is_guess(writer, statements) else writer
 
     def _each(
         self, sign: Sign, points: Fraction, rate: Rate, statements: Sequence[Statement]
@@ -312,6 +353,8 @@ class CriterionReader:
         clause = Clause(item.title, origin, item.title, points, sign, rate=rate, at_most=most)
         writer = self._writer()
         writer.lines = list(adjustment_lines(writer, [clause]))
+        if self._is_guess(writer, statements):
+            return self._without_guess(writer, [], [clause])
         return writer
 
 

@@ -8,8 +8,10 @@ from fractions import Fraction
 
 from attrs import define, field, frozen
 
+from covenant_rules.compiler.rule_text.clauses import read_rate
 from covenant_rules.compiler.rule_text.parser import parse
 from covenant_rules.compiler.rule_text.parts import best, likely_parts
+from covenant_rules.compiler.rule_text.sentences import figures_about_points
 from covenant_rules.compiler.rule_text.statements import (
     Cap,
     Clause,
@@ -18,7 +20,7 @@ from covenant_rules.compiler.rule_text.statements import (
     Origin,
     Unread,
 )
-from covenant_rules.compiler.rule_text.vocabulary import EACH, POINTS_UNIT, find
+from covenant_rules.compiler.rule_text.vocabulary import CHOICE, POINTS_UNIT, find
 from covenant_rules.drafting.words import Effect, says
 from covenant_rules.files.tabular.labels import is_signature
 from covenant_rules.files.tabular.scoring_tables.columns import is_wording
@@ -33,6 +35,7 @@ MAX_QUOTED_CELL = 100
 _OWN_ACCOUNT = "giai trinh|thuyet minh|ly do|nhan xet|ket qua"
 _EVIDENCE = "(minh|kiem) chung|tai lieu|evidence"
 _NOTES = "ghi chu|luu y|note"
+_PER_CASE = r"(?:/ ?|\b(?:từng|theo) )(?:0?1 |số )?(?:lần|lỗi|vụ|lượt|trường hợp)"
 _NOTHING = re.compile(r"[-–—.…_/xX0 ]*")
 
 
@@ -191,9 +194,7 @@ def _row_items(name: str, row: PrintedRow, *, is_bonus: bool) -> list[Item]:
     method = method[:MAX_RULE_TEXT]
     if item.is_total:
         return [item]
-    item.is_each = any(
-        find(rf"{EACH}|/ ?(?:0?1 )?(?:lần|lỗi|vụ)", text) for text in _figure_headers(row)
-    )
+    item.is_each = any(read_rate(text) or find(_PER_CASE, text) for text in _figure_headers(row))
     item.is_each &= not any(_header_rules(row))
     printed = match_points(row.points_text)
     item.is_rough = bool(printed and printed["range"])
@@ -274,6 +275,8 @@ def _remarks(row: PrintedRow) -> Iterator[str]:
         is_about_points = any(
             isinstance(one, Clause | Cap | Exemption | Unread) for one in statements
         )
+        changes_rule = find(CHOICE, text) and not re.search(_EVIDENCE, header)
+        is_about_points |= bool(changes_rule or figures_about_points(text) - {row.points})
         if is_about_points or (statements and re.search(_NOTES, header)):
             yield text
 

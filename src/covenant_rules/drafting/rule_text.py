@@ -70,7 +70,7 @@ def statements_of(item: Item, standard: Fraction, name: str) -> list[Statement]:
     """Return what the words of a criterion say; rows with a bonus or penalty cell are left out."""
     parser = Parser(standard)
     if item.worth or not item.cells:
-        parser.read(item.text, Origin(item.row, name, is_title=not item.is_how))
+        parser.read(item.text, Origin(item.row, name, is_title=not item.is_how, is_beside=True))
     for child in item.items:
         _read_row(parser, child, is_limited=item.limit is not None)
     return parser.statements
@@ -79,7 +79,8 @@ def statements_of(item: Item, standard: Fraction, name: str) -> list[Statement]:
 def _read_row(parser: Parser, row: Item, *, is_limited: bool) -> None:
     if has_cells(row):
         return
-    origin = Origin(row.row, row.label.id)
+    is_beside = row.is_how and row.under is not None and row.under.row == row.row
+    origin = Origin(row.row, row.label.id, is_beside=is_beside)
     points = row.limit if row.points is None else row.points
     if points is None:
         parser.read(row.text, origin, depth=_DEPTHS.get(row.label.bullet, 0))

@@ -11,10 +11,11 @@ from typing import Any
 from attrs import evolve
 
 from covenant_rules.compiler.rule_text.awards import percent
+from covenant_rules.compiler.rule_text.naming import name_of
 from covenant_rules.compiler.rule_text.statements import Clause, NotUnderstoodError, Origin
 from covenant_rules.compiler.rule_text.steps import step_line
 from covenant_rules.compiler.rule_text.vocabulary import ORDINAL, RANK, SUM_LEVEL, find
-from covenant_rules.compiler.rule_text.writer import Writer, WrittenLine, count_title
+from covenant_rules.compiler.rule_text.writer import Writer, WrittenLine, case_title, count_title
 from covenant_rules.formula.table import Band
 
 ONE_CASE = Band(Fraction(1), Fraction(1))
@@ -149,9 +150,10 @@ def _single_line(writer: Writer, clause: Clause) -> dict[str, Any]:
     if clause.rate:
         return rate_line(writer, effect, clause)
     if effect == "bonus":
-        source = {"met": writer.declare(name, title, {"unit": "yes_no"})}
+        question = name_of(clause) if clause.origin.is_beside else ""
+        source = {"met": writer.declare(name, question or title, {"unit": "yes_no"})}
         return {effect: "core.yes_no", "with": {"yes": clause.points, "no": 0}, "from": source}
-    source = {"count": writer.count(name, title)}
+    source = {"count": writer.count(name, case_title(clause))}
     return {effect: "core.if_any", "with": {"lose": clause.points}, "from": source}
 
 

@@ -9,6 +9,7 @@ from typing import Any
 from attrs import evolve
 
 from covenant_rules.compiler.rule_text import vocabulary as words
+from covenant_rules.compiler.rule_text.naming import name_of
 from covenant_rules.compiler.rule_text.parts import Part, best, is_ordered
 from covenant_rules.compiler.rule_text.scales import ALL, EXCEEDED, LARGEST, ZERO, Scale, read_scale
 from covenant_rules.compiler.rule_text.statements import Clause, NotUnderstoodError, Share
@@ -73,7 +74,7 @@ def part_title(writer: Writer, part: Part) -> str:
         return first.lead
     if first.threshold and len(first.threshold.words.split()) > 3:  # noqa: PLR2004
         return first.threshold.words.strip("… :")
-    return first.condition or writer.title
+    return name_of(first) if first.condition else writer.title
 
 
 def with_unit(title: str, scale: Scale) -> str:
@@ -109,7 +110,7 @@ def _scale_or_note(writer: Writer, part: Part) -> Scale | None:
 
 
 def _single_line(writer: Writer, clause: Clause) -> dict[str, Any]:
-    title = clause.origin.title or clause.condition
+    title = clause.origin.title or (clause.condition and name_of(clause))
     is_fact = find(words.FACT, clause.condition) or not clause.is_label
     if not clause.condition or (find(words.DEGREE, clause.condition) and not is_fact):
         return writer.entered("award", clause.points, clause.origin.name, title)
@@ -181,7 +182,7 @@ def _share_title(writer: Writer, part: Part, share: Share, definitions: Mapping[
         or names[0].casefold() in title.casefold()
     ):
         return title
-    return f"{title}: {' / '.join(names)}" if title else " / ".join(names)
+    return f"{title.rstrip(':')}: {' / '.join(names)}" if title else " / ".join(names)
 
 
 def _plain_share(writer: Writer, formula: Clause, share: Share, title: str) -> dict[str, Any]:

@@ -203,8 +203,12 @@ def _amount_clause(text: str, origin: Origin, standard: Fraction) -> Clause | No
     whole = _with_riders(clause, tail)
     if whole is None or (whole.rate and not whole.rate.step):
         return None
-    counted = re.sub(_STEP, " ", whole.condition, flags=re.IGNORECASE)
-    return evolve(whole, threshold=read_threshold(counted))
+    return evolve(whole, threshold=read_threshold(without_steps(whole.condition)))
+
+
+def without_steps(condition: str) -> str:
+    """Return a condition without the words that say how large a step is."""
+    return re.sub(_STEP, " ", condition, flags=re.IGNORECASE)
 
 
 def _repeats_standard(outcome: re.Match[str], standard: Fraction) -> bool:

@@ -18,6 +18,7 @@ from covenant_rules.compiler.rule_text import vocabulary as words
 from covenant_rules.compiler.rule_text.clauses import read_cap, read_clause, read_rate, with_cap
 from covenant_rules.compiler.rule_text.sentences import (
     MAX_LINE,
+    figures_about_points,
     lines_of,
     outcomes_in,
     sentences_of,
@@ -219,7 +220,8 @@ class Parser:
             for level, points in zip(text.split("/"), (self.standard, Fraction()), strict=True):
                 yield Clause(text, origin, level.strip(), points, opens=bool(points))
         elif origin.is_title:
-            return
+            if figures_about_points(text) - {self.standard}:
+                yield Requirement(text, origin)
         elif definitions := list(_definitions(text, origin)):
             yield from definitions
         elif find(words.BY_PEOPLE, text) and not has_figure(text):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from fractions import Fraction
 
 from covenant_rules.compiler.rule_text.vocabulary import (
     ABOUT_POINTS,
@@ -13,8 +14,10 @@ from covenant_rules.compiler.rule_text.vocabulary import (
     EXAMPLE,
     IN_PROPORTION,
     OUTCOME,
+    POINTS_FIGURE,
     TIMES,
     find,
+    read_number,
 )
 
 MAX_LINE = 4_000  # this bounds the time of the patterns
@@ -85,9 +88,31 @@ def sentences_of(line: str) -> Iterator[list[str]]:
     line = re.sub(r"\([^()]*\)", _keep_together, line)
     for sentence in re.split(_SENTENCE_END, line):
         parts = (part.translate(_SHOWN).strip(" .") for part in re.split(r";| \| ", sentence))
-        pieces = [piece for part in parts if part for piece in _one_outcome_each(part)]
+        levels = (level for part in parts if part for level in _parted_by_dots(part))
+        pieces = [piece for level in levels for piece in _one_outcome_each(level)]
         if pieces:
             yield pieces
+
+
+def _parted_by_dots(part: str) -> Iterator[str]:
+    """Part `Tốt: 5 · Khá: 3` after each amount. Before an amount, a dot only joins two words."""
+    level, *rest = re.split(r"( ?[·•] | [·•])", part)
+    for dot, words in zip(rest[::2], rest[1::2], strict=True):
+        is_factor = re.match(r"[\d.,]+(?: điểm)?$", words)
+        if not is_factor and (outcomes_in(level) or find(f"{ABOUT_POINTS}|{IN_PROPORTION}", level)):
+            yield level.rstrip(" .,")
+            level = words
+        else:
+            level += dot + words
+    yield level
+
+
+def figures_about_points(text: str) -> set[Fraction | None]:
+    """Return the numbers that stand beside the word for points; examples are left out."""
+    matches = re.finditer(
+        POINTS_FIGURE, re.sub(EXAMPLE, "", text, flags=re.IGNORECASE), re.IGNORECASE
+    )
+    return {read_number(match["before"] or match["after"]) for match in matches}
 
 
 def _keep_together(brackets: re.Match[str]) -> str:
@@ -117,12 +142,14 @@ def _is_outcome(match: re.Match[str]) -> bool:
     has_colon = before.endswith((":", "→", "=>"))
     if match["zero"]:
         return True
-    if before.casefold().endswith(("không", "chưa")) or re.match(COMPARED_AFTER, after):
+    is_level_name = (match["give"] or "").casefold() == "đạt" and ":" in match[0]  # `Không đạt: 0`
+    is_denied = before.casefold().endswith(("không", "chưa")) and not is_level_name
+    if is_denied or re.match(COMPARED_AFTER, after):
         return False
     if match["per"]:
         return bool(find(r"\b(?:trừ|cộng)\b", match[0]))
     if match["bare"]:
-        is_count = find(r"^(?:giảm|thêm|đạt|tương)", match[0]) and not has_colon
+        is_count = find(r"^(?:giảm|thêm|đạt(?!:)|tương)", match[0]) and not has_colon
         return (has_verb or has_colon) and not is_count
     if match["full"]:
         is_condition = find(r"^[^,;.]*(?:\bthì\b|:)", after)

@@ -24,12 +24,14 @@ class Origin:
         name: the id that a measure about these words should have, if it is free.
         title: the title of such a measure, where it must be that of the row.
         is_title: whether the words name the criterion, so that they need not state a rule.
+        is_beside: whether they stand in the row of the criterion, and so have no score of their own.
     """
 
     row: str = ""
     name: str = ""
     title: str = ""
     is_title: bool = False
+    is_beside: bool = False
 
 
 @frozen

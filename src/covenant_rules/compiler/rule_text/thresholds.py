@@ -32,6 +32,7 @@ _THRESHOLD = (
     rf" ?(?P<open>dưới |cận |< ?)?(?P<second>{NUMBER})(?P<percent_after> ?%)?)?"
 )
 _ONWARDS = r"\btrở (?:(?P<up>lên)|xuống)\b"
+_ANY_COMPARISON = rf"(?:(?<!\w)|(?=[<>≤≥]))(?:{_SIGN}) ?{NUMBER}|\d[^.;:]{{0,60}}{_ONWARDS}"
 
 
 def without_names(text: str) -> str:
@@ -55,6 +56,17 @@ def chain_in_words(text: str) -> str:
 def has_figure(text: str) -> bool:
     """Say whether *text* holds a quantity."""
     return find(NUMBER, without_names(text)) is not None
+
+
+def comparison_in(text: str) -> re.Match[str] | None:
+    """Return the first place where *text* compares a figure, or counts only from a later case on."""
+    plain = without_names(text)
+    return find(_ANY_COMPARISON, plain) or find(r"\b(?:lần|vụ|buổi) thứ \w|\btrở đi\b", text)
+
+
+def per_cents_in(text: str) -> set[Fraction | None]:
+    """Return the per cents that *text* names; None stands for one with two readings."""
+    return {read_number(number) for number in re.findall(rf"({NUMBER}) ?(?:%|phần trăm)", text)}
 
 
 def read_threshold(condition: str) -> Threshold | None:

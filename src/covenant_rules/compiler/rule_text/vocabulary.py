@@ -148,6 +148,25 @@ EXPLANATION = (
     r"|căn cứ|trong đó|tính t[ỷỉ] lệ)\b|^t[ỷỉ] lệ[^=]{0,150}=|÷|theo dõi, kiểm tra"
 )
 ONLY_ONE = r"\bchỉ (?:được )?(?:điền|chọn|chấm|tính|lấy)\b[^.;]{0,30}\b(?:0?1|một|cao nhất)\b"
+# Words that let only one of several amounts count, and those that let all count.
+CHOICE = (
+    r"\bchỉ (?:được |bị )?(?:điền|chọn|chấm|tính|lấy|trừ|cộng|áp dụng|xét|hưởng)\b[^;]{0,40}?"
+    r"\b(?:0?1(?![\d.,])|một|nhất)\b|\b(?:trừ )?(?:theo )?mức (?:trừ )?(?:cao|thấp|nặng) nhất"
+    r"|\bkhông (?:được )?(?:cộng|trừ|tính) (?:dồn|gộp|trùng|lũy kế|luỹ kế)|^\W*hoặc\b"
+    r"|\b(?:một|0?1) trong (?:các |\w+ )?(?:mức|cách|phương án)\b|\bchọn (?:một|0?1)\b"
+)
+ADDING_UP = r"\b(?:cộng|trừ|tính) (?:dồn|gộp)\b"
+# Before a colon, these name a level as often as they take or add points.
+SPLIT_VERB = r"\b(?:xử phạt|tiền thưởng|có thưởng): ?\d"
+# The second half of each could also begin the verb of an amount.
+COMPOUND = (
+    r"\b(?:(?:công|xác|chứng|tiếp|ghi|thừa|chấp|đảm|ký) nhận|(?:chuẩn|thiết|trang|dự) bị"
+    r"|(?:công|cân|văn|mặt) bằng|(?:máy|vi|ước|dự) tính|(?:thụ|ảnh) hưởng|(?:truyền|thành) đạt)\b"
+)
+POINTS_FIGURE = (
+    rf"(?P<before>{NUMBER}){POINTS_UNIT}"
+    rf"|{POINT_WORD}(?: số)?(?: là| bằng| ?[:=])? (?P<after>{NUMBER})(?! ?[%/)]|,? (?:khoản|điều|mục)\b)"
+)
 EXAMPLE = r"\((?:ví dụ|vd)\b[^()]*(?:\([^()]*\)[^()]*)*\)|^(?:ví dụ|vd)\b.*"
 ABOUT_POINTS = (
     rf"\d{POINTS_UNIT}|\d ?(?:diem|d)\b|\b(?:trừ|cộng|thưởng|mất|hạ|chia|nửa|hết) (?:số )?điểm\b(?! {_OTHER_AFTER})"

@@ -9,9 +9,10 @@ from typing import Any
 
 from attrs import define, field, frozen
 
+from covenant_rules.compiler.rule_text.naming import name_of
 from covenant_rules.compiler.rule_text.statements import Clause, Note, Origin
 from covenant_rules.compiler.rule_text.thresholds import chain_in_words
-from covenant_rules.compiler.rule_text.vocabulary import REST, find
+from covenant_rules.compiler.rule_text.vocabulary import EACH, REST, find
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.model.terms import NotApplicable
 from covenant_rules.text.language import exact_text, say
@@ -21,6 +22,7 @@ Body = Mapping[str, Any]
 
 ENTERED_DECIMALS = 4  # offices give parts of points by formulas, often to three or four decimals
 MAX_CASES = 100
+_EACH_FIRST = r"^(?:cứ )?mỗi (?:một |0?1 )?|^cứ (?:một|0?1) "
 # In the name of a level, these would be read as a band.
 _SIGNS_IN_WORDS = (
     (">=|≥", " từ "),
@@ -126,7 +128,7 @@ def level_names(clauses: Sequence[Clause]) -> list[str]:
     has_leads = len({clause.lead for clause in clauses}) > 1
     names: dict[str, str] = {}
     for number, clause in enumerate(clauses, 1):
-        name = chain_in_words(clause.condition or clause.text)
+        name = chain_in_words(name_of(clause) or clause.text)
         if has_leads and clause.lead:
             name = f"{clause.lead}: {name}"
         for signs, words in _SIGNS_IN_WORDS:
@@ -145,18 +147,35 @@ def count_title(clause: Clause, criterion: str) -> str:
     if clause.origin.title:
         return clause.origin.title
     unit = clause.rate.unit if clause.rate else ""
-    case = clause.condition
+    case = name_of(clause)
     if case[1:2].islower():
         case = case[0].lower() + case[1:]
     if clause.rate and clause.rate.is_step:
-        return f"{criterion}: số lần {case.removeprefix('cứ ')}"
+        return f"{criterion.rstrip(':')}: số lần {case.removeprefix('cứ ')}"
     counted = re.fullmatch(r"(?:cứ |có )?([^\d,:]*?)\b(?:mỗi(?: một)?|0?1) ([^\d:%]+)", case)
     if counted and not unit and clause.text.startswith(clause.condition):
         # A verb reads well only after a short noun.
         is_plain = not counted[1] or counted[2].count(" ") <= 1
-        return f"Số {counted[2]} {counted[1]}".strip() if is_plain else clause.text
+        return f"Số {counted[2]} {counted[1]}".strip() if is_plain else case_title(clause)
     if unit and clause.condition in ("", criterion.partition(" (")[0]):
-        return f"{criterion}: số {unit}"
+        return f"{criterion.rstrip(':')}: số {unit}"
     if unit and not counted:
         return f"Số {unit} {case}"
+    if clause.origin.is_beside and case:
+        return case_title(clause, clause.lead if ":" not in case else "")
     return f"{clause.lead}: {clause.text}" if clause.lead and ":" not in case else clause.text
+
+
+def case_title(clause: Clause, lead: str = "") -> str:
+    """Name the cases of a clause without its amount, unless reports may name them by all its words."""
+    if not (clause.origin.is_beside and clause.condition):
+        return clause.origin.title or clause.text
+    case = re.sub(r"(?i)^(?:nếu |trường hợp |khi )+", "", name_of(clause))
+    if case[1:2].islower():
+        case = case[0].lower() + case[1:]
+    whole = f"{lead}: {case}" if lead else case
+    if each := find(_EACH_FIRST, whole):
+        return f"Số {whole[each.end() :].replace(': ', ' ', 1)}"
+    if find(EACH, case):
+        return whole[0].upper() + whole[1:]
+    return f"{lead}: số lần {case}" if lead else f"Số lần {case}"
