@@ -193,12 +193,12 @@ def test_printed_targets_are_scored_by_the_sector_of_their_agency():
 
 
 @pytest.mark.parametrize("folder", [BLOC, CLUSTER])
-@pytest.mark.parametrize("missing", ["disabled", "not installed"])
+@pytest.mark.parametrize("missing", ["disabled", "left out"])
 def test_without_its_sectors_a_folder_says_which_are_missing(folder, missing, monkeypatch):
     """A missing or disabled sector is named once, no other error follows from it, and nothing is scored."""
     expected = lines_by_sector(folder)
     del expected["core"]
-    # No sector has this name, so all are switched off; a registry of `core` alone stands for none installed.
+    # No sector has this name, so all are switched off; a registry of `core` alone leaves them out.
     monkeypatch.setenv(ALLOWED, "khong-co")
     registry = Registry.discover() if missing == "disabled" else Registry.of()
     found = [d for d in check(SPECS / folder, registry=registry) if d.code.startswith("E")]
@@ -206,7 +206,7 @@ def test_without_its_sectors_a_folder_says_which_are_missing(folder, missing, mo
     # Lines of `core` that take measures of a sector miss those.
     of_measures = {BLOC: set(), CLUSTER: {"districts", "oversight"}}[folder]
     assert sectors == sorted({*expected, *of_measures})
-    advice = ALLOWED if missing == "disabled" else "pip install "
+    advice = ALLOWED if missing == "disabled" else "Registry.discover("
     assert all(advice in problem.help("en") for problem in found)
     with pytest.raises(SpecError):
         cr.load(SPECS / folder, registry=registry)
