@@ -32,6 +32,8 @@ Weight = Annotated[Fraction, "above zero"]
 T = TypeVar("T")
 # No text decides it for the body, so where it is missing it is told why.
 Stated = Annotated[T, "stated"]
+# The engine needs a bound for all entered points. This one says that the office states none, and is never printed.
+NO_MAXIMUM = Fraction(999)
 
 
 class Combine(StrEnum):

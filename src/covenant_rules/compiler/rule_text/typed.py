@@ -8,18 +8,23 @@ from copy import deepcopy
 from fractions import Fraction
 from typing import Any
 
+from attrs import evolve
+
 from covenant_rules.compiler.rule_text.composer import compose
 from covenant_rules.compiler.rule_text.limited import compose_limited
 from covenant_rules.compiler.rule_text.parser import parse
+from covenant_rules.compiler.rule_text.retyping import read_back
 from covenant_rules.compiler.rule_text.statements import (
     Clause,
     Judgement,
     NotUnderstoodError,
     Origin,
     Sign,
+    Statement,
 )
 from covenant_rules.compiler.rule_text.writer import Writer
 from covenant_rules.formula.quantity import unmistakable_text
+from covenant_rules.model.terms import NO_MAXIMUM
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import Diagnostic, Span, SpecError, diagnostic
 from covenant_rules.text.language import say
@@ -40,6 +45,7 @@ SCORING_KEYS = (
     "registered",
 )
 _REFUSED_NOTES = ("requirement", "gap", "exempt")  # who types a rule can say these better
+_BASE = {"award": "core.full"}
 _SIGNS: tuple[Sign, ...] = ("bonus", "penalty")
 
 Document = dict[str, Any]
@@ -60,7 +66,8 @@ def apply_wording(
     Args:
         covenant: the dict that `definition` gives under `covenant`.
         criterion: the id of the criterion.
-        text: the rule, in the words that `import_table` reads.
+        text: the rule, in the words that `import_table` reads, or as the worksheet Review shows it. In that
+            form a question that is unchanged keeps its measure.
         warnings: receives what was assumed where the words leave a choice.
 
     Raises:
@@ -79,6 +86,7 @@ def apply_wording(
     for body in scored_criteria(changed.get("contents")):
         if str(body.get("id")) == criterion:
             assumed = replace_rule(changed, body, text)
+            body.pop("review", None)  # it was about other words and another rule
             if warnings is not None:
                 warnings += assumed
             return changed
@@ -101,8 +109,11 @@ def replace_rule(
     *,
     line: Document | None = None,
     span: Span | None = None,
+    keeps_words: bool = False,
 ) -> list[Diagnostic]:
     """Put the lines that *text* says in place of one *line* of a criterion, or of all; return the warnings.
+
+    *text* is a reading, or a rule in an office's words. It becomes the wording, unless the criterion *keeps_words*.
 
     Raises:
         SpecError: some of the text was not understood.
@@ -113,18 +124,32 @@ def replace_rule(
     replaced = line if kept else {key: criterion.get(key) for key in SCORING_KEYS}
     measures = covenant.get("measures") or {}
     try:
-        writer = _read(criterion, text, {*measures}, lines if line is None else [line])
+        writer = _new_writer(criterion, {*measures})
+
+        def read_words(words: str) -> Writer:
+            taken = {*measures, *writer.measures}
+            return _read(criterion, words, taken, lines if line is None else [line])
+
+        is_reading = len(text) <= MAX_TEXT and read_back(
+            writer, text, criterion, measures, read_words
+        )
+        if not is_reading:
+            writer = read_words(text)
     except NotUnderstoodError as error:
         problem = diagnostic(
             RULE_NOT_READ, span, criterion=criterion.get("id"), reason=error.note.reason
         )
         raise SpecError(problem) from None
     has_award = any("award" in other for other in kept)
-    new = [_as_text(one.body) for one in writer.lines if one.clauses or not has_award]
+    stated = [one for one in writer.lines if one.clauses or (is_reading and one.body != _BASE)]
+    new = [_as_text(one.body) for one in (stated if has_award else writer.lines)]
     position = next((index for index, other in enumerate(lines) if other is line), 0)
     for key in SCORING_KEYS:
         if key != "combine" or not kept:
             criterion.pop(key, None)
+    if is_reading and line is None:  # a reading states these too
+        criterion.pop("limits", None)
+        criterion.pop("not_applicable", None)
     criterion["lines"] = [*kept[:position], *new, *kept[position:]]
     keys = _as_text(writer.keys())
     if has_award and any("award" in body for body in new):
@@ -132,7 +157,8 @@ def replace_rule(
     if "limits" in keys:
         keys["limits"] = {**(criterion.get("limits") or {}), **keys["limits"]}
     criterion |= keys
-    criterion["wording"] = _amended(criterion.get("wording"), text, kept)
+    if not keeps_words:
+        criterion["wording"] = _amended(criterion.get("wording"), text, kept)
     used = set(_strings(new))
     added = {name: measure for name, measure in writer.measures.items() if name in used}
     covenant["measures"] = {**measures, **_as_text(added)}
@@ -150,7 +176,7 @@ def _amended(wording: object, text: str, kept: list[Document]) -> str:
     return f"{wording}\n{say('drafting.amended', 'vi', text)}"
 
 
-def _read(criterion: Document, text: str, taken: set[str], replaced: list[Document]) -> Writer:
+def _new_writer(criterion: Document, taken: set[str]) -> Writer:
     name = str(criterion.get("id"))
     title = criterion.get("title") or name
     if isinstance(title, Mapping):
@@ -158,10 +184,17 @@ def _read(criterion: Document, text: str, taken: set[str], replaced: list[Docume
     points = _number(criterion.get("points"))
     if points is None:
         raise NotUnderstoodError(Origin(), "no_standard")
-    sign, most = _printed_maximum(replaced) if not points else (None, None)
-    statements = parse(text, most or points) if len(text) <= MAX_TEXT else []
-    writer = Writer(name, str(title), points, {*taken, name})
-    if sign and most:
+    return Writer(name, str(title), points, {*taken, name})
+
+
+def _read(criterion: Document, text: str, taken: set[str], replaced: list[Document]) -> Writer:
+    writer = _new_writer(criterion, taken)
+    sign, most = _printed_maximum(replaced) if not writer.points else (None, None)
+    standard = writer.points if most in (None, NO_MAXIMUM) else most
+    statements = parse(text, standard or Fraction()) if len(text) <= MAX_TEXT else []
+    if sign and most == NO_MAXIMUM:
+        _compose_unlimited(writer, statements, sign)
+    elif sign and most:
         compose_limited(writer, statements, sign, most)
     else:
         compose(writer, statements)
@@ -171,6 +204,22 @@ def _read(criterion: Document, text: str, taken: set[str], replaced: list[Docume
     if not writer.lines or not any(isinstance(one, Clause | Judgement) for one in statements):
         raise NotUnderstoodError(Origin(), "clause", text)
     return writer
+
+
+def _compose_unlimited(writer: Writer, statements: list[Statement], sign: Sign) -> None:
+    """Write a bonus or penalty for which the table states no maximum, so that there is none to prove against."""
+    clauses = [one for one in statements if isinstance(one, Clause)]
+    if not clauses:
+        compose_limited(writer, statements, sign, NO_MAXIMUM)
+    elif not any(clause.sign or clause.rate for clause in clauses):
+        # Levels without a verb: the best of them is the maximum.
+        compose_limited(writer, statements, sign, max(clause.points for clause in clauses))
+    else:
+        signed = [
+            evolve(one, sign=one.sign or sign) if isinstance(one, Clause) else one
+            for one in statements
+        ]
+        compose(writer, signed)
 
 
 def _printed_maximum(lines: list[Document]) -> tuple[Sign | None, Fraction | None]:
@@ -213,6 +262,12 @@ def _strings(value: object) -> Iterator[str]:
             yield from _strings(inner)
     elif value is not None:
         yield str(value).partition("@")[0]
+
+
+def measures_named(criterion: Document, measures: Mapping[str, Any]) -> dict[str, Any]:
+    """Return those of *measures* that the lines of a criterion name."""
+    named = _strings({key: criterion.get(key) for key in SCORING_KEYS})
+    return {name: measures[name] for name in named if name in measures}
 
 
 def _drop_unused(covenant: Document, candidates: set[str]) -> None:
