@@ -32,7 +32,9 @@ from covenant_rules.compiler.documents.problems import (
 )
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, MOST_VALUES, parse_yaml
 from covenant_rules.compiler.policy.ready import expand_awards
+from covenant_rules.compiler.rule_review.states import review_rules
 from covenant_rules.compiler.structuring import structure
+from covenant_rules.files.disk import BACKUPS
 from covenant_rules.files.reports.builder import take_reports
 from covenant_rules.files.reports.readers import TABLE, frame_cells, read_reports, report_files
 from covenant_rules.model import covenant as shapes
@@ -398,6 +400,8 @@ def _inspected(
     awards = _EarlyAwards.of(None if _errors(found) else files.awards, scope, found)
     covenant = _with_later_measures(covenant, scope, _digest(document.text, *text))
     lints.check_sums(covenant, problems)
+    if not _errors(found):
+        covenant = review_rules(covenant, document, problems)
 
     loading = _Loading(
         files,
@@ -747,7 +751,12 @@ def named_under(folder: Path, name: str) -> list[Path]:
 
     A folder that may not be read, or that is gone when it is reached, holds nothing.
     """
-    places = (Path(place) / name for place, _, files in os.walk(folder) if name in files)
+    places = []
+    for place, folders, files in os.walk(folder):
+        if BACKUPS in folders:
+            folders.remove(BACKUPS)  # a workbook that was replaced is no bloc-year
+        if name in files:
+            places.append(Path(place) / name)
     return sorted(path for path in places if not path.is_symlink())[:MOST_FOLDERS]
 
 

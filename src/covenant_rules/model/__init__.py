@@ -28,6 +28,7 @@ from covenant_rules.model.covenant import (
     Ranking,
     Registration,
     Registrations,
+    Review,
 )
 from covenant_rules.model.links import Among, Link, Links, Over, Source, Take
 from covenant_rules.model.policy import (
@@ -131,6 +132,7 @@ __all__ = [
     "Ranking",
     "Registration",
     "Registrations",
+    "Review",
     "Rounding",
     "RoundingMode",
     "ShareRule",

@@ -192,6 +192,27 @@ class Line:
     __repr__ = brief_repr
 
 
+@frozen(kw_only=True)
+class Review:
+    """How far the rule of a criterion has been checked against the office's words. It changes no points.
+
+    Attributes:
+        open: what a person still has to decide; loading warns while it is there.
+        proposed: a rule that `import` guessed but does not apply, as it can be typed.
+        read: the fingerprint of the words and of the rule that `import` made of them.
+        confirmed: the fingerprint of the words and the rule that a person confirmed.
+
+    >>> from covenant_rules import model
+    >>> model.Review(open="Trừ một lần, hay mỗi lần?").open.vi
+    'Trừ một lần, hay mỗi lần?'
+    """
+
+    open: Text | None = field(default=None, converter=to_optional_text)
+    proposed: str | None = None
+    read: str | None = None
+    confirmed: str | None = None
+
+
 @frozen(field_transformer=freeze_items)
 class Criterion(AddedFields):
     """A scored item; one line may be written flat, as `rule`, `with` and `from`.
@@ -201,6 +222,7 @@ class Criterion(AddedFields):
     One that names a sector's ready criterion in *use* gives it only settings, under `with`.
     One that holds *criteria* is a heading: it shows their subtotal.
     *wording* is its rule in the words of the office: forms and papers print it, and it changes no points.
+    Loading warns where it gives another rule than the one applied, and where its *review* is open.
 
     >>> import covenant_rules as cr
     >>> cr.Criterion("1.1", "Dự họp", 4, graded=1).points
@@ -231,6 +253,7 @@ class Criterion(AddedFields):
     criteria: Some[Criterion] | None = None
     wording: str | None = field(default=None, kw_only=True)
     use: str | None = field(default=None, converter=to_ready_name, kw_only=True)
+    review: Review | None = field(default=None, kw_only=True)
 
     __repr__ = brief_repr
 

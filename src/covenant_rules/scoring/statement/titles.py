@@ -128,7 +128,8 @@ def line_titles(covenant: Covenant, ids: Iterable[str]) -> Text:
 
 
 def wording_text(criterion: Criterion, language: Language) -> list[str]:
-    """Return the office's own words for the rule of *criterion*, if it has any."""
-    if not criterion.wording:
-        return []
-    return [say("papers.wording", language, criterion.wording)]
+    """Return the office's own words for the rule of *criterion*, and any caution about them."""
+    texts = [say("papers.wording", language, criterion.wording)] if criterion.wording else []
+    if criterion.caution is not None:
+        texts.append(criterion.caution.in_(language))
+    return texts

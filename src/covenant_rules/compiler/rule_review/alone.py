@@ -1,0 +1,186 @@
+"""One criterion by itself: compiled from its values, and computed as a function of its answers."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from fractions import Fraction
+from typing import Any
+
+from attrs import evolve, field, frozen
+
+from covenant_rules import model
+from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect, Line
+from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiler.covenant.builder import sheet
+from covenant_rules.compiler.covenant.lines import LineScope
+from covenant_rules.compiler.covenant.measures import declare
+from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.compiler.documents.problems import Problems
+from covenant_rules.compiler.documents.yaml_parser import parse_yaml
+from covenant_rules.compiler.structuring import structure
+from covenant_rules.formula import tree
+from covenant_rules.formula.labels import figure_at
+from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.formula.tree import Calculation, Node, Symbol
+from covenant_rules.rules.registry import Registry
+from covenant_rules.scoring.whole import whole
+from covenant_rules.text.diagnostics import CovenantError, Severity
+from covenant_rules.text.language import Text
+
+Answers = tuple[Fraction, ...]
+
+GRADED = "core.graded"
+_AROUND = {
+    "covenant": "alone",
+    "edition": "1",
+    "title": "-",
+    "rounding": {"decimals": "2", "mode": "half_up", "at": "total"},
+    "ranking": {"method": "dense", "precision": "rounded", "ties": "shared"},
+    "when_missing": "pending",
+}
+# The switches of a unit that has reported everything, and to which everything applies.
+_USUAL_SWITCHES = {
+    Role.APPLIES: Fraction(1),
+    Role.IN_FORCE: Fraction(1),
+    Role.PRESENT: Fraction(1),
+    Role.WAIVED: Fraction(0),
+    Role.ABSENT: Fraction(0),
+}
+_SAMPLE_RATE = Fraction(80)
+_SAMPLE_TARGET = Fraction(100)
+
+
+@frozen
+class Question:
+    """One figure that a criterion depends on, with the lines that take it."""
+
+    symbol: str
+    title: Text
+    quantity: Quantity
+    lines: tuple[Line, ...]
+
+    @property
+    def is_choice(self) -> bool:
+        """Whether the answer is a level, or yes or no."""
+        return self.quantity.unit in (Unit.LEVEL, Unit.YES_NO)
+
+    @property
+    def is_entered(self) -> bool:
+        """Whether the answer is the points themselves."""
+        return all(line.rule.id == GRADED for line in self.lines)
+
+    @property
+    def is_bonus(self) -> bool:
+        """Whether the answer can only add to the standard points."""
+        return all(line.effect is Effect.BONUS for line in self.lines)
+
+
+@frozen(order=True)
+class Result:
+    """What some answers earn. Results are ordered from worst to best."""
+
+    is_ranked: bool
+    points: Fraction
+
+
+@frozen
+class Scorer:
+    """The engine's formula for one criterion. *target* is the sample that stands for a registered target."""
+
+    criterion: Criterion
+    questions: tuple[Question, ...]
+    target: Fraction | None
+    _calculation: Calculation = field(repr=False)
+    _lines: Mapping[str, Calculation] = field(repr=False)
+    _switches: Mapping[str, Fraction] = field(repr=False)
+
+    def result(self, answers: Answers) -> Result:
+        """Return what a unit earns that gives *answers*, in the order of the questions."""
+        points, vetoes = self._calculation(self._values(answers))
+        return Result(vetoes <= 0, points)
+
+    def line_points(self, line: Line, answers: Answers) -> Fraction:
+        """Return what the rule of one line gives, before any cap or condition."""
+        (points,) = self._lines[line.id](self._values(answers))
+        return points
+
+    def _values(self, answers: Answers) -> dict[str, Fraction]:
+        symbols = (question.symbol for question in self.questions)
+        return {**self._switches, **dict(zip(symbols, answers, strict=True))}
+
+
+def compile_alone(criterion: Mapping[str, Any], measures: Mapping[str, Any]) -> Covenant | None:
+    """Return the covenant of one written criterion with rules of `core`, or None where it has an error."""
+    content = {"id": "_", "title": "-", "points": criterion.get("points"), "criteria": [criterion]}
+    values = {**_AROUND, "contents": [content], "measures": dict(measures)}
+    try:
+        document = parse_yaml(written(values), "-")
+        problems = Problems(document.places)
+        shape = structure(document, model.Covenant, problems)
+        if shape is None:
+            return None
+        scope = LineScope(Registry.of(), problems, when_missing=shape.when_missing)
+        declare(shape.measures, scope)
+        covenant = sheet(shape, scope)
+    except CovenantError:
+        return None
+    if any(problem.severity is Severity.ERROR for problem in problems.found):
+        return None
+    return covenant
+
+
+def scorer_of(criterion: Criterion, covenant: Covenant) -> Scorer | None:
+    """Return the scorer of *criterion*, or None where its points depend on other units or on a registration."""
+    if not criterion.items:
+        return None
+    content = Content("", criterion.title, criterion.points, (criterion,))
+    ranking = evolve(covenant.ranking, tie_breakers=())
+    formula = whole(evolve(covenant, contents=(content,), periods=(), ranking=ranking))
+    stand_ins, questions = _questions(criterion, covenant)
+
+    def with_stand_ins(root: Node) -> Node:
+        return tree.rewrite(root, lambda node: stand_ins.get(node, node))
+
+    points = with_stand_ins(formula.nodes[criterion.id].points)
+    vetoes = with_stand_ins(tree.add(*formula.vetoes.values()))
+    lines = {line.id: with_stand_ins(line.formula) for line in criterion.lines}
+    asked = {question.symbol for question in questions}
+    switches = {}
+    target = None
+    for symbol in tree.symbols(points, vetoes, *lines.values()):
+        if symbol.name in asked:
+            continue
+        role, _ = role_of(symbol.name)
+        if role is Role.TARGET and symbol.quantity.unit is not Unit.DATE:
+            target = _SAMPLE_RATE if symbol.quantity.unit is Unit.PERCENT else _SAMPLE_TARGET
+            switches[symbol.name] = target
+        elif role in _USUAL_SWITCHES:
+            switches[symbol.name] = _USUAL_SWITCHES[role]
+        else:
+            return None
+    by_line = {name: Calculation.of([root]) for name, root in lines.items()}
+    return Scorer(criterion, questions, target, Calculation.of([points, vetoes]), by_line, switches)
+
+
+def _questions(
+    criterion: Criterion, covenant: Covenant
+) -> tuple[dict[Node, Node], tuple[Question, ...]]:
+    """Return a symbol for each computed figure, such as a ratio, and a question for each figure."""
+    stand_ins: dict[Node, Node] = {}
+    questions: dict[Node, Question] = {}
+    for line in criterion.lines:
+        for source in line.sources.values():
+            node = source.clamped
+            if node in questions:
+                questions[node] = evolve(questions[node], lines=(*questions[node].lines, line))
+            elif isinstance(node, Symbol):
+                if role_of(node.name)[0] is None:
+                    measure = covenant.measures.get(node.name)
+                    title = line.title if measure is None else measure.title
+                    questions[node] = Question(node.name, title, source.quantity, (line,))
+            else:
+                name = f"figure {len(questions)}"
+                stand_ins[node] = Symbol(name, source.quantity)
+                title = figure_at(source.node) or line.title
+                questions[node] = Question(name, title, source.quantity, (line,))
+    return stand_ins, tuple(questions.values())
