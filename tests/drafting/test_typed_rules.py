@@ -41,8 +41,8 @@ def test_one_cell_mends_a_row(tmp_path, row):
     covenant = cr.definition(cr.load(folder))["covenant"]
 
     assert totals(covenant, [(0, 90), (2, 89)]) == [15, 7]
-    assert covenant["contents"][0]["criteria"][0]["wording"] == BANDS
-    assert codes(folder) == set()
+    assert covenant["contents"][0]["criteria"][0]["wording"] == "Tốt: 9-10 điểm"
+    assert {"W906", "W907"} <= codes(folder)
 
 
 @pytest.mark.slow
@@ -52,7 +52,19 @@ def test_a_typed_line_leaves_the_other_lines(tmp_path):
     ]
 
     assert totals(covenant, [(10, 2)]) == [11]
-    assert covenant["contents"][0]["criteria"][1]["wording"] == "Mỗi lần vắng trừ 2 điểm"
+    assert covenant["contents"][0]["criteria"][1]["wording"] == "Mỗi lần vắng trừ 1 điểm"
+    assert "W905" in codes(tmp_path / "khoi")
+
+
+@pytest.mark.slow
+def test_without_the_review_a_typed_rule_is_the_wording_as_in_earlier_releases(tmp_path):
+    path = typed(tmp_path, "criterion 1", BANDS) / "covenant.xlsx"
+    book = openpyxl.load_workbook(path)
+    del book["Soát quy tắc"]
+    book.save(path)
+
+    assert cr.load(path).covenant.nodes["1"].wording == BANDS
+    assert codes(path.parent) == set()
 
 
 @pytest.mark.slow

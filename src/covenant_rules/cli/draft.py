@@ -10,6 +10,7 @@ from pathlib import Path
 from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.options import Lang
 from covenant_rules.cli.screen import CLEAN, document_language, language_of, write
+from covenant_rules.compiler.rule_text.typed import scored_criteria
 from covenant_rules.drafting.criteria import RuleState
 from covenant_rules.drafting.definition import Role
 from covenant_rules.drafting.draft import OPEN_ROW, TOTAL_DIFFERS, Draft, draft
@@ -79,7 +80,9 @@ def import_command(  # noqa: PLR0913  (one for each option)
         create_whole(out / REGISTRATIONS, result.registrations.encode())  # named units are kept
         advice = say("drafting.next_yaml", language, out / REGISTRATIONS, out)
     else:
-        advice = say("drafting.next", language, target, out, out)
+        criteria = scored_criteria(result.definition()["contents"])
+        open_count = sum("open" in criterion.get("review", ()) for criterion in criteria)
+        advice = say("rule_review.next", language, target, open_count, out, out)
     write("\n".join([_verdict(result, language), *_summary(result, language), advice, ""]))
     return CLEAN
 

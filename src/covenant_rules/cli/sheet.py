@@ -6,21 +6,31 @@ from pathlib import Path
 
 from covenant_rules.cli.blocs import installed_rules, ready
 from covenant_rules.cli.options import Folder, Lang
-from covenant_rules.cli.screen import CLEAN, document_language, language_of, write
+from covenant_rules.cli.screen import CLEAN, backing_up, document_language, language_of, write
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
 from covenant_rules.files.covenant_xlsx.cell_syntax import plain
 from covenant_rules.files.definition import definition
-from covenant_rules.files.loader import AWARDS, COVENANT, LINKS, Files, inspect, scorecard_files
+from covenant_rules.files.loader import (
+    AWARDS,
+    COVENANT,
+    LINKS,
+    Files,
+    Seen,
+    inspect,
+    is_workbook,
+    scorecard_files,
+)
 from covenant_rules.output.atomic_write import create_whole
+from covenant_rules.output.backups import write_keeping_old
 from covenant_rules.rules.ready import Kind
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import CovenantError, ReportError, diagnostic
-from covenant_rules.text.language import say
+from covenant_rules.text.language import Language, say
 
 KINDS = (".xlsx", ".yaml")
 
 
-def sheet_command(path: Folder, *, out: Path, lang: Lang = None) -> int:
+def sheet_command(path: Folder, *, out: Path, replace: bool = False, lang: Lang = None) -> int:
     """Convert a bloc-year to an editable workbook, or to YAML.
 
     Example: covenant-rules sheet specs/kien-giang/khoi-1/2017 --out covenant.xlsx
@@ -31,30 +41,48 @@ def sheet_command(path: Folder, *, out: Path, lang: Lang = None) -> int:
     ----------
     out
         The file to write, .xlsx or .yaml; name it registrations.yaml or awards.yaml for that part.
+    replace
+        Replace files that are already there; edited ones are moved to ban-cu.
     """
     if out.suffix.lower() not in KINDS:
         kinds = ", ".join(KINDS)
         raise ReportError(diagnostic("E561", file=out, kinds=kinds, suggestion=KINDS[0]))
     rules = installed_rules()
-    loaded = inspect(_files(path, rules), rules, doubts=False)
+    files = _files(path, rules)
+    seen = Seen.of(files)
+    loaded = inspect(files, rules, doubts=False)
     bloc = ready(loaded, language_of(lang))
     texts = bloc.texts
     if out.suffix.lower() == KINDS[0]:
+        from covenant_rules.files.covenant_xlsx.reader import read_award_settings  # noqa: PLC0415
         from covenant_rules.output.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (Excel is heavy)
 
         parts = {name: plain(parse_yaml(text, name).value) for name, text in texts.items()}
         if AWARDS in parts:
             parts[AWARDS] = definition(bloc)["awards"]  # a workbook finds its rows by id
+        elif isinstance(files.covenant, Path) and is_workbook(files.covenant):
+            parts[AWARDS] = read_award_settings(files.covenant.read_bytes(), str(files.covenant))
         data = bloc_workbook(parts, rules, document_language(lang))
     else:
         data = texts.get(out.name, texts[COVENANT]).encode()
-    if not create_whole(out, data):
+    if replace and out.is_file():
+        seen.check()  # an edit that was saved meanwhile is not in the new file
+        _replace(out, data, language_of(lang))
+    elif not create_whole(out, data):
         raise CovenantError(diagnostic("E942", file=out))
     write(f"{out}\n")
     if LINKS in texts and out.name != LINKS:
         notice = "paths_start_here" if out.suffix.lower() == KINDS[0] else "stays_beside"
         write(say(f"links.{notice}", language_of(lang)) + "\n")
     return CLEAN
+
+
+def _replace(file: Path, data: bytes, language: Language) -> None:
+    """Write over *file*, which is kept: it may hold remarks that are not carried over."""
+    with backing_up(language) as backups:
+        write_keeping_old(file, data, backups)
+    if backups.count:
+        write(say("rule_review.only_in_backup", language) + "\n")
 
 
 def _files(path: Path, registry: Registry) -> Files:

@@ -26,6 +26,7 @@ from covenant_rules.compiler.rule_text.writer import Body, Writer, WrittenLine
 from covenant_rules.drafting.arithmetic import is_group
 from covenant_rules.drafting.criteria import CriterionReader, RuleState
 from covenant_rules.drafting.items import Item, Question, ask
+from covenant_rules.drafting.reviews import Drafted, add_reviews
 from covenant_rules.drafting.rule_text import MAX_WORDING, printed_words, wording_of
 from covenant_rules.drafting.words import number
 from covenant_rules.drafting.writing import Noted
@@ -66,6 +67,7 @@ class DefinitionBuilder:
     rules: dict[str, RuleState] = field(factory=dict)
     ceilings: list[Item] = field(factory=list)
     last_criterion: dict[str, object] | None = None
+    drafted: list[Drafted] = field(factory=list)
     waiting_words: list[str] = field(factory=list)
     measures: dict[str, Body] = field(factory=dict)
     limits: dict[str, Fraction] = field(factory=dict)
@@ -96,6 +98,7 @@ class DefinitionBuilder:
                 contents += self._plain_content([section], section.title)
         if contents:
             contents[-1] = Noted(contents[-1].body, [*contents[-1].notes, *self._take_notes()])
+        add_reviews(self.drafted, self.questions)
         return contents
 
     def _plain_content(self, items: Sequence[Item], title: str) -> list[Noted]:
@@ -226,6 +229,7 @@ class DefinitionBuilder:
         body["wording"] = wording[:MAX_WORDING] or None
         body["lines"] = [self._line(line) for line in writer.lines]
         self.last_criterion = body
+        self.drafted.append(Drafted(item, body, _has_rule(writer, state)))
         return body
 
     def _line(self, line: WrittenLine) -> Noted:

@@ -25,6 +25,15 @@ def write_document(path: Path, data: bytes, backups: Backups) -> None:
     _write(path, data, backups if is_edited else None)
 
 
+def write_keeping_old(path: Path, data: bytes, backups: Backups) -> None:
+    """Write a file that people work in. Whatever else is in its place is kept.
+
+    Raises:
+        WriteError: the file cannot be written; an existing file is unchanged.
+    """
+    _write(path, data, backups)
+
+
 def write_over_form(path: Path, data: bytes, backups: Backups) -> None:
     """Write a form. A file with entries in its place is kept.
 

@@ -40,6 +40,7 @@ from covenant_rules.files.covenant_xlsx.membership import (
     join_groups,
     resolve_post,
 )
+from covenant_rules.files.covenant_xlsx.review import Reviewer, ReviewRow, review_rows
 from covenant_rules.files.covenant_xlsx.targets import is_target_header, target_columns
 from covenant_rules.files.covenant_xlsx.typed_rules import TypedRule, apply_typed_rules, is_typed
 from covenant_rules.files.tabular.grid import Box, CellNumber, Grid
@@ -179,6 +180,15 @@ def read_bloc_workbook(
         SpecError: a cell cannot be taken, or a row stands where it belongs to nothing.
         ReportError: it is no workbook, or holds no sheet.
     """
+    return _read(data, shown, warnings).documents(shown)
+
+
+def read_award_settings(data: bytes, shown: str) -> dict[str, Any]:
+    """Return what a workbook says of awards in general, which is no part of a year that has no awards yet."""
+    return dict(_read(data, shown, []).values.get(AWARDS, {}))
+
+
+def _read(data: bytes, shown: str, warnings: list[Diagnostic]) -> _Reader:
     reader = _Reader(warnings)
     grids = [grid for grid in read_workbook(data, shown) if grid.values]
     warnings += [warning for grid in grids for warning in grid.warnings]
@@ -187,7 +197,7 @@ def read_bloc_workbook(
         raise SpecError(diagnostic("E943", Span(shown, 1, 1), file=Path(shown).name))
     if reader.found:
         raise SpecError(reader.found)
-    return reader.documents(shown)
+    return reader
 
 
 def _find_header(grid: Grid) -> tuple[str, int, Mapping[int, str]] | None:
@@ -259,6 +269,7 @@ class _Reader:
     targets: list[tuple[int, str, Box]] = field(factory=list)  # unit, header, cell
     links: list[Entry] = field(factory=list)
     typed: list[TypedRule] = field(factory=list)
+    review: list[ReviewRow] | None = None  # None without that worksheet
     found: list[Diagnostic] = field(factory=Findings)
     named: dict[str, set[str]] = field(factory=dict)  # ids by the names of what has them
 
@@ -319,13 +330,22 @@ class _Reader:
             join_groups(unit, policy, id_for)
             if "post" in unit:
                 unit["post"] = resolve_post(unit["post"], self.values)
-        for problem in apply_typed_rules(self.values, self.typed):
-            (self.warnings if problem.code.startswith("W") else self.found).append(problem)
+        self._apply_rules()
         self._put_targets()
         self._put_links(id_for, policy)
         if self.found:
             raise SpecError(self.found)
         return {**self.values, AWARDS: policy}
+
+    def _apply_rules(self) -> None:
+        """Apply the rules that were typed on either worksheet."""
+        # In a workbook without the review, as earlier releases wrote it, a typed rule is also the wording.
+        has_review = self.review is not None
+        problems = list(apply_typed_rules(self.values, self.typed, keeps_words=has_review))
+        if self.review:
+            Reviewer(self.values, self.cells, problems).apply(self.review)
+        for problem in problems:
+            (self.warnings if problem.code.startswith("W") else self.found).append(problem)
 
     def _put_targets(self) -> None:
         """Give each unit the targets in its row, once the criteria are known."""
@@ -374,6 +394,9 @@ class _Reader:
             KIND: self._criteria, UNIT: self._measures, MERGED: self._units, SORT: self._policy, KEY: self._head,
             ROW_KIND: self._links,
         }  # fmt: skip
+        if (rows := review_rows(grid)) is not None:
+            self.review = [*(self.review or ()), *rows]
+            return
         header = _find_header(grid)
         if header is None:
             return

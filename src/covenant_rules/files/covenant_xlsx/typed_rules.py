@@ -33,7 +33,9 @@ def is_typed(box: Box) -> bool:
     return bool(has_points and is_words) and not _ENDS_WITH_ID.fullmatch(box.text)
 
 
-def apply_typed_rules(covenant: dict[str, Any], rules: Sequence[TypedRule]) -> Iterator[Diagnostic]:
+def apply_typed_rules(
+    covenant: dict[str, Any], rules: Sequence[TypedRule], *, keeps_words: bool
+) -> Iterator[Diagnostic]:
     """Give each criterion the lines of its typed rule; yield the errors and warnings."""
     for rule in rules:
         lines = rule.criterion.get("lines") or []
@@ -43,7 +45,12 @@ def apply_typed_rules(covenant: dict[str, Any], rules: Sequence[TypedRule]) -> I
             yield diagnostic(LINES_REPLACED, rule.box.span, criterion=name, count=len(lines))
         try:
             yield from replace_rule(
-                covenant, rule.criterion, rule.box.text, line=rule.line, span=rule.box.span
+                covenant,
+                rule.criterion,
+                rule.box.text,
+                line=rule.line,
+                span=rule.box.span,
+                keeps_words=keeps_words,
             )
         except SpecError as error:
             yield from error.diagnostics

@@ -38,6 +38,7 @@ from covenant_rules.files.covenant_xlsx.reader import (
     VALUE,
 )
 from covenant_rules.files.covenant_xlsx.targets import TargetColumn, take_target, target_columns
+from covenant_rules.output.xlsx.review import take_review_rows, write_review
 from covenant_rules.output.xlsx.writer import DIGITS, LONGEST_TEXT, Book, fit, page
 from covenant_rules.text.diagnostics import ReportError, diagnostic
 from covenant_rules.text.language import Language, Text, id_of, say, word, words
@@ -89,6 +90,7 @@ def bloc_workbook(
     """
     files = deepcopy({name: dict(values) for name, values in parts.items()})
     body, signed = files["covenant.yaml"], files.get("registrations.yaml", {})
+    review = take_review_rows(body, registry, language)
     contents, declared = body.pop("contents"), body.pop("measures", None) or {}
     measures = [*declared.items()]
     measures += [one for one in (signed.get("measures") or {}).items() if one not in measures]
@@ -134,6 +136,8 @@ def bloc_workbook(
     links = link_rows(files.get("links.yaml", {}), language)
     book.table(LINKS, COLUMNS, [(2, {"link": row}) for row in links])
     book.rules()
+    if review:
+        write_review(book, review, language)
     return book.data()
 
 
