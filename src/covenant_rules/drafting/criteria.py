@@ -269,9 +269,8 @@ class CriterionReader:
                 compose(writer, words, amounts, by_hand=True)
             except NotUnderstoodError:
                 continue
-            if amounts is printed and (unused := unused_in_cells(writer, printed)):
-                self.notes += unused
-                entered = entered_instead(writer, printed)
+            if amounts is printed and (entered := entered_instead(writer, printed)):
+                self.notes += unused_in_cells(writer, printed)
                 sound = [entered.get(one, one) for one in printed]
                 return self._by_hand(statements, sound, holds_levels=holds_levels)
             self._enter_spoken(writer, stated)
