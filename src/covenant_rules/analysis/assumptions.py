@@ -255,6 +255,7 @@ def faults(bloc: Bloc, assumptions: Sequence[Assumption]) -> Iterator[tuple[int,
     """Yield the first thing that is wrong with each of *assumptions*: its number, its field, and what."""
     signed = {r.unit: fill(bloc.covenant, r) for r in bloc.registrations}
     titles = {r.unit: r.title for r in bloc.registrations}
+    distinct = {id(covenant): covenant for covenant in (bloc.covenant, *signed.values())}
     seen = set[Assumption]()
     for number, one in enumerate(assumptions):
         if not one.values:
@@ -264,7 +265,7 @@ def faults(bloc: Bloc, assumptions: Sequence[Assumption]) -> Iterator[tuple[int,
         elif evolve(one, values=()) in seen:
             yield number, "of", diagnostic("E842", title=one.title)
         else:
-            sheets = [bloc.covenant, *signed.values()] if one.unit is None else [signed[one.unit]]
+            sheets = list(distinct.values()) if one.unit is None else [signed[one.unit]]
             for name, told in islice(
                 chain(_faults(one, sheets), _threshold_faults(one, sheets, assumptions)), 1
             ):

@@ -1,42 +1,28 @@
-"""What if: the places of a bloc under every combination of assumptions, or under drawn ones.
-
-A number of the sheet that scenarios change stands in its formula as a symbol. What no scenario changes
-is computed once, so that a scenario only costs what is left.
-"""
+"""What if: the places of a bloc under every combination of assumptions, or under drawn ones."""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from fractions import Fraction
+from functools import cache, partial
 from itertools import product
 from math import prod
+from operator import itemgetter
 from random import Random
 from typing import Any, TypeVar
 
-from attrs import evolve, frozen
+from attrs import astuple, frozen
 
-from covenant_rules.analysis.assumptions import (
-    Assumed,
-    Assumption,
-    Draws,
-    Named,
-    factors,
-    faults,
-    named,
-    steps,
-    symbolic,
-)
-from covenant_rules.compiled.bloc import Bloc, Report, unknown_unit
-from covenant_rules.compiled.switches import role_of
+from covenant_rules.analysis.assumptions import Assumption, Draws, faults, steps
+from covenant_rules.analysis.scenario_totals import COMPARED, ScenarioTotals, Totals, as_intervals
+from covenant_rules.compiled.bloc import Bloc, unknown_unit
+from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.table import Band
-from covenant_rules.formula.tree import Calculation, Node, Symbol, arrange, put_in, symbols
-from covenant_rules.scoring.evaluation import values_of
-from covenant_rules.scoring.evidence import BlocEvidence, known_values
-from covenant_rules.scoring.scorecard import Scorecard, Status, score_units
-from covenant_rules.scoring.standing import Position, choose_stage, rank
-from covenant_rules.scoring.whole import whole
+from covenant_rules.formula.tree import Node
+from covenant_rules.scoring.scorecard import Scorecard, with_totals
+from covenant_rules.scoring.standing import Place, Position, choose_stage, decided_places, rank
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import SpecError, UnknownUnitError, diagnostic, from_extra
 from covenant_rules.text.language import exact_text
@@ -84,8 +70,8 @@ class Scenarios:
 
     def values(self, scenario: int) -> Mapping[str, Fraction]:
         """Return what a scenario assumes, by the title of the assumption."""
-        chosen = _chosen(self.assumptions, self.picks[scenario])
-        return {one.title: value for one, value in chosen.items()}
+        chosen = zip(self.assumptions, self.picks[scenario], strict=True)
+        return {one.title: one.values[number] for one, number in chosen}
 
     def ranks(self, unit: str) -> list[int | None]:
         """Return the rank of a unit in every scenario, None where it is not decided.
@@ -224,34 +210,37 @@ def what_if(
     at = choose_stage(bloc, stage)
     limit = min(MAX_SCENARIOS, MOST_RESULTS // max(1, len(bloc.registrations)))
     picks = _picks(assumptions, draws, limit)
-    given = named(assumptions)
-    units = list(_units(bloc, assumptions, given, at))
-    cards: dict[Pick, list[Scorecard]] = {}
-    places: dict[Pick, tuple[Position, ...]] = {}
-    # Most scenarios repeat a card or a ranking of another one; sharing them keeps millions in memory.
+    totals = ScenarioTotals(bloc, assumptions, at)
+    first_cards = [unit.card for unit in totals.units]
+    blocs = _positions_by_bloc(first_cards)
+    # Most scenarios repeat a total or a place of another one; sharing them keeps millions in memory.
     shared: dict[object, Any] = {}
+    scored: dict[Pick, Sequence[Totals]] = {}
+    placed: dict[Pick, Sequence[Place]] = {}
     for pick in dict.fromkeys(picks):
-        chosen = _chosen(assumptions, pick)
-        numbers = {symbol.name: Interval.point(chosen[one]) for one, symbol in given.items()}
-        every = BlocEvidence(_reported(bloc, at, chosen), at)
-        scored = (unit.scored(every, numbers) for unit in units)
-        cards[pick] = [
-            shared.setdefault((card.unit, card.unrounded, card.total, card.ties), card)
-            for card in scored
-        ]
-        ranking = rank(cards[pick], bloc.covenant)
-        places[pick] = shared.setdefault(ranking, ranking)
+        own = totals.of([one.values[n] for one, n in zip(assumptions, pick, strict=True)])
+        scored[pick] = list(map(shared.setdefault, own, own))
+        ranking = _places(first_cards, own, blocs, bloc.covenant)
+        placed[pick] = shared.setdefault(ranking, ranking)
+
+    def cards(position: int) -> list[Scorecard]:
+        card = cache(partial(_card, first_cards[position]))
+        return [card(scored[pick][position]) for pick in picks]
+
+    def standings(position: int) -> list[Position]:
+        standing = cache(partial(Position, first_cards[position].unit))
+        return [standing(*placed[pick][position]) for pick in picks]
+
+    units = {card.unit: position for position, card in enumerate(first_cards)}
     return Scenarios(
-        bloc, at, tuple(assumptions), draws, picks,
-        {unit.card.unit: [cards[pick][n] for pick in picks] for n, unit in enumerate(units)},
-        {unit.card.unit: [places[pick][n] for pick in picks] for n, unit in enumerate(units)},
-    )  # fmt: skip
+        bloc, at, tuple(assumptions), draws, picks, _ByUnit(units, cards), _ByUnit(units, standings)
+    )
 
 
 def total_formulas(bloc: Bloc, assumptions: Sequence[Assumption], stage: str) -> dict[str, Node]:
     """Return the exact total of each ranked unit as a formula, in which assumption n is the symbol `?n`."""
-    units = _units(bloc, assumptions, named(assumptions), stage)
-    return {unit.card.unit: unit.roots[0] for unit in units}
+    units = ScenarioTotals(bloc, assumptions, stage).units
+    return {unit.card.unit: unit.formulas[0] for unit in units}
 
 
 def _picks(assumptions: Sequence[Assumption], draws: Draws | None, most: int) -> tuple[Pick, ...]:
@@ -266,74 +255,54 @@ def _picks(assumptions: Sequence[Assumption], draws: Draws | None, most: int) ->
     return tuple(tuple(map(random.randrange, sizes)) for _ in range(count))
 
 
-def _chosen(assumptions: Sequence[Assumption], pick: Pick) -> dict[Assumption, Fraction]:
-    return {one: one.values[number] for one, number in zip(assumptions, pick, strict=True)}
+def _card(card: Scorecard, totals: Totals) -> Scorecard:
+    unrounded, total, _, *ties = as_intervals(totals)
+    return with_totals(card, unrounded, total, tuple(ties))
 
 
-# One scenario
+def _positions_by_bloc(cards: Sequence[Scorecard]) -> Collection[Mapping[str, int]]:
+    """Return for each bloc where its units stand among *cards*."""
+    blocs: dict[str | None, dict[str, int]] = {}
+    for position, card in enumerate(cards):
+        blocs.setdefault(card.bloc, {})[card.unit] = position
+    return blocs.values()
 
 
-@frozen(eq=False)
-class _Unit:
-    """A ranked unit: its card with the first value of every assumption, and what decides its place.
-
-    *roots* are the exact total, the rounded one and what breaks ties, as formulas of what scenarios
-    change or nobody reported.
-    """
-
-    card: Scorecard
-    roots: tuple[Node, ...]
-    calculation: Calculation
-    symbols: tuple[Symbol, ...]
-
-    def scored(self, every: BlocEvidence, numbers: Mapping[str, Interval]) -> Scorecard:
-        """Return the card of one scenario with its *numbers*, as far as places depend on it."""
-        own = known_values(self.card.filled, self.symbols, every.of(self.card.unit))
-        values = values_of(self.roots, self.calculation, {**own, **numbers})
-        unrounded, total, *ties = (values[root] for root in self.roots)
-        return evolve(self.card, unrounded=unrounded, total=total, ties=tuple(ties))
-
-
-def _units(
-    bloc: Bloc, assumptions: Sequence[Assumption], given: Named, stage: str
-) -> Iterator[_Unit]:
-    """Yield every ranked unit, with what no scenario changes in place."""
-    first = _reported(bloc, stage, {one: one.values[0] for one in assumptions})
-    every = BlocEvidence(first, stage)
-    moving = {one.where for one in assumptions if one not in given}
-    for card in score_units(first, stage):
-        if card.status not in (Status.FINAL, Status.PENDING):
+def _places(
+    cards: Sequence[Scorecard],
+    totals: Sequence[Any],
+    blocs: Collection[Mapping[str, int]],
+    covenant: Covenant,
+) -> tuple[Place, ...]:
+    """Return the place of each unit of *cards* in a scenario that gives them these *totals*."""
+    places: dict[str, Place] = {}
+    for members in blocs:
+        own = [totals[position] for position in members.values()]
+        if Interval not in map(type, map(itemgetter(0), own)):
+            columns = list(zip(*own, strict=True))[COMPARED:]
+            places |= decided_places(list(members), columns, covenant.ranking)
             continue
-        sheet, weights = symbolic(card.filled, given), factors(card.filled, given)
-        formula = whole(sheet, frozenset(every.of(card.unit).report.stated), weights)
-        roots: tuple[Node, ...] = (formula.sheet.points, formula.total, *formula.ties)
-        known = known_values(card.filled, symbols(*roots), every.of(card.unit))
-        fixed = {
-            name: value.exact
-            for name, value in known.items()
-            if value.exact is not None and not moving & {*role_of(name)[1]}
-        }
-        done: dict[Node, Node] = {}
-        put_in(arrange(roots), fixed, done)
-        roots = tuple(done[root] for root in roots)
-        yield _Unit(card, roots, Calculation.of(roots), symbols(*roots))
+        scored = [_card(cards[position], totals[position]) for position in members.values()]
+        for unit, *place in (astuple(one, recurse=False) for one in rank(scored, covenant)):
+            places[unit] = tuple(place)
+    return tuple([places[card.unit] for card in cards])
 
 
-def _reported(bloc: Bloc, stage: str, chosen: Mapping[Assumption, Fraction]) -> Bloc:
-    """Return *bloc* as it would be had units reported and registered what is assumed."""
-    reports = {(r.unit, r.stage): r for r in bloc.reports}
-    registrations = {r.unit: r for r in bloc.registrations}
-    for one, value in chosen.items():
-        if one.kind is Assumed.EVIDENCE and one.unit is not None:
-            report = reports.get((one.unit, stage), Report(one.unit, stage))
-            invalid = {k: v for k, v in report.invalid.items() if k != one.where}
-            values = {**report.values, one.where: value}
-            reports[one.unit, stage] = evolve(report, values=values, invalid=invalid)
-        if one.kind is Assumed.TARGET:
-            for unit in registrations if one.unit is None else [one.unit]:
-                own = registrations[unit]
-                targets = {**own.targets, (one.where, one.name): value}
-                registrations[unit] = evolve(own, targets=targets)
-    return evolve(
-        bloc, reports=tuple(reports.values()), registrations=tuple(registrations.values())
-    )
+class _ByUnit(Mapping[str, _Found]):
+    """Makes the objects of a unit from its numbers when they are first read; a large bloc has millions."""
+
+    def __init__(self, positions: Mapping[str, int], make: Callable[[int], _Found]) -> None:
+        self._positions = positions
+        self._make = cache(make)
+
+    def __getitem__(self, unit: str) -> _Found:
+        return self._make(self._positions[unit])
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._positions)
+
+    def __len__(self) -> int:
+        return len(self._positions)
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return dict, (dict(self),)

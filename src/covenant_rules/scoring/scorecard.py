@@ -7,7 +7,7 @@ from enum import StrEnum
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
-from attrs import evolve, field, frozen
+from attrs import evolve, field, fields_dict, frozen
 
 from covenant_rules.compiled.bloc import Bloc, Registration, Report, fill
 from covenant_rules.compiled.covenant import Covenant, Criterion
@@ -360,6 +360,7 @@ _DETAILS: Mapping[str, Callable[[_Details], object]] = {
     "periods": _Details.periods,
     "missing": lambda details: missing_evidence(details.compiled, details.evidence),
 }
+_SET_AT_ONCE = ("_details", *(fields_dict(Scorecard).keys() - _DETAILS.keys()))
 
 
 def _card(evidence: UnitEvidence) -> Scorecard:
@@ -402,6 +403,17 @@ def _card(evidence: UnitEvidence) -> Scorecard:
     for name, value in fields.items():
         object.__setattr__(card, name, value)
     return card
+
+
+def with_totals(
+    card: Scorecard, unrounded: Interval, total: Interval, ties: tuple[Interval, ...]
+) -> Scorecard:
+    """Return *card* with other totals; unlike `evolve`, that does not work out the points of all its parts."""
+    changed = {"unrounded": unrounded, "total": total, "ties": ties}
+    copy = object.__new__(Scorecard)
+    for name in _SET_AT_ONCE:
+        object.__setattr__(copy, name, changed[name] if name in changed else getattr(card, name))
+    return copy
 
 
 def criteria_under(covenant: Covenant, nodes: Iterable[str]) -> dict[str, Criterion]:

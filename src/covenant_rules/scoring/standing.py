@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from decimal import Decimal
 from fractions import Fraction
 from functools import cached_property, partial
@@ -21,6 +21,7 @@ from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Quantity
+from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.rounding import round_exact
 from covenant_rules.model.terms import Method
 from covenant_rules.scoring.periods import for_period
@@ -424,10 +425,12 @@ def _places(ranked: Sequence[Scorecard], covenant: Covenant) -> dict[str, Positi
         # Where nobody has the same total there is no tie to break, whatever a breaker may be.
         if ties and having[total.exact] <= 1 and not undone("unknown-tie-breaker-needs-a-tie"):
             ties = (Interval.of(0, 0),) * len(ties)
-        keys.append(tuple(v.exact for v in (total, *ties) if v.exact is not None))
+        numbers = (value.exact for value in (total, *ties))
+        keys.append([number.as_integer_ratio() for number in numbers if number is not None])
     units = [card.unit for card in ranked]
     if all(len(key) == 1 + len(card.ties) for card, key in zip(ranked, keys, strict=True)):
-        return _decided(units, keys, covenant.ranking)
+        places = decided_places(units, zip(*keys, strict=True), covenant.ranking)
+        return {unit: Position(unit, *place) for unit, place in places.items()}
     return _possible(units, totals, covenant.ranking)
 
 
@@ -441,44 +444,53 @@ def compared_total(card: Scorecard, covenant: Covenant) -> Interval:
     return Interval(*(None if e is None else round_exact(e, decimals, mode) for e in ends))
 
 
-Key = tuple[Fraction, ...]  # the total and the tie-breakers; higher is better
-QuickKey = tuple[tuple[int, Fraction], ...]
+Key = tuple[int, ...]  # sorts like the total and the tie-breakers; higher is better
+Place = tuple[int | None, int | None, int | None, tuple[str, ...], str | None]  # as in `Position`
 
 
-def _quick_key(key: Key) -> QuickKey:
-    """Return a key that sorts alike, and leaves only close numbers to the slow comparison of fractions."""
-    return tuple(((number.numerator << 32) // number.denominator, number) for number in key)
-
-
-def _decided(units: Sequence[str], keys: Sequence[Key], ranking: Ranking) -> dict[str, Position]:
-    # Sorting is stable: units that nothing parts keep the order of registration.
-    pairs = zip(map(_quick_key, keys), units, strict=True)
-    ordered = sorted(pairs, key=itemgetter(0), reverse=True)
-    places: dict[str, Position] = {}
-    ahead = number = 0
-    for _, with_total in groupby(ordered, key=lambda one: one[0][0]):
-        same_total = list(with_total)
-        for key, group in groupby(same_total, key=itemgetter(0)):
-            equal, number = tuple(unit for _, unit in group), number + 1
+def decided_places(
+    units: Sequence[str], columns: Iterable[Sequence[Pair]], ranking: Ranking
+) -> dict[str, Place]:
+    """Return the place of each unit of one bloc; *columns* hold their exact totals, and each tie-breaker."""
+    keys = zip(*map(_ordered_alike, columns), strict=True)
+    having: dict[Key, list[str]] = {}  # units that nothing parts keep the order of registration
+    for unit, key in zip(units, keys, strict=True):
+        having.setdefault(key, []).append(unit)
+    places: dict[str, Place] = {}
+    ahead = 0
+    number = 0
+    for _, group in groupby(sorted(having, reverse=True), key=itemgetter(0)):
+        same_total = list(group)
+        for key in same_total:
+            equal = having[key]
+            number += 1
             place = number if ranking.method is Method.DENSE else ahead + 1
-            broken_by = _broken_by(key, (same_total[0][0], same_total[-1][0]), ranking)
-            tied = equal if len(equal) > 1 else ()
-            for own, unit in enumerate(equal, start=place):
-                if ranking.listed_last and tied:
-                    places[unit] = Position(unit, own, own, own, (), LISTED)
-                else:
-                    places[unit] = Position(unit, place, place, place, tied, broken_by)
             ahead += len(equal)
+            broken_by = _broken_by(key, same_total, ranking) if len(same_total) > 1 else None
+            if len(equal) == 1:
+                places[equal[0]] = (place, place, place, (), broken_by)
+            elif ranking.listed_last:
+                for own, unit in enumerate(equal, start=place):
+                    places[unit] = (own, own, own, (), LISTED)
+            else:
+                places.update(dict.fromkeys(equal, (place, place, place, tuple(equal), broken_by)))
     return places
 
 
-def _broken_by(key: QuickKey, ends: Sequence[QuickKey], ranking: Ranking) -> str | None:
+def _ordered_alike(numbers: Sequence[Pair]) -> list[int]:
+    """Return integers that compare exactly as *numbers* do, and many times faster than fractions."""
+    # Two different fractions lie at least one over the product of their denominators apart.
+    shift = 2 * max(map(itemgetter(1), numbers)).bit_length()
+    return [(top << shift) // bottom for top, bottom in numbers]
+
+
+def _broken_by(key: Key, same_total: Sequence[Key], ranking: Ranking) -> str | None:
     """Return the first tie-breaker that parts *key* from another unit with the same total.
 
-    *ends* are the first and the last of these units in order: they have least in common with *key*.
+    The first and the last of these, in order, have least in common with *key*.
     """
     for number, breaker in enumerate(ranking.tie_breakers, start=1):
-        if any(end[number] != key[number] for end in ends):
+        if not same_total[0][number] == key[number] == same_total[-1][number]:
             return breaker.name
     return None
 

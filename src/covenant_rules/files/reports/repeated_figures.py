@@ -62,7 +62,7 @@ class Shortcuts:
         compiled = self._compiled.get(tuple(figures))
         if compiled is None:
             return None
-        pairs = list(map(call, compiled.readers, figures.values()))
+        pairs: list[Any] = list(map(call, compiled.readers, figures.values()))
         if None in pairs:
             return None
         results = compiled.function(pairs)
