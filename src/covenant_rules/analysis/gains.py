@@ -20,7 +20,9 @@ from attrs import evolve, field, frozen
 from covenant_rules.compiled.bloc import Bloc, Registration, Report, fill
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.formula import rationals
 from covenant_rules.formula.direction import Direction, direction
+from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import (
     Apply,
     Calculation,
@@ -28,7 +30,6 @@ from covenant_rules.formula.tree import (
     Node,
     Symbol,
     arrange,
-    evaluate,
     put_in,
     substitute,
     symbols,
@@ -37,9 +38,10 @@ from covenant_rules.model.caps import CAPS
 from covenant_rules.scoring.compiled import Compiled, compile_covenant
 from covenant_rules.scoring.evidence import BlocEvidence, known_values, reported_sources
 from covenant_rules.scoring.whole import SHEET, Step, step_symbols
+from covenant_rules.text.memo import once_per_value
 
 if TYPE_CHECKING:
-    from covenant_rules.compiled.covenant import Content, Criterion, Line, Source
+    from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Line, Source
     from covenant_rules.formula.quantity import Quantity
     from covenant_rules.scoring.scorecard import Scorecard
     from covenant_rules.text.language import Text
@@ -223,14 +225,16 @@ def _what_stops(unit: Bench, lever: Lever) -> tuple[str, str]:
 
     The step has the name that it has in the ledger, or `MOST` where nothing is taken.
     """
-    steps, alone = unit.compiled.formula.steps, unit.alone(lever.measure)
+    steps = unit.compiled.formula.steps
+    moved = unit.numbers_with(lever.measure, lever.value_after(lever.reach))
     first: tuple[str, str] | None = None
     for content, criterion, line in unit.frame.lines[lever.measure.partition("@")[0]]:
         if line.effect is Effect.VETO:
             continue
         for way in (("line", line.id), ("node", criterion.id), ("node", content.id), SHEET):
             sign = -1 if way[0] == "line" and line.effect is Effect.PENALTY else 1
-            changes = [sign * c for c in _changes(lever, [alone[s.points] for s in steps[way]])]
+            places = [unit.frame.places[step.points] for step in steps[way]]
+            changes = [sign * change for change in _changes(places, unit.numbers, moved)]
             kind = _taken(changes, steps[way])
             if kind is not None:
                 first = first or (kind, way[1])
@@ -247,16 +251,16 @@ def _taken(changes: Sequence[Fraction], way: Sequence[Step]) -> str | None:
     return None
 
 
-def _changes(lever: Lever, way: Sequence[Node]) -> list[Fraction]:
-    """Return by how much the points after each step of a way move, up to one that is not known."""
-    found = []
-    for points in way:
-        if {symbol.name for symbol in symbols(points)} - {lever.measure}:
-            break
-        ends = ({lever.measure: lever.value_after(steps)} for steps in (0, lever.reach))
-        now, then = (evaluate([points], end)[0] for end in ends)
-        found.append(then - now)
-    return found
+def _changes(
+    places: Sequence[int], before: Sequence[Pair | None], after: Sequence[Pair | None]
+) -> Iterator[Fraction]:
+    """Yield by how much the points after each step of a way move, up to one that is not known."""
+    for place in places:
+        now = before[place]
+        then = after[place]
+        if now is None or then is None:
+            return
+        yield Fraction(*rationals.subtract((then, now)))
 
 
 class Benches:
@@ -265,25 +269,15 @@ class Benches:
     def __init__(self, bloc: Bloc, stage: str) -> None:
         self.bloc, self.evidence = bloc, BlocEvidence(bloc, stage)
         self.merged = {unit for one in bloc.registrations for unit in one.merged_from}
-        self._common: dict[frozenset[str], _Frame] = {}
 
     def of(self, unit: str) -> Bench:
         """Return the bench of a registered unit."""
         evidence = self.evidence.of(unit)
         registration, report = evidence.registration, evidence.report
-        frame = self._frame(registration, frozenset(report.stated))
+        frame = _frame_of(evidence.covenant, frozenset(report.stated))
         known = known_values(frame.compiled.covenant, frame.symbols, evidence)
         exact = {name: one.exact for name, one in known.items() if one.exact is not None}
         return Bench(self, registration, report, frame, exact)
-
-    def _frame(self, registration: Registration, stated: frozenset[str]) -> _Frame:
-        """Return what stands fast of a sheet; one that a unit filled in itself is no other's."""
-        covenant = fill(self.bloc.covenant, registration)
-        if covenant is not self.bloc.covenant:
-            return _Frame(compile_covenant(covenant, stated))
-        if stated not in self._common:
-            self._common[stated] = _Frame(compile_covenant(covenant, stated))
-        return self._common[stated]
 
     @cached_property
     def compared(self) -> set[str]:
@@ -318,23 +312,62 @@ class _Frame:
 
     @cached_property
     def order(self) -> tuple[Node, ...]:
-        """The nodes of the formula in working order."""
+        """The nodes of the totals and the tie-breakers in working order."""
         formula = self.compiled.formula
-        points = [step.points for steps in formula.steps.values() for step in steps]
-        return arrange((formula.sheet.points, formula.total, *formula.ties, *points))
+        return arrange((formula.sheet.points, formula.total, *formula.ties))
 
     @cached_property
     def above(self) -> Mapping[str, Sequence[Node]]:
-        """The nodes that depend on each symbol, that symbol first, in working order."""
-        found: dict[str, list[Node]] = defaultdict(list)
-        under: dict[Node, set[str]] = {}
-        for node in self.order:
-            under[node] = {node.name} if isinstance(node, Symbol) else set()
-            if isinstance(node, Apply):
-                under[node].update(*(under[arg] for arg in node.args))
-            for name in under[node]:
-                found[name].append(node)
-        return found
+        """Those of them that depend on each symbol, that symbol first, in working order."""
+        return _nodes_above(self.order)
+
+    @cached_property
+    def calculation(self) -> Calculation:
+        """The calculation of the points after every step of an account."""
+        ways = self.compiled.formula.steps.values()
+        return Calculation.of([step.points for steps in ways for step in steps])
+
+    @cached_property
+    def places(self) -> Mapping[Node, int]:
+        """The place of each node in `calculation`."""
+        return {node: place for place, node in enumerate(self.calculation.nodes)}
+
+    @cached_property
+    def recalculations(self) -> Mapping[str, Calculation]:
+        """For each symbol, `calculation` with only that symbol and the steps that depend on it."""
+        steps = {step[0]: step for step in self.calculation.steps}
+        parts = {}
+        for name, nodes in _nodes_above(self.calculation.nodes).items():
+            places = [self.places[node] for node in nodes]
+            parts[name] = evolve(
+                self.calculation,
+                symbols=[(place, name) for place in places if place not in steps],
+                steps=[steps[place] for place in places if place in steps],
+            )
+        return parts
+
+    @cached_property
+    def sources(self) -> Sequence[tuple[Source, set[str]]]:
+        """The sources that reports are checked against, each with the names of its measures."""
+        sources = reported_sources(self.compiled.covenant)
+        return [(source, {symbol.name for symbol in symbols(source.node)}) for source in sources]
+
+
+@once_per_value
+def _frame_of(covenant: Covenant, stated: frozenset[str]) -> _Frame:
+    return _Frame(compile_covenant(covenant, stated))
+
+
+def _nodes_above(order: Sequence[Node]) -> Mapping[str, Sequence[Node]]:
+    above: dict[str, list[Node]] = {}
+    under: dict[Node, set[str]] = {}
+    for node in order:
+        under[node] = {node.name} if isinstance(node, Symbol) else set()
+        if isinstance(node, Apply):
+            under[node].update(*(under[arg] for arg in node.args))
+        for name in under[node]:
+            above.setdefault(name, []).append(node)
+    return above
 
 
 @frozen(eq=False)
@@ -383,7 +416,9 @@ class Bench:
             for content, node, _ in self.frame.lines[bare]
         ):
             return Unproved.STATED
-        first, *others = (direction(root, measure, {measure: quantity.range}) for root in roots)
+        # The rounded total never moves against the exact one.
+        proved = (roots[0], *roots[2:])
+        first, *others = (direction(root, measure, {measure: quantity.range}) for root in proved)
         if first is Direction.STEADY:
             return None
         if first is Direction.UNKNOWN or {*others} - {first, Direction.STEADY}:
@@ -406,8 +441,30 @@ class Bench:
     def alone(self, measure: str) -> Mapping[Node, Node]:
         """Return what each node of the formula is with all that is known in place except *measure*."""
         done = ChainMap[Node, Node]({}, self._fixed)
-        put_in(self.frame.above[measure], {}, done)
+        put_in(self.frame.above.get(measure, ()), {}, done)
         return done
+
+    @cached_property
+    def numbers(self) -> Sequence[Pair | None]:
+        """The numbers of the frame's calculation; None where evidence is missing."""
+        calculation = self.frame.calculation
+        numbers = list(calculation.start)
+        for place, name in calculation.symbols:
+            if name in self.known:
+                numbers[place] = self.known[name].as_integer_ratio()
+        calculation.run(numbers, has_gaps=True)
+        return numbers
+
+    def numbers_with(self, measure: str, value: Fraction) -> Sequence[Pair | None]:
+        """Return `numbers` as they are with another *value* of *measure*."""
+        calculation = self.frame.recalculations[measure]
+        numbers = list(self.numbers)
+        for place, _ in calculation.symbols:
+            numbers[place] = value.as_integer_ratio()
+        for place, *_ in calculation.steps:
+            numbers[place] = None
+        calculation.run(numbers, has_gaps=True)
+        return numbers
 
     # What a report may say of it
 
@@ -440,8 +497,7 @@ class Bench:
         """For each measure the sources that a report with another value of it is checked against."""
         values = self.report.values
         found: dict[str, list[Source]] = defaultdict(list)
-        for source in reported_sources(self.compiled.covenant):
-            names = {symbol.name for symbol in symbols(source.node)}
+        for source, names in self.frame.sources:
             for measure in names if values.keys() >= names else ():
                 given = {name: Constant(values[name]) for name in names - {measure}}
                 found[measure].append(evolve(source, node=substitute(source.node, given)))

@@ -351,9 +351,10 @@ def apply(op: Op, *args: Node, data: Hashable = None) -> Node:
 def add(*terms: Node) -> Node:
     """Return the sum; constants are gathered and zeros left out."""
     parts: list[Node] = [term for term in terms if not isinstance(term, Constant)]
-    total = sum((term.value for term in terms if isinstance(term, Constant) and term.value), NO)
-    if total:
-        parts.append(Constant(total))
+    numbers = [term.value.as_integer_ratio() for term in terms if isinstance(term, Constant)]
+    total = rationals.add(numbers)
+    if total != rationals.ZERO:
+        parts.append(Constant(Fraction(*total)))
     if len(parts) > 1:
         return Apply(Op.ADD, tuple(parts))
     return parts[0] if parts else ZERO

@@ -49,9 +49,8 @@ if TYPE_CHECKING:
 ORDER = (State.GIVEN, State.OPEN, State.REFUSED)
 
 
-MOST_TRIED = (
-    3_000  # lines of all units whose evidence is tried for gains, some thousandths of a second each
-)
+# Lines of all units and periods whose evidence is tried for gains, about a thousandth of a second each.
+MOST_TRIED = 3_000
 MOST_NAMED = 3  # units beside the most and the least points of a content
 
 
@@ -82,8 +81,8 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
         decided[one.who].append(one)
     reports, peers = bloc.at(standings.stage), Peers(result.card for result in standings)
     accounts, benches = Accounts(bloc, standings.stage), Benches(bloc, standings.stage)
-    drawn = 1 if scope.unit else len(standings)
-    with_gains = drawn * sum(1 for _ in standings.covenant.lines) <= MOST_TRIED
+    lines_of_unit = sum(1 for _ in standings.covenant.lines) * len(standings.covenant.period_ids)
+    with_gains = scope.unit is not None or len(standings) * lines_of_unit <= MOST_TRIED
 
     def unit(result: Result) -> dict[str, object]:
         card, ledger = result.card, accounts.of(result.card)
