@@ -39,6 +39,7 @@ from covenant_rules.columns.sources import (
     FileError,
     Source,
     as_frame,
+    as_text,
     kind_of,
     scan,
 )
@@ -51,6 +52,7 @@ from covenant_rules.files.tabular.formats import SUFFIXES
 from covenant_rules.files.tabular.labels import column_role
 from covenant_rules.files.tabular.limits import MAX_CELLS
 from covenant_rules.files.tabular.row_objects import holds_rows, named_rows
+from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import (
     CovenantError,
     Diagnostic,
@@ -126,7 +128,7 @@ def _score_frame(request: Request, frame: object) -> ScoredFrame:
     if isinstance(frame, bytes):
         outcome = score_by_unit(request, Given("frame", frame))
     else:
-        rows = as_frame(frame)
+        rows = as_frame(frame, Vocabulary.of(request.roll.bloc))
         original = Given("frame", frame if isinstance(frame, list | tuple) else rows)
         outcome = _score(request, Source.of(rows), original, as_watch(None), None)
     return ScoredFrame(outcome.ranked().collect(), outcome.bad, outcome.warnings)
@@ -140,7 +142,7 @@ def _score(
         is_frame = isinstance(original, Path) and original.suffix.lower() != ".csv"
         rows = source.rows.lazy().drop(ROW)
         return score_by_unit(request, Given(source.file, rows.collect()) if is_frame else original)
-    has_corrections = request.year.corrects and STAGE in source.rows.collect_schema()
+    has_corrections = request.year.corrects and STAGE in source.header
     if has_corrections or request.signed.links.figures:
         return score_by_unit(request, original)
     try:
@@ -171,18 +173,19 @@ def _score(
 
 def _lists_tasks(source: Source, request: Request) -> bool:
     """Say whether the rows are tasks, which the readers of a folder sum at any size."""
-    names = source.rows.collect_schema()
-    return bool(request.year.tasks) and TASK in map(column_role, names)
+    return bool(request.year.tasks) and TASK in map(column_role, source.header)
 
 
 def _may_be_saved(request: Request, source: Source, bad: Sequence[BadCell]) -> bool:
     """Say whether the readers of a folder may take a refused cell; of many rows they try only its unit's."""
-    doubted = {cell.at for cell in bad if cell.found.code not in WRONG_FIGURES}
+    if source.bad and source.has_stray_quotes:
+        return True
+    doubted = {cell.at for cell in bad if cell.found.code not in WRONG_FIGURES} - source.bad.keys()
     if not doubted:
         return False
-    if source.count < MANY_ROWS or source.bad:
+    if source.count < MANY_ROWS:
         return True
-    unit = pl.col(UNIT).cast(pl.String).fill_null("").str.strip_chars()
+    unit = as_text(UNIT).str.strip_chars()
     is_doubted = pl.col(ROW).is_in(list(doubted)).any().over(unit)
     rows = source.rows.lazy().drop(pl.selectors.starts_with(SKIPPED)).filter(is_doubted).collect()
     try:
@@ -218,7 +221,7 @@ def _score_columns(request: Request, table: Table, watch: Watch, folder: Path | 
 
 def _score_path(request: Request, path: Path, watch: Watch, folder: Path) -> Outcome:
     try:
-        source = scan(path)
+        source = scan(path, Vocabulary.of(request.roll.bloc))
     except NotPlainError:
         return score_by_unit(request, path)
     original: Path | Given = path

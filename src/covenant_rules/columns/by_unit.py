@@ -109,7 +109,8 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
     rows = heads.join(scores, on=UNIT, how="left", maintain_order="left")
     rows = rows.with_columns(pl.coalesce(RANKED, SIGNED)).drop(SIGNED)
     warnings = [problem for problem in problems if problem.severity is Severity.WARNING]
-    warnings += warn_of_absent_units(request.roll, named_blocs, str(source))
+    absent = pl.Series([unit for unit in members if unit not in named_blocs], dtype=pl.String)
+    warnings += warn_of_absent_units(request.roll, absent, str(source))
     bad = tuple(_bad_cell(cell, error) for cell, error in errors)
     return Outcome(rows.lazy(), layout, rows[BLOC].count() > 0, bad, tuple(warnings))
 
@@ -224,7 +225,7 @@ def _heads(
         member = members.get(unit) or Registration(unit, Text.same(unit), bloc=bloc_name)
         rows.append((unit, every.bloc_of(member), member.ranked))
     heads = pl.DataFrame(rows, {UNIT: pl.String, BLOC: pl.String, SIGNED: pl.Boolean}, orient="row")
-    return heads.with_columns(pl.Series(GROUP, BlocNumbers().of(heads[BLOC])))
+    return heads.with_columns(pl.Series(GROUP, BlocNumbers(heads[BLOC]).of(heads[BLOC])))
 
 
 def _scores(layout: Layout, cards: Sequence[Scorecard]) -> tuple[Layout, pl.DataFrame]:

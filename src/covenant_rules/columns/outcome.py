@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from functools import cached_property
 
 import polars as pl
@@ -20,6 +20,7 @@ from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 
 UNITS_WITHOUT_ROW = "W770"
+UNITS_OF_OTHER_STAGES = "W776"
 MAX_UNITS_NAMED = 10
 
 
@@ -93,9 +94,9 @@ class Outcome:
         return rows.select(*((UNIT, BLOC) if self.has_blocs else (UNIT,)), *self.layout.written)
 
 
-def warn_of_absent_units(roll: Roll, present: Collection[str], file: str) -> Iterator[Diagnostic]:
-    """Name the registered units that have no row: a folder would wait for them, a table does not."""
-    absent = [member.unit for member in roll.bloc.registrations if member.unit not in present]
-    if absent:
-        units = ", ".join(absent[:MAX_UNITS_NAMED])
-        yield diagnostic(UNITS_WITHOUT_ROW, Span(file, 1, 1), count=len(absent), units=units)
+def warn_of_absent_units(roll: Roll, absent: pl.Series, file: str) -> Iterator[Diagnostic]:
+    """Name the units that signed or have a row of another stage: a folder would wait for them, a table does not."""
+    if len(absent):
+        code = UNITS_WITHOUT_ROW if roll.bloc.registrations else UNITS_OF_OTHER_STAGES
+        units = ", ".join(absent.head(MAX_UNITS_NAMED))
+        yield diagnostic(code, Span(file, 1, 1), count=len(absent), units=units)

@@ -14,9 +14,9 @@ import polars as pl
 
 from covenant_rules.columns.arrays import Ints
 from covenant_rules.columns.results import comparable
+from covenant_rules.columns.spellings import one_spelling
 from covenant_rules.compiled.covenant import Ranking
 from covenant_rules.model.terms import Method
-from covenant_rules.text.names import name_key
 
 RANKS = ("rank", "rank_best", "rank_worst")
 LOW, HIGH, TIE = "#low", "#high", "#tie"  # the ends of the total, and each tie-breaker
@@ -26,17 +26,17 @@ NO_GROUP = 0
 
 
 class BlocNumbers:
-    """Numbers the blocs of a table; all spellings of a name get one number."""
+    """Numbers the blocs of a table, given all their *names*; the spellings of one name get one number."""
 
-    def __init__(self) -> None:
-        self._by_key = {"": NO_GROUP}
+    def __init__(self, names: pl.Series) -> None:
+        blank = pl.Series([""])  # which is the first in rank, and so `NO_GROUP`
+        self._names = blank.append(names.cast(pl.String).drop_nulls()).unique()
+        self._numbers = one_spelling(self._names).rank("dense").cast(pl.Int64) - 1
 
     def of(self, names: pl.Series) -> Ints:
         """Return the number of each name."""
         runs = names.cast(pl.String).fill_null("").rle().struct.unnest()
-        distinct = runs["value"].unique()
-        numbers = [self._by_key.setdefault(name_key(name), len(self._by_key)) for name in distinct]
-        of_runs = runs["value"].replace_strict(distinct, numbers).cast(pl.Int64)
+        of_runs = runs["value"].replace_strict(self._names, self._numbers, return_dtype=pl.Int64)
         return np.repeat(of_runs.to_numpy(), runs["len"].to_numpy())
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Hashable, Mapping, Sequence
 from fractions import Fraction
+from functools import cached_property
 from math import lcm
 
 import polars as pl
@@ -14,6 +15,7 @@ from covenant_rules.columns.situations import Situation
 from covenant_rules.compiled.bloc import Bloc, Registration, fill
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.switches import Role
+from covenant_rules.files.tabular.vocabulary import Vocabulary as ReportVocabulary
 from covenant_rules.text.language import Text
 from covenant_rules.text.memo import once_per_value
 
@@ -55,6 +57,34 @@ class Roll:
     def members(self) -> Sequence[Registration]:
         """The registrations by their numbers."""
         return self.bloc.registrations or (ANYONE,)
+
+    @cached_property
+    def titles(self) -> pl.DataFrame:
+        """The `ID` that each `name` stands for, of the titles that only one unit has."""
+        rows = [
+            (name, unit)
+            for unit, title in ReportVocabulary.of(self.bloc).unit_titles.items()
+            for name in (unit, title.vi, title.en)
+            if name
+        ]
+        titles = pl.DataFrame(rows, {"name": pl.String, ID: pl.String}, orient="row")
+        return titles.unique().filter(pl.col("name").is_unique())
+
+    @cached_property
+    def blocs(self) -> pl.DataFrame:
+        """The `ID` and the `bloc` of the units whose registration names one."""
+        names = [member.bloc or None for member in self.members]
+        return self.table.select(ID, bloc=pl.Series(names, dtype=pl.String)).drop_nulls()
+
+    def signed_by(self, units: pl.Series) -> pl.DataFrame:
+        """Return a row of `table` for each of *units*; that of an unknown one has only its `ID`."""
+        if units.equals(self.table[ID]):
+            return self.table
+        rows = units.to_frame(ID).join(self.table, on=ID, how="left", maintain_order="left")
+        if not rows[MEMBER].has_nulls():
+            return rows
+        cleaned = units.str.strip_chars().str.normalize("NFC").to_frame(ID)
+        return cleaned.join(self.table, on=ID, how="left", maintain_order="left")
 
     def situation(self, peer: int, marks: tuple[str, ...] = ()) -> Situation:
         """Return the situation of the units that signed like *peer* and whose rows have *marks*."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import compress
+from itertools import compress, islice
 
 import numpy as np
 import polars as pl
@@ -19,8 +19,8 @@ from covenant_rules.columns.names import MARKS, Kind, NotPlainError, Word
 from covenant_rules.columns.outcome import Request, warn_of_absent_units
 from covenant_rules.columns.plan import plan
 from covenant_rules.columns.plausibility import ScaleSample, may_be_misscaled
-from covenant_rules.columns.ranking import GROUP, NO_GROUP, RANKED, BlocNumbers
-from covenant_rules.columns.roll import FORM, ID, PEER, SIGNED, Roll, roll_of
+from covenant_rules.columns.ranking import GROUP, NO_GROUP, RANKED
+from covenant_rules.columns.roll import FORM, ID, MEMBER, PEER, SIGNED, Roll, roll_of
 from covenant_rules.columns.sources import ROW
 from covenant_rules.columns.tables import Table
 from covenant_rules.compiled.roster import roster_of
@@ -34,6 +34,7 @@ BLANK_NAME = "E803"
 MERGED_UNIT = "E804"
 MORE_WARNINGS = "W772"
 MAX_WARNED_ROWS = 100
+MAX_LISTED = 400  # characters of the list of registered units
 
 
 class Scorer:
@@ -65,10 +66,9 @@ class Scorer:
             for name, word in table.words.items()
             if word.kind is Kind.MEASURE and may_be_misscaled(word.quantity)
         ]
-        self._blocs = BlocNumbers()
         self._warnings = list(table.warnings)
         self._warned_rows = 0
-        self._seen: set[str] = set()  # registered units that had a row already
+        self._has_row = np.zeros(len(self.roll.members), bool)
 
     def scored(self) -> Iterator[pl.DataFrame]:
         """Yield the scores of all rows, in their order; refused cells are added to `bad`."""
@@ -105,7 +105,9 @@ class Scorer:
             yield diagnostic(MORE_WARNINGS, Span(self.table.file, 1, 1), count=count)
         for sample in self._samples:
             yield from sample.warnings(self._year.bloc.covenant)
-        yield from warn_of_absent_units(self.roll, self._seen, self.table.file)
+        if self.roll.bloc.registrations:
+            absent = self.roll.table[ID].filter(~self._has_row)
+            yield from warn_of_absent_units(self.roll, absent, self.table.file)
 
     def _compared_parts(self) -> Iterator[Evidence]:
         """Yield all units with the figures that blocs are compared by, and the marks that say who takes part."""
@@ -124,18 +126,13 @@ class Scorer:
     ) -> tuple[pl.DataFrame, Mapping[str, int], list[Wrong]]:
         """Return the cells of *chunk* as numbers beside what its units signed, their scales, and findings."""
         cells = read_cells(chunk, words, lambda: self.table.decimal_mark)
-        heads = pl.DataFrame(
-            {
-                AT: np.arange(len(chunk)),
-                GROUP: self._blocs.of(chunk[BLOC]),
-                ID: chunk[UNIT].cast(pl.String).fill_null("").str.strip_chars(),
-            }
-        )
+        heads = pl.DataFrame({AT: np.arange(len(chunk)), GROUP: self.table.blocs.of(chunk[BLOC])})
+        units = chunk[UNIT].cast(pl.String).fill_null("")
         if self.roll.bloc.registrations:
-            heads = heads.with_columns(pl.col(ID).str.normalize("NFC"))
-            heads = heads.join(self.roll.table, on=ID, how="left", maintain_order="left")
+            heads = heads.hstack(self.roll.signed_by(units))
         else:
-            heads = heads.with_columns(**self.roll.table.drop(ID).row(0, named=True))
+            signed = self.roll.table.drop(ID).row(0, named=True)
+            heads = heads.with_columns(units.str.strip_chars().alias(ID), **signed)
         numbers = heads.hstack(cells.numbers.get_columns())
         if Kind.RANKED in self.table.words:
             numbers = numbers.with_columns(pl.col(SIGNED) & (pl.col(Kind.RANKED).fill_null(1) != 0))
@@ -193,16 +190,25 @@ class Scorer:
                 yield at, column, diagnostic(BLANK_NAME, column=column)
         if not self.roll.bloc.registrations:
             return
+        is_registered = numbers[MEMBER].is_not_null()
+        members = numbers[MEMBER].drop_nulls()
+        count_before = np.count_nonzero(self._has_row)
+        had_row = self._has_row[members.to_numpy()]
+        self._has_row[members.to_numpy()] = True
+        if np.count_nonzero(self._has_row) - count_before < len(members):
+            is_second = had_row | ~members.is_first_distinct().to_numpy()
+            for at in is_registered.arg_true().filter(is_second):
+                yield at, UNIT, diagnostic(SECOND_ROW, unit=numbers[ID][at], measure=UNIT)
+        if len(members) < len(numbers):
+            yield from self._unregistered(numbers.filter(~is_registered & (numbers[ID] != "")))
+
+    def _unregistered(self, numbers: pl.DataFrame) -> Iterator[Wrong]:
         roster = roster_of(self.roll.bloc)
-        units = ", ".join(roster.registrations)[:400]
-        for at, unit in enumerate(numbers[ID].to_list()):
-            if unit in roster.registrations:
-                if unit in self._seen:
-                    yield at, UNIT, diagnostic(SECOND_ROW, unit=unit, measure=UNIT)
-                self._seen.add(unit)
-            elif unit in roster.successors:
+        units = ", ".join(islice(roster.registrations, MAX_LISTED))[:MAX_LISTED]
+        for at, unit in numbers.select(AT, ID).iter_rows():
+            if unit in roster.successors:
                 yield at, UNIT, diagnostic(MERGED_UNIT, unit=unit, into=roster.successors[unit][0])
-            elif unit:
+            else:
                 yield at, UNIT, diagnostic(UNKNOWN_UNIT, unit=unit[:80], units=units)
 
     def _foreign_cells(self, part: Evidence) -> Iterator[Wrong]:

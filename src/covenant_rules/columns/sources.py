@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import csv
 import re
+import sys
 from collections.abc import Mapping, Sequence
+from functools import cached_property
 from itertools import chain, pairwise
 from pathlib import Path
 from types import NoneType
@@ -16,11 +18,23 @@ from attrs import field, frozen
 
 from covenant_rules.columns.cells import BadCell
 from covenant_rules.columns.names import HEADS, NotPlainError
-from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, OPTIONAL, STAGE, UNIT
+from covenant_rules.files.tabular.cells import MEASURE, NOTE, OPTIONAL, STAGE, UNIT
 from covenant_rules.files.tabular.csv_reader import DIGITS, WHOLE, find_delimiter
-from covenant_rules.files.tabular.frame_reader import normalise_frame, plain
+from covenant_rules.files.tabular.frame_columns import (
+    UNNAMED_LEVEL,
+    idle_index,
+    range_index,
+    with_range_index,
+)
+from covenant_rules.files.tabular.frame_reader import (
+    arrow_table,
+    has_columns,
+    normalise_frame,
+    plain,
+)
 from covenant_rules.files.tabular.labels import PERSON, column_role
 from covenant_rules.files.tabular.row_objects import NAMELESS_ROW
+from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.model.values import scalar_text
 from covenant_rules.text.diagnostics import (
     CovenantError,
@@ -36,12 +50,8 @@ WRONG_ROW_LENGTH = "E504"
 PARTED_NUMBER = "E507"
 ROW = "#row"  # the row of the frame or file, counted from 0; with the name of a column, that of its cell
 SERIAL = "#serial"  # the column in which a table numbers its own rows
-SERIAL_ID = "^([a-z]+[-_]?)?[0-9]+$"  # a name that has one spelling, and is no total or signature
 SKIPPED = "#skipped"  # before its number, a column that a folder would not read
 MANY_ROWS = 200  # from here on, scoring unit by unit takes longer than planning columns
-MAX_NAMES = (
-    50_000  # of unregistered units that are compared by spelling; larger tables come from programs
-)
 ENDINGS = {"Parquet": ("parquet", "pq"), "CSV": ("csv",), "Arrow": ("arrow", "ipc", "feather")}
 KINDS = FrozenDict({end: kind for kind, ends in ENDINGS.items() for end in ends})
 UNREADABLE = (
@@ -70,6 +80,7 @@ class Source:
         above: the lines of a file above its first row.
         bad: the rows of a CSV file that do not fit its header.
         warnings: what was left out of them.
+        has_stray_quotes: whether a quote stands inside a cell of such a row, so that only a folder can read it.
     """
 
     rows: pl.DataFrame | pl.LazyFrame
@@ -78,19 +89,34 @@ class Source:
     above: int = 0
     bad: Bad = field(factory=dict)
     warnings: tuple[Diagnostic, ...] = ()
+    has_stray_quotes: bool = False
 
     @classmethod
     def of(cls, rows: pl.DataFrame, file: str = "frame") -> Source:
         """Return the source of rows that are in memory."""
         return cls(rows.with_row_index(ROW), len(rows), file)
 
+    @cached_property
+    def header(self) -> list[str]:
+        """The names of the columns, without `ROW`."""
+        return [name for name in self.rows.collect_schema() if name != ROW]
+
     @property
     def cells(self) -> int:
         """How many cells the rows have."""
-        return self.count * (len(self.rows.collect_schema()) - 1)
+        return self.count * len(self.header)
+
+    def column(self, expression: pl.Expr) -> pl.Series:
+        """Return one column of all rows, also of a file that is otherwise read in parts."""
+        return self.rows.lazy().select(expression).collect().to_series()
 
 
-def as_frame(frame: object) -> pl.DataFrame:
+def as_text(column: str) -> pl.Expr:
+    """Return the cells of a column as text; a missing one is empty."""
+    return pl.col(column).cast(pl.String).fill_null("")
+
+
+def as_frame(frame: object, vocabulary: Vocabulary) -> pl.DataFrame:
     """Return a frame of any library, rows that are mappings, or a mapping of columns, as a frame of polars.
 
     Raises:
@@ -100,9 +126,9 @@ def as_frame(frame: object) -> pl.DataFrame:
         reason = NAMELESS_ROW.format(shown="frame", kind=type(frame[0]).__name__)
         raise ReportError(diagnostic("E801", reason=reason))
     try:
-        frame = normalise_frame(frame)
-        if isinstance(frame, pa.Table | pa.RecordBatch | pa.RecordBatchReader):
-            return _from_arrow(pa.table(frame))
+        frame = normalise_frame(frame, vocabulary)
+        if has_columns(frame) and not isinstance(frame, Mapping | pl.DataFrame):
+            return _from_arrow(arrow_table(frame, "frame", vocabulary))
         if isinstance(frame, Sequence) and all(isinstance(row, Mapping) for row in frame):
             names = dict.fromkeys(chain.from_iterable(frame))
             frame = {name: [row.get(name) for row in frame] for name in names}
@@ -110,17 +136,21 @@ def as_frame(frame: object) -> pl.DataFrame:
         if isinstance(frame, Mapping):
             given = {str(name): _of_one_kind(cells) for name, cells in frame.items()}
         rows = pl.DataFrame(given)
-    except (*UNREADABLE, TypeError) as error:
+    except CovenantError:
+        raise
+    except (*UNREADABLE, TypeError, OverflowError) as error:
         raise ReportError(diagnostic("E801", reason=f"{error}"[:300])) from error
     for name, kind in rows.schema.items():
         if kind == pl.Object:
             raise ReportError(diagnostic("E801", reason=name))
-    return rows
+    return rows.drop(pl.selectors.matches(UNNAMED_LEVEL))
 
 
 def _of_one_kind(cells: Any) -> Any:
     """Return a list whose cells are of several types as texts: polars makes 1 of yes, and a number of a date."""
     kinds = {*map(type, cells)} - {NoneType} if isinstance(cells, list | tuple) else set()
+    if kinds == {int} and max(map(abs, filter(None, cells)), default=0) > sys.maxsize:
+        return [None if cell is None else str(cell) for cell in cells]
     if len(kinds) < 2 and all(kind.__module__ == "builtins" for kind in kinds):  # noqa: PLR2004
         return cells
     held = [plain(cell) for cell in cells]
@@ -158,7 +188,7 @@ def _from_arrow(table: pa.Table) -> pl.DataFrame:
     return pl.DataFrame(table)
 
 
-def scan(path: Path) -> Source:
+def scan(path: Path, vocabulary: Vocabulary) -> Source:
     """Return the rows of a file.
 
     Raises:
@@ -174,38 +204,44 @@ def scan(path: Path) -> Source:
             raise NotPlainError from error
     with path.open("rb") as stream:
         try:
-            return _scan_parquet(path, stream) if kind == "Parquet" else _scan_arrow(path, stream)
+            read = _scan_parquet if kind == "Parquet" else _scan_arrow
+            return read(path, stream, vocabulary)
         except OSError as error:  # by which Arrow reports a damaged page
             raise ValueError(error) from error
 
 
-def _scan_parquet(path: Path, stream: BinaryIO) -> Source:
+def _scan_parquet(path: Path, stream: BinaryIO, vocabulary: Vocabulary) -> Source:
     from pyarrow import parquet  # noqa: PLC0415  (slow to import)
 
     file = parquet.ParquetFile(stream)
     count = file.metadata.num_rows
     if _is_streamed(count, file.schema_arrow):
-        return Source(pl.scan_parquet(path, glob=False, row_index_name=ROW), count, str(path))
-    return _validated(file.read(use_threads=False), path)
+        rows = pl.scan_parquet(path, glob=False, row_index_name=ROW)
+        return Source(rows.drop(idle_index(file.schema_arrow, vocabulary)), count, str(path))
+    return _validated(file.read(use_threads=False), path, vocabulary)
 
 
-def _scan_arrow(path: Path, stream: BinaryIO) -> Source:
+def _scan_arrow(path: Path, stream: BinaryIO, vocabulary: Vocabulary) -> Source:
     is_file = stream.read(len(ARROW_FILE)) == ARROW_FILE
     stream.seek(0)
     reader = pa.ipc.open_file(stream) if is_file else pa.ipc.open_stream(stream)
     if is_file:
         count = sum(len(reader.get_batch(number)) for number in range(reader.num_record_batches))
         if _is_streamed(count, reader.schema):
-            return Source(pl.scan_ipc(path, glob=False, row_index_name=ROW), count, str(path))
-    return _validated(reader.read_all(), path)
+            rows = pl.scan_ipc(path, glob=False, row_index_name=ROW)
+            return Source(rows.drop(idle_index(reader.schema, vocabulary)), count, str(path))
+    return _validated(reader.read_all(), path, vocabulary)
 
 
 def _is_streamed(count: int, schema: pa.Schema) -> bool:
-    return count * len(schema) > SMALL_CELLS and not any(map(pa.types.is_decimal256, schema.types))
+    """Say whether a file is large, and has only columns that polars can read from it."""
+    needs_arrow = any(map(pa.types.is_decimal256, schema.types)) or range_index(schema, count)
+    return count * len(schema) > SMALL_CELLS and not needs_arrow
 
 
-def _validated(table: pa.Table, path: Path) -> Source:
+def _validated(table: pa.Table, path: Path, vocabulary: Vocabulary) -> Source:
     table.validate(full=True)  # polars would panic at what is damaged, and print that
+    table = arrow_table(with_range_index(table), str(path), vocabulary)
     return Source.of(_from_arrow(table), str(path))
 
 
@@ -237,15 +273,14 @@ def _scan_csv(path: Path) -> Source:
     is_small = lines * len(names) <= SMALL_CELLS
     if is_small:
         rows = rows.collect().lazy()
-    bad = {} if is_regular else _torn(path, above, delimiter, names)
+    texts = {} if is_regular else _irregular_rows(path, above, delimiter, len(names))
+    bad = _torn(texts, delimiter, names)
+    has_stray_quotes = any(_has_stray_quote(texts[row + 1], delimiter) for row in bad)
     if delimiter == ",":
-        bad |= _parted_numbers(rows, names)
+        bad = _parted_numbers(rows, names) | bad
     rows = rows.filter(pl.any_horizontal(pl.exclude(ROW).is_not_null()))
-    if bad:
-        # Nobody knows to which columns their cells belong; units and blocs mostly stand in front.
-        is_whole = ~pl.col(ROW).is_in(list(bad))
-        rows = rows.with_columns(pl.when(is_whole).then(pl.exclude(ROW, UNIT, BLOC)))
-    return Source(rows.collect() if is_small else rows, lines - above, str(path), above, bad)
+    held = rows.collect() if is_small else rows
+    return Source(held, lines - above, str(path), above, bad, has_stray_quotes=has_stray_quotes)
 
 
 def _count_lines(path: Path, delimiter: str, width: int) -> tuple[int, bool]:
@@ -287,11 +322,9 @@ def _parted_numbers(rows: pl.LazyFrame, names: Sequence[str]) -> dict[int, tuple
     return bad
 
 
-def _torn(
-    path: Path, skipped: int, delimiter: str, names: list[str]
-) -> dict[int, tuple[BadCell, ...]]:
-    """Return the rows of a CSV file that have more or fewer cells than its header, which polars does not tell."""
-    line, width = pl.col("line"), len(names)
+def _irregular_rows(path: Path, skipped: int, delimiter: str, width: int) -> dict[int, str]:
+    """Return the text of each row of a CSV file that may not have *width* cells, which polars does not tell."""
+    line = pl.col("line")
     quotes = line.str.count_matches('"', literal=True).cum_sum() % 2
     goes_on = quotes.shift(1, fill_value=0) == 1  # a cell in quotes goes on from the line before
     cells = line.str.replace_all(QUOTED, "").str.count_matches(delimiter, literal=True) + 1
@@ -299,8 +332,21 @@ def _torn(
     lines = pl.scan_lines(path, glob=False).slice(skipped)
     rows = lines.select(line, (~goes_on).cum_sum().alias(ROW), doubtful.alias("doubtful"))
     texts = rows.filter("doubtful").group_by(ROW, maintain_order=True).agg(line.str.join("\n"))
+    return dict(texts.collect().iter_rows())
+
+
+def _has_stray_quote(text: str, delimiter: str) -> bool:
+    quoted_cell = f"(?<![^{delimiter}])({QUOTED})+(?![^{delimiter}])"
+    return '"' in re.sub(quoted_cell, "", text)
+
+
+def _torn(
+    texts: Mapping[int, str], delimiter: str, names: list[str]
+) -> dict[int, tuple[BadCell, ...]]:
+    """Return those rows that have more or fewer cells than the header."""
+    width = len(names)
     bad: dict[int, tuple[BadCell, ...]] = {}
-    for row, text in texts.collect().iter_rows():
+    for row, text in texts.items():
         values = re.sub(QUOTED, "_", text).split(delimiter)
         # Blank cells may be too many, and a note may be missing.
         fits = not "".join(values[width:]).strip() and {*names[len(values) :]} <= {*OPTIONAL}

@@ -10,10 +10,11 @@ from attrs import evolve, frozen
 
 from covenant_rules.columns.cells import BadCell, Wrong
 from covenant_rules.columns.names import MARKS, Kind, NotPlainError, Vocabulary, Word, read_header
+from covenant_rules.columns.outcome import warn_of_absent_units
 from covenant_rules.columns.ranking import BlocNumbers
-from covenant_rules.columns.roll import Roll
-from covenant_rules.columns.sources import MAX_NAMES, ROW, SERIAL, SERIAL_ID, SKIPPED, Bad, Source
-from covenant_rules.compiled.roster import roster_of
+from covenant_rules.columns.roll import ID, Roll
+from covenant_rules.columns.sources import ROW, SERIAL, SKIPPED, Bad, Source, as_text
+from covenant_rules.columns.spellings import one_spelling
 from covenant_rules.files.reports.corrected_stages import NOTHING_TO_CORRECT
 from covenant_rules.files.tabular.cells import (
     AGREED,
@@ -28,20 +29,20 @@ from covenant_rules.files.tabular.cells import (
     VALUE,
 )
 from covenant_rules.files.tabular.date_order import MONTH_FIRST
-from covenant_rules.files.tabular.labels import is_signature, is_total
+from covenant_rules.files.tabular.frame_columns import check_single_floats
 from covenant_rules.files.tabular.plausibility import written_alike
+from covenant_rules.files.tabular.row_facts import BLANK_STAGE
 from covenant_rules.files.tabular.rows import NO_ROWS
 from covenant_rules.files.tabular.values import shown_decimal_mark
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.scoring.standing import choose_among
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 from covenant_rules.text.language import normalise
-from covenant_rules.text.names import name_key
 from covenant_rules.text.stages import corrected_stages, stage_key
 
 SIMILAR_STAGES = "W502"
-BLANK_STAGE = "W512"
 REPEATED_UNIT = "W771"
+ONE_BLOC = "-"  # the bloc of all rows where none is named
 CHUNK = 2**17  # rows that are scored at a time
 
 
@@ -88,6 +89,13 @@ class Table:
             yield self.rows.lazy().collect()
 
     @cached_property
+    def blocs(self) -> BlocNumbers:
+        """The numbers of the blocs that the rows name."""
+        if not self.has_blocs:
+            return BlocNumbers(pl.Series([ONE_BLOC]))
+        return BlocNumbers(self.rows.lazy().select(pl.col(BLOC).unique()).collect().to_series())
+
+    @cached_property
     def decimal_mark(self) -> str | None:
         """The decimal mark of the figures of all stages, where they agree on one."""
         rows = self.source.rows.lazy()
@@ -114,15 +122,18 @@ def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
         NotPlainError: it has more than ids and figures.
         ReportError: the stage is not clear.
     """
-    names = {name: normalise(name.strip()) for name in source.rows.collect_schema() if name != ROW}
+    names = {name: normalise(name.strip()) for name in source.header}
     heads = tuple(names.values())
     words = _words_of(heads, roll.known)
     unread = pl.selectors.starts_with(SERIAL, SKIPPED)
     source = evolve(source, rows=source.rows.rename(names).drop(unread))
-    source = _agreed_as_stated(source, words)
+    source = _agreed_as_stated(_without_torn_cells(source), words)
     if _may_be_month_first(source, roll):
         raise NotPlainError  # its dates are held against each other
     rows, findings = _at_stage(source.rows.lazy(), stage)
+    warnings = [*source.warnings, *_lost_digits(source, heads)]
+    if STAGE in heads and not roll.bloc.registrations:
+        warnings += warn_of_absent_units(roll, _units_left_out(source, rows), source.file)
     rows = _with_blocs(rows, roll)
     bad = source.bad
     wide: pl.DataFrame | pl.LazyFrame = rows
@@ -131,8 +142,6 @@ def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
         words = {name: roll.known.words[name] for name in wide.columns if name in roll.known.words}
     elif isinstance(source.rows, pl.DataFrame):
         wide = rows.collect()
-    if not roll.bloc.registrations and isinstance(wide, pl.DataFrame) and len(wide) <= MAX_NAMES:
-        findings += _check_names(wide, is_long=MEASURE in heads)
     if not source.count:
         findings.append((0, UNIT, diagnostic(NO_ROWS)))
     elif STAGE not in heads:
@@ -140,10 +149,39 @@ def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
         if earlier := corrected_stages(stage, roll.bloc.covenant.corrects):
             warning = diagnostic(NOTHING_TO_CORRECT, stage=stage, earlier=earlier[0])
             findings.append((0, UNIT, warning))
-    has_blocs = BLOC in heads or bool(roster_of(roll.bloc).bloc_names)
+    has_blocs = BLOC in heads or not roll.blocs.is_empty()
     table = Table(source, wide, words, heads, bad, has_blocs)
+    if not roll.bloc.registrations:
+        findings += _repeated_units(table)
     located = (evolve(why, span=table.place(row + 1, column)) for row, column, why in findings)
-    return evolve(table, warnings=(*source.warnings, *located))
+    return evolve(table, warnings=(*warnings, *located))
+
+
+def _without_torn_cells(source: Source) -> Source:
+    """Empty the rows that do not fit the header, except for units and blocs, which mostly stand in front."""
+    if not source.bad:
+        return source
+    is_whole = ~pl.col(ROW).is_in(list(source.bad))
+    cells = pl.when(is_whole).then(pl.exclude(ROW, UNIT, BLOC))
+    return evolve(source, rows=source.rows.with_columns(cells))
+
+
+def _lost_digits(source: Source, heads: Sequence[str]) -> Iterator[Diagnostic]:
+    for name, kind in source.rows.collect_schema().items():
+        if kind == pl.Float32:
+            start = Span(source.file, 1, heads.index(name) + 1 if name in heads else 1)
+            yield from check_single_floats(source.column(pl.col(name)).to_arrow(), name, start)
+
+
+def _units_left_out(source: Source, kept: pl.LazyFrame) -> pl.Series:
+    """Return the units of *source* that have none of the *kept* rows."""
+    rows = source.rows.lazy().select(ROW, as_text(UNIT)).collect()
+    is_kept = rows[ROW].is_in(kept.select(ROW).collect()[ROW].implode())
+    if is_kept.all():
+        return rows[UNIT].clear()
+    units = one_spelling(rows[UNIT].str.strip_chars())
+    is_absent = ~units.is_in(units.filter(is_kept).implode()) & (units != "")
+    return units.filter(is_absent).unique(maintain_order=True)
 
 
 def _words_of(heads: Sequence[str], known: Vocabulary) -> dict[str, Word]:
@@ -199,41 +237,38 @@ def _may_be_month_first(source: Source, roll: Roll) -> bool:
 
 def _with_blocs(rows: pl.LazyFrame, roll: Roll) -> pl.LazyFrame:
     """Return *rows* with a column `bloc`: their own, or that of their registrations."""
-    registered = {member.unit: member.bloc for member in roll.bloc.registrations if member.bloc}
+    registered = roll.blocs
     if BLOC in rows.collect_schema():
-        if registered:
+        if len(registered):
             raise NotPlainError  # the two are held against each other
         return rows
-    if not registered:
-        return rows.with_columns(pl.lit("-").alias(BLOC))
-    blocs = pl.col(UNIT).cast(pl.String).replace_strict(registered, default=None)
+    if registered.is_empty():
+        return rows.with_columns(pl.lit(ONE_BLOC).alias(BLOC))
+    blocs = (
+        pl.col(UNIT).cast(pl.String).replace_strict(registered[ID], registered[BLOC], default=None)
+    )
     return rows.with_columns(blocs.alias(BLOC))
 
 
-def _check_names(rows: pl.DataFrame, *, is_long: bool) -> Iterator[Wrong]:
+def _repeated_units(table: Table) -> Iterator[Wrong]:
     """Warn of the first unit that has two rows in its bloc.
 
     Raises:
-        NotPlainError: a row is a total or a signature, or a long table spells a unit in two ways.
+        NotPlainError: a long table spells a unit in two ways.
     """
-    names = rows[UNIT].cast(pl.String).fill_null("")
-    if not names.str.contains(SERIAL_ID).all():
-        if any(
-            is_total(name) or is_signature(name) or name in (UNIT, "(1)", "(A)") for name in names
-        ):
-            raise NotPlainError
-        names = pl.Series([name_key(name) for name in names])
-    keys = pl.DataFrame({UNIT: names, BLOC: BlocNumbers().of(rows[BLOC])})
-    repeated = keys.select((~pl.struct(UNIT, BLOC).is_first_distinct() & (names != "")).arg_true())
-    if len(repeated):
-        if is_long:
-            raise NotPlainError
-        at = repeated.item(0, 0)
-        yield (
-            rows[ROW][at],
-            UNIT,
-            diagnostic(REPEATED_UNIT, unit=rows[UNIT][at], count=len(repeated)),
-        )
+    rows = table.rows.lazy().select(ROW, as_text(UNIT), BLOC).collect()
+    names = one_spelling(rows[UNIT])
+    if names.n_unique() == len(names):
+        return
+    keys = pl.DataFrame({UNIT: names, BLOC: table.blocs.of(rows[BLOC])})
+    is_repeated = ~pl.struct(UNIT, BLOC).is_first_distinct() & (pl.col(UNIT) != "")
+    repeated = rows.filter(keys.select(is_repeated).to_series())
+    if repeated.is_empty():
+        return
+    if MEASURE in table.heads:
+        raise NotPlainError
+    row, unit, _ = repeated.row(0)
+    yield row, UNIT, diagnostic(REPEATED_UNIT, unit=unit, count=len(repeated))
 
 
 def pick_stage(stages: Sequence[str], wanted: str | None) -> str:

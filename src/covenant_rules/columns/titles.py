@@ -8,21 +8,16 @@ from __future__ import annotations
 import polars as pl
 from attrs import evolve
 
-from covenant_rules.columns.sources import MANY_ROWS, ROW, SERIAL, SERIAL_ID, Source
+from covenant_rules.columns.sources import MANY_ROWS, SERIAL, Source, as_text
+from covenant_rules.columns.spellings import one_spelling
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.files.tabular.cells import BLOC, MEASURE, STAGE, UNIT
 from covenant_rules.files.tabular.headers import Header
-from covenant_rules.files.tabular.labels import (
-    PERSON,
-    ROW_NUMBER,
-    column_role,
-    is_signature,
-    is_total,
-)
+from covenant_rules.files.tabular.labels import PERSON, ROW_NUMBER, column_role
 from covenant_rules.files.tabular.layout import layout_of
 from covenant_rules.files.tabular.units_of_measure import conversion_factor
 from covenant_rules.files.tabular.vocabulary import Vocabulary
-from covenant_rules.text.names import clean_name, name_key
+from covenant_rules.text.names import clean_name
 
 # How a list number, a heading or the numbering of columns may begin.
 NO_BARE_NAME = r"(?i)^(\W|$|[a-z]$|\w{1,4}[.)/]|[ivx]+\b|(khối|cụm|nhóm|biểu|bảng|phụ lục) )|:"
@@ -30,27 +25,26 @@ NO_BARE_NAME = r"(?i)^(\W|$|[a-z]$|\w{1,4}[.)/]|[ivx]+\b|(khối|cụm|nhóm|bi�
 
 def with_ids(source: Source, signed: Bloc) -> Source:
     """Return *source* with ids in place of titles, or as it is."""
-    if source.count < MANY_ROWS or source.bad:
+    if source.count < MANY_ROWS and UNIT not in source.header:
         return source
     vocabulary = Vocabulary.of(signed)
-    names = source.rows.collect_schema()
     if all(
-        name in (ROW, UNIT, BLOC) or name.startswith("target:") or name in vocabulary.measures
-        for name in names
+        name in (UNIT, BLOC) or name.startswith("target:") or name in vocabulary.measures
+        for name in source.header
     ):
         return source
-    ids = _ids_of([name for name in source.rows.collect_schema() if name != ROW], vocabulary)
+    ids = _ids_of(source.header, vocabulary)
     if not ids:
         return source
     rows = source.rows.rename(ids).with_columns(pl.col(UNIT).cast(pl.String))
-    labels = (
-        rows.lazy()
-        .select(pl.selectors.by_name(UNIT, SERIAL, require_all=False).cast(pl.String).fill_null(""))
-        .collect()
-    )
-    if SERIAL in labels and not labels[SERIAL].str.contains("^[0-9]+$").all():
+    titled = evolve(source, rows=rows)
+    units = titled.column(as_text(UNIT))
+    if signed.registrations:
+        are_units = units.is_in(list(vocabulary.unit_titles)).all() and units.is_unique().all()
+        return titled if are_units else source
+    if UNIT not in source.header and not _are_bare_names(units):
         return source
-    return evolve(source, rows=rows) if _are_units(labels[UNIT], vocabulary) else source
+    return titled if one_spelling(units).is_unique().all() else source
 
 
 def _ids_of(names: list[str], vocabulary: Vocabulary) -> dict[str, str]:
@@ -81,14 +75,7 @@ def _ids_of(names: list[str], vocabulary: Vocabulary) -> dict[str, str]:
     return {name: ids[column] for column, name in columns.items() if name != ids[column]}
 
 
-def _are_units(names: pl.Series, vocabulary: Vocabulary) -> bool:
-    """Say whether each row is another unit, named as a folder would name it."""
-    if vocabulary.unit_titles:
-        return names.is_in(list(vocabulary.unit_titles)).all() and names.is_unique().all()
-    if names.str.contains(NO_BARE_NAME).any():
-        return False
-    if names.str.contains(SERIAL_ID).all():
-        return names.is_unique().all()
-    if any(name != clean_name(name) or is_total(name) or is_signature(name) for name in names):
-        return False
-    return len(set(map(name_key, names))) == len(names)
+def _are_bare_names(names: pl.Series) -> bool:
+    """Say whether a folder would take each name as it is written."""
+    text = names.str.join(" ").item()
+    return text == clean_name(text) and not names.str.contains(NO_BARE_NAME).any()

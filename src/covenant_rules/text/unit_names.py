@@ -12,6 +12,7 @@ from covenant_rules.text.language import Text
 from covenant_rules.text.names import NameIndex, clean_name
 
 MAX_NAME_LENGTH = 2_000
+FLOAT_CODE = r"^([0-9]+)\.0$"  # pandas makes floats of whole numbers with a gap among them
 _OFFICE = re.compile(
     r"^(ubnd|(ủy|uỷ) ban nhân dân|trường(?= (?:th|thcs|thpt|tiểu học|mầm non|mẫu giáo) )) ",
     re.IGNORECASE,
@@ -45,6 +46,8 @@ class UnitNames:
             return ()
         if units := self._index.matches(name):
             return units
+        if (code := re.match(FLOAT_CODE, name)) and code[1] in self.titles:
+            return (code[1],)
         place = without_office(_POST_IN_BLOC.sub("", undecorated(name)))
         index = self._short_index
         return index.matches(place) or index.matches(_unabbreviated(place).replace("&", " và "))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence, Sized
 from contextlib import suppress
 from itertools import islice
 from pathlib import Path
@@ -21,11 +21,12 @@ from covenant_rules.files.tabular.formats import (
     unknown_format,
 )
 from covenant_rules.files.tabular.frame_reader import (
-    arrow_table,
     has_columns,
     normalise_frame,
     parquet_table,
+    read_arrow,
     read_frame,
+    report_table,
 )
 from covenant_rules.files.tabular.limits import MAX_TEXT_BYTES
 from covenant_rules.files.tabular.vocabulary import Vocabulary
@@ -45,6 +46,7 @@ TABLE = f"{NAME}.csv"
 # From these sizes on, the rows of a unit are read together.
 LARGE_CSV_BYTES = 100_000
 LARGE_FRAME_ROWS = 2000
+_LEFT_BEHIND = ("thumbs.db", "desktop.ini", "_success", "_metadata", "_common_metadata")
 _PREFERRED = (".csv", ".xlsx", ".parquet", "")
 
 
@@ -113,8 +115,8 @@ def _files_in(folder: Path, problems: list[Diagnostic]) -> list[Path | Given]:
 
 
 def _is_hidden(name: str) -> bool:
-    """Say whether a file is one that systems and offices leave behind, such as Excel's locks."""
-    return name.startswith((".", "~$")) or name.casefold() in ("thumbs.db", "desktop.ini")
+    """Say whether a file is one that systems and offices leave behind, such as Excel's locks or Spark's marks."""
+    return name.startswith((".", "~$")) or name.casefold() in _LEFT_BEHIND
 
 
 def _read(
@@ -126,13 +128,18 @@ def _read(
     if isinstance(path, Path) and path.suffix.lower() not in SUFFIXES:
         raise unknown_format(shown, path.suffix.lower())
     data = path.data if isinstance(path, Given) else read_data(path, shown)
-    if bloc is not None:
-        cells = _read_long_file(data, shown, bloc, problems, texts)
-        if cells is not None:
-            return cells
-    grids = read_grids(data, shown)
     if bloc is None:
+        read_grids(data, shown)
         return ()
+    table = None
+    if data.startswith(PARQUET):
+        table = report_table(parquet_table(data, shown), shown, Vocabulary.of(bloc), problems)
+    cells = _read_long_file(data, table, shown, bloc, problems)
+    if cells is not None:
+        if table is None and len(data) <= MAX_TEXT_BYTES:
+            texts[TABLE] = data.decode()
+        return cells
+    grids = read_grids(data, shown) if table is None else (read_arrow(table, shown),)
     problems += [warning for grid in grids if not grid.hidden for warning in grid.warnings]
     if any(grid.sheet for grid in grids):
         from covenant_rules.files.reports.form_reader import is_form, read_form  # noqa: PLC0415
@@ -166,9 +173,9 @@ def frame_cells(
     if bloc is None:
         read_frame(frame, shown)
         return ()
-    frame = normalise_frame(frame)
+    frame = normalise_frame(frame, Vocabulary.of(bloc))
     if has_columns(frame):
-        table = arrow_table(frame, shown)
+        table = report_table(frame, shown, Vocabulary.of(bloc), problems)
         if len(table) >= LARGE_FRAME_ROWS:
             cells = _read_long_table(table, shown, bloc, problems, is_file=False)
             if cells is not None:
@@ -179,20 +186,16 @@ def frame_cells(
 
 
 def _read_long_file(
-    data: bytes, shown: str, bloc: Bloc, problems: list[Diagnostic], texts: dict[str, str]
+    data: bytes, table: Sized | None, shown: str, bloc: Bloc, problems: list[Diagnostic]
 ) -> Iterable[Cell] | None:
-    """Return the cells of a large CSV or Parquet file, as `_read_long_table` does."""
-    if data.startswith(PARQUET):
-        table = parquet_table(data, shown)
+    """Return the cells of a large CSV file, or of the *table* of a Parquet file, as `_read_long_table` does."""
+    if table is not None:
         if len(table) < LARGE_FRAME_ROWS:
             return None
         return _read_long_table(table, shown, bloc, problems, is_file=True)
     if len(data) < LARGE_CSV_BYTES or not is_csv(data, shown):
         return None
-    cells = _read_long_table(data, shown, bloc, problems, is_file=True)
-    if cells is not None and len(data) <= MAX_TEXT_BYTES:
-        texts[TABLE] = data.decode()
-    return cells
+    return _read_long_table(data, shown, bloc, problems, is_file=True)
 
 
 def _read_long_table(

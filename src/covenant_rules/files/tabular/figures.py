@@ -19,7 +19,7 @@ from covenant_rules.files.tabular.cells import (
     plain_text,
 )
 from covenant_rules.files.tabular.grid import cell_text
-from covenant_rules.files.tabular.labels import EVIDENCE, UNIT_OF_MEASURE, is_total
+from covenant_rules.files.tabular.labels import EVIDENCE, UNIT_OF_MEASURE, is_ditto, is_total
 from covenant_rules.files.tabular.layout import (
     MAX_FOREIGN_NAMES,
     Layout,
@@ -33,8 +33,6 @@ from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.text.diagnostics import Diagnostic
 from covenant_rules.text.memo import once_per_value
-
-_DITTO = frozenset({'"', "''", "“", "”", "〃", "nt", "-nt-", "như trên"})
 
 
 def figure_cells(
@@ -201,7 +199,7 @@ def _listed_unit(table: Table, values: Sequence[object], above: str) -> str:
     if column is None:
         return ""
     text = cell_text(values[column - 1])
-    return above if text.lower() in _DITTO else text
+    return above if is_ditto(text) else text
 
 
 def _key(measure: str, period: str) -> str:

@@ -6,9 +6,15 @@ import sys
 from collections.abc import Mapping, Sequence
 from io import BytesIO
 from itertools import chain, islice
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
-from covenant_rules.files.tabular.cells import LONG, OPTIONAL, UNIT
+from covenant_rules.files.tabular.frame_columns import (
+    as_double_floats,
+    check_single_floats,
+    idle_index,
+    idle_levels,
+    with_range_index,
+)
 from covenant_rules.files.tabular.grid import TOO_MANY_CELLS, Grid
 from covenant_rules.files.tabular.limits import (
     MAX_CELLS,
@@ -23,7 +29,10 @@ from covenant_rules.files.tabular.row_objects import (
     holds_rows,
     named_rows,
 )
-from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
+from covenant_rules.text.diagnostics import Diagnostic, ReportError, Span, diagnostic
+
+if TYPE_CHECKING:
+    from covenant_rules.files.tabular.vocabulary import Vocabulary
 
 TOO_MANY_VALUES = "E108"
 _PLAIN_TYPES = frozenset({str, int, float, type(None)})
@@ -38,7 +47,7 @@ def read_frame(frame: object, shown: str = "frame") -> Grid:
     if type(frame) is not list:
         frame = normalise_frame(frame)
         if has_columns(frame):
-            return read_arrow(frame, shown)
+            return read_arrow(arrow_table(frame, shown), shown)
         if not holds_rows(frame):
             raise TypeError(f"{shown} is neither a data frame nor rows: {type(frame).__name__}")
     rows = [*islice(named_rows(frame, shown), MAX_ROWS + 1)]
@@ -80,13 +89,13 @@ def _check_size(rows: int, columns: int, shown: str) -> None:
             raise ReportError(diagnostic(TOO_MANY_VALUES, Span(shown, 1, 1), limit=limit))
 
 
-def normalise_frame(frame: Any) -> Any:
-    """Return *frame* in a form that Arrow and polars read alike."""
+def normalise_frame(frame: Any, vocabulary: Vocabulary | None = None) -> Any:
+    """Return *frame* as rows or as one for `arrow_table`, with the part of an index of pandas that counts."""
     library = type(frame).__module__.partition(".")[0]
     if library == "polars" and hasattr(frame, "collect"):
         return frame.collect()
     if library == "pandas" and hasattr(frame, "columns"):
-        return unmixed(_index_as_columns(frame))
+        return _unmixed(_index_as_columns(frame, vocabulary))
     if isinstance(frame, Mapping) and frame and all(map(_is_single_value, frame.values())):
         return [frame]
     return frame
@@ -96,24 +105,28 @@ def _is_single_value(value: object) -> bool:
     return isinstance(value, str) or not hasattr(value, "__iter__")
 
 
-def _index_as_columns(frame: Any) -> Any:
-    """Return a frame of pandas with the levels of its index that say whose figures a row has."""
+def _index_as_columns(frame: Any, vocabulary: Vocabulary | None) -> Any:
     levels = [name for name in frame.index.names if name is not None and name not in frame.columns]
-    if UNIT in frame.columns:  # any other level numbers the rows, like the key of a database
-        levels = [name for name in levels if name in (*LONG, *OPTIONAL)]
-    return frame.reset_index(levels) if levels else frame
+    idle = idle_levels(levels, [*levels, *frame.columns], vocabulary)
+    kept = [name for name in levels if name not in idle]
+    return frame.reset_index(kept) if kept else frame
 
 
-def unmixed(frame: Any) -> Any:
+def _unmixed(frame: Any) -> Any:
     """Return a frame of pandas as rows where a column holds values of several kinds, as one read from Excel may.
 
     Arrow refuses such a column, or makes a date of a number in it.
     """
-    kind_of = sys.modules["pandas"].api.types.infer_dtype
-    kinds = [kind_of(column) for _, column in frame.items() if column.dtype == object]
-    if not any(kind.startswith("mixed") for kind in kinds):
+    objects = [column for _, column in frame.items() if column.dtype == object]
+    if not any(map(_is_mixed, objects)):
         return frame
     return frame.astype(object).where(frame.notna(), None).to_dict("records")
+
+
+def _is_mixed(column: Any) -> bool:
+    kind: str = sys.modules["pandas"].api.types.infer_dtype(column)
+    is_too_large = kind == "integer" and column.dropna().abs().max() > sys.maxsize
+    return is_too_large or kind.startswith("mixed")
 
 
 def plain(value: Any) -> Any:
@@ -132,20 +145,19 @@ def plain(value: Any) -> Any:
     return value.astype("M8[us]").item() if value.dtype.kind == "M" else value.item()
 
 
-def read_arrow(frame: object, shown: str = "frame") -> Grid:
-    """Return the grid of a data frame; a place is its row, counted from 1, and its column.
+def read_arrow(table: Any, shown: str) -> Grid:
+    """Return the grid of a table of Arrow; a place is its row, counted from 1, and its column.
 
     Raises:
-        ReportError: it is no frame or too large, or the package pyarrow is missing.
+        ReportError: it is too large.
     """
-    table = arrow_table(frame, shown)
     _check_size(table.num_rows, table.num_columns, shown)
     rows = zip(*(column.to_pylist() for column in table.columns), strict=True)
     return Grid(shown, dict(enumerate([table.column_names, *rows])))
 
 
-def arrow_table(frame: object, shown: str) -> Any:
-    """Return a data frame as a table of Arrow.
+def arrow_table(frame: Any, shown: str, vocabulary: Vocabulary | None = None) -> Any:
+    """Return a normalised frame or the table of a file as a table of Arrow, without an `idle_index`.
 
     Raises:
         ReportError: it is no frame, or the package pyarrow is missing.
@@ -155,17 +167,29 @@ def arrow_table(frame: object, shown: str) -> Any:
     except ImportError as error:
         raise ReportError(diagnostic("E506")) from error
     try:
-        if hasattr(frame, "__arrow_c_stream__") and not hasattr(frame, "iloc"):
+        if isinstance(frame, pyarrow.Table):
+            table = frame
+        elif hasattr(frame, "iloc") and hasattr(frame, "columns"):
+            table = pyarrow.Table.from_pandas(frame, preserve_index=False)
+        elif hasattr(frame, "__arrow_c_stream__"):
             # `pyarrow.table` would import pandas, only to learn that the frame is none of its own.
             table = pyarrow.RecordBatchReader.from_stream(frame).read_all()
         else:
             table = pyarrow.table(frame)
-    except (pyarrow.ArrowException, TypeError, ValueError) as error:
+    except (pyarrow.ArrowException, TypeError, ValueError, OverflowError) as error:
         raise ReportError(diagnostic("E801", Span(shown, 1, 1), reason=f"{error}"[:300])) from error
-    for at, kind in enumerate(table.schema.types):
-        if kind == pyarrow.float32():  # 95.1 is the shortest decimal of its single float only
-            column = table.column(at).cast(pyarrow.string()).cast(pyarrow.float64())
-            table = table.set_column(at, table.schema.names[at], column)
+    return table.drop_columns(idle_index(table.schema, vocabulary))
+
+
+def report_table(
+    frame: object, shown: str, vocabulary: Vocabulary, problems: list[Diagnostic]
+) -> Any:
+    """Return `arrow_table` without single floats, and name those that have lost digits."""
+    table = arrow_table(frame, shown, vocabulary)
+    for number, column in enumerate(table.schema):
+        if column.type == "float32":
+            problems += check_single_floats(table[number], column.name, Span(shown, 1, number + 1))
+            table = table.set_column(number, column.name, as_double_floats(table[number]))
     return table
 
 
@@ -193,4 +217,4 @@ def parquet_table(data: bytes, shown: str) -> Any:
             table.validate(full=True)  # text that is no UTF-8 is told by no reader
     except (ArrowException, OSError, UnicodeError) as error:  # the last for names of columns
         raise ReportError(diagnostic("E901", start)) from error
-    return arrow_table(table, shown)
+    return with_range_index(table)

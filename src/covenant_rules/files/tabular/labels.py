@@ -48,6 +48,7 @@ _HEADERS = {
         "kế hoạch|chỉ tiêu giao|kế hoạch giao|chỉ tiêu đăng ký|điểm|điểm chuẩn|điểm tối đa|xếp hạng"
         "|thứ hạng|hạng|xếp loại|chức vụ|mã|mã số|ký tên|so sánh|cùng kỳ|target|rank"
         "|kh|dự toán|dự toán giao|năm trước|cùng kỳ năm trước|chênh lệch"
+        "|index|level 0"  # which pandas and polars add when they number rows anew
     ),
     TASK: "nhiệm vụ|tên nhiệm vụ|công việc|tên công việc|nội dung công việc|sản phẩm công việc",
     LIST: "danh mục",
@@ -74,6 +75,10 @@ _SIGNATURE = re.compile(
     r"|(tm|kt|tl)\. ?\w|\(?(da ky\)|ky(,| ten| va))|.*, ngay\b.*\bthang\b.*\bnam\b"
     r"|[*( ]*(ghi chu|luu y|nguon|notes?|source) ?:"
 )
+_DITTO = re.compile(r"""["“”〃]|''|nt|-nt-|nhu tren""")
+# Patterns for a name without diacritics, which polars reads too. A name that matches neither is a unit.
+NO_UNIT = rf"^({_TOTAL.pattern}|{_DITTO.pattern}|\(\w\)|)$|^([ivx]+|[a-h])[.)] "
+SIGNER = f"^({_POST.pattern}|{_SIGNATURE.pattern})"
 _NOT_RESULTS = re.compile(
     r"(ke hoach|kh|du toan|chi tieu (giao|dang ky|ke hoach)|cung ky|nam truoc)"
     r"( giao| nam| truoc| 20\d\d)*"
@@ -135,6 +140,21 @@ def is_signature(text: str) -> bool:
     # `Giám đốc Sở Nội vụ` may be somebody who is scored.
     post = _POST.match(bare) if text.isupper() else _POST.fullmatch(bare)
     return bool(post or _SIGNATURE.match(bare))
+
+
+@lru_cache(maxsize=4096)
+def is_ditto(text: str) -> bool:
+    """Say whether *text* stands for the cell above it, as `nt` and `như trên` do."""
+    return _DITTO.fullmatch(_bare(text)) is not None
+
+
+def may_be_no_unit(name: str) -> bool:
+    """Say whether a row with this unregistered name needs a closer look; any other row is a unit's.
+
+    >>> may_be_no_unit("Tổng cộng"), may_be_no_unit("I. Cụm 1"), may_be_no_unit("Xã Cộng Hòa")
+    (True, True, False)
+    """
+    return re.match(f"{NO_UNIT}|{SIGNER}", _bare(name)) is not None
 
 
 def is_column_numbering(texts: Sequence[str]) -> bool:

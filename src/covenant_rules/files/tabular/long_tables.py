@@ -38,17 +38,11 @@ from covenant_rules.files.tabular.csv_blocks import Block, Columns, CsvBlocks, I
 from covenant_rules.files.tabular.csv_reader import TOO_MANY_VALUES
 from covenant_rules.files.tabular.figures import figure_cells
 from covenant_rules.files.tabular.grid import Grid, cell_text
-from covenant_rules.files.tabular.labels import (
-    LIST,
-    TASK_NUMBERS,
-    column_role,
-    is_signature,
-    is_total,
-)
+from covenant_rules.files.tabular.labels import LIST, TASK_NUMBERS, column_role, may_be_no_unit
 from covenant_rules.files.tabular.layout import Figures
 from covenant_rules.files.tabular.limits import MAX_CELLS, MAX_LINES, MAX_PLAIN_LINES
 from covenant_rules.files.tabular.row_facts import RowFacts, read_facts
-from covenant_rules.files.tabular.rows import table_cells
+from covenant_rules.files.tabular.rows import file_cells
 from covenant_rules.files.tabular.tables import MAX_TITLE_ROWS, Table, find_tables
 from covenant_rules.files.tabular.task_lists import task_cells
 from covenant_rules.files.tabular.vocabulary import Vocabulary
@@ -108,7 +102,8 @@ class LongTable:
             if len(self._file) <= MAX_LINES:
                 raise IrregularError
             raise ReportError(diagnostic(TOO_MANY_VALUES, self._start, limit=limit))
-        others = table_cells(self._grid(self._odd_lines), self._vocabulary, problems)
+        grid = self._grid(self._odd_lines)
+        others = file_cells([grid], grid.file, self._vocabulary, problems)
         return merge(bundles, others, key=attrgetter("row"))
 
     def _take_block(self, block: Block) -> None:
@@ -164,7 +159,7 @@ class LongTable:
         if not is_unit:
             self._refuse_header([name])
         if not self._vocabulary.unit_titles and self._table.layout.header.uses_ids:
-            is_unit = bool(name) and not is_total(name) and not is_signature(name)
+            is_unit = not may_be_no_unit(name)
         facts = read_facts(self._table, self._table.header_end, written, self._vocabulary, [])
         # The ordinary reader sees the first unit of each stage, and so all that it has to say of the file.
         is_plain = is_unit and stage in self._stages and not stage.isdigit()

@@ -6,6 +6,7 @@ import re
 
 from covenant_rules.files.tabular.cells import INVALID, NOT_APPLICABLE, WAIVER
 from covenant_rules.files.tabular.grid import BadCell, CellNumber, cell_text
+from covenant_rules.files.tabular.values import is_written_float
 from covenant_rules.formula.quantity import SWITCH
 from covenant_rules.text.diagnostics import NumberError
 from covenant_rules.text.language import unmarked
@@ -45,6 +46,8 @@ def parse_mark(mark: str, value: object) -> bool:
         raise NumberError(value.problem())
     if undone("mark-can-say-no"):
         return bool(cell_text(value))
+    if isinstance(value, str) and is_written_float(value):
+        value = float(value)
     words = _bare(value)
     if _NONE.fullmatch(words):
         return False

@@ -13,10 +13,10 @@ from covenant_rules.files.tabular.csv_rows import sound_rows
 from covenant_rules.files.tabular.date_order import refuse_unclear_dates, shows_month_first
 from covenant_rules.files.tabular.figures import figure_cells
 from covenant_rules.files.tabular.grid import Box, Grid, Position, cell_text
-from covenant_rules.files.tabular.labels import LIST, PERIOD, TASK_NUMBERS, column_role
+from covenant_rules.files.tabular.labels import LIST, PERIOD, TASK_NUMBERS, column_role, is_ditto
 from covenant_rules.files.tabular.layout import Figures
 from covenant_rules.files.tabular.stray_money import check_stray_money
-from covenant_rules.files.tabular.tables import Table, continued_tables, find_tables, table_of_ids
+from covenant_rules.files.tabular.tables import Table, continued_tables, find_tables
 from covenant_rules.files.tabular.task_lists import task_cells
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import (
@@ -37,6 +37,7 @@ NO_UNIT_NAMED = "E613"
 HEADER_WITHOUT_LETTERS = "E634"
 SKIPPED = "W614"
 NO_ROWS = "W615"
+DITTO_AS_UNIT = "W777"
 SKIPPED_WORKSHEET = "W901"
 HIDDEN_CELLS = "W904"
 
@@ -78,23 +79,6 @@ def _tables_by_grid(grids: Sequence[Grid], vocabulary: Vocabulary) -> dict[Grid,
             tables = find_tables(grid, vocabulary)
         by_grid[grid] = tables
     return by_grid
-
-
-def table_cells(grid: Grid, vocabulary: Vocabulary, problems: list[Diagnostic]) -> Iterator[Cell]:
-    """Yield the cells of a CSV file or a frame."""
-    table = table_of_ids(grid, vocabulary)
-    if table is not None and _has_nothing_to_name(table, vocabulary):
-        # A server brings one row at a time, and looking around it takes longer than reading it.
-        return figure_cells(table, vocabulary, problems)
-    return file_cells([grid], grid.file, vocabulary, problems)
-
-
-def _has_nothing_to_name(table: Table, vocabulary: Vocabulary) -> bool:
-    """Say whether all columns are read as figures or facts, and no cell can cast doubt on another."""
-    layout = table.layout
-    if TASK in layout.roles or (vocabulary.dates and shows_month_first([table])):
-        return False
-    return len(layout.read_columns) == len(table.grid.keys) and not any(_header_errors(table))
 
 
 def form_task_cells(
@@ -154,12 +138,24 @@ def _cells(
         read = task_cells if TASK in table.layout.roles else figure_cells
         yield from read(table, vocabulary, problems)
         skipped.update(_skipped(table))
+        if UNIT in table.layout.roles and not vocabulary.unit_titles:
+            problems += _warn_of_ditto(table)
     if skipped:
         parts = list(skipped)
         first = grid.span(*skipped[parts[0]])
         if len(parts) > _MAX_LISTED:
             parts[_MAX_LISTED:] = [word("papers.more").filled(len(parts) - _MAX_LISTED)]
         problems.append(diagnostic(SKIPPED, first, parts=Text.joined("; ", parts)))
+
+
+def _warn_of_ditto(table: Table) -> Iterator[Diagnostic]:
+    """Name the first unit that may be a ditto mark. It stays a unit, since `nt` may also be an id."""
+    column = table.layout.roles[UNIT]
+    for row in table.rows:
+        name = table.grid.value(row, column)
+        if isinstance(name, str) and is_ditto(name):
+            yield diagnostic(DITTO_AS_UNIT, table.grid.span(row, column), unit=clean_name(name))
+            return
 
 
 def _header_errors(table: Table) -> Iterator[Diagnostic]:

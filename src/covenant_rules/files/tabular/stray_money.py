@@ -16,10 +16,11 @@ from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 
 STRAY_MONEY_UNIT = "W625"
+MONEY_UNIT = "(tỷ|tỉ|triệu|nghìn|ngàn) (đồng|vnd|vnđ)"
 
-_MAX_ROWS = 200  # that are searched in each table
+_MAX_ROWS = 200  # that are searched outside the tables
 # After a number it is an amount, and says nothing of other figures.
-_MONEY = re.compile(r"(?<!\d )\b(t[ỷỉ]|triệu|nghìn|ngàn) (đồng|vn[dđ])\b", re.IGNORECASE)
+_MONEY = re.compile(rf"(?<!\d )\b{MONEY_UNIT}\b", re.IGNORECASE)
 
 
 def check_stray_money(
@@ -56,7 +57,7 @@ def _unread_cells(grid: Grid, tables: Sequence[Table]) -> Iterator[Position]:
         yield from ((row, column) for column in grid.filled_columns(row))
     for table in tables:
         for column in table.layout.skipped:
-            yield from ((row, column) for row in table.rows[:_MAX_ROWS])
+            yield from ((row, column) for row in table.rows)
 
 
 def _unstated_keys(table: Table, vocabulary: Vocabulary) -> Iterator[str]:
@@ -65,10 +66,14 @@ def _unstated_keys(table: Table, vocabulary: Vocabulary) -> Iterator[str]:
         return
     grid = table.grid
     roles = table.layout.roles
-    for row in table.rows[:_MAX_ROWS]:
+    yielded: set[tuple[str, int]] = set()
+    for row in table.rows:
         name = grid.merged_text(row, roles.get(MEASURE, 0))
         if vocabulary.unit_of_measure(name) or grid.merged_text(row, roles.get(UNIT_OF_MEASURE, 0)):
             continue
         for column, figures in table.layout.figures.items():
-            if not figures.unit_of_measure and is_figure(grid.value(row, column)):
+            if figures.unit_of_measure or (name, column) in yielded:
+                continue
+            if is_figure(grid.value(row, column)):
+                yielded.add((name, column))
                 yield figures.measure or vocabulary.measure(name) or ""

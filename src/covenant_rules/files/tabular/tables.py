@@ -22,11 +22,13 @@ from covenant_rules.files.tabular.labels import (
 from covenant_rules.files.tabular.layout import Figures, Layout, layout_of
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.semantics import undone
 
 MAX_TITLE_ROWS = 40
 _NO_CAPTION = Figures()
 _HEADING = re.compile(r"([IVX]+|[A-Z])[.)] |(?i:cụm|khối|nhóm|biểu|bảng|phụ lục) |.*: ")
 _GROUP_NUMBER = re.compile(r"([IVX]+|[A-H])([.)]|$)")
+_GROUP_TITLE = re.compile(r"([IVX]+|[A-H])[.)] ")
 _YEAR = re.compile("20[1-4][0-9]")
 _BETWEEN_PAGES = re.compile(r"(trang|tiếp theo|tiếp|[\W\d])*+", re.IGNORECASE)
 
@@ -109,20 +111,6 @@ def find_tables(grid: Grid, vocabulary: Vocabulary, *, loosely: bool = False) ->
         return []
     titles = rows[: rows.index(layout.header.rows[0])]
     return _sort_rows(_table(grid, layout, titles, vocabulary), vocabulary)
-
-
-def table_of_ids(grid: Grid, vocabulary: Vocabulary) -> Table | None:
-    """Return what `find_tables` finds in mappings that all have the id of a registered unit; None for any others."""
-    layout = _layout_of_keys(vocabulary, tuple(grid.keys)) if UNIT in grid.keys else None
-    if layout is None or not layout.header.uses_ids or UNIT not in layout.roles:
-        return None
-    rows = list(grid.values)[1:]
-    index = layout.roles[UNIT] - 1
-    for row in rows:
-        unit = grid.values[row][index]
-        if type(unit) is not str or unit not in vocabulary.unit_titles:
-            return None
-    return Table(grid, layout, _NO_CAPTION, rows) if rows else None
 
 
 def continued_tables(grid: Grid, previous: Table, vocabulary: Vocabulary) -> list[Table]:
@@ -315,10 +303,13 @@ class _RowSorter:
     def _heads_group(self, row: int) -> bool:
         """Say whether a row is `I` above the units `1`, `2`, so that its figures are their sums."""
         layout = self.table.layout
-        if self.role != UNIT or layout.header.uses_ids or len(layout.header.names) > 1:
+        if self.role != UNIT or len(layout.header.names) > 1:
+            return False
+        if layout.header.uses_ids and undone("subtotal-under-ids"):
             return False
         column = layout.roles.get(ROW_NUMBER, self.column)
-        is_group = _GROUP_NUMBER.match(self.grid.text(row, column))
+        may_be_id = layout.header.uses_ids and column == self.column  # such as `A` or `B.2`
+        is_group = (_GROUP_TITLE if may_be_id else _GROUP_NUMBER).match(self.grid.text(row, column))
         return bool(is_group) and self.grid.text(row + 1, column)[:1].isdigit()
 
     def _lists_unit(self, row: int) -> bool:

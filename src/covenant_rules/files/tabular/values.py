@@ -33,6 +33,7 @@ from covenant_rules.formula.quantity import (
     STATED_POINTS,
     Quantity,
     Unit,
+    shortest_decimal,
     unmistakable_text,
 )
 from covenant_rules.text.diagnostics import Diagnostic, NumberError, diagnostic
@@ -52,12 +53,14 @@ DATE_FOR_NUMBER = "E920"
 TIME_OF_DAY = "E921"
 PERCENT_FOR_NUMBER = "E922"
 
+_DIGITS_BEFORE_TRACE = 13
 _REMEMBERED_NUMBERS = 2**14  # of one quantity; a percentage with two decimals has 10,001
 _PLAIN_ANSWERS = {
     **dict.fromkeys(("1", "có", "True"), Fraction(1)),
     **dict.fromkeys(("0", "không", "False"), Fraction(0)),
 }
 _PLAIN = re.compile(r"([0-9]{1,18})(?:[.,]([0-9]{1,2}))?")
+_FLOAT = re.compile(r"-?[0-9]{1,16}\.[0-9]{1,21}")
 _ISO_DATE = re.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}")
 _EXPONENT = re.compile(r"[+-]?[0-9](?:[.,][0-9]+)?[eE][+-]?[0-9]{1,3}")
 _DAY_ZERO_OF_EXCEL = date(1899, 12, 30)
@@ -98,6 +101,31 @@ def parse_value(
         return _parse_duration(value, quantity)
     if not isinstance(value, str):
         return _parse_typed(value, quantity, _factor(value, unit, quantity, title))
+    try:
+        return _parse_text(value, unit, quantity, title, decimal_mark)
+    except NumberError:
+        if quantity.unit is Unit.DATE or not is_written_float(value):
+            raise
+        return _parse_typed(float(value), quantity, _factor(value, unit, quantity, title))
+
+
+def is_written_float(text: str) -> bool:
+    """Say whether *text* is how a program writes a float that a person would write shorter.
+
+    >>> is_written_float("1.0"), is_written_float("56.99999999999999"), is_written_float("1.000")
+    (True, True, False)
+    """
+    if not _FLOAT.fullmatch(text) or repr(float(text)) != text:
+        return False
+    meant = shortest_decimal(float(text))
+    # Only a run of zeros or nines is the trace of a sum; other digits may have been typed.
+    has_trace = meant != Decimal(text) and len(meant.as_tuple().digits) <= _DIGITS_BEFORE_TRACE
+    return has_trace or text.endswith(".0")
+
+
+def _parse_text(
+    value: str, unit: str, quantity: Quantity, title: str, decimal_mark: str | None
+) -> Fraction:
     if quantity.unit in IN_WORDS:
         return quantity.parse(clean_text(value))
     digits, own_unit = split_amount(value)

@@ -1,0 +1,114 @@
+"""Names compared a whole column at a time.
+
+These functions only pick suspects. `name_key` and the readers of a folder judge them.
+"""
+
+from __future__ import annotations
+
+import unicodedata
+
+import polars as pl
+
+from covenant_rules.text.names import name_key
+
+SLICE = 2**17  # names that are joined into one text
+END = "\0"
+_READ_AS = {
+    "đð": "d",
+    "\u2010\u2013\u2014\u2212\uf02d": "-",
+    "\u2018\u2019“”": '"',
+    "\x85\u2028\u2029": " ",
+}
+_BLANKS = b"\t\n\v\f\r\x1c\x1d\x1e"
+_INVISIBLE = bytes(code for code in (*range(1, 32), 127) if code not in _BLANKS)
+_AS_SPACES = bytes.maketrans(_BLANKS, b" " * len(_BLANKS))
+_Y_AS_I = bytes.maketrans(b"y", b"i")
+_NOT_IN_KEYS = b" '\"+<>=%"
+_TONES = "\u0300\u0301\u0303\u0309\u0323"
+
+
+def bare_names(names: pl.Series) -> pl.Series:
+    """Return names in small ASCII letters, with single spaces and without marks.
+
+    >>> bare_names(pl.Series([" TỔNG  cộng", "Đà Nẵng"])).to_list()
+    ['tong cong', 'da nang']
+    """
+    return _rewritten(names, as_keys=False)
+
+
+def one_spelling(names: pl.Series) -> pl.Series:
+    """Return names so that two are equal exactly if their `name_key` is; a blank one is empty.
+
+    >>> one_spelling(pl.Series(["Hòa", "HOÀ", "Hóa", " "])).to_list()
+    ['Hòa', 'Hòa', 'Hóa', '']
+    """
+    keys = _rewritten(names, as_keys=True)
+    if keys is names:
+        return names
+    is_blank = keys == ""
+    if keys.n_unique() == names.n_unique() and not is_blank.any():
+        return names
+    suspects = pl.DataFrame({"name": names, "key": keys}).unique("name", maintain_order=True)
+    suspects = suspects.filter(pl.col("key").is_duplicated() | (pl.col("key") == ""))
+    # Many names differ only in their marks, as Tân Thạnh and Tân Thành do.
+    marks = pl.col("name").str.normalize("NFKD").str.replace_all("[^\u0300-\u0323]", "")
+    likeness = pl.struct(
+        "key",
+        tones=marks.str.replace_all(f"[^{_TONES}]", ""),
+        others=marks.str.replace_all(f"[{_TONES}]", ""),
+    )
+    suspects = suspects.filter(likeness.is_duplicated() | (pl.col("key") == ""))
+    first_spellings = {"": ""}
+    spellings = {
+        name: first_spellings.setdefault(name_key(name), name) for name in suspects["name"]
+    }
+    return names.replace(spellings) if spellings else names
+
+
+def _rewritten(names: pl.Series, *, as_keys: bool) -> pl.Series:
+    """Return bare names, or keys that all spellings of a name share; *names* itself if none changes.
+
+    Python rewrites one long text several times faster than polars rewrites many short ones.
+    """
+    slices = []
+    is_changed = False
+    for start in range(0, len(names), SLICE):
+        own = names.slice(start, SLICE)
+        written = _joined(own)
+        text = _bare_text(written)
+        if as_keys:
+            text = _key_text(text)
+        if text.decode() != written:
+            is_changed = True
+            own = pl.Series([text[1:-1].decode()]).str.split(END)[0]
+        slices.append(own)
+    return pl.concat(slices) if is_changed else names
+
+
+def _joined(names: pl.Series) -> str:
+    """Return one text with `END` before and after each name."""
+    text: str = names.str.join(END).item()
+    if text.count(END) >= len(names):
+        text = names.str.replace_all(END, "\x01", literal=True).str.join(END).item()
+    return f"{END}{text}{END}"
+
+
+def _bare_text(text: str) -> bytes:
+    if not text.isascii():
+        text = unicodedata.normalize("NFKD", text).casefold()
+        for characters, reading in _READ_AS.items():
+            for character in characters:
+                text = text.replace(character, reading)
+    bare = text.encode("ascii", "ignore").lower().translate(_AS_SPACES, _INVISIBLE)
+    if b" " not in bare:
+        return bare
+    while b"  " in bare:
+        bare = bare.replace(b"  ", b" ")
+    return bare.replace(b" \0", b"\0").replace(b"\0 ", b"\0")
+
+
+def _key_text(bare: bytes) -> bytes:
+    key = bare.translate(_Y_AS_I, _NOT_IN_KEYS)
+    while (b"." in key or b":" in key) and (b".\0" in key or b":\0" in key):
+        key = key.replace(b".\0", b"\0").replace(b":\0", b"\0")
+    return key

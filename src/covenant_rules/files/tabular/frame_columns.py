@@ -1,0 +1,98 @@
+"""Columns that a data frame has only because of how it is stored: the index of pandas, and single floats."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator, Sequence
+from typing import TYPE_CHECKING, Any
+
+from covenant_rules.files.tabular.cells import UNIT
+from covenant_rules.files.tabular.labels import ASIDE, PERSON, ROW_NUMBER, column_role
+from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
+
+if TYPE_CHECKING:
+    from covenant_rules.files.tabular.vocabulary import Vocabulary
+
+SINGLE_FLOAT = "W775"
+UNNAMED_LEVEL = "^__index_level_[0-9]+__$"
+
+_SURE_DIGITS = 7  # of a single float
+_SURE_INTEGERS = 2**24
+
+
+def idle_index(schema: Any, vocabulary: Vocabulary | None) -> list[str]:
+    """Return the columns of an Arrow schema that hold an unnamed index of pandas, or its `idle_levels`."""
+    noted = [
+        level.get("name") if isinstance(level, dict) else level for level in _index_levels(schema)
+    ]
+    names = schema.names
+    idle = idle_levels([name for name in names if name in noted], names, vocabulary)
+    return [name for name in names if name in idle or re.match(UNNAMED_LEVEL, name)]
+
+
+def idle_levels(
+    levels: Sequence[Any], columns: Sequence[Any], vocabulary: Vocabulary | None
+) -> list[Any]:
+    """Return the levels of an index that only number the rows, as the key of a database does."""
+    if not levels or vocabulary is None:
+        return []
+    if not any(column_role(str(name)) in (UNIT, PERSON) for name in columns):
+        return []  # any of them may name the units
+    return [level for level in levels if not _has_meaning(str(level), vocabulary)]
+
+
+def _has_meaning(name: str, vocabulary: Vocabulary) -> bool:
+    is_signed = name == "ranked" or name.startswith("target:")
+    is_fact = column_role(name) not in (None, ASIDE, ROW_NUMBER)
+    return is_signed or is_fact or bool(vocabulary.keys(name))
+
+
+def range_index(schema: Any, count: int) -> dict[str, range]:
+    """Return a named index of evenly spaced numbers, of which a file with *count* rows holds only the ends."""
+    ranges = {}
+    for level in _index_levels(schema):
+        match level:
+            case {"name": str(name), "start": int(start), "stop": int(stop), "step": int(step)}:
+                is_whole = step != 0 and stop == start + count * step
+                if is_whole and name not in schema.names:
+                    ranges[name] = range(start, stop, step)
+    return ranges
+
+
+def with_range_index(table: Any) -> Any:
+    """Return the Arrow table of a file with its `range_index` as a column."""
+    for name, numbers in range_index(table.schema, len(table)).items():
+        table = table.append_column(name, [numbers])
+    return table
+
+
+def _index_levels(schema: Any) -> list[Any]:
+    """Return what pandas noted of its index: the name of a column, or a mapping for a range."""
+    try:
+        return list(json.loads(schema.metadata[b"pandas"])["index_columns"])
+    except (KeyError, TypeError, ValueError):
+        return []
+
+
+def as_double_floats(column: Any) -> Any:
+    """Return an Arrow column of single floats by their shortest decimals: 95.1, not 95.0999984741211."""
+    return column.cast("string").cast("float64")
+
+
+def check_single_floats(column: Any, name: str, start: Span) -> Iterator[Diagnostic]:
+    """Warn of the first single float in an Arrow column that has more digits than such a float keeps."""
+    from pyarrow import compute  # noqa: PLC0415  (an extra, and slow to import)
+
+    floats = as_double_floats(column)
+    size = compute.abs(floats)
+    digits = compute.replace_substring_regex(size.cast("string"), r"^[0.]+|\.|e.*", "")
+    is_long = compute.and_(
+        compute.greater(compute.utf8_length(digits), _SURE_DIGITS),
+        compute.not_equal(size, compute.floor(size)),
+    )
+    is_large = compute.and_(compute.greater_equal(size, _SURE_INTEGERS), compute.is_finite(size))
+    row = compute.index(compute.or_(is_long, is_large), value=True).as_py()
+    if row >= 0:
+        span = Span(start.file, start.line + row, start.column)
+        yield diagnostic(SINGLE_FLOAT, span, column=name, value=f"{floats[row].as_py():.15g}")
