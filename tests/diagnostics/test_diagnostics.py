@@ -35,6 +35,7 @@ CORE = Registry.of()
 
 # Codes that no folder of the corpus can show, with the reason.
 ELSEWHERE = {
+    **dict.fromkeys(("W907", "W908"), "speaks of the worksheet Review: made in tests/drafting/test_review_worksheet.py"),
     **dict.fromkeys(
         [
             *(f"E{n}" for n in range(450, 485) if n not in (468, 470)),
@@ -47,6 +48,10 @@ ELSEWHERE = {
         "made in tests/plugins/test_ready.py",
     ),
     "E598": "made in tests/plugins/test_user_invariants.py",
+    **dict.fromkeys(
+        ("W345", "W346", "W347", "W348", "W349"),
+        "needs a rule with a slip: made in tests/rules/test_slips.py",
+    ),
     "W344": "needs a record of an earlier release and its plugin: made in tests/compat",
     "E106": "needs a file of over 2 MB: made below",
     "E108": "needs a file of 200 000 values: made below",
@@ -126,6 +131,8 @@ ELSEWHERE = {
             "E773",
             "E774",
             "W774",
+            "W775",
+            "W776",
             "E801",
             "E802",
             "E804",
