@@ -4,6 +4,8 @@
 >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
 >>> cr.score(bloc)["don-vi-b"].rank
 1
+
+PYTEST_DONT_REWRITE: without this word, pytest warns in a program that imported the package before it started.
 """
 
 from __future__ import annotations

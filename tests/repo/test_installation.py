@@ -20,6 +20,7 @@ POLICE_WHEEL = "covenant_rules_police-0.3.0-py3-none-any.whl"
 def advice(monkeypatch):
     def advice(origin, name="police.clearance"):
         monkeypatch.setattr(installation, "_origin", lambda: origin)
+        monkeypatch.setattr(installation, "_is_installed", lambda _: False)
         with pytest.raises(cr.CovenantError) as caught:
             cr.Registry.of().ready(name)
         return caught.value.diagnostics[0].help("en")

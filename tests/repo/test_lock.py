@@ -45,7 +45,8 @@ def test_every_requirement_is_pinned_at_a_version_that_it_takes(folder):
         versions = [str(pin.specifier).removeprefix("==") for pin in all_pins if pin.name == name]
 
         assert versions, f"{name} is not pinned: run `just pin`"
-        assert all(requirement.specifier.contains(version) for version in versions), name
+        takes = any if requirement.marker else all  # one that is for some Pythons has a pin of its own
+        assert takes(requirement.specifier.contains(version) for version in versions), name
 
 
 def test_a_licence_that_is_not_free_is_noticed(monkeypatch, capsys):

@@ -13,7 +13,7 @@ def response_time(actual: Minutes, /, *, target: Goal, points: Points) -> Points
     """Full points at or under the target, none at twice the target."""
     if actual <= target:
         return points
-    return points * max(2 - actual / target, Number(0))
+    return points * max(2 - actual / target, 0)
 
 @hookimpl
 def covenant_rules_sector() -> Sector:

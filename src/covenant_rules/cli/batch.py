@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import sys
+from contextlib import nullcontext
 from pathlib import Path
 from typing import Annotated
 
@@ -74,10 +75,9 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
     seen.check()
     screen = Console(stderr=True)
     is_shown = screen.is_terminal if progress is None else progress
-    with (
-        watched_by(None),
-        Progress(console=screen, transient=screen.is_terminal, disable=not is_shown) as bar,
-    ):
+    bar = Progress(console=screen, transient=screen.is_terminal, disable=not is_shown)
+    # Before rich 14.3, a disabled bar still prints an empty line when it stops.
+    with watched_by(None), bar if is_shown else nullcontext():
         task = bar.add_task(say("commands.step_score", language), total=None)
         done = batch(
             bloc, in_, out, stage=stage, period=period, ledger=ledger, strict=strict, bad=bad, language=language,
