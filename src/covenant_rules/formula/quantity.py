@@ -22,6 +22,7 @@ from attrs import evolve, field, frozen
 
 from covenant_rules.formula.interval import NOTHING, Interval
 from covenant_rules.text.added_fields import AddedFields
+from covenant_rules.text.cut_names import level_once_called
 from covenant_rules.text.diagnostics import NumberError, RuleError, diagnostic, did_you_mean
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import (
@@ -265,7 +266,7 @@ class Quantity:
                 raise NumberError(diagnostic("E154", value=written))
             return Fraction(ANSWERS[answer])
         if self.unit is Unit.LEVEL:
-            level = _name_index(self.names).find(written)
+            level = _name_index(self.names).find(written) or level_once_called(written, self.names)
             if level is None:
                 names = ", ".join(f"`{name}`" for name in self.names)
                 near = did_you_mean(written, self.names)
