@@ -159,7 +159,7 @@ def _candidate(tables: Sequence[ScoringTable], regrouper: Regrouper) -> Candidat
     for run in () if outline.is_proved else runs:
         again = items_of(named)  # an outline changes its items
         for item in again:
-            item.is_running = item.row in run and item.label.style == "1"
+            item.is_running = item.row in run and bool(item.label.parts)
         if (through := build_outline(again, regrouper)).is_proved and through.has_proof:
             return Candidate(tuple(tables), dict(named), tuple(again), through)
     return Candidate(tuple(tables), dict(named), tuple(items), outline)
