@@ -19,6 +19,11 @@ GUESSES = {
     "Lỗi nhẹ trừ 2 điểm; hoặc lỗi nặng trừ 5 điểm": "hoặc",
     "Chỉ chọn một mức: vụ nhỏ trừ 1 điểm; vụ lớn trừ 5 điểm": "một mức",
     "Chậm từ 3 ngày trừ 1 điểm; chậm từ 9 ngày trừ 2 điểm (cộng dồn)": "cộng dồn",
+    "Nộp chậm trừ 2 điểm; không nộp trừ 5 điểm": "add up",
+    "Lỗi nhẹ trừ 2 điểm. Lỗi nặng trừ 5 điểm. Lấy mức cao hơn": "cao hơn",
+    "Mỗi lỗi trừ 1 điểm (chỉ trừ lần đầu)": "lần đầu",
+    "Chậm quá ba ngày trừ 1 điểm": "quá ba",
+    "Yêu cầu: đạt trên 90%. Mỗi hồ sơ trễ trừ 1 điểm": "trên 90%",
     "Cứ giảm 1% trừ 3 điểm": "1%",
     "Vắng quá 3 buổi thì mỗi buổi trừ 1 điểm": "quá 3",
     "Từ lần thứ hai trở đi, mỗi lần trừ 1 điểm": "thứ hai",
@@ -110,6 +115,20 @@ def test_a_level_is_named_by_all_before_its_colon(name):
 
 
 @pytest.mark.parametrize(
+    ("text", "stored", "points"),
+    [
+        ("Được công nhận: 10 điểm; không được công nhận: 0 điểm", "Được công", 10),
+        ("Được công nhận: 10 điểm; không được công nhận: 0 điểm", "không được công", 0),
+        ("Tốt: 10 điểm; Đạt: 5 điểm; Kém: 0 điểm", "Đạt: 5 điểm", 5),
+    ],
+)
+def test_a_report_may_name_a_level_as_a_release_offered_it(text, stored, points):
+    covenant = cr.apply_wording(imported("10", "").definition(), "1", text)
+
+    assert totals(covenant, [(stored,)]) == [points]
+
+
+@pytest.mark.parametrize(
     "words", ["cho điểm 0 trong trường hợp trễ hạn", "điểm 5 nếu thiếu phụ lục"]
 )
 @pytest.mark.parametrize(
@@ -121,6 +140,10 @@ def test_a_number_beside_the_word_for_points_is_listed(rows, words):
     table = f"TT|Nội dung|Điểm|Minh chứng\n{rows.format(words)}"
 
     assert words in questions_of(cr.import_table(as_csv(rows_of(table))))
+
+
+def test_points_in_brackets_are_listed():
+    assert "Tốt (10), khá (7)" in questions_of(imported("10", "Tốt (10), khá (7)"))
 
 
 def test_the_standard_points_in_a_title_are_not_listed():
@@ -163,7 +186,8 @@ def test_letters_may_stand_among_running_numbers():
         2.|Kiểm tra|20
         2.a)|Trong cơ quan|12
         3|Việc ba|5
-        4|Việc bốn|7
+        4|Việc bốn|4
+        4a|Việc mới thêm|3
         2.b)|Ở cơ sở|8
         5|Việc năm|3
         6|Việc sáu|5

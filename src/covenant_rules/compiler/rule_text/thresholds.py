@@ -9,7 +9,7 @@ import re
 from fractions import Fraction
 
 from covenant_rules.compiler.rule_text.statements import Threshold
-from covenant_rules.compiler.rule_text.vocabulary import NUMBER, find, read_number
+from covenant_rules.compiler.rule_text.vocabulary import NUMBER, ORDINAL, find, read_number
 from covenant_rules.formula.table import Band
 
 # Numbers that name something: dates, documents, articles, grades.
@@ -32,7 +32,11 @@ _THRESHOLD = (
     rf" ?(?P<open>dưới |cận |< ?)?(?P<second>{NUMBER})(?P<percent_after> ?%)?)?"
 )
 _ONWARDS = r"\btrở (?:(?P<up>lên)|xuống)\b"
-_ANY_COMPARISON = rf"(?:(?<!\w)|(?=[<>≤≥]))(?:{_SIGN}) ?{NUMBER}|\d[^.;:]{{0,60}}{_ONWARDS}"
+_SPELLED = r"(?:một|hai|ba|bốn|năm(?= (?:ngày|lần|buổi))|sáu|bảy|tám|chín|mười|nửa)\b"
+_ANY_COMPARISON = (
+    rf"(?:(?<!\w)|(?=[<>≤≥]))(?:{_SIGN}) ?(?:{NUMBER}|{_SPELLED})"
+    rf"|\d[^.;:]{{0,60}}{_ONWARDS}|(?<![\w/-])\d{{1,3}} ?[-–] ?\d{{1,3}}\b"
+)
 
 
 def without_names(text: str) -> str:
@@ -61,7 +65,7 @@ def has_figure(text: str) -> bool:
 def comparison_in(text: str) -> re.Match[str] | None:
     """Return the first place where *text* compares a figure, or counts only from a later case on."""
     plain = without_names(text)
-    return find(_ANY_COMPARISON, plain) or find(r"\b(?:lần|vụ|buổi) thứ \w|\btrở đi\b", text)
+    return find(_ANY_COMPARISON, plain) or find(ORDINAL, text)
 
 
 def per_cents_in(text: str) -> set[Fraction | None]:

@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from fractions import Fraction
+from itertools import pairwise
 
 from covenant_rules.compiler.rule_text import vocabulary as words
 from covenant_rules.compiler.rule_text.clauses import without_steps
@@ -23,6 +24,7 @@ _COUNTING = {"core.if_any", "core.per_case"}
 _CHOOSING = {"core.levels", "core.banded", "core.banded_share"}
 _STEPPING = {"core.exceed_points", "core.exceed_relative", "core.stepped"}
 _ALL = Fraction(100)  # `100% hồ sơ` says `all`, and compares nothing
+_BRACKETED = rf"[^\W\d] \({words.NUMBER}\)(?=[,;.]|$)"  # `tốt (10), khá (7)`
 _SENTENCE = r"(?:[^.;\n]|\.(?=\d))+"
 
 
@@ -38,10 +40,11 @@ def unused_words(writer: Writer, text: str) -> list[Note]:
     ['unused_choice']
     """
     figures = [
-        Note(clause.origin, "unused_figure", (clause.text,))
+        Note(clause.origin, "clause" if _may_be_level(clause) else "unused_figure", (clause.text,))
         for clause in clauses_with_unused_figures(writer)
     ]
-    return [*figures, *unused_choices(writer, text)]
+    choices = [*_unused_choices(writer, text)] or [*_likely_levels(writer)]
+    return [*figures, *choices, *_unasked_requirements(writer, text)]
 
 
 def clauses_with_unused_figures(writer: Writer) -> Iterator[Clause]:
@@ -59,7 +62,7 @@ def _is_used(clause: Clause, line: WrittenLine, lines: Sequence[WrittenLine]) ->
     compares = comparison_in(condition) is not None
     if "core.graded" in rules:
         return True
-    if clause.sign and find(words.SPLIT_VERB, clause.text):
+    if _may_be_level(clause):
         return False
     if rules & _CHOOSING:  # the figure is compared, or a person chooses by it
         return True
@@ -77,6 +80,11 @@ def _is_used(clause: Clause, line: WrittenLine, lines: Sequence[WrittenLine]) ->
         # A bare per cent may be a step, and two thresholds may be levels.
         return compares and not any(_is_rival(other) for other in lines if other is not line)
     return True
+
+
+def _may_be_level(clause: Clause) -> bool:
+    """Say whether the verb that takes or adds the points may be the end of a level's name."""
+    return bool(clause.sign and find(words.SPLIT_VERB, clause.text))
 
 
 def _condition_of(clause: Clause) -> str:
@@ -101,7 +109,7 @@ def _is_rival(line: WrittenLine) -> bool:
     return any(one.sign == "bonus" and comparison_in(_condition_of(one)) for one in line.clauses)
 
 
-def unused_choices(writer: Writer, text: str) -> Iterator[Note]:
+def _unused_choices(writer: Writer, text: str) -> Iterator[Note]:
     """Yield a note for each sentence that says which amounts count, where the lines say otherwise."""
     lines = [line for line in writer.lines if line.clauses]
     for sentence in re.findall(_SENTENCE, text):
@@ -120,6 +128,24 @@ def unused_choices(writer: Writer, text: str) -> Iterator[Note]:
             yield Note(meant[0].clauses[0].origin, "unused_choice", (sentence.strip(" -+"),))
 
 
+def _likely_levels(writer: Writer) -> Iterator[Note]:
+    """Yield a note where the single penalties of one sentence add up; they are mostly levels."""
+    once = [line.clauses[0] for line in writer.lines if line.body.get("penalty") == "core.if_any"]
+    for before, clause in pairwise(once):
+        is_same_line = (before.origin.row, before.line) == (clause.origin.row, clause.line)
+        if is_same_line and not clause.opens:
+            yield Note(clause.origin, "added_up")
+
+
+def _unasked_requirements(writer: Writer, text: str) -> Iterator[Note]:
+    """Yield a note for each explanation that sets a threshold, where all points are given unasked."""
+    if not any("core.full" in _rules_of(line) for line in writer.lines):
+        return
+    for sentence in re.findall(_SENTENCE, text):
+        if find(words.EXPLANATION, sentence.strip(" -+")) and comparison_in(sentence):
+            yield Note(Origin(), "unused_figure", (sentence.strip(" -+"),))
+
+
 def _is_choice(line: WrittenLine) -> bool:
     return "best_of" in line.body or bool(_rules_of(line) & _CHOOSING)
 
@@ -136,3 +162,6 @@ def unused_points(
     for sentence in re.findall(_SENTENCE, text):
         if not figures_about_points(sentence) <= used:
             yield Note(origin, "requirement", (sentence.strip(" -+"),))
+    for passage in text.splitlines():
+        if len(re.findall(_BRACKETED, passage)) > 1:
+            yield Note(origin, "requirement", (passage,))

@@ -151,9 +151,11 @@ ONLY_ONE = r"\bchỉ (?:được )?(?:điền|chọn|chấm|tính|lấy)\b[^.;]{
 # Words that let only one of several amounts count, and those that let all count.
 CHOICE = (
     r"\bchỉ (?:được |bị )?(?:điền|chọn|chấm|tính|lấy|trừ|cộng|áp dụng|xét|hưởng)\b[^;]{0,40}?"
-    r"\b(?:0?1(?![\d.,])|một|nhất)\b|\b(?:trừ )?(?:theo )?mức (?:trừ )?(?:cao|thấp|nặng) nhất"
+    r"\b(?:0?1(?![\d.,])|một|nhất|đầu)\b"
+    r"|\b(?:trừ )?(?:theo|mức|lấy|tính)\b[^;:\d]{0,20} (?:cao|thấp|nặng|nhẹ|lớn) (?:nhất|hơn)(?! ?[\w:])"
     r"|\bkhông (?:được )?(?:cộng|trừ|tính) (?:dồn|gộp|trùng|lũy kế|luỹ kế)|^\W*hoặc\b"
-    r"|\b(?:một|0?1) trong (?:các |\w+ )?(?:mức|cách|phương án)\b|\bchọn (?:một|0?1)\b"
+    r"|\b(?:một|0?1) (?:trong (?:các |\w+ )?(?:mức|cách|phương án)|\w+ duy nhất)\b"
+    r"|\bchọn (?:một|0?1|mức)\b|\bt(?:ùy|uỳ) (?:theo )?(?:mức|tính chất)|\btrừ \w+ đầu\b"
 )
 ADDING_UP = r"\b(?:cộng|trừ|tính) (?:dồn|gộp)\b"
 # Before a colon, these name a level as often as they take or add points.
