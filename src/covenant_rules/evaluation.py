@@ -17,7 +17,7 @@ from covenant_rules.compiled.bloc import Bloc, Registration, fill, unknown_unit
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.links import Links
 from covenant_rules.compiled.roster import roster_of
-from covenant_rules.compiled.switches import Role
+from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.files.loader import NO_UNITS, with_cells
 from covenant_rules.files.recent import load_covenant, load_criterion
 from covenant_rules.files.reports.by_id import FIGURES, FigureNames, cells_of_figures
@@ -31,6 +31,7 @@ from covenant_rules.formula.rationals import Pair
 from covenant_rules.model.converters import ExactNumber
 from covenant_rules.rules.ready import Kind, Ready
 from covenant_rules.rules.registry import Registry
+from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.ledger import explain
 from covenant_rules.scoring.scorecard import Scorecard
@@ -188,17 +189,26 @@ def evaluate(  # noqa: PLR0913  (keywords for each thing that is scored)
     if unit is None or not bloc.registrations:
         bloc = _with_only_unit(bloc, name)
     bloc, stage = _at_stage(bloc, stage)
+    if (bloc.reports or bloc.links.own is not None) and not _rests_on_others(bloc, name):
+        bloc = _without_reports(bloc)
     given = {key: value for key, value in _by_name(figures).items() if value is not None}
+    return _evaluation(bloc, name, stage, given, is_criterion=is_criterion)
+
+
+def _evaluation(
+    bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object], *, is_criterion: bool
+) -> Evaluation:
+    """Score *figures* by the shortcut for their names, or else in the ordinary way, which may open one."""
 
     def score() -> Evaluation:
-        reported = with_figures(bloc, name, stage, given)
-        card = score_unit(reported, name, stage=stage)
+        reported = with_figures(bloc, unit, stage, figures)
+        card = score_unit(reported, unit, stage=stage)
         return Evaluation(card, _bearing_on_points(reported.warnings), reported, is_criterion)
 
-    shortcuts = shortcuts_of(bloc, name, stage)
+    shortcuts = shortcuts_of(bloc, unit, stage)
     if shortcuts is None:
         return score()
-    totals = shortcuts.totals(given)
+    totals = shortcuts.totals(figures)
     if totals is not None:
         total, unrounded = totals
         return _with_card_deferred(unrounded if is_criterion else total, bloc, score)
@@ -207,8 +217,8 @@ def evaluate(  # noqa: PLR0913  (keywords for each thing that is scored)
     is_sound = reported.warnings == bloc.warnings
     if is_sound and evaluation.card.is_classified and evaluation.card.unrounded.exact is not None:
         short_names = _short_names(bloc.covenant)
-        keys = [short_names.get(key, key) for key in given]
-        shortcuts.count(tuple(given), keys, evidence_of(reported, stage).of(name))
+        keys = [short_names.get(key, key) for key in figures]
+        shortcuts.count(tuple(figures), keys, evidence_of(reported, stage).of(unit))
     return evaluation
 
 
@@ -239,25 +249,37 @@ def _with_only_unit(bloc: Bloc, unit: str) -> Bloc:
 
 @once_per_value
 def _at_stage(bloc: Bloc, stage: str | None) -> tuple[Bloc, str]:
-    """Return *bloc* with only the reports that can bear on another unit's card, and the stage to score."""
+    """Return *bloc* with the reports of the stage to score alone, and that stage."""
     stage = choose_stage(bloc, stage)
-    reports = tuple(bloc.at(stage).values())
-    if reports and not _units_bear_on_each_other(bloc):
-        reports = ()
     warnings = tuple(warning for warning in bloc.warnings if warning.code != NO_UNITS)
-    return evolve(bloc, reports=reports, warnings=warnings), stage
+    return evolve(bloc, reports=tuple(bloc.at(stage).values()), warnings=warnings), stage
 
 
-def _units_bear_on_each_other(bloc: Bloc) -> bool:
-    """Say whether a unit's card may rest on another's report: by comparison, merger, link or name of its bloc."""
-    if roster_of(bloc).successors or bloc.links.own is not None:
+@once_per_value
+def _without_reports(bloc: Bloc) -> Bloc:
+    return evolve(bloc, reports=(), links=evolve(bloc.links, own=None))
+
+
+@once_per_value
+def _rests_on_others(bloc: Bloc, unit: str) -> bool:
+    """Say whether a unit's card may rest on another's report: by merger, link, comparison or the name of its bloc."""
+    registration = roster_of(bloc).registrations.get(unit)
+    if registration is None or registration.merged_from:
         return True
-    if any(report.bloc for report in bloc.reports):
+    if bloc.links.own is not None and unit in bloc.links.figures:
         return True
-    signed = (fill(bloc.covenant, registration) for registration in bloc.registrations)
-    distinct = {id(covenant): covenant for covenant in signed}
-    lines = (line for covenant in distinct.values() for line in covenant.lines)
-    return any(role is Role.BLOC for line in lines for role, _ in line.roles)
+    return _reports_name_blocs(bloc) or _compares_units(fill(bloc.covenant, registration))
+
+
+@once_per_value
+def _reports_name_blocs(bloc: Bloc) -> bool:
+    return any(report.bloc for report in bloc.reports)
+
+
+@once_per_value
+def _compares_units(covenant: Covenant) -> bool:
+    symbols = compile_covenant(covenant, frozenset()).symbols
+    return any(role_of(symbol.name)[0] is Role.BLOC for symbol in symbols)
 
 
 def with_figures(bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object]) -> Bloc:

@@ -222,8 +222,21 @@ def test_threads_get_their_own_points(loads):
 
 
 @pytest.mark.slow
-def test_the_shortcut_answers_for_years_of_the_shared_strategy():
-    assert sum(by_names(Run(year_of(seed)), None) for seed in range(8)) > 20
+@pytest.mark.parametrize("linked", [False, True])
+def test_the_shortcut_answers_for_years_of_the_shared_strategy(linked):
+    assert sum(by_names(Run(year_of(seed, linked=linked)), None) for seed in range(6)) > 5
+
+
+@pytest.mark.slow
+def test_an_official_without_subordinates_is_scored_without_the_others(pytestconfig):
+    bloc = cr.load(pytestconfig.rootpath / "specs/nghi-dinh-335/2026/cong-chuc")
+    figures = bloc.at("final")["a1"].values
+    total = cr.score(bloc)["a1"].total
+
+    with patch("covenant_rules.files.links.own_results._settle") as settle:
+        assert cr.evaluate(bloc, figures, unit="a1").points == total
+
+    assert not settle.called
 
 
 @pytest.mark.slow

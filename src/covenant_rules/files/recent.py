@@ -67,6 +67,8 @@ def load_covenant(covenant: Any, registry: Registry | None) -> Bloc:
             return loader()
         return _recent_covenant(_Request((key, value_key(registry)), loader))
 
+    if not os.path.exists(covenant):  # noqa: PTH110  (`Path` raises for text that is no name)
+        return loader()
     files = Files.of(Path(covenant))
     if files.links or is_workbook(files.covenant):
         return loader()  # links name files elsewhere, whose changes would go unseen

@@ -88,14 +88,13 @@ class Shortcuts:
 
 @once_per_value
 def shortcuts_of(bloc: Bloc, unit: str, stage: str) -> Shortcuts | None:
-    """Return the shortcuts of a unit; None unless it is registered and its own figures are all its evidence."""
+    """Return the shortcuts of a unit; None if it is not registered, or other reports may count."""
     registration = roster_of(bloc).registrations.get(unit)
-    if registration is None or bloc.reports or unit in bloc.links.figures:
+    if registration is None or bloc.reports or bloc.links.own is not None:
         return None
-    if bloc.links.own is not None:
-        return None
-    juror = unit if unit in bloc.covenant.jurors.values() else ""
-    nameless = evolve(registration, unit=juror, title=word("standings.unit"))
+    if unit in bloc.links.figures or unit in bloc.covenant.jurors.values():
+        return Shortcuts()  # no other unit is like it
+    nameless = evolve(registration, unit="", title=word("standings.unit"))
     # The hash of a registration leaves these out.
     signed = (*registration.slots.values(), *registration.targets.values())
     return _shared_shortcuts(bloc.covenant, (nameless, signed, stage))
@@ -107,9 +106,10 @@ def _shared_shortcuts(_covenant: Covenant, _kind_of_unit: Hashable) -> Shortcuts
 
 
 def _compile(keys: Sequence[str], example: UnitEvidence) -> _Compiled | None:
-    """Return the shortcut for reports with the figures *keys*; None if one is a title or a mark."""
+    """Return the shortcut for reports with the figures *keys*; None for a title, a mark or a linked figure."""
     vocabulary = Vocabulary.of(example.bloc)
-    if not vocabulary.measures.keys() >= set(keys):
+    given = set(keys)
+    if not given <= vocabulary.measures.keys() - example.linked.keys():
         return None
     formula = compile_covenant(example.covenant, frozenset()).formula
     conditions = failure_conditions(example.covenant).values()
@@ -118,24 +118,24 @@ def _compile(keys: Sequence[str], example: UnitEvidence) -> _Compiled | None:
         return None
     total, unrounded, *failures = roots
     # What needs a missing figure is never checked, and what no given figure moves is as in the example.
-    unchecked = _always_open(failures, set(keys))
-    failures = [node for node in failures if node not in unchecked and _names([node]) & set(keys)]
+    unchecked = _always_open(failures, given)
+    failures = [node for node in failures if node not in unchecked and _names([node]) & given]
     inputs = [Symbol(key, vocabulary.measures[key].quantity) for key in keys]
     readers = [_reader(key, vocabulary) for key in keys]
     return _Compiled(readers, _function([total, unrounded], failures, inputs))
 
 
 def _of_figures_alone(roots: Sequence[Node], example: UnitEvidence) -> list[Node] | None:
-    """Return *roots* with targets, facts and switches in place; None if they compare with the bloc."""
+    """Return *roots* with targets, facts, linked figures and switches in place; None if they compare with the bloc."""
     nodes = tree.arrange(roots)
     known = {}
     for node in nodes:
-        if isinstance(node, Symbol) and node.name not in example.figures:
+        if isinstance(node, Symbol) and node.name not in example.report.values:
             role, key = role_of(node.name)
             if role is Role.BLOC:
                 return None
-            value = example.of_symbol(role, key)
-            if value is not None and value.exact is not None:
+            value = example.of_symbol(role, key) or node.quantity.range
+            if value.exact is not None:
                 known[node.name] = value.exact
     done: dict[Node, Node] = {}
     try:
