@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import csv
+import re
 from fractions import Fraction
 from functools import cache
 from pathlib import Path
@@ -120,7 +121,11 @@ def test_an_illustration_adds_to_what_is_printed(source: str) -> None:
     """The sheet is the same, every printed row is still there, and whatever is added says that it is made up."""
     printed = ROOT / "specs" / FOLDERS[source]
     completed = printed.with_name(f"{printed.name}-illustration")
-    assert (printed / "covenant.yaml").read_bytes() == (completed / "covenant.yaml").read_bytes()
+    sheet = (completed / "covenant.yaml").read_text(encoding="utf-8")
+    untitled, remarks = re.subn(
+        r" \((minh họa|an illustration)[;,].*\)$", "", sheet, flags=re.MULTILINE
+    )
+    assert (untitled, remarks) == ((printed / "covenant.yaml").read_text(encoding="utf-8"), 2)
     evidence, added = rows(printed), rows(completed)
     for row in evidence:
         added.remove(row)

@@ -11,8 +11,8 @@
 covenant: bac-giang-noi-chinh
 edition: "2019, thông qua ngày 24/7/2019"
 title:
-  vi: Giao ước thi đua năm 2019, Khối thi đua các cơ quan Nội chính tỉnh Bắc Giang
-  en: Emulation covenant of 2019, bloc of the internal-affairs agencies of Bắc Giang province
+  vi: Giao ước thi đua năm 2019, Khối thi đua các cơ quan Nội chính tỉnh Bắc Giang (minh họa, có số liệu giả định)
+  en: Emulation covenant of 2019, bloc of the internal-affairs agencies of Bắc Giang province (an illustration, with made-up figures)
 source: Sơ kết Khối Nội chính Bắc Giang (01/08/2019)
 scale: 100  # our reading
 year: {from: 2019-01-01, to: 2019-12-31}

@@ -12,8 +12,8 @@
 covenant: kien-giang-tinh
 edition: "2018, 6 tháng đầu năm"
 title:
-  vi: Thi đua 6 tháng đầu năm 2018, tỉnh Kiên Giang
-  en: Emulation in the first half of 2018, Kiên Giang province
+  vi: Thi đua 6 tháng đầu năm 2018, tỉnh Kiên Giang (minh họa, có số liệu giả định)
+  en: Emulation in the first half of 2018, Kiên Giang province (an illustration, with made-up figures)
 source: 5 nhiệm vụ, giải pháp đẩy mạnh công tác thi đua, khen thưởng 6 tháng cuối năm 2018, ngày 18.07.2018
 scale: 100  # our reading
 year: {from: 2018-01-01, to: 2018-06-30}  # "6 tháng đầu năm"

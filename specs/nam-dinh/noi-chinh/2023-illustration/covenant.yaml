@@ -10,8 +10,8 @@
 covenant: nam-dinh-noi-chinh
 edition: "2023"
 title:
-  vi: Giao ước thi đua năm 2023, Khối thi đua các cơ quan Nội chính tỉnh Nam Định
-  en: Emulation covenant of 2023, bloc of the internal-affairs agencies of Nam Định province
+  vi: Giao ước thi đua năm 2023, Khối thi đua các cơ quan Nội chính tỉnh Nam Định (minh họa, có số liệu giả định)
+  en: Emulation covenant of 2023, bloc of the internal-affairs agencies of Nam Định province (an illustration, with made-up figures)
 source: Phát huy hiệu quả phong trào thi đua Khối các cơ quan Nội chính, ngày 23/02/2024
 scale: 100  # our reading
 year: {from: 2023-01-01, to: 2023-12-31}
