@@ -24,7 +24,12 @@ MEASURES = {
 
 
 def ledger(line, figures, registry=None):
-    criterion = {"id": "1.1", "title": "Work", "points": 10, "lines": line if isinstance(line, list) else [line]}
+    criterion = {
+        "id": "1.1",
+        "title": "Work",
+        "points": 10,
+        "lines": line if isinstance(line, list) else [line],
+    }
     covenant = {
         "covenant": "k", "edition": "1", "title": "K", "when_missing": "pending", "measures": MEASURES,
         "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
@@ -32,16 +37,25 @@ def ledger(line, figures, registry=None):
         "contents": [{"id": "1", "title": "All", "points": 10, "criteria": [criterion]}],
     }  # fmt: skip
     units = {"covenant": "k", "units": [{"unit": "a", "title": "A"}]}
-    bloc = cr.load(covenant, registrations=units, reports=[{"unit": "a", **figures}], registry=registry)
+    bloc = cr.load(
+        covenant, registrations=units, reports=[{"unit": "a", **figures}], registry=registry
+    )
     return cr.score(bloc)["a"].ledger
 
 
 def sentence(account, language="en"):
-    return account.text(language, "1.1").splitlines()[-1].strip()
+    lines = [line.strip() for line in account.text(language, "1.1").splitlines()]
+    return next(
+        line for line in reversed(lines) if not line.startswith(("For more points", "Để được thêm"))
+    )
 
 
 def target(actual, value, better="higher"):
-    return {"award": "core.target_met", "with": {"target": value, "better": better}, "from": {"actual": actual}}
+    return {
+        "award": "core.target_met",
+        "with": {"target": value, "better": better},
+        "from": {"actual": actual},
+    }
 
 
 @pytest.mark.parametrize(
@@ -116,7 +130,10 @@ def test_a_plugin_gets_a_sentence_and_no_target_is_guessed(rule, settings, wordi
     assert sentence(ledger(line, {"done": 1200}, tourism(wording)), "vi") == expected
 
 
-@pytest.mark.parametrize("wording", [{"vi": "{guest}", "en": ""}, {"vi": "{guests.real}", "en": ""}, {"vi": "khách"}, "khách"])
+@pytest.mark.parametrize(
+    "wording",
+    [{"vi": "{guest}", "en": ""}, {"vi": "{guests.real}", "en": ""}, {"vi": "khách"}, "khách"],
+)
 def test_a_wrong_wording_is_refused_when_the_rule_is_read(wording):
     line = {"award": "tourism.visitors", "with": {"goal": 1}, "from": {"guests": "done"}}
     with pytest.raises(cr.CovenantError) as refused:
@@ -125,14 +142,25 @@ def test_a_wrong_wording_is_refused_when_the_rule_is_read(wording):
 
 
 def test_both_ends_of_a_corridor_are_compared_with_the_result():
-    line = {"award": "tourism.occupancy", "with": {"least": 50, "most": 80}, "from": {"guests": "done"}}
-    assert "threshold of 50, and 20 (25 %) above the threshold of 80" in sentence(ledger(line, {"done": 100}, tourism()))
+    line = {
+        "award": "tourism.occupancy",
+        "with": {"least": 50, "most": 80},
+        "from": {"guests": "done"},
+    }
+    assert "threshold of 50, and 20 (25 %) above the threshold of 80" in sentence(
+        ledger(line, {"done": 100}, tourism())
+    )
 
 
 def test_the_formula_of_a_plugin_says_what_it_does_to_the_points():
-    lines = [{"award": "core.full"}, {"penalty": "tourism.crowding", "from": {"guests": "done", "grave": "grave"}}]
+    lines = [
+        {"award": "core.full"},
+        {"penalty": "tourism.crowding", "from": {"guests": "done", "grave": "grave"}},
+    ]
     (page, *_) = cr.questions(ledger(lines, {"done": 1}, tourism()).bloc, "a")
-    assert re.search("Quá tải: trừ số điểm bằng .*nếu “Grave” là có", " ".join(row.how for row in page.rows))
+    assert re.search(
+        "Quá tải: trừ số điểm bằng .*nếu “Grave” là có", " ".join(row.how for row in page.rows)
+    )
 
 
 def test_a_stored_ledger_still_speaks():
@@ -148,4 +176,6 @@ def test_no_rule_form_shows_a_trace_or_a_fraction(pytestconfig):
     assert len(folders) > 30
     for bloc in map(cr.load, folders):
         for result in cr.score(bloc, stage=bloc.stages[-1]):
-            assert not re.search(r"\d \d+/\d|≈|điều kiện sai|: sai|@|None", result.ledger.text("vi"))
+            assert not re.search(
+                r"\d \d+/\d|≈|điều kiện sai|: sai|@|None", result.ledger.text("vi")
+            )

@@ -70,10 +70,10 @@ def test_the_new_package_passes_its_kit(written):
 
 
 def test_its_own_tests_pass_in_its_folder(written):
-    """Its author runs pytest at once: fifteen checks of one rule, two of its ready criterion, two cases."""
+    """Its author runs pytest at once: fifteen checks of one rule, four of its ready criterion, two cases."""
     done = run(sys.executable, "-m", "pytest", *QUIET, cwd=written[0], PYTHONPATH=str(written[0]))
     assert done.returncode == 0, done.stdout
-    assert "19 passed" in done.stdout
+    assert "21 passed" in done.stdout
 
 
 def test_a_rule_is_at_most_twenty_lines(tmp_path):

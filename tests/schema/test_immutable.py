@@ -18,6 +18,8 @@ REVIEWED = {
     "#/$defs/violation/kind: minLength": "any text now; the pattern of an id asked for one character too",
     "#/$defs/violation/kind: pattern": "any text now, where it was an id",
     "#/$defs/criterion: oneOf": "one more way to write a criterion",
+    "#/$defs/rule: anyOf 178": "the pattern of rules with an edition lists more rules",
+    "#/$defs/source: anyOf 9": "`of` was the id of a measure, and is any source now",
     "#/$defs/measure: oneOf": "`unit` was asked for, and is one of two now",
 }
 NAMES = ("covenant", "registrations", "awards", "links")
@@ -60,13 +62,17 @@ def definitions(schema, has):
 def test_every_narrowing_is_noticed():
     """A key that is gone or asked for, a word, a limit, a type, a pattern, a reference: each is named where it is."""
     schema = published("awards")
-    closed = definitions(schema, lambda part: part.get("additionalProperties") is False and part.get("properties"))[0]
+    closed = definitions(
+        schema, lambda part: part.get("additionalProperties") is False and part.get("properties")
+    )[0]
     keys = schema["$defs"][closed]["properties"]
     key = next(iter(keys))
     here = ("$defs", closed)
     for narrow in (
         changed("awards", *here, "properties", key, to=None),
-        changed("awards", *here, "required", to=[*schema["$defs"][closed].get("required", []), "more"]),
+        changed(
+            "awards", *here, "required", to=[*schema["$defs"][closed].get("required", []), "more"]
+        ),
         changed("awards", *here, "properties", key, to=False),
         changed("awards", *here, "maxProperties", to=1),
         changed("awards", "$ref", to="#/$defs/other"),
@@ -93,7 +99,13 @@ def test_every_narrowing_is_noticed():
         ({"anyOf": [{"const": 1}, {"const": 2}]}, {"anyOf": [{"const": 1}]}),
         ({"allOf": [{"minimum": 1}]}, {"allOf": [{"minimum": 1}, {"maximum": 2}]}),
         ({"oneOf": [{"const": 1}]}, {"oneOf": [{"const": 1}, {"minimum": 0}]}),
-        ({"$defs": {"old": {}}}, {"$defs": {"old": {}}, "allOf": [{"if": {"const": 1}, "then": {"$ref": "#/$defs/old"}}]}),
+        (
+            {"$defs": {"old": {}}},
+            {
+                "$defs": {"old": {}},
+                "allOf": [{"if": {"const": 1}, "then": {"$ref": "#/$defs/old"}}],
+            },
+        ),
         ({"not": {"const": 1}}, {"not": {"enum": [1, 2]}}),
         ({"type": "string"}, False),
     ],
@@ -111,7 +123,10 @@ def test_a_narrower_schema(old, new):
         ({"const": "a"}, {"enum": ["a", "b"]}),
         ({"required": ["a", "b"]}, {"required": ["a"]}),
         ({"minimum": 1, "maxItems": 3}, {"minimum": 0}),
-        ({"additionalProperties": False}, {"additionalProperties": False, "properties": {"a": {"type": "string"}}}),
+        (
+            {"additionalProperties": False},
+            {"additionalProperties": False, "properties": {"a": {"type": "string"}}},
+        ),
         ({"additionalProperties": False}, {}),
         ({"pattern": "a", "title": "A"}, {"title": "B", "description": "…"}),
         ({"anyOf": [{"const": 1}]}, {"anyOf": [{"const": 2}, {"enum": [1, 3]}]}),
@@ -119,7 +134,13 @@ def test_a_narrower_schema(old, new):
         ({"allOf": [{"minimum": 1}, {"maximum": 2}]}, {"allOf": [{"maximum": 3}]}),
         ({"$defs": {"a": {"const": 1}}}, {"$defs": {"a": {"enum": [1, 2]}, "b": {"const": 1}}}),
         (False, {"type": "string"}),
-        ({"$defs": {}}, {"$defs": {"with.new": {}}, "allOf": [{"if": {"const": "new"}, "then": {"$ref": "#/$defs/with.new"}}]}),
+        (
+            {"$defs": {}},
+            {
+                "$defs": {"with.new": {}},
+                "allOf": [{"if": {"const": "new"}, "then": {"$ref": "#/$defs/with.new"}}],
+            },
+        ),
     ],
 )
 def test_a_wider_schema(old, new):

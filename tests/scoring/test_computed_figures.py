@@ -54,14 +54,24 @@ pass_rate = school.measure(
     from_={"part": passed, "whole": pupils},
 )
 school.measure(
-    "reached", LEVELS, vi="Mức đạt", en="Level reached", rule=level, from_={"rate": pass_rate}, with_={"first": 80}
+    "reached",
+    LEVELS,
+    vi="Mức đạt",
+    en="Level reached",
+    rule=level,
+    from_={"rate": pass_rate},
+    with_={"first": 80},
 )
 REGISTRY = cr.Registry.of(school)
 
 COUNT = {"unit": "count", "low": 0, "high": 1000}
 # Each is written before what it is computed from.
 MEASURES: dict[str, Any] = {
-    "met": {"title": "Standard", "rule": "school.is_met", "from": {"reached": "school.reached", "dropouts": "left"}},
+    "met": {
+        "title": "Standard",
+        "rule": "school.is_met",
+        "from": {"reached": "school.reached", "dropouts": "left"},
+    },
     "size": {
         "title": "Size",
         "unit": "level",
@@ -73,9 +83,17 @@ MEASURES: dict[str, Any] = {
     "left": {"title": "Dropouts", **COUNT, "part_of": "school.pupils"},
 }
 CRITERIA = [
-    {"rule": "core.levels", "with": {"levels": {"chưa đạt": 0, "mức 1": 6, "mức 2": 10}}, "from": {"level": "school.reached"}},
+    {
+        "rule": "core.levels",
+        "with": {"levels": {"chưa đạt": 0, "mức 1": 6, "mức 2": 10}},
+        "from": {"level": "school.reached"},
+    },
     {"rule": "core.yes_no", "with": {"yes": 10, "no": 1}, "from": {"met": "met"}},
-    {"rule": "core.levels", "with": {"levels": {"small": 3, "large": 10}}, "from": {"level": "size"}},
+    {
+        "rule": "core.levels",
+        "with": {"levels": {"small": 3, "large": 10}},
+        "from": {"level": "size"},
+    },
 ]
 ROWS = [
     {"unit": "a", "school.pupils": 200, "school.passed": 190, "left": 2},  # 95 %: 10 + 10 + 10
@@ -86,7 +104,10 @@ TOTALS = {"a": 30, "b": 10, "c": 11}
 
 
 def covenant(measures: dict[str, Any] = MEASURES, criteria: list[Any] = CRITERIA) -> dict[str, Any]:
-    scored = [{"id": f"1.{n}", "title": f"Item {n}", "points": 10, **one} for n, one in enumerate(criteria, 1)]
+    scored = [
+        {"id": f"1.{n}", "title": f"Item {n}", "points": 10, **one}
+        for n, one in enumerate(criteria, 1)
+    ]
     return {
         "covenant": "khoi",
         "edition": "2026",
@@ -96,7 +117,9 @@ def covenant(measures: dict[str, Any] = MEASURES, criteria: list[Any] = CRITERIA
         "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
         "when_missing": "pending",
         "measures": measures,
-        "contents": [{"id": "1", "title": "Nhiệm vụ", "points": 10 * len(scored), "criteria": scored}],
+        "contents": [
+            {"id": "1", "title": "Nhiệm vụ", "points": 10 * len(scored), "criteria": scored}
+        ],
     }
 
 
@@ -130,13 +153,18 @@ def test_frames_and_batch_agree(tmp_path: Path) -> None:
 
     cr.batch(bloc, tmp_path / "in.csv", tmp_path / "out.parquet", strict=True)
 
-    for table in (pl.DataFrame(cr.score(bloc, pl.DataFrame(ROWS))), pl.read_parquet(tmp_path / "out.parquet")):
+    for table in (
+        pl.DataFrame(cr.score(bloc, pl.DataFrame(ROWS))),
+        pl.read_parquet(tmp_path / "out.parquet"),
+    ):
         assert dict(zip(table["unit"], table["total"], strict=True)) == TOTALS
 
 
 def test_model_objects_and_pickles_agree() -> None:
     written = model.read(model.Covenant, cr.load(covenant(), registry=REGISTRY))
-    met = model.Measure("Standard", rule=is_met, from_={"reached": "school.reached", "dropouts": "left"})
+    met = model.Measure(
+        "Standard", rule=is_met, from_={"reached": "school.reached", "dropouts": "left"}
+    )
     built = evolve(written, measures={**written.measures, "met": met})
 
     bloc = cr.load(built, reports=ROWS, registry=REGISTRY)
@@ -154,22 +182,48 @@ def test_a_record_verifies_without_the_plugin() -> None:
 
 def test_a_condition_takes_a_computed_answer_and_level() -> None:
     def award(name: str, band: str) -> dict[str, Any]:
-        return {"id": name, "title": name, "when": [{"measure": {"of": name, "is": band}}], "quota": {"at_most": "none"}}
+        return {
+            "id": name,
+            "title": name,
+            "when": [{"measure": {"of": name, "is": band}}],
+            "quota": {"at_most": "none"},
+        }
 
-    awards = {"covenant": "khoi", "compare": "rounded", "awards": [award("met", "yes"), award("size", "1")]}
+    awards = {
+        "covenant": "khoi",
+        "compare": "rounded",
+        "awards": [award("met", "yes"), award("size", "1")],
+    }
 
-    verdicts = cr.conclude(cr.score(cr.load(covenant(), reports=ROWS, awards=awards, registry=REGISTRY))).verdicts
+    verdicts = cr.conclude(
+        cr.score(cr.load(covenant(), reports=ROWS, awards=awards, registry=REGISTRY))
+    ).verdicts
 
-    assert {(one.who, one.name) for one in verdicts if one.state == "given"} == {("a", "met"), ("a", "size"), ("c", "size")}
+    assert {(one.who, one.name) for one in verdicts if one.state == "given"} == {
+        ("a", "met"),
+        ("a", "size"),
+        ("c", "size"),
+    }
 
 
 def test_the_points_of_any_rule_are_a_figure() -> None:
     """80 of a target of 100 give 4 of 5 points, which the criterion doubles."""
     settings = {"target": 100, "exceed": "stop", "points": 5}
-    measures = {"mark": {"title": "Mark", "rule": "core.proportional", "with": settings, "from": {"actual": "school.passed"}}}
+    measures = {
+        "mark": {
+            "title": "Mark",
+            "rule": "core.proportional",
+            "with": settings,
+            "from": {"actual": "school.passed"},
+        }
+    }
     criterion = {"rule": "core.achievement", "with": {"target": 5}, "from": {"actual": "mark"}}
 
-    bloc = cr.load(covenant(measures, [criterion]), reports=[{"unit": "a", "school.passed": 80}], registry=REGISTRY)
+    bloc = cr.load(
+        covenant(measures, [criterion]),
+        reports=[{"unit": "a", "school.passed": 80}],
+        registry=REGISTRY,
+    )
 
     assert cr.score(bloc)["a"].total == 8
 
@@ -181,16 +235,66 @@ BANDED = {"rule": "core.banded", "from": {"value": "school.pupils"}}
     ("measure", "code", "path"),
     [
         ({"from": {"mean": ["x", "school.pupils"]}}, "E262", "measures.x"),
-        ({**BANDED, "unit": "level", "names": ["a", "b"], "with": {"table": {"otherwise": "c", "0": "a"}}}, "E155", "measures.x.with.table.otherwise"),
-        ({"unit": "yes_no", "rule": "core.per_case", "with": {"each": 1}, "from": {"count": "school.pupils"}}, "E264", "measures.x.with"),
+        (
+            {
+                **BANDED,
+                "unit": "level",
+                "names": ["a", "b"],
+                "with": {"table": {"otherwise": "c", "0": "a"}},
+            },
+            "E155",
+            "measures.x.with.table.otherwise",
+        ),
+        (
+            {
+                "unit": "yes_no",
+                "rule": "core.per_case",
+                "with": {"each": 1},
+                "from": {"count": "school.pupils"},
+            },
+            "E264",
+            "measures.x.with",
+        ),
         ({**BANDED, "unit": "count", "with": {"table": {">= 0": 0.5}}}, "E265", "measures.x.with"),
-        ({"rule": "school.level", "with": {"first": "registered"}, "from": {"rate": "school.pass_rate"}}, "E266", "measures.x.with.first"),
+        (
+            {
+                "rule": "school.level",
+                "with": {"first": "registered"},
+                "from": {"rate": "school.pass_rate"},
+            },
+            "E266",
+            "measures.x.with.first",
+        ),
         ({"rule": "school.is_met", "unit": "count"}, "E271", "measures.x.unit"),
         ({"rule": "school.level", "names": ["a", "b", "c"]}, "E271", "measures.x.names"),
-        ({"rule": "core.decision", "with": {"rows": [{"when": {}, "points": 1}]}, "from": {"a": "school.pupils"}}, "E272", "measures.x.with.rows[0]"),
-        ({"from": {"bloc": "maximum", "of": "school.pass_rate"}}, "E274", "measures.x.from.of"),
-        ({"rule": "core.achievement", "with": {"target": 5}, "from": {"actual": "school.pupils"}}, "E246", "measures.x.with"),
-        ({"rule": "core.per_case", "with": {"each": 1}, "from": "school.pupils"}, "E242", "measures.x.from"),
+        (
+            {
+                "rule": "core.decision",
+                "with": {"rows": [{"when": {}, "points": 1}]},
+                "from": {"a": "school.pupils"},
+            },
+            "E272",
+            "measures.x.with.rows[0]",
+        ),
+        (
+            {"from": {"bloc": "maximum", "of": {"bloc": "mean", "of": "school.pass_rate"}}},
+            "E274",
+            "measures.x.from.of",
+        ),
+        (
+            {
+                "rule": "core.achievement",
+                "with": {"target": 5},
+                "from": {"actual": "school.pupils"},
+            },
+            "E246",
+            "measures.x.with",
+        ),
+        (
+            {"rule": "core.per_case", "with": {"each": 1}, "from": "school.pupils"},
+            "E242",
+            "measures.x.from",
+        ),
         ({**BANDED, "with": {"table": {">= 0": 1}}, "merge": "sum"}, "E256", "measures.x.merge"),
         ({**COUNT, "with": {"each": 1}}, "E256", "measures.x.with"),
     ],
@@ -204,7 +308,10 @@ def test_a_faulty_figure_gets_one_error(measure: dict[str, Any], code: str, path
 
 
 def test_a_cycle_is_named_once() -> None:
-    measures = {name: {"title": name, "from": {"sum": {other: 1}}} for name, other in ("da", "ab", "bc", "ca")}
+    measures = {
+        name: {"title": name, "from": {"sum": {other: 1}}}
+        for name, other in ("da", "ab", "bc", "ca")
+    }
 
     (problem,) = errors(measures, [{"rule": "core.full"}])
 
@@ -214,7 +321,15 @@ def test_a_cycle_is_named_once() -> None:
 def test_a_cycle_in_a_sector_is_named() -> None:
     loop = Sector("loop", vi="Vòng", en="Loop", api=1)
     for name, other in ("ab", "ba"):
-        loop.measure(name, PUPILS, vi=name, en=name, rule="core.per_case", with_={"each": 1}, from_={"count": f"loop.{other}"})
+        loop.measure(
+            name,
+            PUPILS,
+            vi=name,
+            en=name,
+            rule="core.per_case",
+            with_={"each": 1},
+            from_={"count": f"loop.{other}"},
+        )
     criterion = {"rule": "core.none_allowed", "from": {"count": "loop.a"}}
 
     (problem,) = cr.check(covenant({}, [criterion]), reports=[], registry=cr.Registry.of(loop))[-1:]
@@ -223,7 +338,11 @@ def test_a_cycle_in_a_sector_is_named() -> None:
 
 
 def test_a_line_refuses_a_rule_that_gives_no_points() -> None:
-    criterion = {"rule": "school.level", "with": {"first": 80}, "from": {"rate": "school.pass_rate"}}
+    criterion = {
+        "rule": "school.level",
+        "with": {"first": 80},
+        "from": {"rate": "school.pass_rate"},
+    }
 
     assert [problem.code for problem in errors({}, [criterion])] == ["E263"]
 
@@ -259,11 +378,18 @@ def test_a_form_says_how_a_figure_is_computed() -> None:
 
 def test_a_changed_figure_is_one_difference_between_editions() -> None:
     smaller = MEASURES["size"] | {"with": {"table": {"< 90": "small", "otherwise": "large"}}}
-    old, new = (cr.load(covenant(MEASURES | {"size": size}, CRITERIA[:2]), registry=REGISTRY) for size in (MEASURES["size"], smaller))
+    old, new = (
+        cr.load(covenant(MEASURES | {"size": size}, CRITERIA[:2]), registry=REGISTRY)
+        for size in (MEASURES["size"], smaller)
+    )
 
     ((difference,),) = changes(old, new)
 
-    assert (difference.where, "< 100" in difference.old.en, "< 90" in difference.new.en) == ("size", True, True)
+    assert (difference.where, "< 100" in difference.old.en, "< 90" in difference.new.en) == (
+        "size",
+        True,
+        True,
+    )
 
 
 def test_the_account_shows_each_figure_and_the_thresholds_of_its_rule() -> None:
@@ -272,6 +398,11 @@ def test_the_account_shows_each_figure_and_the_thresholds_of_its_rule() -> None:
 
     known, missing = (" ".join(standings[unit].ledger.text("en").split()) for unit in "bd")
 
-    for words in ("Standard: no; level reached: mức 1", "pass rate: 80.81 %", "threshold of 95 %", "80/99"):
+    for words in (
+        "Standard: no; level reached: mức 1",
+        "pass rate: 80.81 %",
+        "threshold of 95 %",
+        "80/99",
+    ):
         assert words in known
     assert "Level reached: not known yet; pass rate: not known yet" in missing

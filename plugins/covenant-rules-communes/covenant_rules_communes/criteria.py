@@ -5,6 +5,8 @@ A target is the covenant's to give. With `each`, passing it earns a bonus.
 
 from __future__ import annotations
 
+from covenant_rules_districts.sector import MOST_OF_A_PLAN
+
 from covenant_rules.plugin import percent_of
 from covenant_rules_communes import sources
 from covenant_rules_communes.sector import communes
@@ -224,4 +226,48 @@ traffic = communes.criterion(
             "gives": 10,
         }
     ],
+)
+
+disbursement = communes.criterion(
+    "disbursement",
+    vi="Giải ngân vốn đầu tư",
+    en="Capital disbursed",
+    source=sources.CLUSTER_2017,
+    indicator={
+        "figure": percent_of(
+            "communes.capital_disbursed",
+            "communes.capital_allocated",
+            if_zero=100,
+            at_most=MOST_OF_A_PLAN,
+        ),
+        "better": "higher",
+    },
+    cases=[
+        {
+            "figures": {"capital_disbursed": 95, "capital_allocated": 100},
+            "with": {"target": 95},
+            "gives": 10,
+        },
+        {
+            "figures": {"capital_disbursed": 94, "capital_allocated": 100},
+            "with": {"target": 95},
+            "gives": 0,
+        },
+    ],
+)
+
+jobs = communes.criterion(
+    "jobs",
+    vi="Giải quyết việc làm",
+    en="Jobs found",
+    source=sources.CLUSTER_2017,
+    indicator={
+        "figure": percent_of(
+            "communes.jobs_found", "communes.jobs_plan", if_zero=100, at_most=MOST_OF_A_PLAN
+        ),
+        "better": "higher",
+        "target": 100,
+        "below": "proportion",
+    },
+    cases=[{"figures": {"jobs_found": 450, "jobs_plan": 500}, "gives": 9}],
 )

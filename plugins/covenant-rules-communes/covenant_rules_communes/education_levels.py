@@ -18,7 +18,15 @@ Level = Annotated[Number, LEVELS]
 
 def decree_20(article: str) -> Citation:
     """Return an article of the decree on universal education and literacy."""
-    return Citation("Nghị định 20/2014/NĐ-CP", article, read="text", since=date(2014, 5, 15))
+    return Citation(
+        "Nghị định 20/2014/NĐ-CP",
+        article,
+        read="text",
+        since=date(2014, 5, 15),
+        copied=date(2025, 2, 28),
+        binds={"vi": "xã, phường, thị trấn", "en": "communes, wards and townships"},
+        fixes={"vi": "các tỷ lệ của từng mức độ", "en": "the rates of each level"},
+    )
 
 
 def reaches(level: Measure) -> dict[str, object]:

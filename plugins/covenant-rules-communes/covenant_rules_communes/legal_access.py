@@ -27,7 +27,18 @@ SUBJECTS = (
 )
 
 
-@communes.rule(vi="Đạt chuẩn tiếp cận pháp luật", en="The standard of access to law is met")
+@communes.rule(
+    vi="Đạt chuẩn tiếp cận pháp luật",
+    en="The standard of access to law is met",
+    terms={
+        "vi": "đạt khi tổng điểm của năm tiêu chí từ 80 trở lên, mỗi tiêu chí đạt từ 50 % điểm tối đa ({most_1}; "
+        "{most_2}; {most_3}; {most_4}; {most_5}), và không có người đứng đầu bị kỷ luật hoặc truy cứu trách "
+        "nhiệm hình sự; thiếu một điều kiện thì 0 điểm",
+        "en": "met where the five marks add up to 80 or more, each is at least 50 % of its maximum ({most_1}; "
+        "{most_2}; {most_3}; {most_4}; {most_5}), and no head was disciplined or prosecuted; otherwise 0 "
+        "points",
+    },
+)
 def legal_access_met(  # noqa: PLR0913  (five marks, each with its maximum)
     mark_1: Mark,
     mark_2: Mark,
@@ -91,7 +102,16 @@ legal_access = communes.criterion(
     "legal_access",
     vi="Xã, phường đạt chuẩn tiếp cận pháp luật",
     en="The commune meets the standard of access to law",
-    source=Citation("Quyết định 25/2021/QĐ-TTg", "Điều 4", read="text", since=date(2022, 1, 1)),
+    source=Citation(
+        "Quyết định 25/2021/QĐ-TTg",
+        "Điều 4",
+        read="text",
+        since=date(2022, 1, 1),
+        copied=date(2025, 2, 28),
+        binds={"vi": "xã, phường, thị trấn", "en": "communes, wards and townships"},
+        fixes={"vi": "điều kiện đạt chuẩn", "en": "the conditions of the standard"},
+        successor=Citation("Quyết định 27/2025/QĐ-TTg ngày 04/08/2025", read="quotation"),
+    ),
     lines=[
         {
             "award": legal_access_met,

@@ -57,7 +57,7 @@ for _name, (_quantity, _vi, _en) in _COUNTED.items():
 
 # What districts reported in the same words.
 _SHARED = (
-    "budget_collected", "population", "insured",
+    "budget_collected", "population", "insured", "capital_disbursed", "capital_allocated", "jobs_found", "jobs_plan",
     "accidents", "accidents_before", "deaths", "deaths_before", "injuries", "injuries_before",
 )  # fmt: skip
 for _one in districts.measures:

@@ -31,7 +31,16 @@ hardship = communes.measure(
 )
 
 
-@communes.rule(vi="Phổ cập giáo dục mầm non cho trẻ em 5 tuổi", en="Preschool education at five")
+@communes.rule(
+    vi="Phổ cập giáo dục mầm non cho trẻ em 5 tuổi",
+    en="Preschool education at five",
+    terms={
+        "vi": "đạt khi từ 95 % trẻ 5 tuổi đến lớp và từ 85 % hoàn thành chương trình; xã đặc biệt khó khăn là 90 % "
+        "và 80 %; chưa đạt thì 0 điểm",
+        "en": "met where 95 % of five-year-olds attend and 85 % complete; in an especially hard commune 90 % and 80"
+        " %; otherwise 0 points",
+    },
+)
 def preschool(attending: Rate, completed: Rate, hard: YesNo, /, *, points: Points) -> Points:
     """Give the standard where 95 % of five-year-olds attend and 85 % complete; 90 and 80 % in a hard commune."""
     relief = 5 if hard else 0
@@ -66,7 +75,20 @@ preschool_education = communes.criterion(
 )
 
 
-@communes.rule(vi="Mức độ phổ cập giáo dục tiểu học", en="Level of universal primary education")
+@communes.rule(
+    vi="Mức độ phổ cập giáo dục tiểu học",
+    en="Level of universal primary education",
+    terms={
+        "vi": "mức độ 1 khi từ 90 % trẻ 6 tuổi vào lớp 1 và từ 80 % hoàn thành tiểu học khi đến 14 tuổi; mức độ 2 "
+        "cần thêm 95 % vào lớp 1, 80 % hoàn thành ở tuổi 11 và số còn lại đều đang học; mức độ 3 cần thêm 98 "
+        "% vào lớp 1 và 90 % hoàn thành ở tuổi 11; với xã đặc biệt khó khăn, ba tỷ lệ hoàn thành là 70 %, 70 "
+        "% và 80 %",
+        "en": "level 1 where 90 % enter at six and 80 % complete by fourteen; level 2 also needs 95 % to enter, 80 "
+        "% to complete at eleven, and all others at school; level 3 also needs 98 % to enter and 90 % to "
+        "complete at eleven; in an especially hard commune the three rates of completion are 70 %, 70 % and "
+        "80 %",
+    },
+)
 def primary_level(
     entered: Rate, by_14: Rate, at_11: Rate, rest_at_school: YesNo, hard: YesNo, /
 ) -> Level:
@@ -138,7 +160,16 @@ primary_education = communes.criterion(
 )
 
 
-@communes.rule(vi="Mức độ xóa mù chữ", en="Level of literacy")
+@communes.rule(
+    vi="Mức độ xóa mù chữ",
+    en="Level of literacy",
+    terms={
+        "vi": "mức độ 2 khi từ 90 % số người trong độ tuổi biết chữ mức độ 2; mức độ 1 khi từ 90 % biết chữ mức độ "
+        "1",
+        "en": "level 2 where 90 % of the age group are literate at level 2; level 1 where 90 % are literate at "
+        "level 1",
+    },
+)
 def literacy_level(first: Rate, second: Rate, /) -> Literacy:
     """Return the highest level of literacy that 90 % of its age group have."""
     if second >= 90:  # noqa: PLR2004
@@ -181,7 +212,16 @@ literacy = communes.criterion(
 
 
 @communes.rule(
-    vi="Mức độ phổ cập giáo dục trung học cơ sở", en="Level of universal lower secondary education"
+    vi="Mức độ phổ cập giáo dục trung học cơ sở",
+    en="Level of universal lower secondary education",
+    terms={
+        "vi": "phải đạt phổ cập tiểu học và xóa mù chữ mức độ 1; khi đó mức độ 1, 2, 3 cần 80 %, 90 %, 95 % tốt "
+        "nghiệp trung học cơ sở, và mức độ 3 cần thêm 80 % học tiếp; với xã đặc biệt khó khăn là 70 %, 80 %, "
+        "90 % và 70 %",
+        "en": "primary education and literacy must have level 1; then levels 1, 2 and 3 need 80 %, 90 % and 95 % to"
+        " have finished lower secondary school, and level 3 also 80 % to study on; in an especially hard "
+        "commune 70 %, 80 %, 90 % and 70 %",
+    },
 )
 def lower_secondary_level(
     primary: Level, literacy: Literacy, graduated: Rate, studying: Rate, hard: YesNo, /

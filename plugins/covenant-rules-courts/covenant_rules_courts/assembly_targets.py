@@ -27,6 +27,7 @@ def _settlement(kind: str, *, vi: str, en: str, reported_target: int) -> Ready:
         vi=f"Tỷ lệ giải quyết {vi}",
         en=f"Share of {en.lower()} settled",
         source=COURTS_2025,
+        indicator={"figure": percent_of(settled, accepted, if_zero=100), "better": "higher"},
         lines=[
             {
                 "award": "courts.settlement",
@@ -78,6 +79,10 @@ quashed_or_amended = courts.criterion(
     vi="Tỷ lệ bản án, quyết định bị hủy, sửa do nguyên nhân chủ quan",
     en="Judgments quashed or amended for subjective reasons",
     source=COURTS_2025,
+    indicator={
+        "figure": percent_of({"sum": {_quashed: 1, _amended: 1}}, _decided, if_zero=0),
+        "better": "lower",
+    },
     lines=[
         {
             "award": "courts.quashed",
@@ -115,6 +120,7 @@ cases_enforced = courts.criterion(
     vi="Tỷ lệ thi hành xong về việc, trong số có điều kiện thi hành",
     en="Cases enforced, of those that can be enforced",
     source=ENFORCEMENT_2025,
+    indicator={"figure": percent_of(_finished, _enforceable, if_zero=100), "better": "higher"},
     lines=[
         {
             "award": "courts.judgments_enforced",
@@ -142,6 +148,10 @@ money_enforced = courts.criterion(
     vi="Tỷ lệ thi hành xong về tiền, trong số có điều kiện thi hành",
     en="Money recovered, of that which can be enforced",
     source=ENFORCEMENT_2025,
+    indicator={
+        "figure": percent_of("courts.money_recovered", "courts.money_enforceable", if_zero=100),
+        "better": "higher",
+    },
     lines=[
         {
             "award": "courts.money_recovered",

@@ -31,7 +31,16 @@ mediator = courts.criterion(
     vi="Hòa giải viên hòa giải, đối thoại thành từ 70 %",
     en="A mediator conciliated at least 70 %",
     source=Citation(
-        "Thông tư 04/2020/TT-TANDTC", "khoản 1 Điều 18", read="text", since=date(2021, 1, 1)
+        "Thông tư 04/2020/TT-TANDTC",
+        "khoản 1 Điều 18",
+        read="text",
+        since=date(2021, 1, 1),
+        copied=date(2025, 2, 28),
+        binds={"vi": "hòa giải viên tại tòa án", "en": "mediators at courts"},
+        fixes={
+            "vi": "mức 70 % để được tặng Giấy khen",
+            "en": "the 70 % for a certificate of merit",
+        },
     ),
     lines=[{"award": "core.target_met", "with": {"target": 70, "better": "higher"}, "from": RATE}],
     reading={

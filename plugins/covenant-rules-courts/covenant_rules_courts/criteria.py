@@ -19,6 +19,10 @@ settlement = courts.criterion(
     vi="Tỷ lệ giải quyết các loại vụ, việc",
     en="Court cases settled",
     source=sources.BLOC_2017,
+    indicator={
+        "figure": percent_of("courts.settled", "courts.accepted", if_zero=100),
+        "better": "higher",
+    },
     lines=[
         {
             "award": "courts.settlement",
@@ -43,6 +47,10 @@ quashed = courts.criterion(
     vi="Tỷ lệ án bị hủy",
     en="Judgments quashed",
     source=sources.BLOC_2017,
+    indicator={
+        "figure": percent_of("courts.judgments_quashed", "courts.judgments_reviewed", if_zero=0),
+        "better": "lower",
+    },
     lines=[
         {
             "award": "courts.quashed",
@@ -81,6 +89,7 @@ no_overdue = courts.criterion(
     vi="Không có vụ án quá thời hạn giải quyết",
     en="No case overdue",
     source=sources.NAM_DINH_2023,
+    indicator={"figure": "courts.overdue", "better": "lower", "target": 0},
     lines=[{"award": "courts.no_overdue", "from": {"overdue": "courts.overdue"}}],
     cases=[{"figures": {"overdue": 0}, "gives": 10}, {"figures": {"overdue": 1}, "gives": 0}],
 )
@@ -90,6 +99,10 @@ resolution = courts.criterion(
     vi="Tỷ lệ giải quyết án",
     en="Cases resolved",
     source=sources.BLOC_2017,
+    indicator={
+        "figure": percent_of("courts.cases_resolved", "courts.cases", if_zero=100),
+        "better": "higher",
+    },
     lines=[
         {
             "award": "courts.resolution",
@@ -120,6 +133,10 @@ prosecution_on_time = courts.criterion(
     vi="Quyết định truy tố đúng hạn",
     en="Prosecutions in time",
     source=sources.BLOC_2017,
+    indicator={
+        "figure": percent_of("courts.prosecutions_in_time", "courts.prosecutions", if_zero=100),
+        "better": "higher",
+    },
     lines=[
         {
             "award": "courts.prosecution_on_time",
@@ -163,6 +180,10 @@ right_charges = courts.criterion(
     vi="Truy tố bị can đúng tội",
     en="Right charges",
     source=sources.BLOC_2017,
+    indicator={
+        "figure": percent_of("courts.accused_rightly", "courts.accused", if_zero=100),
+        "better": "higher",
+    },
     lines=[
         {
             "award": "courts.right_charges",
@@ -206,6 +227,10 @@ enforcement_in_time = courts.criterion(
     vi="Ra quyết định thi hành án đúng thời hạn",
     en="Enforcement decided in time",
     source=sources.NAM_DINH_2023,
+    indicator={
+        "figure": percent_of("courts.decided_in_time", "courts.judgments", if_zero=100),
+        "better": "higher",
+    },
     lines=[
         {
             "award": "courts.enforcement_in_time",
@@ -226,6 +251,10 @@ judgments_enforced = courts.criterion(
     vi="Tổ chức thi hành án đúng thời hạn",
     en="Judgments enforced in time",
     source=sources.NAM_DINH_2023,
+    indicator={
+        "figure": percent_of("courts.enforced", "courts.judgments", if_zero=100),
+        "better": "higher",
+    },
     lines=[
         {
             "award": "courts.judgments_enforced",
@@ -248,6 +277,10 @@ money_recovered = courts.criterion(
     vi="Tỷ lệ thi hành án về tiền",
     en="Money recovered",
     source=sources.NAM_DINH_2023,
+    indicator={
+        "figure": percent_of("courts.money_recovered", "courts.money_due", if_zero=100),
+        "better": "higher",
+    },
     lines=[
         {
             "award": "courts.money_recovered",

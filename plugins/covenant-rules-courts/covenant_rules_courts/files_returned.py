@@ -20,7 +20,21 @@ COUNTING = {
 
 def _circular(article: str) -> Citation:
     instrument = "Thông tư liên tịch 02/2017/TTLT-VKSNDTC-TANDTC-BCA-BQP"
-    return Citation(instrument, article, read="text", since=date(2018, 2, 6))
+    return Citation(
+        instrument,
+        article,
+        read="text",
+        since=date(2018, 2, 6),
+        copied=date(2025, 2, 28),
+        binds={
+            "vi": "cơ quan điều tra, viện kiểm sát và tòa án",
+            "en": "investigating bodies, procuracies and courts",
+        },
+        fixes={
+            "vi": "cách tính tỷ lệ, không quy định chỉ tiêu",
+            "en": "how the rate is calculated, and no target",
+        },
+    )
 
 
 def _count(name: str, vi: str, en: str) -> Measure:

@@ -15,7 +15,14 @@ DOWN = {"rounding": "floor"}
 
 def _circular(article: str) -> Citation:
     article = f"{article} (theo Luật năm 2003)"
-    return Citation("Thông tư 01/2019/TT-VKSTC", article, read="text", until=date(2023, 12, 31))
+    return Citation(
+        "Thông tư 01/2019/TT-VKSTC",
+        article,
+        read="text",
+        until=date(2023, 12, 31),
+        binds={"vi": "ngành Kiểm sát nhân dân", "en": "the people's procuracies"},
+        successor=Citation("Thông tư 02/2024/TT-VKSTC", read="text", since=date(2024, 10, 1)),
+    )
 
 
 fighters = courts.quota(

@@ -7,13 +7,24 @@ from __future__ import annotations
 
 from covenant_rules.plugin import percent_of
 from covenant_rules_districts import sources
-from covenant_rules_districts.sector import districts
+from covenant_rules_districts.sector import MOST_OF_A_PLAN, districts
 
 budget_revenue = districts.criterion(
     "budget_revenue",
     vi="Tổng thu ngân sách trên địa bàn",
     en="Budget revenue",
     source=sources.CLUSTER_2017,
+    indicator={
+        "figure": percent_of(
+            "districts.budget_collected",
+            "districts.budget_plan",
+            if_zero=100,
+            at_most=MOST_OF_A_PLAN,
+        ),
+        "better": "higher",
+        "target": 100,
+        "below": "proportion",
+    },
     lines=[
         {
             "award": "districts.budget_revenue",
@@ -40,6 +51,15 @@ disbursement = districts.criterion(
     vi="Tỷ lệ giải ngân vốn xây dựng cơ bản trên địa bàn",
     en="Capital spending disbursed",
     source=sources.CLUSTER_2017,
+    indicator={
+        "figure": percent_of(
+            "districts.capital_disbursed",
+            "districts.capital_allocated",
+            if_zero=100,
+            at_most=MOST_OF_A_PLAN,
+        ),
+        "better": "higher",
+    },
     lines=[
         {
             "award": "districts.disbursement",
@@ -91,6 +111,11 @@ new_countryside = districts.criterion(
     vi="Phong trào thi đua xây dựng nông thôn mới",
     en="New countryside",
     source=sources.CLUSTER_2017,
+    indicator={
+        "figure": percent_of("districts.communes_recognised", "districts.communes", if_zero=100),
+        "better": "higher",
+        "below": "proportion",
+    },
     lines=[
         {
             "award": "districts.new_countryside",
@@ -111,6 +136,12 @@ poverty_reduction = districts.criterion(
     vi="Giảm tỷ lệ hộ nghèo",
     en="Reduction of poverty",
     source=sources.CLUSTER_2017,
+    indicator={
+        "figure": {"sum": {"districts.poverty_rate_before": 1, "districts.poverty_rate": -1}},
+        "better": "higher",
+        "counted": "relative",
+        "below": "proportion",
+    },
     lines=[
         {
             "award": "districts.poverty_reduction",
@@ -141,6 +172,14 @@ jobs = districts.criterion(
     vi="Giải quyết việc làm cho lao động",
     en="Jobs",
     source=sources.CLUSTER_2017,
+    indicator={
+        "figure": percent_of(
+            "districts.jobs_found", "districts.jobs_plan", if_zero=100, at_most=MOST_OF_A_PLAN
+        ),
+        "better": "higher",
+        "target": 100,
+        "below": "proportion",
+    },
     lines=[
         {
             "award": "districts.jobs",
@@ -165,6 +204,11 @@ cultural_hamlets = districts.criterion(
     vi="Tỷ lệ ấp đạt chuẩn văn hóa",
     en="Cultural hamlets",
     source=sources.CLUSTER_2017,
+    indicator={
+        "figure": percent_of("districts.hamlets_cultural", "districts.hamlets", if_zero=100),
+        "better": "higher",
+        "below": "proportion",
+    },
     lines=[
         {
             "award": "districts.cultural_hamlets",
@@ -199,6 +243,11 @@ health_insurance = districts.criterion(
     vi="Tỷ lệ tham gia bảo hiểm y tế toàn dân",
     en="Health insurance coverage",
     source=sources.CLUSTER_2017,
+    indicator={
+        "figure": percent_of("districts.insured", "districts.population", if_zero=100),
+        "better": "higher",
+        "below": "proportion",
+    },
     lines=[
         {
             "award": "districts.health_insurance",

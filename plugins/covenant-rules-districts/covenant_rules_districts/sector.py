@@ -38,6 +38,7 @@ PercentagePoints = Annotated[
 Step = Annotated[Number, Quantity("any", low="0.000001", decimals=None)]
 
 Excess = Literal["relative", "points"]
+MOST_OF_A_PLAN = 100_000  # per cent; a plan may be passed many times over
 
 
 def completion(actual: Number, plan: Number) -> Number:

@@ -17,10 +17,28 @@ COMMUNES = "districts.communes"
 def decree_20(article: str, until: date | None = None) -> Citation:
     """Return an article of the decree on universal education and literacy."""
     since = date(2014, 5, 15)
-    return Citation("Nghị định 20/2014/NĐ-CP", article, read="text", since=since, until=until)
+    return Citation(
+        "Nghị định 20/2014/NĐ-CP",
+        article,
+        read="text",
+        since=since,
+        until=until,
+        copied=date(2025, 2, 28),
+        binds={"vi": "đơn vị hành chính cấp huyện", "en": "districts"},
+        fixes={"vi": "tỷ lệ số xã của từng mức độ", "en": "the share of communes for each level"},
+    )
 
 
-@districts.rule(vi="Mức độ phổ cập của huyện", en="A district's level of universal education")
+@districts.rule(
+    vi="Mức độ phổ cập của huyện",
+    en="A district's level of universal education",
+    terms={
+        "vi": "mức độ 3 khi từ {for_third} số xã đạt mức độ 3; mức độ 2 khi từ {for_second} số xã đạt mức độ 2 trở "
+        "lên; mức độ 1 khi từ {for_first} số xã đạt mức độ 1 trở lên",
+        "en": "level 3 where {for_third} of the communes have level 3; level 2 where {for_second} have level 2 or "
+        "above; level 1 where {for_first} have level 1 or above",
+    },
+)
 def education_level(
     communes: Count,
     first: Count,

@@ -23,6 +23,7 @@ PercentagePoints = Annotated[Number, Quantity("percentage_point", low="0.000001"
 Step = Annotated[Number, Quantity("any", low="0.000001", decimals=None)]
 Value = Annotated[Number, Quantity("points", low=0, decimals=None)]
 
+MOST_OF_A_PLAN = 100_000  # per cent; a plan may be passed many times over
 EVERYONE = 100  # per cent
 
 # What a result below its target is given: nothing, or its part of the standard points.

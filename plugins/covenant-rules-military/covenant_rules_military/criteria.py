@@ -5,15 +5,38 @@ A target is the covenant's to give. With `each`, passing it earns a bonus.
 
 from __future__ import annotations
 
-from covenant_rules.plugin import percent_of
+from covenant_rules.plugin import Quantity, percent_of
 from covenant_rules_military import sources
-from covenant_rules_military.base import military
+from covenant_rules_military.base import MOST_OF_A_PLAN, military
+
+recruits = military.criterion(
+    "recruits",
+    vi="Hoàn thành chỉ tiêu giao quân",
+    en="The quota of recruits",
+    source=sources.BLOC_2017,
+    indicator={
+        "figure": percent_of(
+            "military.enlisted", "military.quota", if_zero=100, at_most=MOST_OF_A_PLAN
+        ),
+        "better": "higher",
+        "target": 100,
+    },
+    cases=[
+        {"figures": {"enlisted": 1530, "quota": 1500}, "with": {"each": 1}, "gives": 12},
+        {"figures": {"enlisted": 1499, "quota": 1500}, "gives": 0},
+    ],
+)
 
 enlistment = military.criterion(
     "enlistment",
     vi="Tuyển chọn và gọi thanh niên nhập ngũ",
     en="Selection and enlistment",
     source=sources.BLOC_2017,
+    indicator={
+        "figure": percent_of("military.volunteers", "military.enlisted", if_zero=0),
+        "better": "higher",
+        "line": 1,
+    },
     combine="mean",
     lines=[
         {
@@ -59,6 +82,12 @@ training_programme = military.criterion(
     vi="Thực hiện chương trình huấn luyện",
     en="Training programme",
     source=sources.BLOC_2017,
+    indicator={
+        "figure": percent_of(
+            "military.lessons_done", "military.lessons_planned", if_zero=100, at_most=MOST_OF_A_PLAN
+        ),
+        "better": "higher",
+    },
     lines=[
         {
             "award": "military.training_programme",
@@ -78,11 +107,23 @@ training_programme = military.criterion(
     ],
 )
 
+_trained_well = military.measure(
+    "trained_well",
+    Quantity("percent", low=0, high=100, decimals=None),
+    vi="Tỷ lệ khá, giỏi khi tất cả đạt yêu cầu",
+    en="Share of good results, where all passed",
+    rule="military.good_if_all_pass@1",
+    from_={
+        "passing": percent_of("military.trained_passed", "military.trained", if_zero=0),
+        "good": percent_of("military.trained_good", "military.trained", if_zero=0),
+    },
+)
 training = military.criterion(
     "training",
     vi="Kết quả huấn luyện",
     en="Results of training",
     source=sources.BLOC_2017,
+    indicator={"figure": _trained_well, "better": "higher"},
     lines=[
         {
             "award": "military.training",
@@ -121,6 +162,13 @@ drills = military.criterion(
     vi="Tổ chức, tham gia diễn tập",
     en="Drills",
     source=sources.NAM_DINH_2023,
+    indicator={
+        "figure": percent_of(
+            "military.drills_held", "military.drills_planned", if_zero=100, at_most=MOST_OF_A_PLAN
+        ),
+        "better": "higher",
+        "target": 100,
+    },
     lines=[
         {
             "award": "military.drills",
@@ -143,6 +191,7 @@ readiness = military.criterion(
     vi="Duy trì nền nếp sẵn sàng chiến đấu",
     en="Readiness",
     source=sources.NAM_DINH_2023,
+    indicator={"figure": "military.readiness_breaches", "better": "lower", "target": 0},
     lines=[{"award": "military.readiness", "from": {"breaches": "military.readiness_breaches"}}],
     cases=[{"figures": {"readiness_breaches": 0}, "gives": 10}],
 )
@@ -152,6 +201,7 @@ sponsored_pupils = military.criterion(
     vi="Chương trình “Nâng bước em đến trường”",
     en="Pupils sponsored",
     source=sources.BLOC_2017,
+    indicator={"figure": "military.pupils", "better": "higher", "counted": "relative"},
     lines=[
         {
             "award": "military.sponsored_pupils",
@@ -181,6 +231,11 @@ plans = military.criterion(
     vi="Thực hiện các kế hoạch được giao",
     en="Plans carried out",
     source=sources.NAM_DINH_2023,
+    indicator={
+        "figure": percent_of("military.plans_carried_out", "military.plans_assigned", if_zero=100),
+        "better": "higher",
+        "target": 100,
+    },
     lines=[
         {
             "award": "military.plans",
@@ -200,6 +255,7 @@ border_order = military.criterion(
     vi="Giữ vững trật tự địa bàn biên giới",
     en="Order in the border area",
     source=sources.NAM_DINH_2023,
+    indicator={"figure": "military.border_incidents", "better": "lower", "target": 0},
     lines=[{"award": "military.border_order", "from": {"incidents": "military.border_incidents"}}],
     cases=[{"figures": {"border_incidents": 2}, "gives": 0}],
 )

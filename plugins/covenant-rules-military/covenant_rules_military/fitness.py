@@ -18,6 +18,9 @@ CIRCULAR = Citation(
     "điểm b khoản 2 Điều 2",
     read="text",
     since=date(2009, 8, 6),
+    copied=date(2025, 2, 28),
+    binds={"vi": "các đơn vị quân đội", "en": "units of the army"},
+    fixes={"vi": "các tỷ lệ của từng loại thể lực", "en": "the rates of each class of fitness"},
 )
 
 
@@ -25,7 +28,16 @@ def _count(name: str, vi: str, en: str, part_of: Measure) -> Measure:
     return military.measure(name, CASES, vi=vi, en=en, merge="sum", part_of=part_of)
 
 
-@military.rule(vi="Loại thể lực của đơn vị cơ sở", en="Fitness class of a basic unit")
+@military.rule(
+    vi="Loại thể lực của đơn vị cơ sở",
+    en="Fitness class of a basic unit",
+    terms={
+        "vi": "giỏi khi từ 95 % quân số đạt yêu cầu và từ 50 % giỏi; khá khi từ 90 % đạt yêu cầu và từ 50 % khá, "
+        "giỏi; đạt yêu cầu khi từ 85 % đạt yêu cầu",
+        "en": "“giỏi” where 95 % pass and 50 % are excellent; “khá” where 90 % pass and 50 % are good or better; "
+        "“đạt yêu cầu” where 85 % pass",
+    },
+)
 def basic_fitness(
     tested: CountTarget,
     passed: Count,
@@ -133,7 +145,14 @@ unit_fitness_of_passed = _unit_fitness(
 
 
 @military.rule(
-    vi="Loại thể lực của cấp tiểu đoàn trở lên", en="Fitness class of a battalion or above"
+    vi="Loại thể lực của cấp tiểu đoàn trở lên",
+    en="Fitness class of a battalion or above",
+    terms={
+        "vi": "giỏi khi mọi đơn vị cơ sở đạt khá trở lên và từ 60 % giỏi; khá khi mọi đơn vị cơ sở đạt yêu cầu và "
+        "từ 60 % khá, giỏi; đạt yêu cầu khi mọi đơn vị cơ sở đạt yêu cầu",
+        "en": "“giỏi” where all basic units are good or better and 60 % excellent; “khá” where all pass and 60 % "
+        "are good or better; “đạt yêu cầu” where all pass",
+    },
 )
 def higher_fitness(
     units: CountTarget, passed: Count, good: Count, excellent: Count, /

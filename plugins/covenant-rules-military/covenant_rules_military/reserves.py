@@ -59,7 +59,18 @@ reserves = military.criterion(
     "reserves",
     vi="Duy trì quân số đơn vị dự bị động viên",
     en="Reserve units kept at strength",
-    source=Citation("Luật 53/2019/QH14", "khoản 2 Điều 15", read="text", since=date(2020, 7, 1)),
+    source=Citation(
+        "Luật 53/2019/QH14",
+        "khoản 2 Điều 15",
+        read="text",
+        since=date(2020, 7, 1),
+        copied=date(2025, 2, 28),
+        binds={"vi": "đơn vị dự bị động viên", "en": "reserve units"},
+        fixes={
+            "vi": "quân số phải sắp xếp đủ và tỷ lệ dự phòng",
+            "en": "the strength to be filled and the spare share",
+        },
+    ),
     lines=[
         {
             "award": reserve_strength,

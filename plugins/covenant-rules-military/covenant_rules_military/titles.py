@@ -14,7 +14,14 @@ from covenant_rules_military.measures import CASES
 
 def _circular(clause: str) -> Citation:
     article = f"{clause} Điều 12 (theo Luật năm 2003)"
-    return Citation("Thông tư 151/2018/TT-BQP", article, read="text", until=date(2023, 12, 31))
+    return Citation(
+        "Thông tư 151/2018/TT-BQP",
+        article,
+        read="text",
+        until=date(2023, 12, 31),
+        binds={"vi": "Quân đội nhân dân", "en": "the people's army"},
+        successor=Citation("Thông tư 118/2023/TT-BQP", read="press"),
+    )
 
 
 subjects = military.measure(

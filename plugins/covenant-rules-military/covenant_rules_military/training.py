@@ -47,6 +47,19 @@ def training(passing: Share, good: Share, /, *, target: ShareTarget, points: Poi
 
 
 @military.rule(
+    vi="Tỷ lệ khá, giỏi khi tất cả đạt yêu cầu",
+    en="The share of good results, where all passed",
+    terms={
+        "vi": "tỷ lệ khá, giỏi; tính là 0 nếu tỷ lệ đạt yêu cầu dưới 100 %",
+        "en": "the share of good and very good results; it counts as 0 unless 100 % passed",
+    },
+)
+def good_if_all_pass(passing: Share, good: Share, /) -> Share:
+    """Return the share of good and very good results, or 0 where somebody failed; both in per cent."""
+    return when(passing >= EVERYONE, good, 0)
+
+
+@military.rule(
     vi="Vượt chỉ tiêu huấn luyện khá, giỏi",
     en="Target for good training passed, in percentage points",
     better="higher",

@@ -5,14 +5,21 @@ A target is the covenant's to give. With `each`, passing it earns a bonus.
 
 from __future__ import annotations
 
+from covenant_rules.plugin import percent_of
 from covenant_rules_oversight import sources
-from covenant_rules_oversight.sector import oversight
+from covenant_rules_oversight.sector import MOST_OF_A_PLAN, oversight
 
 recovered = oversight.criterion(
     "recovered",
     vi="Thu nộp ngân sách sau thanh tra",
     en="Money paid in after inspection",
     source=sources.BLOC_2017,
+    indicator={
+        "figure": percent_of(
+            "oversight.money_paid_in", "oversight.money_due", if_zero=100, at_most=MOST_OF_A_PLAN
+        ),
+        "better": "higher",
+    },
     lines=[
         {
             "award": "oversight.recovered",
@@ -43,6 +50,12 @@ complaints = oversight.criterion(
     vi="Giải quyết khiếu nại, tố cáo",
     en="Complaints and denunciations resolved",
     source=sources.BLOC_2017,
+    indicator={
+        "figure": percent_of(
+            "oversight.complaints_resolved", "oversight.complaints_received", if_zero=100
+        ),
+        "better": "higher",
+    },
     lines=[
         {
             "award": "oversight.complaints",
@@ -84,6 +97,22 @@ findings_handled = oversight.criterion(
     vi="Xử lý sai phạm phát hiện qua thanh tra",
     en="Wrongdoing found and dealt with",
     source=sources.BLOC_2017,
+    indicator={
+        "figure": percent_of(
+            {
+                "sum": {
+                    "oversight.money_returned": 1,
+                    "oversight.money_otherwise": 1,
+                    "oversight.money_paid_in": 1,
+                }
+            },
+            "oversight.money_found",
+            if_zero=100,
+        ),
+        "better": "higher",
+        "target": 100,
+        "below": "proportion",
+    },
     lines=[
         {
             "award": "oversight.findings_handled",
@@ -114,6 +143,17 @@ legal_documents = oversight.criterion(
     vi="Tham mưu xây dựng văn bản quy phạm pháp luật",
     en="Legal documents advised on",
     source=sources.BLOC_2017,
+    indicator={
+        "figure": percent_of(
+            "oversight.documents_in_time",
+            "oversight.documents_planned",
+            if_zero=100,
+            at_most=MOST_OF_A_PLAN,
+        ),
+        "better": "higher",
+        "target": 100,
+        "below": "proportion",
+    },
     lines=[
         {
             "award": "oversight.legal_documents",
@@ -132,6 +172,12 @@ administrative_reform = oversight.criterion(
     vi="Cải cách hành chính, cải cách tư pháp",
     en="Administrative reform",
     source=sources.BLOC_2017,
+    indicator={
+        "figure": percent_of("oversight.reform_reached", "oversight.reform_possible", if_zero=100),
+        "better": "higher",
+        "target": 100,
+        "below": "proportion",
+    },
     lines=[
         {
             "award": "oversight.administrative_reform",
@@ -150,6 +196,14 @@ thrift = oversight.criterion(
     vi="Thực hành tiết kiệm, chống lãng phí",
     en="Thrift against waste",
     source=sources.NAM_DINH_2023,
+    indicator={
+        "figure": percent_of(
+            "oversight.money_saved", "oversight.saving_planned", if_zero=100, at_most=MOST_OF_A_PLAN
+        ),
+        "better": "higher",
+        "target": 100,
+        "below": "proportion",
+    },
     lines=[
         {
             "award": "oversight.thrift",
@@ -165,6 +219,7 @@ no_corruption = oversight.criterion(
     vi="Không để xảy ra tham nhũng, lãng phí",
     en="No corruption or waste",
     source=sources.NAM_DINH_2023,
+    indicator={"figure": "oversight.corruption_cases", "better": "lower", "target": 0},
     lines=[
         {
             "award": "oversight.none_allowed",

@@ -15,14 +15,32 @@ MEAN = Quantity("points", low=0, high=MOST, decimals=1)
 
 
 def _circular(article: str) -> Citation:
-    return Citation("Thông tư 01/2018/TT-VPCP", article, read="text", since=date(2019, 1, 6))
+    return Citation(
+        "Thông tư 01/2018/TT-VPCP",
+        article,
+        read="text",
+        since=date(2019, 1, 6),
+        copied=date(2025, 2, 28),
+        binds={
+            "vi": "cơ quan giải quyết thủ tục hành chính",
+            "en": "bodies that handle administrative procedures",
+        },
+        successor=Citation("Thông tư 03/2025/TT-VPCP ngày 15/09/2025", read="quotation"),
+    )
 
 
 def _count(name: str, vi: str, en: str, part_of: Measure | tuple[()] = ()) -> Measure:
     return oversight.measure(f"one_stop_{name}", FILES, vi=vi, en=en, merge="sum", part_of=part_of)
 
 
-@oversight.rule(vi="Điểm trung bình của các hồ sơ", en="Mean points of the files")
+@oversight.rule(
+    vi="Điểm trung bình của các hồ sơ",
+    en="Mean points of the files",
+    terms={
+        "vi": "điểm trung bình của các hồ sơ được 2, 1 và 0 điểm, làm tròn đến một chữ số thập phân",
+        "en": "the mean over the files with 2, 1 and 0 points, rounded to one decimal",
+    },
+)
 def mean_of_files(two: Count, one: Count, zero: Count, /) -> Annotated[Number, MEAN]:
     """Return the mean points of the files, rounded half up to one decimal; 0 where there is no file."""
     mean = ratio(2 * two + one, two + one + zero, if_zero=0)
@@ -104,7 +122,16 @@ publication = _by_level(
 attitude = _by_file(7, vi="Thái độ của cán bộ, công chức, viên chức", en="Attitude of the staff")
 
 
-@oversight.rule(vi="Xử lý phản ánh, kiến nghị", en="Petitions dealt with")
+@oversight.rule(
+    vi="Xử lý phản ánh, kiến nghị",
+    en="Petitions dealt with",
+    terms={
+        "vi": "2 điểm khi xử lý đúng hạn 100 % phản ánh, kiến nghị; 1 điểm khi từ 90 %; 0 điểm khi dưới 90 % hoặc "
+        "có vụ việc kéo dài",
+        "en": "2 points where 100 % of the petitions were dealt with in time; 1 point from 90 %; 0 points under 90 "
+        "%, or where one drags on",
+    },
+)
 def petitions_in_time(received: Count, in_time: Count, dragging: Count, /) -> Amount:
     """Give 2 points where all petitions were dealt with in time, 1 from 90 %; nothing if one drags on."""
     if dragging > 0:

@@ -29,6 +29,7 @@ PercentagePoints = Annotated[
 ]
 MoneyStep = Annotated[Number, Quantity("money", low="0.000001", decimals=None)]
 CountTarget = Annotated[Number, Quantity("count", low=1)]
+MOST_OF_A_PLAN = 100_000  # per cent; a plan may be passed many times over
 
 
 def share(part: Number, whole: Number) -> Number:

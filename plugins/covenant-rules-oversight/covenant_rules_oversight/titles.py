@@ -22,7 +22,16 @@ GOOD, EXCELLENT = 2, 3
 def _law(article: str) -> Citation:
     instrument = "Luật 06/2022/QH15 (bản trước sửa đổi tháng 10/2026)"
     return Citation(
-        instrument, article, read="text", since=date(2024, 1, 1), until=date(2026, 9, 30)
+        instrument,
+        article,
+        read="text",
+        since=date(2024, 1, 1),
+        until=date(2026, 9, 30),
+        binds={
+            "vi": "mọi tập thể được xét danh hiệu thi đua, khen thưởng",
+            "en": "every collective that is considered for a title or an award",
+        },
+        successor=Citation("Luật 06/2026", read="press", since=date(2026, 10, 1)),
     )
 
 

@@ -2,7 +2,19 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points, clamp, equals, maximum, ratio, when
+from typing import Annotated
+
+from covenant_rules.plugin import (
+    Amount,
+    Number,
+    Points,
+    Quantity,
+    clamp,
+    equals,
+    maximum,
+    ratio,
+    when,
+)
 from covenant_rules_police.base import (
     Below,
     Count,
@@ -18,6 +30,9 @@ from covenant_rules_police.base import (
     reached,
     share,
 )
+
+GREATEST_RISE = 100_000  # per cent
+CHANGE = Quantity("percent", low=-GREATEST_RISE, high=100, decimals=None)
 
 
 @police.rule(vi="Tỷ lệ điều tra, khám phá án", en="Share of offences cleared up", better="higher")
@@ -99,6 +114,10 @@ def wanted_excess(
         "vi": "xảy ra {now} vụ (chỉ tiêu giảm ít nhất {drop})",
         "en": "{now} offences (the target is a fall of at least {drop})",
     },
+    terms={
+        "vi": "đạt khi số vụ giảm từ {drop} trở lên so với năm trước; chưa đạt thì 0 điểm",
+        "en": "met where offences fell by {drop} or more against the year before; otherwise 0 points",
+    },
 )
 def crime(now: Count, before: Count, /, *, drop: Share, points: Points) -> Points:
     """Give the standard where offences fell by at least *drop* per cent of the year before, else nothing.
@@ -108,6 +127,24 @@ def crime(now: Count, before: Count, /, *, drop: Share, points: Points) -> Point
     Thi đua 6 tháng của Kiên Giang (18/07/2018), "xảy ra 497 vụ, tăng 44 vụ" (not met).
     """
     return when(100 * now <= (100 - drop) * before, points, 0)
+
+
+@police.rule(
+    vi="Mức giảm so với năm trước",
+    en="Fall against the year before",
+    terms={
+        "vi": "số vụ giảm so với năm trước, tính bằng % số vụ năm trước; số vụ tăng thì mức giảm là số âm",
+        "en": "the fall in cases, in per cent of the year before; a rise is a fall below zero",
+    },
+)
+def fall(now: Count, before: Count, /) -> Annotated[Number, CHANGE]:
+    """Return by how many per cent of the year before the cases fell; a rise is below zero.
+
+    After a year without cases, none again counts as a fall of 100 %, and any as a rise of 100 %.
+    """
+    if before == 0:
+        return Number(100 if now == 0 else -100)
+    return clamp(100 * ratio(before - now, before, if_zero=0), -GREATEST_RISE, 100)
 
 
 @police.rule(

@@ -8,12 +8,17 @@ from __future__ import annotations
 from covenant_rules.plugin import percent_of
 from covenant_rules_police import sources
 from covenant_rules_police.base import police
+from covenant_rules_police.crime import CHANGE, fall
 
 clearance = police.criterion(
     "clearance",
     vi="Tỷ lệ điều tra, khám phá án",
     en="Offences cleared up",
     source=sources.BLOC_2017,
+    indicator={
+        "figure": percent_of("police.solved_cases", "police.offences", if_zero=100),
+        "better": "higher",
+    },
     lines=[
         {
             "award": "police.clearance",
@@ -46,6 +51,10 @@ wanted = police.criterion(
     vi="Bắt, vận động đối tượng truy nã",
     en="Wanted persons caught",
     source=sources.BLOC_2017,
+    indicator={
+        "figure": percent_of("police.wanted_caught", "police.wanted", if_zero=100),
+        "better": "higher",
+    },
     lines=[
         {
             "award": "police.wanted",
@@ -72,11 +81,20 @@ wanted = police.criterion(
     ],
 )
 
+_fall = police.measure(
+    "offences_fall",
+    CHANGE,
+    vi="Mức giảm số vụ phạm pháp hình sự so với năm trước",
+    en="Fall in offences against the year before",
+    rule=fall,
+    from_={"now": "police.offences", "before": "police.offences_before"},
+)
 fewer_offences = police.criterion(
     "fewer_offences",
     vi="Kéo giảm tội phạm so với năm trước",
     en="Fewer offences than before",
     source=sources.BLOC_2017,
+    indicator={"figure": _fall, "better": "higher"},
     lines=[
         {
             "award": "police.crime",
@@ -95,6 +113,10 @@ identity_cards = police.criterion(
     vi="Cấp căn cước công dân",
     en="Identity cards",
     source=sources.NAM_DINH_2023,
+    indicator={
+        "figure": percent_of("police.cards_issued", "police.eligible_citizens", if_zero=100),
+        "better": "higher",
+    },
     lines=[
         {
             "award": "police.identity_cards",

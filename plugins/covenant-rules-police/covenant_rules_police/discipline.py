@@ -24,7 +24,20 @@ Sanction = Annotated[Number, SANCTIONS]
 
 
 def _circular(article: str) -> Citation:
-    return Citation("Thông tư 02/2021/TT-BCA", article, read="text", since=date(2021, 2, 25))
+    return Citation(
+        "Thông tư 02/2021/TT-BCA",
+        article,
+        read="text",
+        since=date(2021, 2, 25),
+        copied=date(2025, 2, 28),
+        binds={"vi": "các đơn vị Công an nhân dân", "en": "units of the people's police"},
+        fixes={
+            "vi": "các mức 5 %, 10 % và 20 %; tỷ lệ này "
+            "chỉ là một trong sáu căn cứ hạ bậc và năm căn cứ không xét danh hiệu",
+            "en": "the rates of 5, 10 and 20 %, which are "
+            "only one of six grounds for a lower title, and of five for none",
+        },
+    )
 
 
 @police.rule(
@@ -43,7 +56,16 @@ def sanction(breaches: Count, staff: CountTarget, /) -> Sanction:
     return Number(3)
 
 
-@police.rule(vi="Chấp hành điều lệnh", en="Regulations kept")
+@police.rule(
+    vi="Chấp hành điều lệnh",
+    en="Regulations kept",
+    terms={
+        "vi": "số lượt vi phạm so với biên chế: dưới 5 % được đủ điểm; từ 5 % đến dưới 10 % được {criticised} số "
+        "điểm; từ 10 % đến dưới 20 % được {lowered} số điểm; từ 20 % trở lên 0 điểm",
+        "en": "breaches over the established staff: under 5 % earns all points; from 5 % it earns {criticised} of "
+        "them; from 10 % {lowered} of them; from 20 % none",
+    },
+)
 def regulations_kept(
     breaches: Count, staff: CountTarget, /, *, criticised: Share, lowered: Share, points: Points
 ) -> Points:

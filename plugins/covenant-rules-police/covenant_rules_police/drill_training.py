@@ -18,8 +18,17 @@ PRACTICE_NEEDED = {
 }
 
 
-def _circular(article: str) -> Citation:
-    return Citation("Thông tư 27/2020/TT-BCA", article, read="text", since=date(2020, 5, 7))
+def _circular(article: str, *, vi: str, en: str) -> Citation:
+    """Return an article that binds whom *vi* and *en* name."""
+    return Citation(
+        "Thông tư 27/2020/TT-BCA",
+        article,
+        read="text",
+        since=date(2020, 5, 7),
+        copied=date(2025, 2, 28),
+        binds={"vi": vi, "en": en},
+        fixes={"vi": "điều kiện đạt yêu cầu", "en": "the conditions for passing"},
+    )
 
 
 officers = police.measure(
@@ -42,7 +51,11 @@ unit_drill = police.criterion(
     "unit_drill",
     vi="Tập thể đạt yêu cầu tập huấn điều lệnh, quân sự, võ thuật",
     en="The unit passed its drill training",
-    source=_circular("điểm b khoản 2 Điều 5"),
+    source=_circular(
+        "điểm b khoản 2 Điều 5",
+        vi="tập thể Công an cấp phòng, quận, huyện và tương đương trở xuống",
+        en="police collectives of the level of a division or district, and below",
+    ),
     lines=[
         {
             "award": "core.target_met",
@@ -120,7 +133,11 @@ personal_drill = police.criterion(
     "personal_drill",
     vi="Cá nhân đạt yêu cầu tập huấn điều lệnh, quân sự, võ thuật",
     en="The person passed drill training",
-    source=_circular("điểm a khoản 2 Điều 5"),
+    source=_circular(
+        "điểm a khoản 2 Điều 5",
+        vi="cán bộ, chiến sĩ Công an nhân dân",
+        en="officers of the people's police",
+    ),
     lines=[{"award": drill_passed, "with": {"post": "$post"}, "from": _PERSON}],
     defaults={"post": "officer"},
     cases=[

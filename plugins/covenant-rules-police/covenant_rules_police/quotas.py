@@ -18,6 +18,7 @@ def _circular(article: str) -> Citation:
         read="text",
         since=date(2019, 7, 12),
         until=date(2023, 12, 31),
+        binds={"vi": "Công an nhân dân", "en": "the people's police"},
     )
 
 

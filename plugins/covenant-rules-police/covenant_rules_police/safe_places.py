@@ -15,8 +15,18 @@ YEAR = {
 }
 
 
-def _circular(article: str) -> Citation:
-    return Citation("Thông tư 124/2021/TT-BCA", article, read="text", since=date(2022, 2, 10))
+def _circular(article: str, *, vi: str, en: str) -> Citation:
+    """Return an article that binds whom *vi* and *en* name."""
+    return Citation(
+        "Thông tư 124/2021/TT-BCA",
+        article,
+        read="text",
+        since=date(2022, 2, 10),
+        copied=date(2025, 2, 28),
+        binds={"vi": vi, "en": en},
+        fixes={"vi": "điều kiện công nhận", "en": "the conditions of recognition"},
+        successor=Citation("Thông tư 48/2025/TT-BCA", read="press"),
+    )
 
 
 def _answer(name: str, vi: str, en: str) -> Measure:
@@ -27,7 +37,19 @@ def _count(name: str, vi: str, en: str, part_of: Measure | tuple[()] = ()) -> Me
     return police.measure(f"safety_{name}", CASES, vi=vi, en=en, merge="sum", part_of=part_of)
 
 
-@police.rule(vi="Xã, phường an toàn về an ninh, trật tự", en="A commune is safe")
+@police.rule(
+    vi="Xã, phường an toàn về an ninh, trật tự",
+    en="A commune is safe",
+    terms={
+        "vi": "đạt khi đủ mọi điều kiện: có nghị quyết, kế hoạch, đăng ký; có ít nhất 1 mô hình; thực hiện đủ chủ "
+        "trương, pháp luật; không có vụ việc theo khoản 3 Điều 4; kiềm chế được tội phạm; công an xã hoạt "
+        "động hiệu quả, không ai bị kỷ luật; mọi nơi đều đăng ký và từ 70 % trở lên được công nhận; thiếu một"
+        " điều kiện thì 0 điểm",
+        "en": "met where all of this holds: resolution, plan and registration; at least 1 model; policies and laws "
+        "carried out; no event of Article 4.3; crime contained; an effective police with nobody disciplined; "
+        "all places registered, and 70 % or more recognised; otherwise 0 points",
+    },
+)
 def commune_is_safe(  # noqa: PLR0913, PLR0917  (the conditions of the article)
     prepared: YesNo,
     models: Count,
@@ -55,7 +77,19 @@ def commune_is_safe(  # noqa: PLR0913, PLR0917  (the conditions of the article)
     return points
 
 
-@police.rule(vi="Cơ quan, doanh nghiệp an toàn về an ninh, trật tự", en="An office is safe")
+@police.rule(
+    vi="Cơ quan, doanh nghiệp an toàn về an ninh, trật tự",
+    en="An office is safe",
+    terms={
+        "vi": "đạt khi đủ mọi điều kiện: có nghị quyết, kế hoạch, đăng ký; có ít nhất 1 mô hình; thực hiện đủ chủ "
+        "trương, pháp luật; không có vụ việc theo khoản 3 Điều 6; lực lượng bảo vệ hoàn thành tốt nhiệm vụ; "
+        "không ai bị kỷ luật từ cảnh cáo trở lên; từ 70 % đơn vị trực thuộc trở lên đạt tiên tiến hoặc hoàn "
+        "thành tốt nhiệm vụ; thiếu một điều kiện thì 0 điểm",
+        "en": "met where all of this holds: resolution, plan and registration; at least 1 model; policies and laws "
+        "carried out; no event of Article 6.3; the guards did well; nobody got a warning or worse; 70 % or "
+        "more of the divisions are advanced or did well; otherwise 0 points",
+    },
+)
 def office_is_safe(  # noqa: PLR0913, PLR0917  (the conditions of the article)
     prepared: YesNo,
     models: Count,
@@ -146,7 +180,9 @@ safe_commune = police.criterion(
     "safe_commune",
     vi="Xã, phường đạt tiêu chuẩn “An toàn về an ninh, trật tự”",
     en="The commune meets the standard of security and order",
-    source=_circular("Điều 4, Điều 5"),
+    source=_circular(
+        "Điều 4, Điều 5", vi="xã, phường, thị trấn", en="communes, wards and townships"
+    ),
     lines=[{"award": commune_is_safe, "from": _COMMUNE}],
     reading=YEAR,
     cases=[
@@ -206,7 +242,13 @@ safe_office = police.criterion(
     "safe_office",
     vi="Cơ quan, doanh nghiệp đạt tiêu chuẩn “An toàn về an ninh, trật tự”",
     en="The office or enterprise meets the standard of security and order",
-    source=_circular("Điều 6"),
+    source=_circular(
+        "Điều 6",
+        vi="cơ quan, doanh nghiệp và cơ sở giáo dục, trừ cơ quan, đơn vị lực lượng vũ trang, "
+        "doanh nghiệp nhỏ, siêu nhỏ, trường tiểu học, mầm non và nhà trẻ",
+        en="offices, enterprises and schools, but not the armed forces, small enterprises, "
+        "primary schools, preschools or nurseries",
+    ),
     lines=[{"award": office_is_safe, "from": _OFFICE}],
     reading=YEAR,
     cases=[

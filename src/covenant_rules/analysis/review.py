@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING
 from attrs import frozen
 
 from covenant_rules.compiled.bloc import Bloc, Registration, Report
-from covenant_rules.compiled.covenant import Covenant, Effect
+from covenant_rules.compiled.covenant import Covenant, Effect, measures_behind
 from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.formula.interval import Interval, maximum
 from covenant_rules.formula.tree import symbols
@@ -332,7 +332,8 @@ def _places(covenant: Covenant) -> Mapping[tuple[str, str], tuple[dict[str, None
             for line in criterion.lines:
                 # What is taken over the whole bloc counts too.
                 roles = (role_of(symbol.name) for symbol in symbols(line.formula))
-                needed = {k[-1].partition("@")[0] for role, k in roles if role in (None, Role.BLOC)}
+                named = {k[-1].partition("@")[0] for role, k in roles if role in (None, Role.BLOC)}
+                needed = {measure for name in named for measure in measures_behind(name, covenant)}
                 for key in ((LINE, line.id), *((MEASURE, measure) for measure in needed)):
                     found[key][0].update(around)
                     found[key][1].append(line.id)

@@ -45,6 +45,7 @@ class Example(Enum):
 
 # Needs no plugin, so it works after a plain install.
 BUILT_IN_EXAMPLE = Path("tien-giang/moi-truong/mau")
+STARTER = Path("mau/noi-chinh/2026")
 MISSING_SECTOR = "E207"
 COPIES = "vi-du"
 
@@ -98,6 +99,8 @@ def demo_command(name: Example | None = None, *, out: Path | None = None, lang: 
     _leave_files(standings, page, example.completed, language)
     _print(say("commands.next_ranges", language))
     _suggest(f"score {Path(COPIES, example.printed)}", language)
+    _print(say("commands.next_starter", language))
+    _suggest(f"check {Path(COPIES, STARTER)}", language)
     return CLEAN
 
 

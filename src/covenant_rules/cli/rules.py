@@ -2,99 +2,144 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import re
+from collections.abc import Iterator, Sequence
 
 from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.options import Lang
-from covenant_rules.cli.screen import CLEAN, fitted, language_of, write
-from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.cli.ready_pages import (
+    form_lines,
+    is_dated,
+    last_day,
+    ready_heading,
+    ready_lines,
+)
+from covenant_rules.cli.screen import CLEAN, fitted, language_of, show, write
 from covenant_rules.files.covenant_xlsx.cell_syntax import choices
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.reading import Parameter
 from covenant_rules.formula.words import describe
-from covenant_rules.rules.ready import Kind, Ready
+from covenant_rules.rules.loading import PluginStatus
+from covenant_rules.rules.ready import Ready
+from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.rule import Rule
-from covenant_rules.text.language import Language, exact_text, say
+from covenant_rules.rules.sector import LoadedSector
+from covenant_rules.text.diagnostics import UnknownRuleError, diagnostic, did_you_mean
+from covenant_rules.text.language import Language, Text, say
+from covenant_rules.text.searching import has_words
 
-NAMED_AS = {
-    Kind.CRITERION: "use: ",
-    Kind.CONDITION: "holds: ",
-    Kind.QUOTA: "use: ",
-    Kind.SCORECARD: "",
-}
+__all__ = ["ready_lines", "rule_lines", "rules_command"]
+
+NOTHING_FOUND = "E384"
+MOST_IN_FULL = 12  # ready definitions that a search shows with their form
+_ID = re.compile(r"[a-z_][\w-]*\.\S*", re.ASCII | re.IGNORECASE)
 
 
-def rules_command(name: str | None = None, *, lang: Lang = None) -> int:
-    """List the installed rules, or show the evidence, settings and formula of one.
+def rules_command(name: str | None = None, *more: str, lang: Lang = None) -> int:
+    """List the installed rules and ready criteria, find them by words, or show one.
 
     Example: covenant-rules rules core.stepped
 
     Parameters
     ----------
     name
-        The rule to show, such as core.stepped; by default all are listed.
+        An id such as core.stepped, or a word of a title; by default all are listed.
+    more
+        Further words of the title.
     """
-    language, registry = language_of(lang), installed_rules()
-    if name is not None:
-        owner = registry.sector(name.partition(".")[0])
-        ready = None if owner is None else owner.ready.get(name)
-        if owner is not None and ready is not None:
-            write(fitted("\n".join(ready_lines(ready, language)) + "\n"))
-            if name not in owner.rules:
-                return CLEAN
-            write("\n")
-        rule = registry[name]
-        sector = registry.sectors[rule.id.partition(".")[0]]
-        told = (f"{sector.id}: {sector.title.in_(language)}", *rule_lines(rule, language))
-        write(fitted("\n".join([*told, *_workbook_names(rule, language)]) + "\n"))
+    language = language_of(lang)
+    registry = installed_rules()
+    if name is not None and not more and _ID.fullmatch(name):
+        _show_one(name, registry, language)
         return CLEAN
-    for sector in registry.sectors.values():
-        write(f"{sector.id}: {sector.title.in_(language)}\n")
-        for rule in sector.rules.values():
-            evidence = ", ".join(p.name for p in rule.evidence) or "—"
-            settings = ", ".join(p.name for p in rule.settings) or "—"
-            write(
-                f"{rule.id}: {rule.title.in_(language)}\n  from: {evidence}\n  with: {settings}\n"
-            )
-        for ready in sector.ready.values():
-            write(f"{_ready_heading(ready, language)}\n")
+    sectors = [plugin.proved.sector for plugin in registry.plugins if plugin.proved.sector]
+    if name is None:
+        _list_all(sectors, registry, language)
+    else:
+        _search(" ".join([name, *more]), sectors, registry, language)
+    enabled = (plugin for plugin in registry.plugins if plugin.status is not PluginStatus.DISABLED)
+    faults = [reason for plugin in enabled for reason in plugin.proved.reasons]
+    if faults:
+        show(faults, language)
     return CLEAN
 
 
-def _ready_heading(ready: Ready, language: Language) -> str:
-    """Return how a file names a ready definition, with its title."""
-    kind = say(f"ready.{ready.kind}", language)
-    return f"{NAMED_AS[ready.kind]}{ready.id}  {ready.title.in_(language)} ({kind})"
+def _show_one(name: str, registry: Registry, language: Language) -> None:
+    owner = registry.sector(name.partition(".")[0])
+    ready = None if owner is None else owner.ready.get(name)
+    if owner is not None and ready is not None:
+        write(fitted("\n".join(ready_lines(ready, language, registry)) + "\n"))
+        if name not in owner.rules:
+            return
+        write("\n")
+    rule = registry[name]
+    sector = registry.sectors[rule.id.partition(".")[0]]
+    told = (f"{sector.id}: {sector.title.in_(language)}", *rule_lines(rule, language))
+    write(fitted("\n".join([*told, *_workbook_names(rule, language)]) + "\n"))
 
 
-def ready_lines(ready: Ready, language: Language) -> Iterator[str]:
-    """Yield a ready definition with its source, its settings, what it stands for, and its worked cases."""
-    yield _ready_heading(ready, language)
-    yield from (f"  {note.in_(language)}" for note in ready.notes)
-    if ready.kind is Kind.SCORECARD:
-        yield f"  covenant-rules sheet {ready.id} --out covenant.xlsx"
-        return
-    if ready.points is not None:
-        yield f"  points: {exact_text(ready.points)}"
-    for name in ready.settings:
-        if name in ready.defaults:
-            yield f"  with: {name} = {_flow(ready.defaults[name])}"
-        elif name in ready.optional:
-            yield f"  with: {name} ({say('ready.optional', language, _flow(ready.optional[name]))})"
-        else:
-            yield f"  with: {name} ({say('ready.required', language)})"
-    for key, value in ready.definition.items():
-        if isinstance(value, list):
-            yield from (f"  {key}: {_flow(item)}" for item in value)
-        else:
-            yield f"  {key}: {_flow(value)}"
-    for case in ready.cases:
-        given = {key: value for key, value in case.items() if key != "gives"}
-        yield f"  {say('ready.example', language, _flow(given), _flow(case['gives']))}"
+def _list_all(sectors: Sequence[LoadedSector], registry: Registry, language: Language) -> None:
+    """Write every rule and ready definition; what has ended or has a later text comes last."""
+    dated: list[Ready] = []
+    for sector in sorted(sectors, key=lambda sector: sector.until is not None):
+        write(f"{sector.id}: {sector.title.in_(language)}\n")
+        for rule in sector.rules.values():
+            write(_rule_entry(rule, language))
+        for ready in sector.ready.values():
+            if is_dated(ready, registry):
+                dated.append(ready)
+            else:
+                write(f"{ready_heading(ready, language)}\n")
+    if dated:
+        write(f"\n{say('ready.dated', language)}\n")
+    for ready in dated:
+        write(f"{ready_heading(ready, language, last_day(ready, registry))}\n")
 
 
-def _flow(value: object) -> str:
-    return written(value, flow=True).removesuffix("...\n").strip()
+def _rule_entry(rule: Rule, language: Language) -> str:
+    evidence = ", ".join(parameter.name for parameter in rule.evidence) or "—"
+    settings = ", ".join(parameter.name for parameter in rule.settings) or "—"
+    return f"{rule.id}: {rule.title.in_(language)}\n  from: {evidence}\n  with: {settings}\n"
+
+
+def _search(
+    query: str, sectors: Sequence[LoadedSector], registry: Registry, language: Language
+) -> None:
+    """Write the ready definitions and then the rules whose title or id has the words of *query*.
+
+    Raises:
+        UnknownRuleError: there is none.
+    """
+    ready = [one for sector in sectors for one in sector.ready.values()]
+    by_title = [one for one in ready if _is_found(query, one.id, one.title)]
+    # A secretary may know only the body, or the text.
+    of_sectors = {sector.id for sector in sectors if _is_found(query, sector.id, sector.title)}
+    by_source = [
+        one
+        for one in ready
+        if one.id.partition(".")[0] in of_sectors or has_words(one.source.instrument, query)
+    ]
+    found = sorted(dict.fromkeys([*by_title, *by_source]), key=lambda one: is_dated(one, registry))
+    sectors = sorted(sectors, key=lambda sector: sector.until is not None)
+    every_rule = (rule for sector in sectors for rule in sector.rules.values())
+    rules = [rule for rule in every_rule if _is_found(query, rule.id, rule.title)]
+    if not found and not rules:
+        meant = did_you_mean(query, {rule_id.partition(".")[2] for rule_id in registry.rules})
+        raise UnknownRuleError(diagnostic(NOTHING_FOUND, words=query, suggestion=meant))
+    is_brief = len(found) > MOST_IN_FULL
+    for one in found:
+        heading = ready_heading(one, language, last_day(one, registry))
+        lines = [heading] if is_brief else [heading, *form_lines(one, registry, language), ""]
+        write(fitted("\n".join(lines) + "\n"))
+    if rules:
+        write(say("ready.rules_found", language) + "\n")
+    for rule in rules:
+        write(f"  {rule.id}: {rule.title.in_(language)}\n")
+    write(f"\n{say('ready.page_hint', language, (found or rules)[0].id)}\n")
+
+
+def _is_found(query: str, name: str, title: Text) -> bool:
+    return any(has_words(text, query) for text in (title.vi, f"{title.en} {name}"))
 
 
 def rule_lines(rule: Rule, language: Language) -> Iterator[str]:

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 
 from attrs import field, frozen
 
-from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiled.switches import Role, at_period, role_of
 from covenant_rules.formula import tree
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.ranges import range_of
@@ -95,18 +95,19 @@ class Source(AddedFields):
     """Where a line takes one piece of evidence from: a node over measures, and its allowed values.
 
     A computed source, such as a ratio, is checked against *quantity* when a report is read, and so are the
-    *ratios* that are written inside it.
+    *ratios* that are written inside it. One that *is_capped* is not refused, but counts as the nearest allowed value.
     """
 
     node: Node
     quantity: Quantity
     ratios: tuple[Source, ...] = field(default=(), eq=False, repr=False)
+    is_capped: bool = field(default=False, repr=False, kw_only=True)
 
     @property
     def clamped(self) -> Node:
         """The node, held to the declared range.
 
-        A report outside that range is refused, so the hold never bites; it lets limits be proved.
+        Unless it is capped, a report outside that range is refused, and the hold only lets limits be proved.
         """
         node, found = self.node, self.quantity
         if isinstance(node, Symbol) and node.quantity is found:
@@ -404,3 +405,12 @@ def rules_of(covenant: Covenant) -> Iterator[Rule]:
     for figure in covenant.computed.values():
         if figure.application is not None:
             yield figure.application.rule
+
+
+def measures_behind(name: str, covenant: Covenant) -> tuple[str, ...]:
+    """Return the reported measures that the measure *name* is computed from, or itself; each in its period."""
+    bare, _, period = name.partition("@")
+    if bare not in covenant.computed:
+        return (name,)
+    names = (symbol.name for symbol in symbols(covenant.computed[bare].source.node))
+    return tuple(at_period(one, period or None) for one in names if role_of(one)[0] is None)

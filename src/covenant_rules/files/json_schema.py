@@ -19,6 +19,7 @@ import attrs
 from attrs import frozen
 
 from covenant_rules.compiled.covenant import Effect
+from covenant_rules.compiler.covenant.bloc_figures import is_left_to_the_bloc
 from covenant_rules.compiler.covenant.measures import MEASURE_ID
 from covenant_rules.compiler.policy.structuring import MEASURED, NAMED
 from covenant_rules.compiler.structuring import ID, LONGEST_ID, MOST_COUNTED, MOST_DECIMALS, keys
@@ -188,8 +189,14 @@ def one_of(*names: str) -> Schema:
 
 _EVIDENCE: Schema = {"type": "object", "additionalProperties": _ref("source")}
 EXTRA: Mapping[type, Schema] = {
-    shapes.Criterion: one_of("rule", "lines", "registered", "graded", "like", "criteria", "use")
-    | {"required": ["id", "points"], "anyOf": [{"required": ["title"]}, {"required": ["use"]}]},
+    shapes.Criterion: {
+        "oneOf": [
+            *one_of("rule", "registered", "graded", "like", "criteria", "use")["oneOf"],
+            {"required": ["lines"], "not": {"required": ["use"]}},
+        ],
+        "required": ["id", "points"],
+        "anyOf": [{"required": ["title"]}, {"required": ["use"]}],
+    },
     shapes.Measure: {
         "anyOf": [
             one_of("unit", "from") | {"properties": {"from": _ref("source"), "with": {"not": {}}}},
@@ -297,6 +304,7 @@ _TIE_BREAKER: Schema = {
     ]
 }
 _INNER, _MEASURE = _ref("source"), _ref("measure_id")
+_OF_BLOC: Schema = one_object({"bloc": {"enum": list(AGGREGATES)}, "of": _INNER})
 _SOURCE: Schema = {
     "anyOf": [
         _MEASURE,
@@ -311,9 +319,11 @@ _SOURCE: Schema = {
                 "ratio": one_object({"of": _INNER, "to": _INNER, "if_zero": NUMBER}),
                 "low": NUMBER,
                 "high": NUMBER,
-            }
+                "capped": {"type": "boolean"},
+            },
+            ["ratio", "low", "high"],
         ),
-        one_object({"bloc": {"enum": list(AGGREGATES)}, "of": _MEASURE}),
+        _OF_BLOC,
     ]
 }
 
@@ -330,11 +340,15 @@ def _sources(rule: Rule, language: Language) -> Schema:
 def settings_object(rule: Rule, language: Language) -> Schema:
     """Return the JSON Schema of `with:` for *rule*, described in *language*."""
     settings = {p.name: _setting(p, rule, language) for p in rule.settings}
-    required = [p.name for p in rule.settings if p.default is None]
+    required = [
+        p.name
+        for p in rule.settings
+        if p.default is None and not is_left_to_the_bloc(rule.id, p.name)
+    ]
     return one_object(settings, required) | {"description": rule.title.in_(language)}
 
 
-_FIGURE: Schema = one_object({"from": {"type": "string"}})
+_FIGURE: Schema = one_object({"from": {"anyOf": [{"type": "string"}, _OF_BLOC]}})
 
 
 def _setting(parameter: Parameter, rule: Rule, language: Language) -> Schema:

@@ -83,7 +83,7 @@ def _definitions(sector: LoadedSector) -> dict[str, object]:
         definitions[f"profile: {sector.id}.{name}"] = repr(as_written(profile.slots))
     for name, ready in sector.ready.items():
         written = written_ready(ready)
-        parts = (written.definition, written.defaults, written.optional)
+        parts = (written.definition, written.defaults, written.optional, written.indicator)
         definitions[f"use: {name}"] = (repr(parts), ready.points, ready.source)
     return definitions
 

@@ -221,6 +221,7 @@ def written_ready(ready: Ready) -> Ready:
         definition=as_written(ready.definition),
         defaults=as_written(ready.defaults),
         optional=as_written(ready.optional),
+        indicator=as_written(ready.indicator),
         cases=(),
     )
 

@@ -113,6 +113,45 @@ def target_met(
     return when(met, points, 0)
 
 
+@core.rule(vi="Đạt chỉ tiêu, chưa đạt thì theo tỷ lệ", en="Target met, or else in proportion")
+def towards_target(
+    actual: Whatever, /, *, target: LikeActual, better: Literal["higher", "lower"], points: Points
+) -> Points:
+    """Give the standard where the target is met; each per cent of the target that is missed costs one per cent.
+
+    A target of zero that is missed gives nothing.
+    """
+    miss = maximum(target - actual if better == "higher" else actual - target, 0)
+    lost = ratio(miss, maximum(target, -target), if_zero=1)
+    return when(miss > 0, points * clamp(1 - lost, 0, 1), points)
+
+
+@core.rule(
+    vi="Theo chỉ tiêu của đơn vị và mức vượt của đơn vị dẫn đầu",
+    en="Against the own target and the leader's excess",
+)
+def against_leader(
+    actual: Whatever,
+    /,
+    *,
+    target: LikeActual,
+    best_rate: Whatever,
+    best_result: Whatever,
+    points: Points,
+) -> Points:
+    """Give half the standard for meeting the target, and the other half by the excess against the leader's.
+
+    Below the target the first half is in proportion. A unit whose target is 0 has none: it gets the standard times
+    its result over the highest among such units. Leave out *best_rate*, the highest result in per cent of its
+    target, and *best_result*: they are taken from the bloc.
+    """
+    rate = 100 * ratio(actual, target, if_zero=0)
+    for_target = clamp(rate / 100, 0, 1)
+    for_excess = clamp(ratio(rate - 100, maximum(best_rate - 100, 0), if_zero=0), 0, 1)
+    without_target = clamp(ratio(actual, maximum(best_result, 0), if_zero=0), 0, 1)
+    return points * when(target > 0, (for_target + for_excess) / 2, without_target)
+
+
 @core.rule(vi="Theo mức", en="By bands")
 def banded(
     value: Whatever, /, *, table: Annotated[Table, TableOver(Shape.BANDS, ("value",))]
@@ -175,9 +214,9 @@ def stepped(
     vi="Điểm sàn, cộng thêm theo từng mức",
     en="A base, and more for each step",
     wording={
-        "vi": "{value}, so với mức {threshold} (được {base}, mỗi {step} hơn mức thêm {each}, tối đa {most})",
+        "vi": "{value}, so với mức {threshold} (được {base}, mỗi {step} cao hơn mức thêm {each}, tối đa {most})",
         "en": "{value}, against a threshold of {threshold} "
-        "({base}, and {each} for each {step} beyond it, at most {most})",
+        "({base}, and {each} for each {step} above it, at most {most})",
     },
 )
 def base_and_steps(  # noqa: PLR0913  (the five figures of such a clause, and how it counts)

@@ -12,10 +12,13 @@ from enum import StrEnum
 from fractions import Fraction
 from typing import Any, Literal, get_args
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 from covenant_rules.formula.quantity import NO_SUCH_CHOICE, Quantity, Unit
-from covenant_rules.text.diagnostics import RuleError, diagnostic
+from covenant_rules.rules import indicators
+from covenant_rules.rules.indicators import AGAINST, EACH, TARGET, Indicator
+from covenant_rules.text.added_fields import AddedFields
+from covenant_rules.text.diagnostics import Diagnostic, RuleError, diagnostic
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text, word
 
@@ -28,8 +31,12 @@ def day_text(day: date) -> Text:
     return Quantity(Unit.DATE).text(Fraction(day.toordinal()))
 
 
+def _to_text(words: Text | Mapping[str, str] | None) -> Text | None:
+    return Text(**words) if isinstance(words, Mapping) else words
+
+
 @frozen
-class Citation:
+class Citation(AddedFields):
     """Where a criterion comes from.
 
     Attributes:
@@ -38,6 +45,11 @@ class Citation:
         read: `text` where the article itself was read, `quotation` where another page quotes it, `press` where
             only a report speaks of it.
         since, until: the first and the last day in force, where they are known.
+        binds: whom the text binds, under `vi` and `en`.
+        fixes: what the article decides, such as "the threshold of 70 %", under `vi` and `en`.
+        copied: the day of the copy that was read, or the latest that it can be; later changes are not known.
+        successor: a later text on the same matter. A covenant gets a warning if its year reaches the `since` of
+            that text, or else the day of the copy.
 
     >>> law = Citation("Luật 53/2019/QH14", "khoản 2 Điều 15", read="text", since=date(2020, 7, 1))
     >>> print(law.text.en)
@@ -49,6 +61,10 @@ class Citation:
     read: Read = field(kw_only=True)
     since: date | None = field(default=None, kw_only=True)
     until: date | None = field(default=None, kw_only=True)
+    binds: Text | None = field(default=None, kw_only=True, converter=_to_text)
+    fixes: Text | None = field(default=None, kw_only=True, converter=_to_text)
+    copied: date | None = field(default=None, kw_only=True)
+    successor: Citation | None = field(default=None, kw_only=True)
 
     def __attrs_post_init__(self) -> None:
         """Refuse an unknown way of reading."""
@@ -70,9 +86,26 @@ class Citation:
             remarks.append(word("ready.until").filled(day_text(self.until)))
         if self.read != "text":
             remarks.append(word(f"ready.read_{self.read}"))
+        if self.copied is not None:
+            remarks.append(word("ready.copied").filled(day_text(self.copied)))
+        if self.successor is not None:
+            remarks.append(word("ready.successor").filled(self.successor.dated))
         if not remarks:
             return Text.same(str(self))
         return Text.same("{} ({})").filled(str(self), Text.joined("; ", remarks))
+
+    @property
+    def dated(self) -> Text:
+        """The instrument with its first day, where that is known."""
+        if self.since is None:
+            return Text.same(str(self))
+        return word("ready.from_day").filled(str(self), day_text(self.since))
+
+    def is_succeeded_on(self, day: date | None) -> bool:
+        """Return whether a later text is known on *day*; without a day, whether one is known at all."""
+        if self.successor is None:
+            return False
+        return day is None or (self.successor.since or self.copied or date.min) <= day
 
     def applies_on(self, day: date | None) -> bool:
         """Return whether the text is in force on *day*; without a day, whether it has no end."""
@@ -91,7 +124,7 @@ class Kind(StrEnum):
 
 
 @frozen(repr=False)
-class Ready:
+class Ready(AddedFields):
     """A criterion, condition, quota or scorecard of a sector; the methods of `Sector` make them.
 
     Attributes:
@@ -102,6 +135,7 @@ class Ready:
         points: the standard points, where the source fixes them.
         reading: how an unclear text was read; accounts say it.
         cases: worked examples, which the conformance kit runs.
+        indicator: what a criterion measures, as its author wrote it: `figure`, `better` and defaults.
 
     >>> from covenant_rules_courts.files_returned import returned_by_procuracy
     >>> print(returned_by_procuracy.source)
@@ -120,6 +154,7 @@ class Ready:
     points: Fraction | None = None
     reading: Text | None = None
     cases: tuple[Mapping[str, Any], ...] = field(default=(), eq=False)
+    indicator: Mapping[str, Any] = field(factory=FrozenDict, hash=False, kw_only=True)
 
     def __repr__(self) -> str:
         """Return its kind and id."""
@@ -127,22 +162,44 @@ class Ready:
 
     @property
     def settings(self) -> tuple[str, ...]:
-        """The names of all that a covenant may set."""
+        """The names of the settings of its own lines; one without lines has those of every indicator."""
+        if self._is_bare:
+            return indicators.SETTINGS
         return tuple(dict.fromkeys(placeholders([self.definition, self.optional])))
 
     @property
     def required(self) -> tuple[str, ...]:
         """The names of the settings that every covenant must give."""
+        if self._is_bare:
+            return scored_by(self, {}).required
         names = dict.fromkeys(placeholders(self.definition))
         return tuple(name for name in names if name not in self.defaults)
 
     @property
+    def _is_bare(self) -> bool:
+        return bool(self.indicator) and not self.definition.get("lines")
+
+    @property
     def notes(self) -> tuple[Text, ...]:
-        """What an account says of it: its source, and how that was read."""
-        source = word("ready.rests_on").filled(self.source.text)
-        if self.reading is None:
-            return (source,)
-        return (source, word("ready.reading").filled(self.reading))
+        """What an account says of it: its source, whom that binds, what it decides, and how it was read."""
+        notes = [word("ready.rests_on").filled(self.source.text)]
+        if self.source.binds is not None:
+            notes.append(word("ready.binds").filled(self.source.binds))
+        if self.kind is Kind.CRITERION:
+            notes.append(self._who_decides)
+        elif self.source.fixes is not None:
+            notes.append(word("ready.fixes").filled(self.source.fixes))
+        if self.reading is not None:
+            notes.append(word("ready.reading").filled(self.reading))
+        return tuple(notes)
+
+    @property
+    def _who_decides(self) -> Text:
+        if self.points is not None:
+            return word("ready.fixes_points")
+        if self.source.read == "press":
+            return word("ready.fixes_nothing")
+        return word("ready.fixes_no_points").filled(self.source.fixes or word("ready.indicator"))
 
     def template(self, given: Mapping[str, object]) -> dict[str, Any]:
         """Return the definition, with the optional lines whose setting is *given*."""
@@ -161,24 +218,116 @@ class Ready:
         >>> clearance.filling(target=75)["lines"][0]["with"]
         {'target': 75, 'below': 'nothing'}
         """
-        values = {**self.defaults, **settings}
-        template = self.template(settings)
+        ready = self
+        if is_shared_way(self, settings):
+            settings = {shared_name(self, name): value for name, value in settings.items()}
+            ready = scored_by(self, {name: str(value) for name, value in settings.items()})
+        values = {**ready.defaults, **settings}
+        template = ready.template(settings)
         is_whole = set(placeholders(template)) <= values.keys()
-        if not is_whole or not settings.keys() <= set(self.settings):
-            raise RuleError(diagnostic("P200", name=self.id, settings=", ".join(self.settings)))
+        unknown = settings.keys() - {*ready.settings, *choices_among(ready, settings)}
+        if not is_whole or unknown:
+            known = ", ".join(all_settings(self))
+            raise RuleError(diagnostic("P200", name=self.id, settings=known))
         title = {"vi": self.title.vi, "en": self.title.en}
         return {"title": title, **_filled(template, values)}
 
 
-def percent_of(part: object, whole: object, *, if_zero: int) -> dict[str, Any]:
+def check_ready(ready: Ready) -> Iterator[Diagnostic]:
+    """Yield what is wrong with a definition as its author wrote it."""
+    for name in (*ready.defaults, *ready.optional):
+        if name not in ready.settings:
+            yield diagnostic("P201", name=ready.id, setting=name)
+    lines = ready.definition.get("lines", ())
+    if ready.indicator and not indicators.is_well_written(ready.indicator, len(lines)):
+        yield diagnostic("P202", name=ready.id, keys=", ".join(indicators.KEYS))
+
+
+def indicator_of(ready: Ready) -> Indicator | None:
+    """Return what a ready criterion measures: as declared, or as its only line shows."""
+    if ready.indicator:
+        return Indicator.declared(ready.indicator)
+    lines = ready.definition.get("lines", ())
+    if ready.kind is not Kind.CRITERION or len(lines) != 1:
+        return None
+    return Indicator.of_line(lines[0])
+
+
+def all_settings(ready: Ready) -> tuple[str, ...]:
+    """Return the names of all that a covenant may set."""
+    shared = () if indicator_of(ready) is None else indicators.SETTINGS
+    return tuple(dict.fromkeys((*ready.settings, *shared)))
+
+
+def shared_name(ready: Ready, setting: str) -> str:
+    """Return what every indicator calls a *setting* of this one."""
+    indicator = indicator_of(ready)
+    if indicator is None or setting not in ready.settings:
+        return setting
+    return indicator.names.get(setting, setting)
+
+
+def is_shared_way(ready: Ready, given: Mapping[str, object], points: object = None) -> bool:
+    """Say whether the settings that are *given*, or other *points*, ask for more than the criterion's own lines."""
+    indicator = indicator_of(ready)
+    if indicator is None:
+        return False
+    if not ready.definition.get("lines"):
+        return True
+    has_other_points = None not in (points, ready.points) and points != ready.points
+    if has_other_points and TARGET in indicator.defaults:
+        return True
+    return any(name in indicators.SETTINGS and name not in ready.settings for name in given)
+
+
+def scored_by(ready: Ready, words: Mapping[str, str]) -> Ready:
+    """Return *ready* with the lines that the shared settings make of its indicator.
+
+    *words* has the text of each setting that the covenant gives.
+    """
+    indicator = indicator_of(ready)
+    assert indicator is not None
+    own_defaults = {shared_name(ready, name): value for name, value in ready.defaults.items()}
+    indicator = evolve(indicator, defaults={**indicator.defaults, **own_defaults})
+    renamed = {name: PLACEHOLDER + shared_name(ready, name) for name in ready.settings}
+    lines = _filled(ready.definition.get("lines") or [{}], renamed)
+    lines[indicator.line] = indicator.award(words)
+    optional = _filled(ready.optional, renamed)
+    if words.get(AGAINST) == indicators.LEADER:  # the excess is part of its standard points
+        optional.pop(EACH, None)
+    elif indicator.is_declared or EACH not in optional:
+        optional[EACH] = indicator.bonus(words, is_capped="most" in words)
+    return evolve(
+        ready,
+        definition=FrozenDict({**ready.definition, "lines": lines}),
+        defaults=FrozenDict(indicator.defaults),
+        optional=FrozenDict(optional),
+        points=None,
+    )
+
+
+def choices_among(ready: Ready, given: Mapping[str, object]) -> set[str]:
+    """Return the settings that are *given* and chose the rules of *ready*, which `scored_by` has made."""
+    rules = {line.get("award") for line in ready.definition["lines"]}
+    rules |= {line.get("bonus") for name, line in ready.optional.items() if name in given}
+    return {
+        name
+        for name, chosen in indicators.CHOOSING.items()
+        if name in given and not rules.isdisjoint(chosen)
+    }
+
+
+def percent_of(part: object, whole: object, *, if_zero: int, at_most: int = 100) -> dict[str, Any]:
     """Return the source of a line that is *part* in per cent of *whole*; it is *if_zero* where the whole is 0.
 
-    A report in which the part is greater than the whole is refused.
+    A greater share counts as *at_most*. Raise that where the whole is a plan, which may be passed. Where it is a true
+    whole, declare the part as `part_of` it, so that a greater part gets a warning.
 
     >>> percent_of("police.solved_cases", "police.offences", if_zero=100)["high"]
     100
     """
-    return {"ratio": {"of": part, "to": whole, "if_zero": if_zero}, "low": 0, "high": 100}
+    ratio = {"of": part, "to": whole, "if_zero": if_zero}
+    return {"ratio": ratio, "low": 0, "high": at_most, "capped": True}
 
 
 def placeholders(value: object) -> Iterator[str]:

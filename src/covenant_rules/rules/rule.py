@@ -63,6 +63,7 @@ class Rule(AddedFields):
         formerly: ids under which older sheets know the rule.
         function: what its author wrote, for the kit alone: scoring never calls it.
         wording: how accounts say its figures, with the names of its numbers in braces.
+        terms: how forms say that it scores, with the names of its settings in braces.
     """
 
     id: str
@@ -75,6 +76,7 @@ class Rule(AddedFields):
     formerly: tuple[str, ...] = ()
     function: Callable[..., object] | None = field(default=None, eq=False, repr=False)
     wording: Text | None = field(default=None, eq=False, repr=False, kw_only=True)
+    terms: Text | None = field(default=None, eq=False, repr=False, kw_only=True)
 
     def __repr__(self) -> str:
         """Show what the rule is called and what it takes, not its formulas."""
@@ -232,6 +234,7 @@ def build(  # noqa: PLR0913  (all that an author declares)
     edition: int = 1,
     formerly: tuple[str, ...] = (),
     wording: Mapping[str, str] | None = None,
+    terms: Mapping[str, str] | None = None,
     reader: Callable[[Callable[..., object]], Reading] = read,
 ) -> Rule:
     """Read *function*, prove its limits, and return the rule.
@@ -259,6 +262,8 @@ def build(  # noqa: PLR0913  (all that an author declares)
             rule = proved(reading)
         except CovenantError:
             raise refusal from None
+    if terms is not None:
+        rule = evolve(rule, terms=_checked_wording(rule, terms))
     return rule if wording is None else evolve(rule, wording=_checked_wording(rule, wording))
 
 

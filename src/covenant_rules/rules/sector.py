@@ -19,7 +19,7 @@ from attrs import field, frozen, has
 from covenant_rules.formula.calling import as_meant
 from covenant_rules.formula.quantity import NO_SUCH_CHOICE, Exact, Measure, Quantity, exact
 from covenant_rules.rules.lazy import LazyRules
-from covenant_rules.rules.ready import Citation, Kind, Ready, day_text
+from covenant_rules.rules.ready import Citation, Kind, Ready, check_ready, day_text
 from covenant_rules.rules.rule import Better, Origin, Rule, build
 from covenant_rules.rules.wholes import check_wholes
 from covenant_rules.text.added_fields import AddedFields
@@ -190,12 +190,14 @@ class Sector:
         edition: int = 1,
         formerly: Sequence[str] = (),
         wording: Mapping[str, str] | None = None,
+        terms: Mapping[str, str] | None = None,
     ) -> Callable[[Callable[P, R]], Callable[P, R]]:
         """Declare a rule, and return the function to call in tests: it gives the points that the engine gives.
 
         A rule may be declared once for each edition: older ones stay for the covenants and the decision
         records that name them. *wording* says its figures in accounts and papers, such as
         `{"vi": "khám phá {solved}/{received} vụ", "en": "{solved} of {received} cases solved"}`.
+        *terms* says in the same way how it scores, for forms, where its formula is hard to read; it may name settings.
 
         Raises:
             RuleError: the sector belongs to another package.
@@ -214,6 +216,7 @@ class Sector:
                 edition=edition,
                 formerly=(formerly,) if isinstance(formerly, str) else tuple(formerly),
                 wording=wording,
+                terms=terms,
             )
             name = function.__name__.rstrip("_")
             self.drafts.append(RuleDraft(name, edition, read))
@@ -297,7 +300,8 @@ class Sector:
         vi: str,
         en: str,
         source: Citation,
-        lines: Sequence[Mapping[str, Any]],
+        lines: Sequence[Mapping[str, Any]] = (),
+        indicator: Mapping[str, Any] | None = None,
         combine: str | None = None,
         defaults: Mapping[str, object] | None = None,
         optional: Mapping[str, Mapping[str, Any]] | None = None,
@@ -313,6 +317,8 @@ class Sector:
             en: its title in English.
             source: where it comes from.
             lines: as a covenant writes them; `"$target"` stands for the setting `target` of the covenant.
+            indicator: its `figure`, which is `better` `higher` or `lower`, and defaults such as `below`. The
+                covenant then chooses how it earns points, and *lines* are not needed.
             combine: how several awards are combined.
             defaults: the settings that a covenant may leave out.
             optional: lines that count only where the covenant gives a setting, by the name of that setting.
@@ -340,6 +346,7 @@ class Sector:
             optional=FrozenDict(_with_names(optional or {})),
             points=None if points is None else exact(points),
             cases=_with_names(tuple(cases)),
+            indicator=FrozenDict(_with_names(indicator or {})),
         )
 
     def condition(
@@ -481,8 +488,7 @@ def load_sector(sector: Sector, origin: Origin, *, lazy: bool = False) -> Loaded
     problems: list[Diagnostic] = []
     problems += _check_names(sector)
     for ready in sector.ready:
-        unused = (name for name in (*ready.defaults, *ready.optional) if name not in ready.settings)
-        problems += [diagnostic("P201", name=ready.id, setting=name) for name in unused]
+        problems += check_ready(ready)
     problems += check_wholes(sector.id, sector.measures)
     editions: dict[str, Callable[[], Rule]] = {}
     latest: dict[str, int] = {}

@@ -23,7 +23,7 @@ from covenant_rules.compiled.bloc import (
     facts,
     fill,
 )
-from covenant_rules.compiled.covenant import Covenant, Line, PartOf, Source
+from covenant_rules.compiled.covenant import Covenant, Line, PartOf, Source, measures_behind
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import Role, at_period, in_period, role_of
 from covenant_rules.formula.direction import tight_range
@@ -234,7 +234,8 @@ class UnitEvidence:
         lines = self.participation.lines_using(name, period or None)
         if lines is None:
             return True
-        if measure in self.report.invalid and measure not in self.figures:
+        rejected = self.report.invalid.keys() & measures_behind(measure, self.covenant)
+        if rejected - self.figures.keys():
             # Where the rejection is final, no other figure will come.
             return any(
                 (line.when_invalid or line.when_missing) is Unknown.PENDING for line in lines

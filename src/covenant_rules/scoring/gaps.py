@@ -10,7 +10,7 @@ from covenant_rules.compiled.covenant import Line
 from covenant_rules.compiled.switches import Role, at_period, role_of
 from covenant_rules.model.terms import Unknown
 from covenant_rules.scoring.compiled import Compiled
-from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
+from covenant_rules.scoring.evidence import UnitEvidence, evidence_of, value_of
 from covenant_rules.scoring.participation import is_marked
 from covenant_rules.text.language import Text, word
 from covenant_rules.text.semantics import undone
@@ -128,7 +128,7 @@ def awaited(bloc: Bloc, cards: Iterable[Scorecard]) -> Iterator[Text]:
         titles = [
             unit.registration.title
             for unit in map(every.of, every.members.get(name, ()))
-            if unit.is_compared(measure) and unit.of_measure(measure) is None
+            if unit.is_compared(measure) and _lacks(measure, unit)
         ]
         if len(titles) > MAX_UNITS_NAMED:
             titles[MAX_UNITS_NAMED:] = [Text.same("…")]
@@ -138,3 +138,9 @@ def awaited(bloc: Bloc, cards: Iterable[Scorecard]) -> Iterator[Text]:
     if slots:
         criteria = (item_title([bloc.covenant], slot) for slot in slots)
         yield word("standings.open_slots").filled(Text.joined("; ", criteria))
+
+
+def _lacks(measure: str, evidence: UnitEvidence) -> bool:
+    if measure.partition("@")[0] in evidence.covenant.computed:
+        return value_of(measure, evidence).exact is None
+    return evidence.of_measure(measure) is None

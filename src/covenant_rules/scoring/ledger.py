@@ -262,7 +262,9 @@ class _Steps:
                 elif role is Role.TARGET:
                     title = word("ledger.target")
                 elif role is Role.BLOC:
-                    title = word("ledger.of_bloc").filled(word(f"ledger.{key[0]}"), key[1])
+                    computed = self.covenant.computed.get(key[1])
+                    figure = key[1] if computed is None else computed.title
+                    title = word("ledger.of_bloc").filled(word(f"ledger.{key[0]}"), figure)
                 else:
                     continue
                 yield symbol, role, Figure(name, title, NO_TEXT, target=role is Role.TARGET)

@@ -257,6 +257,13 @@ def _uses(covenant: Covenant) -> dict[str, list[tuple[str, Line]]]:
         for line in criterion.lines:
             for measure in {key[-1] for role, key in line.roles if role in (None, Role.BLOC)}:
                 uses.setdefault(measure, []).append((criterion.id, line))
+    # A computed figure is no symbol of the lines that use it.
+    for name in uses.keys() & covenant.computed.keys():
+        figure = covenant.computed[name].source.node
+        for criterion in covenant.criteria:
+            for line in criterion.lines:
+                if any(source.node == figure for source in line.sources.values()):
+                    uses[name].append((criterion.id, line))
     return uses
 
 

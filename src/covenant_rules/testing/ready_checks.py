@@ -17,26 +17,14 @@ from covenant_rules.formula.quantity import exact
 from covenant_rules.rules.ready import Kind, Ready
 from covenant_rules.rules.registry import Registry
 from covenant_rules.testing.checks import Check
-from covenant_rules.testing.ready_fingerprints import READY, ready_fingerprints
+from covenant_rules.testing.ready_fingerprints import READY, fingerprints_of
 from covenant_rules.testing.subject import Subject, registry_with
+from covenant_rules.testing.told_checks import stated, told
+from covenant_rules.testing.worked_cases import COVENANT, Case, points_of, row_of
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import exact_text
 
-Case = Mapping[str, Any]
 CASE_KEYS = ("says", "figures", "with", "points", "of", "gives")
-USUAL_POINTS = 10  # of a case that names none
-GRADED = {"id": "1.1", "title": "1.1", "points": 1_000_000, "graded": 1}
-# What conditions and quotas are tried in.
-COVENANT = {
-    "covenant": "case",
-    "edition": "1",
-    "title": "case",
-    "year": {"from": "2025-01-01", "to": "2025-12-31"},
-    "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
-    "ranking": {"method": "competition", "precision": "exact", "ties": "shared"},
-    "when_missing": "pending",
-    "contents": [{"id": "1", "title": "1", "points": GRADED["points"], "criteria": [GRADED]}],
-}
 
 
 def predates_fingerprints(subject: Subject) -> bool:
@@ -48,15 +36,15 @@ def unchanged(subject: Subject, ready: Ready) -> Iterator[str]:
     """Check that the committed fingerprint is that of the ready definition."""
     if predates_fingerprints(subject):
         return
-    name = READY + ready.id
-    committed = subject.committed.get(name)
-    if committed is None:
+    marks = fingerprints_of(ready, subject.sector)
+    committed = subject.committed
+    if any(committed.get(name, mark) != mark for name, mark in marks.items()):
+        yield "the ready definition changed: give the new one another id, or undo the change"
+    elif not marks.keys() <= committed.keys():
         yield (
             "it has no committed fingerprint; when it is meant as it is, run"
             f" `covenant-rules plugins check {subject.name} --commit`"
         )
-    elif committed != ready_fingerprints(subject.sector)[name]:
-        yield "the ready definition changed: give the new one another id, or undo the change"
 
 
 def worked(subject: Subject, ready: Ready) -> Iterator[str]:
@@ -85,7 +73,7 @@ def worked(subject: Subject, ready: Ready) -> Iterator[str]:
 
 
 def _points(ready: Ready, case: Case, registry: Registry) -> Fraction | None:
-    points = case.get("points", USUAL_POINTS) if ready.points is None else ready.points
+    points = points_of(ready, case)
     figures = case.get("figures", {})
     return evaluate(
         ready, figures, points=points, settings=case.get("with"), registry=registry
@@ -94,7 +82,7 @@ def _points(ready: Ready, case: Case, registry: Registry) -> Fraction | None:
 
 def _holds(ready: Ready, case: Case, registry: Registry) -> bool | None:
     awards = _awards([{"holds": ready.id}], {"at_most": "none"})
-    rows = [{**_row(ready, case), "1.1": 1}]
+    rows = [{**row_of(ready, case), "1.1": 1}]
     bloc = load(COVENANT, registry=registry, reports=rows, awards=awards)
     state = conclude(score(bloc)).verdict("award", "unit").state
     return None if state == "open" else state == "given"
@@ -112,19 +100,10 @@ def _places(ready: Ready, case: Case, registry: Registry) -> int:
 _RUN = {Kind.CRITERION: _points, Kind.CONDITION: _holds, Kind.QUOTA: _places}
 
 
-def _row(ready: Ready, case: Case) -> dict[str, object]:
-    """Return the report of a case; a figure of the same sector may go without the sector's name."""
-    sector = ready.id.partition(".")[0]
-    row: dict[str, object] = {"unit": "unit"}
-    for name, value in case.get("figures", {}).items():
-        row[name if "." in name else f"{sector}.{name}"] = value
-    return row
-
-
 def _awards(when: list[dict[str, str]], quota: Mapping[str, object]) -> dict[str, Any]:
     award = {"id": "award", "title": "award", "when": when, "quota": quota}
     return {"covenant": "case", "compare": "exact", "awards": [award]}
 
 
 READY_IS_STABLE = Check("K15", unchanged)
-READY_CHECKS = (Check("K16", worked),)
+READY_CHECKS = (Check("K16", worked), Check("K17", told), Check("K18", stated))

@@ -13,16 +13,22 @@ from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.sector import LoadedSector
 
 READY = "ready: "  # before the id, which a rule may have too
-WORDS_FOR_PEOPLE = ("title", "source", "wording")
+INDICATOR = "indicator: "
+# Words for people, and whether a share beyond its limits is scored or refused.
+WITHOUT_POINTS = ("title", "source", "wording", "capped")
 SETTINGS = "with"
 
 
 def ready_fingerprints(sector: LoadedSector) -> dict[str, str]:
     """Return the fingerprint of every ready definition of *sector*, by its key in `fingerprints.json`."""
-    return {READY + ready.id: _fingerprint_of(ready, sector) for ready in sector.ready.values()}
+    marks: dict[str, str] = {}
+    for ready in sector.ready.values():
+        marks |= fingerprints_of(ready, sector)
+    return marks
 
 
-def _fingerprint_of(ready: Ready, sector: LoadedSector) -> str:
+def fingerprints_of(ready: Ready, sector: LoadedSector) -> dict[str, str]:
+    """Return the fingerprint of a definition, and that of its indicator, which it may be given later."""
     parts = [
         str(ready.kind),
         _essence(ready.definition),
@@ -30,6 +36,13 @@ def _fingerprint_of(ready: Ready, sector: LoadedSector) -> str:
         [[name, _essence(line)] for name, line in ready.optional.items()],
         _in_order(ready.points),
     ]
+    marks = {READY + ready.id: _hash(parts, sector)}
+    if ready.indicator:
+        marks[INDICATOR + ready.id] = _hash(_essence(ready.indicator), sector)
+    return marks
+
+
+def _hash(parts: object, sector: LoadedSector) -> str:
     return fingerprint(json.dumps([parts, _reached(parts, sector)], sort_keys=True))
 
 
@@ -51,12 +64,12 @@ def _reached(parts: object, sector: LoadedSector) -> dict[str, object]:
 
 
 def _essence(value: object) -> object:
-    """Return part of a definition as JSON, without the words for people."""
+    """Return part of a definition as JSON, without the keys that change no points."""
     if isinstance(value, Mapping):
         return {
             str(key): _settings(inner) if key == SETTINGS else _essence(inner)
             for key, inner in value.items()
-            if key not in WORDS_FOR_PEOPLE
+            if key not in WITHOUT_POINTS
         }
     if isinstance(value, list | tuple):
         return [_essence(inner) for inner in value]

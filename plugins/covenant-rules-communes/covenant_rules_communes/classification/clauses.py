@@ -16,7 +16,16 @@ Case = tuple[Mapping[Measure, object], Exact]
 
 def decree_307(article: str) -> Citation:
     """Return an article of the decree."""
-    return Citation("Nghị định 307/2025/NĐ-CP", article, read="text", since=date(2025, 11, 27))
+    return Citation(
+        "Nghị định 307/2025/NĐ-CP",
+        article,
+        read="text",
+        since=date(2025, 11, 27),
+        binds={
+            "vi": "xã, phường, đặc khu, khi phân loại đơn vị hành chính, không phải để khen thưởng",
+            "en": "communes, wards and special zones, to classify them and not to award them",
+        },
+    )
 
 
 def steps(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from fractions import Fraction
 from itertools import islice
 from typing import TYPE_CHECKING, Any
@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from attrs import evolve, fields
 
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Ranking, TieBreaker
+from covenant_rules.compiler.covenant.figures import measures_in
 from covenant_rules.compiler.covenant.measures import source
 from covenant_rules.compiler.covenant.nesting import check_headings, scored_criteria, walk_criteria
 from covenant_rules.compiler.covenant.posts import check_posts
@@ -130,7 +131,7 @@ def _criterion(shape: shapes.Criterion, path: PathKey, scope: LineScope) -> Crit
         expanded = expand(shape, shape.points, path, scope)
         if expanded is None:
             return Criterion(shape.id, shape.title, shape.points)
-        shape = expanded
+        shape, scope.made_from[shape.id] = expanded
     if shape.like is not None:
         known = scope.criteria.get(shape.like)
         if known is None:
@@ -138,6 +139,8 @@ def _criterion(shape: shapes.Criterion, path: PathKey, scope: LineScope) -> Crit
             problems.unknown("E515", at, node=shape.like, nodes=nodes)
             return Criterion(shape.id, shape.title, shape.points)
         shape = _as(known, shape, path, problems)
+        if shape.use is not None:
+            scope.made_from[shape.id] = scope.made_from[known.id]
     scope.criteria[shape.id] = shape
     slot = shape.registered
     if shape.graded is not None:
@@ -166,7 +169,7 @@ def _criterion(shape: shapes.Criterion, path: PathKey, scope: LineScope) -> Crit
         limits=limits,
         slot=kept,
         made_of=(shape.points,),
-        ready=scope.ready.get(shape.use or ""),
+        ready=scope.made_from.get(shape.id),
     )
 
 
@@ -193,13 +196,27 @@ def _as(
         groups: dict[str, Any] = {
             name: tuple(map(line, getattr(one, name) or ())) or None for name in map(str, Combine)
         }
-        return evolve(one, from_=sources(one.from_), **groups)
+        return evolve(one, from_=sources(one.from_), with_=settings(one.with_), **groups)
+
+    def settings(given: dict[str, Plain] | None) -> dict[str, Plain] | None:
+        return given and {name: setting(value) for name, value in given.items()}
+
+    def setting(value: Plain) -> Plain:
+        if not isinstance(value, dict) or list(value) != ["from"]:
+            return value
+        # A measure that is evidence too stays as a setting, as it always has.
+        is_evidence = isinstance(value["from"], Scalar) and value["from"].text in evidence
+        return value if is_evidence else source(value)
 
     def sources(given: dict[str, Plain] | None) -> dict[str, Plain] | None:
         return given and {name: source(value) for name, value in given.items()}
 
+    written_from = [known.from_, *(line.from_ for line in _leaves(known.lines))]
+    evidence = set(measures_in([one for given in written_from for one in (given or {}).values()]))
     lines = None if known.lines is None else tuple(map(line, known.lines))
-    taken = evolve(known, lines=lines, from_=sources(known.from_), wording=None)
+    taken = evolve(
+        known, lines=lines, from_=sources(known.from_), with_=settings(known.with_), wording=None
+    )
     if shape.rule or shape.lines:  # its own rule does not rest on the other's source
         taken = evolve(taken, use=None)
     for old in others.keys() - found:
@@ -211,6 +228,13 @@ def _as(
         and attribute.name not in ("like", "from_")
     }
     return evolve(taken, **written)
+
+
+def _leaves(lines: Sequence[shapes.Line] | None) -> Iterator[shapes.Line]:
+    for line in lines or ():
+        yield line
+        for name in map(str, Combine):
+            yield from _leaves(getattr(line, name))
 
 
 def _graded(

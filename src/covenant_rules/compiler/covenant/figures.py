@@ -62,25 +62,26 @@ def in_working_order(measures: Mapping[str, shapes.Measure], scope: LineScope) -
 def _measures_named(shape: shapes.Measure) -> Iterator[str]:
     for setting in (shape.with_ or {}).values():
         if isinstance(setting, dict) and "from" in setting:
-            yield from _measures_in(setting["from"])
+            yield from measures_in(setting["from"])
     if shape.rule is not None and isinstance(shape.from_, dict):
-        yield from _measures_in(list(shape.from_.values()))
+        yield from measures_in(list(shape.from_.values()))
     elif shape.from_ is not None:
-        yield from _measures_in(shape.from_)
+        yield from measures_in(shape.from_)
 
 
-def _measures_in(source: Plain) -> Iterator[str]:
+def measures_in(source: Plain) -> Iterator[str]:
+    """Yield the ids of the measures that a source names."""
     if isinstance(source, Scalar):
         yield source.text
     elif isinstance(source, list):
         for item in source:
-            yield from _measures_in(item)
+            yield from measures_in(item)
     else:
         for key, inner in source.items():
             if key == "sum" and isinstance(inner, dict):
                 yield from inner
             elif key not in NO_MEASURES:
-                yield from _measures_in(inner)
+                yield from measures_in(inner)
 
 
 def _a_cycle(waiting: Mapping[str, list[str]]) -> list[str]:

@@ -22,6 +22,7 @@ from covenant_rules.compiled.covenant import (
 )
 from covenant_rules.compiled.switches import Role, switch
 from covenant_rules.compiler.covenant.band_tables import table
+from covenant_rules.compiler.covenant.bloc_figures import is_left_to_the_bloc, of_the_leader
 from covenant_rules.compiler.covenant.figures import declare_of_sector
 from covenant_rules.compiler.covenant.measures import source
 from covenant_rules.compiler.structuring import made
@@ -79,6 +80,9 @@ class LineScope:
         computing: the measures of sectors that are being resolved, each for the one before.
         table_gives: what the tables of a computed figure hold; None where they hold points.
         of_profiles: what the sectors' profiles put into slots, by profile and slot.
+        made_from: the ready criterion of each criterion, as the covenant's settings made it.
+        line_title: the title of the line that is being read.
+        is_in_slot: whether that line is one that a unit registered.
         when_missing: the default of the node around, or None where none is declared.
     """
 
@@ -97,6 +101,9 @@ class LineScope:
     computing: tuple[str, ...] = ()
     table_gives: Quantity | None = None
     of_profiles: dict[tuple[str | None, str], Filling] = field(factory=dict)
+    made_from: dict[str, Ready] = field(factory=dict)
+    line_title: Text | None = None
+    is_in_slot: bool = False
     when_missing: Unknown | None = None
     when_invalid: Unknown | None = None
 
@@ -133,6 +140,8 @@ class LineScope:
             rule = self.registry[name]
             if name.partition("@")[0] in rule.formerly:
                 self.problems.add("W204", path, name=name, rule=rule.id)
+            found = self.problems.found
+            found.extend([warning for warning in rule.reading.warnings if warning not in found])
             return rule
         return None
 
@@ -178,6 +187,8 @@ class LineScope:
         Those that could not be resolved are absent, their problems added.
         """
         scope, found = self.inside(shape.when_missing, shape.when_invalid), tuple[Item, ...]()
+        if isinstance(shape, shapes.Filling):
+            scope = evolve(scope, is_in_slot=True)
         reader = _Lines(scope, of.id, shape.title or of.title, max(of.points, NOTHING))
         if shape.rule is not None and shape.lines is not None:
             self.problems.add("E250", (*path, "lines"), key=True)
@@ -314,6 +325,7 @@ class _Lines:
         if effect is not Effect.AWARD and not rule.takes_points:  # an award is held to its standard
             problems.idle(shape, ("points",), path, "idle_points")
         self.step(shape, effect, path)
+        scope = evolve(scope, line_title=shape.title or self.title)
         sources = sources_of(rule, shape.from_ or {}, path, scope)
         settings = settings_of(rule, shape.with_ or {}, sources, name, path, scope)
         if sources is None or settings is None or missing is None:
@@ -409,6 +421,8 @@ def settings_of(
             setting = _figure_as_setting(parameter, given[name], sources, at, scope)
         elif name in given:
             setting = _setting(parameter, given[name], sources, line, (*path, "with", name), scope)
+        elif is_left_to_the_bloc(rule.id, name):
+            setting = of_the_leader(name, sources["actual"], found.get("target"), path, scope)
         else:
             setting = parameter.default
             if setting is None:
@@ -438,7 +452,9 @@ def _figure_as_setting(
 ) -> Node | None:
     """Return the figure of the unit that stands for a setting, or None with the problems added."""
     path = (*path, "from")
-    if not isinstance(value["from"], Scalar):  # what is computed has a name, which accounts say
+    is_of_bloc = isinstance(value["from"], dict) and "bloc" in value["from"]
+    # What else is computed needs a name, which accounts say.
+    if not isinstance(value["from"], Scalar) and not is_of_bloc:
         found, wanted = word("files.several_values"), word("files.single_value")
         scope.problems.add("E201", path, found=found, wanted=wanted)
         return None

@@ -14,13 +14,13 @@ from typing import TYPE_CHECKING, Any
 from attrs import evolve
 
 from covenant_rules.compiled.covenant import Computed, Source
-from covenant_rules.compiled.switches import Role, switch
+from covenant_rules.compiler.covenant.bloc_figures import of_measure, of_unnamed
 from covenant_rules.compiler.covenant.figures import by_rule, in_working_order
 from covenant_rules.compiler.covenant.juries import VERDICTS, jury_source
 from covenant_rules.compiler.covenant.wholes import declare_wholes
 from covenant_rules.compiler.structuring import text_of
 from covenant_rules.formula import tree
-from covenant_rules.formula.quantity import Measure, Quantity, Unit
+from covenant_rules.formula.quantity import SWITCH, Measure, Quantity, Unit
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.tree import Apply, Op, Symbol
 from covenant_rules.model.values import Scalar
@@ -40,7 +40,6 @@ MEASURE_ID = r"[A-Za-z0-9._-]*[A-Za-z0-9][A-Za-z0-9._-]*"
 LIMITS = ("low", "high", "decimals")
 REPORTED = ("unit", *LIMITS, "names", "merge", "juror")
 LONE_JUROR = "E437"
-COMPARED_WITH_BLOC = "E274"
 SUM_OF_TASKS = Quantity(Unit.NUMBER, low=0, high=1_000_000_000, decimals=None)
 DEEPEST = 300  # operators of a source, one on the other
 MOST_PERCENT = 100_000  # of what was assigned; tasks may be added later
@@ -232,10 +231,10 @@ def _source(value: Plain, path: PathKey, scope: LineScope) -> Source | None:
         case {"median": [_, *_] as items, **more} if not more:
             return _middle(items, (*path, "median"), scope, leave=1)
         case {"ratio": {"of": _, "to": _, "if_zero": _, **other}, "low": _, "high": _, **more}:
-            if not (other or more):
+            if not other and more.keys() <= {"capped"}:
                 return _ratio(value, path, scope)
-        case {"bloc": Scalar(aggregate), "of": Scalar(name), **more} if not more:
-            return _bloc(aggregate, name, path, scope)
+        case {"bloc": Scalar(aggregate), "of": figure, **more} if not more:
+            return _bloc(aggregate, figure, path, scope)
     scope.problems.add("E234", path)
     return None
 
@@ -364,31 +363,26 @@ def _ratio(value: Any, path: PathKey, scope: LineScope) -> Source | None:
     if not _alike([part, whole], inner, scope):
         return None
     quantity = Quantity(Unit.PERCENT, low=low, high=high, decimals=None)
-    scope.ratios.append(Source(_share(part.node, whole.node, if_zero), quantity))
+    is_capped = "capped" in value and problems.amount(
+        _text(value["capped"]), SWITCH, (*path, "capped")
+    )
+    share = _share(part.node, whole.node, if_zero)
+    scope.ratios.append(Source(share, quantity, is_capped=bool(is_capped)))
     return scope.ratios[-1]
 
 
-def _bloc(aggregate: str, name: str, path: PathKey, scope: LineScope) -> Source | None:
+def _text(value: Plain) -> str:
+    return value.text if isinstance(value, Scalar) else "…"
+
+
+def _bloc(aggregate: str, figure: Plain, path: PathKey, scope: LineScope) -> Source | None:
     if aggregate not in AGGREGATES:
         scope.problems.unknown("E216", (*path, "bloc"), word=aggregate, words=AGGREGATES)
         return None
-    if name in scope.jurors:
-        scope.problems.add(LONE_JUROR, (*path, "of"), measure=name)
-    measure = scope.source(name, (*path, "of"))
-    if measure is None:
-        return None
-    if name in scope.computed:
-        scope.problems.add(COMPARED_WITH_BLOC, (*path, "of"), measure=name)
-        return None
-    quantity = measure.quantity
-    if aggregate == "sum":  # of any number of units: only its sign is known
-        low, high = quantity.low, quantity.high
-        quantity = quantity.within(
-            low if low is not None and low >= 0 else None,
-            high if high is not None and high <= 0 else None,
-        )
-    if aggregate in ("mean", "median"):
-        quantity = evolve(quantity, decimals=None, step=None)
-    if aggregate.startswith("rank"):
-        quantity = Quantity(Unit.NUMBER, low=1)
-    return Source(switch(Role.BLOC, aggregate, name, quantity=quantity), quantity)
+    path = (*path, "of")
+    if not isinstance(figure, Scalar):
+        unnamed = source(figure, path, evolve(scope, ratios=[]))
+        return None if unnamed is None else of_unnamed(aggregate, unnamed, path, scope)
+    if figure.text in scope.jurors:
+        scope.problems.add(LONE_JUROR, path, measure=figure.text)
+    return of_measure(aggregate, figure.text, path, scope)

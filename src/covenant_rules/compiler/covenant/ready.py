@@ -3,16 +3,30 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from fractions import Fraction
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from attrs import evolve
+from attrs import evolve, frozen
 
 from covenant_rules.compiler.documents.problems import Document, Problems
 from covenant_rules.compiler.structuring import structure
 from covenant_rules.model import covenant as shapes
 from covenant_rules.model.plain_converters import to_plain
-from covenant_rules.model.values import Plain
-from covenant_rules.rules.ready import PLACEHOLDER, Kind, Ready, placeholders
+from covenant_rules.model.terms import Combine
+from covenant_rules.model.values import Plain, Scalar
+from covenant_rules.rules.indicators import AGAINST, CHOICES, EACH, LEADER, OF_THE_BONUS, SETTINGS
+from covenant_rules.rules.ready import (
+    PLACEHOLDER,
+    Kind,
+    Ready,
+    all_settings,
+    choices_among,
+    indicator_of,
+    is_shared_way,
+    placeholders,
+    scored_by,
+    shared_name,
+)
 from covenant_rules.text.language import Text
 
 if TYPE_CHECKING:
@@ -25,10 +39,13 @@ UNKNOWN_MEASURE = "E373"
 POINTS_FIXED = "E374"
 NOT_IN_FORCE = "W375"
 NO_YEAR = "W376"
+SUCCEEDED = "W380"
+IDLE_SETTING = "E381"
+NO_LEADER = "E383"
 
 Shape = TypeVar("Shape", shapes.Criterion, shapes.Filling)
 # What a ready criterion decides itself.
-ITS_OWN = ("rule", "lines", "combine", "round_to")
+ITS_OWN = ("rule", "round_to")
 ITS_OWN_IN_A_CRITERION = ("graded", "like", "registered")
 
 
@@ -42,30 +59,40 @@ def find_ready(name: str, kind: Kind, path: PathKey, scope: LineScope) -> Ready 
     if ready.id not in scope.ready and not ready.source.applies_on(scope.last_day):
         code = NO_YEAR if scope.last_day is None else NOT_IN_FORCE
         scope.problems.add(code, path, name=ready.id, source=ready.source.text)
+    elif ready.id not in scope.ready and ready.source.is_succeeded_on(scope.last_day):
+        scope.problems.add(SUCCEEDED, path, name=ready.id, source=ready.source.text)
     scope.ready[ready.id] = ready
     return ready
 
 
-def expand(shape: Shape, points: object, path: PathKey, scope: LineScope) -> Shape | None:
-    """Return *shape* with the lines of the ready criterion that it uses, or None with the problems added."""
+def expand(
+    shape: Shape, points: Fraction, path: PathKey, scope: LineScope
+) -> tuple[Shape, Ready] | None:
+    """Return *shape* with the lines of the ready criterion that it uses, and that criterion as the settings make it.
+
+    None means that problems were added.
+    """
     problems = scope.problems
     problems.idle(shape, ITS_OWN, path, "idle_ready")
     if isinstance(shape, shapes.Criterion):
         problems.idle(shape, ITS_OWN_IN_A_CRITERION, path, "idle_ready")
         shape = evolve(shape, graded=None, like=None, registered=None)
-    ready = find_ready(shape.use or "", Kind.CRITERION, (*path, "use"), scope)
-    if ready is None:
+    declared = find_ready(shape.use or "", Kind.CRITERION, (*path, "use"), scope)
+    if declared is None:
         return None
+    chosen = _choose_way(declared, shape.with_ or {}, points, path, problems)
+    if chosen is None:
+        return None
+    ready, given = chosen
     if ready.points not in (None, points):
         at = problems.places.part(path, "points", "use")
         problems.add(POINTS_FIXED, at, name=ready.id, points=ready.points)
         return None
-    given = shape.with_ or {}
     template = ready.template(given)
     if not _has_its_settings(ready, template, given, path, problems):
         return None
 
-    writer = _Writer(ready, shape, path, problems)
+    writer = _Writer(ready, given, shape.from_ or {}, path, problems)
     definition = writer.write(to_plain(template), path)
     for name in (shape.from_ or {}).keys() - writer.replaced:
         at = (*path, "from", name)
@@ -75,46 +102,139 @@ def expand(shape: Shape, points: object, path: PathKey, scope: LineScope) -> Sha
     filling = _as_filling(definition, (*path, "use"), problems)
     if filling is None:
         return None
+    if filling.combine is not None or not shape.lines:
+        problems.idle(shape, ("combine",), path, "idle_ready")
     # Where a file gives no title, the name stands in for it.
     is_untitled = shape.title in (None, Text.same(ready.id))
-    return evolve(
+    expanded = evolve(
         shape,
         title=ready.title if is_untitled else shape.title,
-        lines=filling.lines,
-        combine=filling.combine,
+        lines=_with_further_lines(filling, shape, points, path, problems),
+        combine=filling.combine or (shape.combine if shape.lines else None),
         rule=None,
         with_=None,
         from_=None,
         round_to=None,
     )
+    return expanded, ready
+
+
+@frozen
+class _Setting:
+    """A setting as the covenant wrote it, under the *key* that it used."""
+
+    key: str
+    value: Plain
+
+
+def _choose_way(
+    ready: Ready, written: Mapping[str, Plain], points: Fraction, path: PathKey, problems: Problems
+) -> tuple[Ready, dict[str, _Setting]] | None:
+    """Return *ready* with the lines that the settings ask for, and the settings by their names in those lines."""
+    before = len(problems.found)
+    known = all_settings(ready)
+    for key in written:
+        if key not in known:
+            at = (*path, "with", key)
+            problems.unknown(
+                UNKNOWN_SETTING, at, key=True, setting=key, settings=known, name=ready.id
+            )
+    given = {key: _Setting(key, value) for key, value in written.items() if key in known}
+    if is_shared_way(ready, given, points):
+        given = _by_shared_names(ready, given, path, problems)
+        ready = scored_by(ready, _choices(ready, given, path, problems))
+        _check_all_count(ready, given, path, problems)
+    if len(problems.found) > before:
+        return None
+    return ready, given
+
+
+def _by_shared_names(
+    ready: Ready, given: Mapping[str, _Setting], path: PathKey, problems: Problems
+) -> dict[str, _Setting]:
+    renamed: dict[str, _Setting] = {}
+    for key, setting in given.items():
+        first = renamed.setdefault(shared_name(ready, key), setting)
+        if first is not setting:
+            problems.add(IDLE_SETTING, (*path, "with", key), key=True, setting=key, other=first.key)
+    return renamed
+
+
+def _choices(
+    ready: Ready, given: Mapping[str, _Setting], path: PathKey, problems: Problems
+) -> dict[str, str]:
+    """Return the text of each setting; one that is no choice of its setting gets its problem."""
+    words = {}
+    for name, setting in given.items():
+        words[name] = setting.value.text if isinstance(setting.value, Scalar) else "…"
+        if name in CHOICES and words[name] not in CHOICES[name]:
+            at = (*path, "with", setting.key)
+            problems.unknown("E216", at, word=words[name], words=CHOICES[name])
+    indicator = indicator_of(ready)
+    if indicator is not None and indicator.better == "lower" and words.get(AGAINST) == LEADER:
+        problems.add(NO_LEADER, (*path, "with", AGAINST), name=ready.id)
+    return words
+
+
+def _check_all_count(
+    ready: Ready, given: Mapping[str, _Setting], path: PathKey, problems: Problems
+) -> None:
+    """Add each setting that does nothing beside the others, such as a target beside `against: best`."""
+    used = {*placeholders(ready.template(given)), *choices_among(ready, given)}
+    for name, setting in given.items():
+        awaits_each = name in OF_THE_BONUS and EACH in ready.optional and EACH not in given
+        if name not in used and not awaits_each:
+            others = (other for other in (AGAINST, *SETTINGS) if other in used & given.keys())
+            at = (*path, "with", setting.key)
+            problems.add(
+                IDLE_SETTING, at, key=True, setting=setting.key, other=next(others, "points")
+            )
 
 
 def _has_its_settings(
     ready: Ready,
     template: Mapping[str, Any],
-    given: Mapping[str, Plain],
+    given: Mapping[str, _Setting],
     path: PathKey,
     problems: Problems,
 ) -> bool:
-    """Return whether every setting that is given counts, and every one that is needed is there."""
-    before = len(problems.found)
+    """Return whether every setting that is needed is there."""
     needed = dict.fromkeys(placeholders(template))
-    for name in given:
-        if name not in ready.settings:
-            at = (*path, "with", name)
-            known = ready.settings
-            problems.unknown(
-                UNKNOWN_SETTING, at, key=True, setting=name, settings=known, name=ready.id
-            )
     missing = [name for name in needed if name not in given and name not in ready.defaults]
     # A setting of an optional line does nothing without the one that brings the line.
     for switch, line in ready.optional.items():
-        if switch not in given and set(placeholders(line)) & (given.keys() - needed.keys()):
+        of_line = {*placeholders(line), *(OF_THE_BONUS if switch == EACH else ())}
+        if switch not in given and of_line & (given.keys() - needed.keys()):
             missing.append(switch)
     for name in missing:
         at = problems.places.part(path, "with", "use")
         problems.add(MISSING_SETTING, at, key=True, name=ready.id, setting=name)
-    return len(problems.found) == before
+    return not missing
+
+
+def _with_further_lines(
+    filling: shapes.Filling,
+    shape: shapes.Criterion | shapes.Filling,
+    points: Fraction,
+    path: PathKey,
+    problems: Problems,
+) -> list[shapes.Line]:
+    """Return the lines of a ready criterion, and after them those that the covenant wrote beside `use`."""
+    own = list(filling.lines or ())
+    further = shape.lines or ()
+    if not further:
+        return own
+    aliases = problems.places.aliases
+    for number in range(len(own)):
+        aliases[*path, "lines", number] = (*path, "use")
+    for number in range(len(further)):
+        aliases[*path, "lines", len(own) + number] = (*path, "lines", number)
+    awards = [number for number, line in enumerate(own) if line.award is not None]
+    if filling.combine is None and shape.combine is Combine.SUM and len(awards) == 1:
+        # Its award has the standard points that the further awards leave.
+        taken = sum(line.points or 0 for line in further if line.award is not None)
+        own[awards[0]] = evolve(own[awards[0]], points=max(points - taken, Fraction(0)))
+    return [*own, *further]
 
 
 class _Writer:
@@ -123,13 +243,14 @@ class _Writer:
     def __init__(
         self,
         ready: Ready,
-        shape: shapes.Criterion | shapes.Filling,
+        settings: Mapping[str, _Setting],
+        sources: Mapping[str, Plain],
         at: PathKey,
         problems: Problems,
     ) -> None:
         self.defaults = ready.defaults
-        self.settings = shape.with_ or {}
-        self.sources = shape.from_ or {}
+        self.settings = settings
+        self.sources = sources
         self.at = at
         self.aliases = problems.places.aliases
         self.measures: dict[str, None] = {}  # that the definition names, in order
@@ -147,9 +268,8 @@ class _Writer:
             name = value.text.removeprefix(PLACEHOLDER)
             if name not in self.settings:
                 return to_plain(self.defaults.get(name))
-            self.aliases[path] = (*self.at, "with", name)
-            setting: Plain = self.settings[name]
-            return setting
+            self.aliases[path] = (*self.at, "with", self.settings[name].key)
+            return self.settings[name].value
         return self._source(value.text, path) or value
 
     def _key(self, key: str, path: PathKey) -> str:

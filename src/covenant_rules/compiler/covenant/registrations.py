@@ -216,8 +216,9 @@ def _slots(
         elif filling.use is not None:
             expanded = expand(filling, opened[name].points, here, scope)
             if expanded is not None:
-                items = scope.lines(expanded, opened[name], here)
-                found[name] = made(Filling, expanded, items=items, ready=scope.ready[filling.use])
+                written_out, ready = expanded
+                items = scope.lines(written_out, opened[name], here)
+                found[name] = made(Filling, written_out, items=items, ready=ready)
         elif filling.rule is None and filling.lines is None:
             problems.add("E249", here, key=True, criterion=name)
         else:
@@ -305,7 +306,20 @@ def plain(value: Any) -> Plain:
 
 
 # An unknown rule, edition, measure, source or profile leaves out the lines that name it.
-LOST_LINES = ("E204", "E206", "E230", "E234", "E370", "E371", "E372", "E374", "E406")
+LOST_LINES = (
+    "E204",
+    "E206",
+    "E230",
+    "E234",
+    "E370",
+    "E371",
+    "E372",
+    "E374",
+    "E381",
+    "E382",
+    "E383",
+    "E406",
+)
 
 
 def _targets(

@@ -115,8 +115,13 @@ def checks_of(covenant: Covenant) -> tuple[Sequence[_Check], Formulas]:
         for ratio in source.ratios:
             sources.setdefault(ratio, (OUT_OF_RANGE, name))
     checks = []
+    parts_of_nothing = set()  # an award and its bonus differ only in what they make of a whole of 0
     for source, (range_code, name) in sources.items():
         for code, node, quantity in _conditions(source, range_code):
+            if code == PART_OF_NOTHING and source.is_capped:
+                if node in parts_of_nothing:
+                    continue
+                parts_of_nothing.add(node)
             bounds = (quantity.low, quantity.high, quantity.step)
             low, high, step = (None if end is None else end.as_integer_ratio() for end in bounds)
             checks += [
@@ -144,7 +149,8 @@ def _conditions(source: Source, range_code: str) -> Iterator[tuple[str, Node, Qu
         if quantity.step is not None:
             yield OFF_STEP, source.node, quantity.within(None, None)
         return
-    yield range_code, source.node, quantity
+    if not source.is_capped:
+        yield range_code, source.node, quantity
     is_share = quantity.high is not None and quantity.high <= WHOLE_PERCENT
     of_rules = inside_figures([source.node])  # what a rule divides need not be a part
     for node in arrange([source.node]):

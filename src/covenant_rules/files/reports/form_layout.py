@@ -13,15 +13,28 @@ from fractions import Fraction
 from attrs import evolve, field, frozen
 
 from covenant_rules.compiled.bloc import Bloc, Registration, Report, fill, unknown_unit
-from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect, Heading, Line
+from covenant_rules.compiled.covenant import (
+    Content,
+    Covenant,
+    Criterion,
+    Effect,
+    Heading,
+    Line,
+    measures_behind,
+)
 from covenant_rules.compiled.switches import Role, at_period, in_period, role_of
 from covenant_rules.files.tabular.cells import AGREED, SELF_SCORE
 from covenant_rules.files.tabular.task_lists import SUMS
 from covenant_rules.formula.quantity import BARE, STATED_POINTS, Quantity, Unit
-from covenant_rules.formula.tree import Symbol, symbols
+from covenant_rules.formula.tree import Node, Symbol, symbols
 from covenant_rules.model.terms import ALWAYS
 from covenant_rules.scoring.statement.titles import wording_text
-from covenant_rules.scoring.statement.worth import figure_texts, limits_text, line_text
+from covenant_rules.scoring.statement.worth import (
+    figure_texts,
+    limits_text,
+    line_text,
+    titled_figures,
+)
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import ReportError
 from covenant_rules.text.language import Language, Text, number_text, say, word
@@ -343,7 +356,9 @@ class _Unit:
         if not criterion.items and criterion.slot is not None:
             key = f"{SAYS}{criterion.id}:unfilled"
             yield self._row(key, Kind.REMARK, "", word("papers.unfilled"))
-        for measure in dict.fromkeys(m for line in criterion.lines for m in _measures(line)):
+        for measure in dict.fromkeys(
+            m for line in criterion.lines for m in _measures(line, self.sheet)
+        ):
             if measure in self.sheet.measures:
                 lines = [line for line in criterion.lines if alone[line.id] == measure]
                 how_here = self._how(lines, criterion)
@@ -363,8 +378,9 @@ class _Unit:
         signed = [targets.get((key[0], key[1])) for role, key in line.roles if role is Role.TARGET]
         alike = (id(criterion), line.id, *signed)
         if alike not in self.line_texts:
+            measures = titled_figures(self.sheet)
             self.line_texts[alike] = line_text(
-                line, criterion, self.registration, self.sheet.measures, self.language
+                line, criterion, self.registration, measures, self.language
             )
         return self.line_texts[alike]
 
@@ -501,10 +517,11 @@ def _only(line: Line) -> str | None:
     return found[0][1][0] if len(nodes) == len(found) == 1 and found[0][0] is None else None
 
 
-def _measures(line: Line) -> Iterator[str]:
-    """Yield the measures that a line rests on, those that it compares with the bloc's included."""
-    for source in line.sources.values():
-        for symbol in symbols(source.node):
+def _measures(line: Line, covenant: Covenant) -> Iterator[str]:
+    """Yield the measures that a line rests on: its settings' too, and those that it compares with the bloc's."""
+    settings = [node for node in line.bound.values() if isinstance(node, Node)]
+    for node in (*(source.node for source in line.sources.values()), *settings):
+        for symbol in symbols(node):
             role, key = role_of(symbol.name)
             if role in (None, Role.BLOC):
-                yield key[-1].partition("@")[0]
+                yield from measures_behind(key[-1].partition("@")[0], covenant)

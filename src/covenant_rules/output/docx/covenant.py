@@ -10,7 +10,7 @@ from covenant_rules.compiled.bloc import Registration
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect
 from covenant_rules.compiled.switches import Role
 from covenant_rules.formula.labels import inside_figures
-from covenant_rules.model.terms import Combine
+from covenant_rules.model.terms import NO_MAXIMUM, Combine
 from covenant_rules.output.docx.tables import Row, number_width, table
 from covenant_rules.output.docx.terms import agreed_terms
 from covenant_rules.output.docx.year import Year
@@ -26,7 +26,7 @@ from covenant_rules.scoring.statement.titles import (
     states_points,
     wording_text,
 )
-from covenant_rules.scoring.statement.worth import figure_texts, line_text
+from covenant_rules.scoring.statement.worth import figure_texts, line_text, titled_figures
 from covenant_rules.text.language import Text, say
 
 # The heading of the paper already says what it is.
@@ -143,11 +143,12 @@ def _rounded_levels(year: Year) -> str:
 
 def _method(year: Year, criterion: Criterion, registration: Registration) -> str:
     measures = year.standings.covenant.measures
+    titled = titled_figures(year.standings.covenant)
     lines: list[str] = []
     for line in criterion.lines:
         if line.effect is Effect.BONUS and criterion.limits.bonus == 0:
             continue
-        text = line_text(line, criterion, registration, measures, year.language)
+        text = line_text(line, criterion, registration, titled, year.language)
         # The words of a line over one figure do not name it: on a form they stand beside it.
         measure = measures.get(line.measures[0]) if len(line.measures) == 1 else None
         is_computed = bool(inside_figures([line.formula]))
@@ -158,7 +159,7 @@ def _method(year: Year, criterion: Criterion, registration: Registration) -> str
             elif title not in text:
                 text = f"{title}: {text}"
         is_standard = line.effect is Effect.AWARD and line.points == criterion.points
-        if line.rule.id == GRADED and line.points and not is_standard:
+        if line.rule.id == GRADED and line.points not in (0, NO_MAXIMUM) and not is_standard:
             key = "graded_penalty" if line.effect is Effect.PENALTY else "graded_at_most"
             text = year.say(key, text, format_points(line.points, year.language))
         lines.append(upper_first(text))

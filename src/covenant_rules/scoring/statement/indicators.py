@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 from enum import StrEnum
 from fractions import Fraction
 
-from attrs import frozen
+from attrs import field, frozen
 
 from covenant_rules.compiled.covenant import Effect, Line
 from covenant_rules.formula import tree
@@ -25,6 +25,8 @@ from covenant_rules.formula.tree import (
     arrange,
     symbols,
 )
+from covenant_rules.rules.indicators import TOWARDS_TARGET
+from covenant_rules.scoring.statement.shared_ways import is_against_leader
 from covenant_rules.scoring.statement.thresholds import (
     Threshold,
     conditions_of_reaching,
@@ -62,6 +64,7 @@ class Indicator:
         strict: whether a result equal to the reference misses it.
         relative: whether the rule counts an excess in per cent of the reference.
         reached: for a threshold or a quotient in a branch of the rule, the condition of that branch.
+        counted: the result as the rule counts it, where that is held to limits.
     """
 
     result: Node
@@ -72,6 +75,7 @@ class Indicator:
     strict: bool = False
     relative: bool = False
     reached: Node | None = None
+    counted: Node | None = field(default=None, eq=False)
 
     @property
     def share(self) -> tuple[Symbol, Symbol] | None:
@@ -104,6 +108,9 @@ class Indicator:
 
 def indicators_of(line: Line) -> tuple[Indicator, ...]:
     """Return the indicators of *line*; each piece of its evidence is in at least one."""
+    has_only_terms = line.rule.terms is not None and line.rule.wording is None
+    if has_only_terms or is_against_leader(line):  # their figures are listed, and words follow
+        return tuple(Indicator(source.node, source.quantity) for source in line.sources.values())
     reader = _Reader(line)
     indicators = [*reader.pairs(), *reader.targets(), *reader.thresholds()]
     indicators += reader.shares()
@@ -138,6 +145,7 @@ class _Reader:
         self.line = line
         self.formula = formula
         self.evidence = {name: source.node for name, source in line.sources.items()}
+        self.counted = {name: source.clamped for name, source in line.sources.items()}
         self.operations = [node for node in arrange([formula]) if isinstance(node, Apply)]
         gains = line.effect in (Effect.AWARD, Effect.BONUS)
         self.sign = 1 if gains else -1
@@ -175,8 +183,10 @@ class _Reader:
                 continue
             is_target = parameter.name in TARGET_NAMES
             for result, operation in self._held_against(setting, is_target=is_target).items():
-                direction = self._direction(result)
                 plain = _unclamped(result)
+                if _is_weighted(plain) and not _divides(plain):
+                    continue  # twice a mark is no result that anybody has
+                direction = self._direction(result)
                 quantity = parameter.quantity
                 if isinstance(plain, Symbol):
                     quantity = self.line.sources[plain.name].quantity
@@ -191,6 +201,7 @@ class _Reader:
                     direction,
                     strict=operation.op is (Op.MORE if is_wanted else Op.AT_LEAST),
                     relative=divides and self.line.effect is Effect.BONUS,
+                    counted=tree.substitute(result, self.counted),
                 )
 
     def thresholds(self) -> Iterator[Indicator]:
@@ -247,6 +258,8 @@ class _Reader:
         """Return whether more of *result* is better, by the form of the rule or else by the numbers of the line."""
         if self.directions[result]:
             return self.directions[result]
+        if self.line.rule.id == TOWARDS_TARGET:
+            return 1 if self.line.bound["better"] == "higher" else -1
         over_measures = tree.substitute(result, self.evidence)
         return self.sign * proved_direction(self.line.formula, over_measures)
 
@@ -338,6 +351,10 @@ def _is_weighted(part: Node) -> bool:
         case Apply(Op.ADD, terms):
             return any(map(_is_weighted, terms))
     return False
+
+
+def _divides(root: Node) -> bool:
+    return any(isinstance(node, Apply) and node.op in _QUOTIENTS for node in arrange([root]))
 
 
 def _asks_a_table(root: Node) -> bool:

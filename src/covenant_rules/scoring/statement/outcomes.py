@@ -9,7 +9,7 @@ from attrs import evolve, frozen
 
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line
 from covenant_rules.compiled.switches import Role, in_period, role_of
-from covenant_rules.formula.tree import Calculation, Constant, Node, Symbol, symbols
+from covenant_rules.formula.tree import Apply, Calculation, Constant, Node, Op, Symbol, symbols
 from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.scoring.statement.computed_figures import applications_in
 from covenant_rules.scoring.statement.indicators import Basis, Indicator, band_limits, indicators_of
@@ -76,7 +76,7 @@ def _outcomes(
         for indicator in _on_the_path(indicators, evidence, period):
             reference = value_at(indicator.reference, evidence, period)
             basis = Basis.TARGET if indicator.basis is Basis.THRESHOLD else indicator.basis
-            key = (indicator.share or indicator.result, basis, reference)
+            key = (indicator.share or _whatever_of_nothing(indicator.result), basis, reference)
             earlier = outcomes.get(key)
             if earlier is not None:
                 relative = earlier.indicator.relative or indicator.relative
@@ -93,6 +93,8 @@ def _outcomes(
                 and not evidence.is_excused(symbol.name, period)
             }
             result = value_at(indicator.result, evidence, period)
+            if result is not None and indicator.share and indicator.counted is not None:
+                result = min(result, value_at(indicator.counted, evidence, period) or result)
             outcomes[key] = Outcome(line, indicator, result, reference, figures, limits)
     compared = {
         outcome.indicator.result for outcome in outcomes.values() if outcome.indicator.basis
@@ -103,6 +105,14 @@ def _outcomes(
         if outcome.indicator.basis or outcome.limits or outcome.indicator.result not in compared
         if not _is_overtaken(outcome, outcomes.values())
     ]
+
+
+def _whatever_of_nothing(result: Node) -> object:
+    """Return what tells a share from others, whatever it counts as where its whole is 0."""
+    match result:
+        case Apply(Op.MULTIPLY, (factor, Apply(Op.RATIO, (part, whole, _)))):
+            return factor, part, whole
+    return result
 
 
 def _on_the_path(

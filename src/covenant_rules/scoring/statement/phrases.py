@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from fractions import Fraction
+from functools import partial
 
 from attrs import frozen
 
@@ -29,11 +30,13 @@ from covenant_rules.scoring.statement.outcomes import (
     outcomes_of,
     value_at,
 )
+from covenant_rules.scoring.statement.shared_ways import bloc_name, is_against_leader, leader_text
 from covenant_rules.scoring.statement.thresholds import gap_around
 from covenant_rules.scoring.statement.titles import bare_title, measure_title, states_points
-from covenant_rules.text.language import Language, say
+from covenant_rules.text.language import Language, say, word
 
 GRADED = "core.graded"
+BASE_AND_STEPS = "core.base_and_steps"
 RELATIVE = "which is "  # a second one would seem to be about the target before it
 
 
@@ -325,7 +328,8 @@ class Phrases:
         name = str(outcome.indicator.basis)
         if outcome.indicator.basis is Basis.THRESHOLD and outcome.line.effect is Effect.BONUS:
             name = "bonus_threshold"
-        return self._say("goal", self._say(name), figure)
+        of_bloc = bloc_name(outcome.indicator.reference, self.language)
+        return self._say("goal", of_bloc or self._say(name), figure)
 
     def _lead(
         self,
@@ -364,7 +368,8 @@ class Phrases:
                 elif not _needs_no_title(outcome):
                     counts = f"{computed or self._title(indicator.share[0])}: {counts}"
                 key = "reaches" if indicator.direction > 0 else "equals"
-                return self._say(key if whole else "counts_as", own_wording or counts, figure)
+                is_plain = whole != 0 and HUNDRED.value * part / whole == outcome.result
+                return self._say(key if is_plain else "counts_as", own_wording or counts, figure)
         title = computed or self._say("sum" if is_sum(indicator.result) else "result")
         text = f"{title}: {figure}"
         if shown.issuperset(outcome.figures):
@@ -387,6 +392,8 @@ class Phrases:
             node = line.bound.get(setting.name)
             if isinstance(node, Node):
                 like = line.sources.get(setting.like or "", setting)
+                if line.rule.id == BASE_AND_STEPS and setting.name == "step":
+                    like = line.sources["value"]
                 sources[setting.name] = Source(node, like.quantity)
         figures = {}
         for name, source in sources.items():
@@ -394,6 +401,8 @@ class Phrases:
             if value is None:
                 return ""
             figures[name] = format_figure(value, source.quantity, self.language)
+        if line.bound.get("better") == "lower" and line.rule.id == BASE_AND_STEPS:
+            return word("needs.steps_downwards").in_(self.language).format_map(figures)
         return line.rule.wording.in_(self.language).format_map(figures)
 
     def _band(self, outcome: Outcome) -> str:
@@ -435,11 +444,17 @@ class Phrases:
 
     def _comparison(self, outcome: Outcome, result: Fraction) -> str:
         indicator = outcome.indicator
+        if is_against_leader(outcome.line):
+            value_of = partial(value_at, evidence=self.evidence, period=self.period)
+            return leader_text(outcome.line, value_of, self.language)
         if indicator.basis is None:
             return self._band(outcome)
         if outcome.reference is None:
-            return self._say("no_reference", self._say(indicator.basis))
+            name = bloc_name(indicator.reference, self.language) or self._say(indicator.basis)
+            return self._say("no_reference", name)
         reference = as_decimal(outcome.reference)
+        if reference != outcome.reference and outcome.result not in (None, outcome.reference):
+            reference = rounded_beside(outcome.reference, result)
         if indicator.basis is Basis.BEFORE:
             return format_change(
                 result, reference, indicator.quantity, self.language, is_index=indicator.is_index

@@ -158,6 +158,7 @@ def _content_rows(
             sentences=(
                 sentences.of(criterion, entries),
                 *sentences.by_period(criterion),
+                *sentences.needs(criterion),
                 # On one line, or the office's text could pass for rows of the account.
                 *(" ".join(text.split()) for text in wording_text(criterion, language)),
                 *(note.in_(language) for note in notes),

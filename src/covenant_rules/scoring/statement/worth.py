@@ -9,7 +9,15 @@ from fractions import Fraction
 from attrs import frozen
 
 from covenant_rules.compiled.bloc import Registration
-from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Item, Line, groups_of
+from covenant_rules.compiled.covenant import (
+    Computed,
+    Covenant,
+    Criterion,
+    Effect,
+    Item,
+    Line,
+    groups_of,
+)
 from covenant_rules.compiled.switches import Role, role_of, switch
 from covenant_rules.formula.labels import figure_at
 from covenant_rules.formula.quantity import ANY, BARE, Measure, Quantity, Unit
@@ -31,12 +39,15 @@ from covenant_rules.formula.tree import (
 from covenant_rules.formula.words import describe
 from covenant_rules.formula.worth import SHARE, Piece, Worth, worth
 from covenant_rules.model.terms import Combine
+from covenant_rules.rules.indicators import TOWARDS_TARGET
 from covenant_rules.rules.rule import bind
 from covenant_rules.scoring.statement.computed_figures import applications_in
+from covenant_rules.scoring.statement.shared_ways import bloc_name, is_against_leader, terms_text
 from covenant_rules.text.language import Language, decimal_places, number_text, say, word
 
 MOST_DECIMALS = 4  # of what one case is worth; more of them are told as a proportion
 EXCESS_RULES = ("core.exceed_points", "core.exceed_relative")
+TARGET_MET = "core.target_met"
 _ONE_IN_PLURAL = re.compile(r"(?<![\d.,])(1 (?:percentage point|point|case|day))s\b")
 LONGEST = 300  # letters of a formula that people still read
 
@@ -81,15 +92,28 @@ def figure_texts(criterion: Criterion, covenant: Covenant, language: Language) -
         figure = covenant.computed[application.id]
         rule = application.rule.title.in_(language)
         teller = _Teller(Effect.AWARD, covenant.measures, language, rule, figure.source.quantity)
+        terms = terms_text(application, _constant, language)
+        if terms:
+            yield teller.say("of", f"“{figure.title.in_(language)}”", terms)
+            continue
         how = teller.of_figure(_with_figures_named(application.formula, language))
         yield teller.say("figure", figure.title, how)
+
+
+def _constant(node: Node) -> Fraction | None:
+    return node.value if isinstance(node, Constant) else None
+
+
+def titled_figures(covenant: Covenant) -> Mapping[str, Measure | Computed]:
+    """Return all figures that `line_text` may have to name."""
+    return {**covenant.measures, **covenant.computed}
 
 
 def line_text(
     line: Line,
     criterion: Criterion,
     registration: Registration,
-    measures: Mapping[str, Measure],
+    measures: Mapping[str, Measure | Computed],
     language: Language,
 ) -> str:
     """Return how *line* of *criterion* is scored, with the targets that the unit registered."""
@@ -101,11 +125,14 @@ def line_text(
     shown = _with_figures_named(_with_juries_named(line, language), language)
     put_in(arrange([shown]), signed, settled)
     formula, rule = settled[shown], line.rule.title
-    if any(role_of(one.name)[0] is Role.TARGET for one in symbols(formula)):
+    is_unsigned = any(role_of(one.name)[0] is Role.TARGET for one in symbols(formula))
+    if is_unsigned and not is_against_leader(line):
         told = teller.say("unsigned", rule)
     else:
         told = (
-            teller.whole_excess(line, signed)
+            teller.by_author(line, signed)
+            or teller.against_target(line, signed)
+            or teller.whole_excess(line, signed)
             or teller.of(at_most(formula, line.at_most))
             or teller.say(f"rule_{line.effect}", rule)
         )
@@ -136,7 +163,7 @@ class _Teller:
     """Tells formulas of one effect in one language, or the formula of a figure that *gives* these values."""
 
     effect: Effect
-    measures: Mapping[str, Measure]
+    measures: Mapping[str, Measure | Computed]
     language: Language
     rule: str
     gives: Quantity | None = None
@@ -194,9 +221,87 @@ class _Teller:
                 text := self.of(uncapped)
             ):
                 told = self.say("at_most", text, self.number(cap))
+            case _ if ladder := self.ladder(formula):
+                told = ladder
             case _:
                 told = self.say(f"formula_{self.effect}", self.rule, self.described(formula))
-        return told if len(told) <= LONGEST else ""
+        # A unit must be told the thresholds by which it is judged, however long that gets.
+        return told if len(told) <= LONGEST or _has_thresholds(formula) else ""
+
+    def ladder(self, formula: Node) -> str:
+        """Return conditions of which the first that holds decides; nothing for a formula of another kind."""
+        rungs: list[str] = []
+        while isinstance(formula, Apply) and formula.op is Op.WHEN:
+            condition, then, formula = formula.args
+            told = self.amount(then.value) if isinstance(then, Constant) else self.ladder(then)
+            if not told:
+                return ""
+            told = told if isinstance(then, Constant) else f"({told})"
+            rung = self.say("of", self.condition(condition), told)
+            rungs.append(self.say("else_if", rung) if rungs else rung)
+        if not rungs or not isinstance(formula, Constant):
+            return ""
+        return "; ".join(
+            [*rungs, self.say("of", self.say("otherwise"), self.amount(formula.value))]
+        )
+
+    def by_author(self, line: Line, targets: Mapping[str, Fraction]) -> str:
+        """Return the terms that the author of the rule wrote, with the standard points; nothing without them."""
+        terms = terms_text(line, lambda node: _signed(node, targets), self.language)
+        if terms and line.rule.takes_points:
+            terms = say("needs.form_terms", self.language, terms, self.amount(line.points))
+        if terms and line.at_most is not None:
+            terms = self.say("at_most", terms, self.number(line.at_most))
+        return terms
+
+    def against_target(self, line: Line, targets: Mapping[str, Fraction]) -> str:
+        """Return one of the ways from an indicator to points; nothing where its formula says it as well."""
+        target = line.bound.get("target")
+        if not isinstance(target, Node) or "actual" not in line.sources:
+            return ""
+        source = line.sources["actual"]
+        value = _signed(target, targets)
+        of_bloc = bloc_name(target, self.language)
+        mark = of_bloc or self.mark(target, value, source.quantity)
+        if is_against_leader(line):
+            told = say("needs.form_leader", self.language, mark, self.number(line.points / 2))
+            if not value:
+                points = self.number(line.points)
+                told = say("needs.form_without_target", self.language, told, points)
+        elif line.rule.id == TOWARDS_TARGET or (of_bloc and line.rule.id == TARGET_MET):
+            better = line.bound["better"]
+            missed = f"proportion_{better}" if line.rule.id == TOWARDS_TARGET else "else_nothing"
+            met = say(f"needs.form_{better}", self.language, mark, self.amount(line.points))
+            told = say(f"needs.form_{missed}", self.language, met)
+        elif of_bloc and line.rule.id in EXCESS_RULES:
+            told = self.excess_over(line, mark)
+        else:
+            return ""
+        if told and line.at_most is not None:
+            told = self.say("at_most", told, self.number(line.at_most))
+        if not told or isinstance(source.node, Symbol) or figure_at(source.node):
+            return told
+        return self.say("of", self.named(source.node)[0], told)
+
+    def mark(self, target: Node, value: Fraction | None, quantity: Quantity) -> str:
+        """Return a target as a number, or by its name where it is a figure or is not registered."""
+        if value is not None:
+            return self.value(value, quantity)
+        name, _ = self.named(_with_figures_named(target, self.language))
+        return f"“{name}”"
+
+    def excess_over(self, line: Line, mark: str) -> str:
+        """Return what each step beyond a figure of the bloc is worth."""
+        step = _signed(line.bound["per"], {})
+        points = _signed(line.bound["each"], {})
+        if step is None or points is None:
+            return ""
+        size = f"{self.number(step)} {self.unit(line.sources['actual'].quantity)}"
+        if line.rule.id == "core.exceed_relative":
+            size = say("needs.form_of_it", self.language, self.number(step))
+        side = word(f"needs.side_{line.bound['better']}")
+        told = say("needs.form_excess", self.language, size, side, mark, self.amount(points))
+        return self.say("whole_steps", told) if line.bound["steps_of"] == "whole" else told
 
     def of_figure(self, formula: Node) -> str:
         """Return which values a computed figure takes: by bands or rows, or else by its rule and inputs."""
@@ -205,6 +310,10 @@ class _Teller:
             return self.say("of", self.named(found.of)[0], "; ".join(self.pieces(found)))
         if isinstance(formula, Apply) and isinstance(formula.data, Table):
             return "; ".join(self.rows(formula, formula.data))
+        if _has_thresholds(formula):
+            return self.say(
+                "figure_by_terms", self.rule, self.ladder(formula) or self.described(formula)
+            )
         inputs = ", ".join(self.title(symbol.name) for symbol in symbols(formula))
         return self.say("figure_by_rule", self.rule, inputs)
 
@@ -353,11 +462,9 @@ class _Teller:
             return say("ledger.target", self.language)
         known = self.measures.get(key[-1].partition("@")[0])
         title = key[-1] if known is None else known.title.in_(self.language)
-        return (
-            title
-            if role is None
-            else say("sentences.of_units", self.language, word(f"ledger.{key[0]}"), title)
-        )
+        if role is Role.BLOC:
+            return say("sentences.of_units", self.language, word(f"ledger.{key[0]}"), title)
+        return self.say("takes_part", title) if role is Role.PRESENT else title
 
     def value(self, value: Fraction, quantity: Quantity) -> str:
         """Return an answer with its unit."""
@@ -471,6 +578,18 @@ class _Teller:
         if self.effect is Effect.AWARD and points > 0:
             amount = self.say("earns", amount)
         return self.say(key, unit, amount, *ends)
+
+
+def _signed(setting: object, targets: Mapping[str, Fraction]) -> Fraction | None:
+    """Return the number of a setting that the covenant fixed or the unit registered."""
+    if isinstance(setting, Symbol):
+        return targets.get(setting.name)
+    return setting.value if isinstance(setting, Constant) else None
+
+
+def _has_thresholds(formula: Node) -> bool:
+    comparisons = (Op.AT_LEAST, Op.MORE)
+    return any(isinstance(node, Apply) and node.op in comparisons for node in arrange([formula]))
 
 
 def _is_short(value: Fraction) -> bool:

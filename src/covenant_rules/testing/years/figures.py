@@ -32,6 +32,8 @@ def add_figures(drawing: Drawing, year: BlocYear) -> None:
         evidence = scored.get("from")
         if isinstance(evidence, dict):
             evidence.update({key: "outer" for key, source in evidence.items() if source == name})
+        if "bloc" in scored and scored.get("of") == name:
+            scored["of"] = "outer"
     for condition in _documents_in(year.awards):
         compared = condition.get("measure")
         if isinstance(compared, dict) and compared["of"].partition("@")[0] == name:

@@ -1,0 +1,146 @@
+"""The page of a ready definition in `covenant-rules rules`: what a form would say of it, and how to write it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from datetime import date
+from fractions import Fraction
+
+from covenant_rules import model
+from covenant_rules.compiled.bloc import Registration
+from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.compiler.lone_criterion import covenant_around
+from covenant_rules.files.loader import load
+from covenant_rules.formula.quantity import Unit
+from covenant_rules.rules import indicators
+from covenant_rules.rules.ready import Kind, Ready, day_text, indicator_of, is_shared_way
+from covenant_rules.rules.registry import Registry
+from covenant_rules.scoring.statement.worth import figure_texts, line_text, titled_figures
+from covenant_rules.text.diagnostics import CovenantError
+from covenant_rules.text.language import Language, Text, exact_text, say, word
+
+NAMED_AS = {
+    Kind.CRITERION: "use: ",
+    Kind.CONDITION: "holds: ",
+    Kind.QUOTA: "use: ",
+    Kind.SCORECARD: "",
+}
+USUAL_POINTS = 10
+
+
+def last_day(ready: Ready, registry: Registry) -> date | None:
+    """Return the last day of the text of *ready*, or of the bodies that its sector is for."""
+    sector = registry.sector(ready.id.partition(".")[0])
+    return ready.source.until or (None if sector is None else sector.until)
+
+
+def is_dated(ready: Ready, registry: Registry) -> bool:
+    """Say whether *ready* has an end or a later text, so that lists put it last."""
+    return last_day(ready, registry) is not None or ready.source.successor is not None
+
+
+def ready_heading(ready: Ready, language: Language, until: date | None = None) -> str:
+    """Return how a file names a ready definition, with its title and how it stands."""
+    remarks = [word(f"ready.{ready.kind}")]
+    until = ready.source.until or until
+    if until is not None:
+        remarks.append(word("ready.until").filled(day_text(until)))
+    elif ready.source.successor is not None:
+        remarks.append(word("ready.successor").filled(str(ready.source.successor)))
+    standing = Text.joined("; ", remarks).in_(language)
+    return f"{NAMED_AS[ready.kind]}{ready.id}  {ready.title.in_(language)} ({standing})"
+
+
+def form_lines(ready: Ready, registry: Registry, language: Language) -> Iterator[str]:
+    """Yield how a form words the first worked case of a criterion, and the figures that it asks for."""
+    if ready.kind is not Kind.CRITERION or not ready.cases:
+        return
+    case = ready.cases[0]
+    points = case.get("points", USUAL_POINTS) if ready.points is None else ready.points
+    covenant = _covenant_of(ready, points, case.get("with"), registry)
+    if covenant is None:
+        return
+    example = {"points": points, **({"with": case["with"]} if case.get("with") else {})}
+    yield "  " + say("ready.on_the_form", language, _flow(example))
+    (criterion,) = covenant.criteria
+    titled = titled_figures(covenant)
+    nobody = Registration("unit", ready.title)
+    for line in criterion.lines:
+        yield f"    {line_text(line, criterion, nobody, titled, language)}"
+    yield from (f"    {text}" for text in figure_texts(criterion, covenant, language))
+    if covenant.measures:
+        yield "  " + say("ready.figures", language)
+    for measure in covenant.measures.values():
+        title = measure.title.in_(language)
+        quantity = measure.quantity
+        values = ", ".join(quantity.names) or quantity.name.in_(language)
+        has_scale = quantity.unit is Unit.MONEY and title.endswith(")")  # such as "(triệu đồng)"
+        yield f"    {measure.id}  {title}" if has_scale else f"    {measure.id}  {title} ({values})"
+
+
+def _covenant_of(
+    ready: Ready, points: Fraction, settings: Mapping[str, object] | None, registry: Registry
+) -> Covenant | None:
+    criterion = model.Criterion("1", ready.title, points, use=ready, with_=settings)
+    try:
+        return load(covenant_around(criterion, {}, registry), registry=registry).covenant
+    except CovenantError:  # the conformance kit tells its author
+        return None
+
+
+def ready_lines(
+    ready: Ready, language: Language, registry: Registry | None = None
+) -> Iterator[str]:
+    """Yield a ready definition with its source, its settings and its worked cases; with *registry*, in words too."""
+    until = None if registry is None else last_day(ready, registry)
+    yield ready_heading(ready, language, until)
+    yield from (f"  {note.in_(language)}" for note in ready.notes)
+    if ready.kind is Kind.SCORECARD:
+        yield f"  covenant-rules sheet {ready.id} --out covenant.xlsx"
+        return
+    in_words = [] if registry is None else list(form_lines(ready, registry, language))
+    yield from in_words
+    if ready.points is not None:
+        yield f"  points: {exact_text(ready.points)}"
+    yield from _setting_lines(ready, language)
+    if not in_words:
+        for key, value in ready.definition.items():
+            items = value if isinstance(value, list) else [value]
+            yield from (f"  {key}: {_flow(item)}" for item in items)
+    for case in ready.cases:
+        given = {key: value for key, value in case.items() if key != "gives"}
+        yield f"  {say('ready.example', language, _flow(given), _flow(case['gives']))}"
+
+
+def _setting_lines(ready: Ready, language: Language) -> Iterator[str]:
+    """Yield its own settings, and then those that every indicator has."""
+    indicator = indicator_of(ready)
+    own = () if is_shared_way(ready, {}) else ready.settings
+    for name in own:
+        if name in ready.defaults:
+            text = f"  with: {name} = {_flow(ready.defaults[name])}"
+        elif name in ready.optional and name == indicators.EACH:
+            text = f"  with: {name}"
+        elif name in ready.optional:
+            text = (
+                f"  with: {name} ({say('ready.optional', language, _flow(ready.optional[name]))})"
+            )
+        else:
+            text = f"  with: {name} ({say('ready.required', language)})"
+        is_shared = indicator is not None and name in indicators.SETTINGS
+        yield f"{text}: {say(f'ready.about_{name}', language)}" if is_shared else text
+    if indicator is None:
+        return
+    has_own_bonus = indicators.EACH in ready.optional and not indicator.is_declared
+    for name in indicators.SETTINGS:
+        if name in own or (has_own_bonus and name in indicators.OF_THE_BONUS):
+            continue
+        text = f"  with: {name}"
+        if name in indicator.defaults:
+            text += f" = {_flow(indicator.defaults[name])}"
+        yield f"{text}: {say(f'ready.about_{name}', language)}"
+
+
+def _flow(value: object) -> str:
+    return written(value, flow=True).removesuffix("...\n").strip()

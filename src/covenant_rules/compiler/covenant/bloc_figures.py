@@ -1,0 +1,103 @@
+"""Figures of the whole bloc: the highest, the mean or a rank of what each unit reports or the covenant computes."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from attrs import evolve
+
+from covenant_rules.compiled.covenant import Computed, Source
+from covenant_rules.compiled.switches import Role, role_of, switch
+from covenant_rules.formula import tree
+from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.formula.ranges import range_of
+from covenant_rules.formula.tree import Node, Op, symbols
+from covenant_rules.rules.indicators import LEADER_RULE, OF_THE_LEADER
+from covenant_rules.text.language import Text, word
+
+if TYPE_CHECKING:
+    from covenant_rules.compiler.covenant.lines import LineScope
+    from covenant_rules.compiler.documents.problems import PathKey
+
+COMPARED_TWICE = "E274"
+COMPARED_IN_A_SLOT = "E382"
+UNNAMED = "figure/"  # before a number; no measure of a file can have such an id
+HIGHEST_RATE = 10**9  # per cent of a target
+
+
+def of_measure(aggregate: str, name: str, path: PathKey, scope: LineScope) -> Source | None:
+    """Return the *aggregate* of a measure over the units, or None with the problem added."""
+    measure = scope.source(name, path)
+    if measure is None:
+        return None
+    if any(role_of(symbol.name)[0] is Role.BLOC for symbol in symbols(measure.node)):
+        scope.problems.add(COMPARED_TWICE, path, measure=scope.computed[name].title)
+        return None
+    quantity = measure.quantity
+    if aggregate == "sum":  # of any number of units: only its sign is known
+        low = quantity.low
+        high = quantity.high
+        quantity = quantity.within(
+            low if low is not None and low >= 0 else None,
+            high if high is not None and high <= 0 else None,
+        )
+    if aggregate in ("mean", "median"):
+        quantity = evolve(quantity, decimals=None, step=None)
+    if aggregate.startswith("rank"):
+        quantity = Quantity(Unit.NUMBER, low=1)
+    return Source(switch(Role.BLOC, aggregate, name, quantity=quantity), quantity)
+
+
+def of_unnamed(
+    aggregate: str, figure: Source, path: PathKey, scope: LineScope, title: Text | None = None
+) -> Source | None:
+    """Return the *aggregate* of a *figure* that has no id: it becomes a computed measure of the covenant."""
+    if scope.is_in_slot:  # the other units fill the slot with other figures
+        scope.problems.add(COMPARED_IN_A_SLOT, path)
+        return None
+    number = 1 + sum(name.startswith(UNNAMED) for name in scope.computed)
+    new = Computed(f"{UNNAMED}{number}", title or _title_of(figure, scope), figure)
+    same = (
+        known
+        for known in scope.computed.values()
+        if known.id.startswith(UNNAMED) and (known.source, known.title) == (figure, new.title)
+    )
+    computed = next(same, new)
+    scope.computed[computed.id] = computed
+    return of_measure(aggregate, computed.id, path, scope)
+
+
+def _title_of(figure: Source, scope: LineScope) -> Text:
+    if scope.line_title is not None:
+        return scope.line_title
+    names = (symbol.name for symbol in symbols(figure.node))
+    titles = [scope.measures[name].title for name in names if name in scope.measures]
+    return word("ready.figure_of").filled(Text.joined(", ", titles))
+
+
+def is_left_to_the_bloc(rule_id: str, setting: str) -> bool:
+    """Say whether a covenant may leave out a setting, since the bloc gives it."""
+    return rule_id == LEADER_RULE and setting in OF_THE_LEADER
+
+
+def of_the_leader(
+    setting: str, actual: Source, target: object, path: PathKey, scope: LineScope
+) -> Node | None:
+    """Return the highest result over its target, or the highest result among the units that have no target."""
+    # Without its target, or in a slot, the line has its problem already.
+    if not isinstance(target, Node) or (scope.is_in_slot and setting != OF_THE_LEADER[0]):
+        return None
+    has_target = tree.apply(Op.MORE, target, tree.ZERO)
+    if setting == "best_rate":
+        rate = tree.multiply(tree.constant(100), tree.ratio(actual.clamped, target, tree.ZERO))
+        node = tree.when(has_target, rate, tree.ZERO)
+        quantity = Quantity(Unit.PERCENT, 0, HIGHEST_RATE, decimals=None)
+    else:
+        node = tree.when(has_target, tree.ZERO, actual.clamped)
+        if range_of(has_target).exact == 1:  # every unit has a target
+            return tree.ZERO
+        limits = range_of(node)
+        quantity = actual.quantity.within(limits.low, limits.high)
+    title = word(f"ready.{setting}").filled(_title_of(actual, scope))
+    best = of_unnamed("maximum", Source(node, quantity, is_capped=True), path, scope, title)
+    return None if best is None else best.node

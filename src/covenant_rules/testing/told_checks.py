@@ -1,0 +1,127 @@
+"""K17 and K18: whoever loses points by a ready criterion is told why, and its form states the thresholds."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from fractions import Fraction
+from typing import Any, get_args
+
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.covenant import Covenant, Effect, Line
+from covenant_rules.engine import score
+from covenant_rules.files.loader import load
+from covenant_rules.files.reports.form_layout import pages
+from covenant_rules.formula.quantity import IN_WORDS
+from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol, arrange, substitute
+from covenant_rules.rules.ready import Kind, Ready
+from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.statement.computed_figures import applications_in
+from covenant_rules.scoring.statement.indicators import band_limits
+from covenant_rules.scoring.statement.needs import missed_outcomes, untold_shortfalls
+from covenant_rules.scoring.statement.shared_ways import is_against_leader
+from covenant_rules.testing.subject import Subject, registry_with
+from covenant_rules.testing.worked_cases import COVENANT, UNIT, points_of, row_of
+from covenant_rules.text.diagnostics import CovenantError
+from covenant_rules.text.language import Language, exact_text
+
+_COMPARISONS = (Op.AT_LEAST, Op.MORE)
+# These say "none", "all" or "half", or turn a share into per cent; people write them in words.
+_PLAIN = (0, 1, 2, 100)
+_NUMBER = re.compile(r"\d+(?:[.,]\d+)*(?:/\d+)?")
+
+
+def told(subject: Subject, ready: Ready) -> Iterator[str]:
+    """Check that the account of each worked case under its standard points says what was missed."""
+    for number, bloc in _worked_blocs(subject, ready):
+        (criterion,) = bloc.covenant.criteria
+        awards = [line for line in criterion.lines if line.effect is Effect.AWARD]
+        card = score(bloc)[UNIT].card
+        points = card.total.exact
+        if points is None or points >= criterion.points or all(map(is_against_leader, awards)):
+            continue
+        evidence = evidence_of(bloc, card.stage).of(UNIT)
+        shortfalls = list(untold_shortfalls(criterion, evidence, None))
+        has_terms = any(line.rule.terms for line in _applied(bloc.covenant))
+        if not (shortfalls or has_terms or missed_outcomes(criterion, evidence, None)):
+            yield f"the account of case {number} does not say what was missed; give its rule `terms`"
+
+
+def stated(subject: Subject, ready: Ready) -> Iterator[str]:
+    """Check that the form of each worked case names every threshold, in both languages."""
+    for number, bloc in _worked_blocs(subject, ready):
+        for language in get_args(Language):
+            numbers = _numbers_on_form(bloc, language)
+            for line in _applied(bloc.covenant):
+                unnamed = _unnamed_thresholds(line, numbers)
+                if unnamed:
+                    shown = ", ".join(map(exact_text, sorted(unnamed)))
+                    yield (
+                        f"the {language} form of case {number} does not state {shown};"
+                        f" write it in the `terms` of `{line.rule.id}`"
+                    )
+                    return
+
+
+def _worked_blocs(subject: Subject, ready: Ready) -> Iterator[tuple[int, Bloc]]:
+    """Yield a bloc of one unit for each worked case of a criterion; K16 names those that do not load."""
+    if ready.kind is not Kind.CRITERION:
+        return
+    registry = registry_with(subject.name)
+    for number, case in enumerate(ready.cases, start=1):
+        points = points_of(ready, case)
+        criterion: dict[str, Any] = {"id": "1.1", "points": points, "use": ready.id}
+        if case.get("with"):
+            criterion["with"] = case["with"]
+        content = {"id": "1", "title": "1", "points": points, "criteria": [criterion]}
+        covenant = {**COVENANT, "contents": [content]}
+        try:
+            bloc = load(covenant, registry=registry, reports=[row_of(ready, case)])
+        except CovenantError:
+            continue
+        if bloc.registrations:
+            yield number, bloc
+
+
+def _applied(covenant: Covenant) -> list[Line]:
+    return [*covenant.lines, *applications_in(covenant.lines, covenant)]
+
+
+def _numbers_on_form(bloc: Bloc, language: Language) -> set[Fraction]:
+    rows = (row for page in pages(bloc, [UNIT], language, {}) for row in page.rows)
+    text = " ".join(part for row in rows for part in row.texts)
+    group, point = ".," if language == "vi" else ",."
+    written = (number.replace(group, "").replace(point, ".") for number in _NUMBER.findall(text))
+    return {
+        Fraction(number) for number in written if re.fullmatch(r"\d+(\.\d+|/[1-9]\d*)?", number)
+    }
+
+
+def _unnamed_thresholds(line: Line, numbers: set[Fraction]) -> set[Fraction]:
+    """Return the thresholds of *line* that are not among *numbers*, as its author wrote them or as they work out."""
+    choices = {name: value for name, value in line.bound.items() if isinstance(value, str)}
+    settings = {name: node for name, node in line.bound.items() if isinstance(node, Constant)}
+    formula = line.rule.reading.formula(choices)
+    is_in_words = any(source.quantity.unit in IN_WORDS for source in line.sources.values())
+    as_written = _compared_numbers(formula, {} if is_in_words else settings)
+    worked_out = _compared_numbers(substitute(formula, settings), {})
+    if not is_in_words:
+        as_written.update(band_limits(line))
+        worked_out.update(band_limits(line))
+    unnamed = (
+        {one for one in thresholds if numbers.isdisjoint((abs(one), 100 * abs(one)))}
+        for thresholds in (as_written, worked_out)
+    )
+    return min((some.difference(_PLAIN) for some in unnamed), key=len)
+
+
+def _compared_numbers(formula: Node, settings: Mapping[str, Constant]) -> set[Fraction]:
+    comparisons = (
+        node for node in arrange([formula]) if isinstance(node, Apply) and node.op in _COMPARISONS
+    )
+    numbers = set()
+    for node in arrange(comparisons):
+        constant = settings.get(node.name) if isinstance(node, Symbol) else node
+        if isinstance(constant, Constant):
+            numbers.add(constant.value)
+    return numbers

@@ -1,0 +1,32 @@
+"""Searching titles for the words that somebody typed, with or without accents."""
+
+from __future__ import annotations
+
+import re
+
+from covenant_rules.text.language import normalise, unmarked
+from covenant_rules.text.names import name_key
+
+SHORTEST_STEM = 5  # letters; shorter words would begin too many others
+_WORD = re.compile(r"[^\W_]+")
+
+
+def has_words(text: str, query: str) -> bool:
+    """Say whether every word of *query* stands in *text*. A word that is typed with accents must have them there.
+
+    >>> [has_words("Bắt đối tượng truy nã", query) for query in ("truy nã", "TRUY NA", "truy ná")]
+    [True, True, False]
+    >>> has_words("Complaints resolved", "complaint")
+    True
+    """
+    words = _WORD.findall(normalise(text))
+    wanted = _WORD.findall(normalise(query))
+    return bool(wanted) and all(any(_fits(one, word) for word in words) for one in wanted)
+
+
+def _fits(typed: str, word: str) -> bool:
+    if not typed.isascii():
+        return name_key(typed) == name_key(word)
+    typed = typed.lower()
+    word = unmarked(word)
+    return word in (typed, f"{typed}s") or (len(typed) >= SHORTEST_STEM and word.startswith(typed))
