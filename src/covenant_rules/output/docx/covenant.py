@@ -109,6 +109,14 @@ def _title_width(rows: list[Row]) -> int:
     return min(max(130 * titles // (titles + methods + 1), 48), 80)
 
 
+def _sources(year: Year, criterion: Criterion) -> str:
+    """Return the documents that a criterion rests on: the one that the covenant names, and its sector's."""
+    sources = [criterion.source] if criterion.source else []
+    if criterion.ready is not None:
+        sources.append(criterion.ready.source.text.in_(year.language))
+    return say("ready.rests_on", year.language, "; ".join(sources)) if sources else ""
+
+
 def _terms(year: Year, node: Covenant | Content | Criterion) -> str:
     """Return the caps of a node, and why its standard points are not the sum of its parts."""
     language = year.language
@@ -204,7 +212,7 @@ def _criterion_rows(year: Year) -> Iterator[Row]:
                 else _method(year, criterion, anybody)
             )
             parts = [*wording_text(criterion, language), method, _terms(year, criterion)]
-            how = "\n".join(parts).strip()
+            how = "\n".join(filter(None, [*parts, _sources(year, criterion)])).strip()
             yield Row(
                 [
                     printed_number(criterion.id),
