@@ -32,10 +32,22 @@ class Example(Enum):
     NAM_DINH = ("nam-dinh/noi-chinh/2023", "toa-an", "1.3")
     PROVINCE = ("kien-giang", "", "")  # several linked years
 
-    def __init__(self, folder: str, unit: str, criterion: str) -> None:
-        self.printed = Path(folder)
-        self.completed = Path(f"{folder}-illustration")
-        self.explained = unit, criterion
+    # Properties, since cyclopts 4 takes the parameters of an `__init__` for options of the command.
+    @property
+    def printed(self) -> Path:
+        """The folder with the figures that the source prints."""
+        return Path(self.value[0])
+
+    @property
+    def completed(self) -> Path:
+        """The folder with made-up figures for the rest."""
+        return Path(f"{self.value[0]}-illustration")
+
+    @property
+    def explained(self) -> tuple[str, str]:
+        """The unit and the criterion that the demo explains."""
+        _, unit, criterion = self.value
+        return unit, criterion
 
     @property
     def typed(self) -> str:
