@@ -90,6 +90,8 @@ def read_both_ways(monkeypatch):
         ([{"unit": "a", "measure": "rate", "value": 7}], True),
         ([{"unit": "a", "measure": "rate", "value": "7 %", "note": "tạm tính"}], True),
         ([{"unit": "a", "measure": "rate", "value": 700}], True),
+        ([{"unit": "a", "measure": "points:1.1", "value": "95,5", "note": "đã họp"}], True),
+        ([{"unit": "a", "measure": "Points: 1.1", "value": 95}], False),
         (
             [
                 {"unit": "a", "measure": "sent", "value": "03/04/2026"},
@@ -139,6 +141,10 @@ def test_without_registrations_only_plain_names_skip_the_search(name, is_skipped
     long = [{"unit": row["unit"], "measure": "rate", "value": row["rate"]} for row in wide]
 
     assert [read_both_ways(bloc, rows) for rows in (wide, wide[::-1], long)] == [is_skipped] * 3
+
+
+def test_a_row_that_numbers_the_columns_is_no_unit(read_both_ways):
+    assert not read_both_ways(cr.load(COVENANT), [{"unit": "[1]", "rate": 2}, {"unit": "An Bình", "rate": 50}])
 
 
 @pytest.mark.slow

@@ -16,6 +16,7 @@ from covenant_rules.files.tabular.cells import (
     BLOC,
     DEFAULT_STAGE,
     LONG,
+    MARKS,
     MEASURE,
     NOTE,
     OPTIONAL,
@@ -31,14 +32,14 @@ from covenant_rules.files.tabular.cells import (
 )
 from covenant_rules.files.tabular.frame_reader import plain
 from covenant_rules.files.tabular.grid import Grid, cell_text
-from covenant_rules.files.tabular.labels import is_signature, is_total
+from covenant_rules.files.tabular.labels import is_column_numbering, may_be_no_unit
 from covenant_rules.files.tabular.values import parse_value
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import NumberError, Span
 
 FIGURES = "figures"
 _FACTS_OF_A_ROW = frozenset({UNIT, *OPTIONAL})
-_PLAIN_NAME = re.compile(r"(?!(?i:nt|như trên)$)\w[\w -]*")
+_MARK = re.compile(rf"({'|'.join(MARKS)}):[\w./@-]{{1,200}}", re.ASCII)
 _RESERVED = frozenset({*LONG, *OPTIONAL, TASK})
 
 
@@ -104,8 +105,17 @@ def cells_of_rows(grid: Grid, vocabulary: Vocabulary) -> list[Cell] | None:
         if cell is None:
             return None
         cells.append(cell)
+    if cells and _may_number_columns(cells[0], grid):
+        return None
     lacks_some_stage = "" in written_stages and len(written_stages) > 1
     return None if lacks_some_stage else cells
+
+
+def _may_number_columns(first: Cell, grid: Grid) -> bool:
+    """Say whether the first row is like `[1] [2] [3]`, which a table copied from a paper has under its header."""
+    if first.unit.isalnum():
+        return False
+    return is_column_numbering([cell_text(value) for value in grid.values[first.row]])
 
 
 def _unit(written: object, vocabulary: Vocabulary) -> str | None:
@@ -115,14 +125,7 @@ def _unit(written: object, vocabulary: Vocabulary) -> str | None:
     name = str(written)
     if vocabulary.unit_titles:
         return name if name in vocabulary.unit_titles else None
-    return name if _is_plain_name(name) else None
-
-
-def _is_plain_name(name: str) -> bool:
-    """Say whether *name* is clean text that can be no total, signature, heading or ditto mark."""
-    if not _PLAIN_NAME.fullmatch(name) or name != cell_text(name):
-        return False
-    return not (is_total(name) or is_signature(name))
+    return None if name != cell_text(name) or may_be_no_unit(name) else name
 
 
 def _one_figure(
@@ -130,7 +133,7 @@ def _one_figure(
 ) -> Cell | None:
     key = row[MEASURE]
     value = row[VALUE]
-    if type(key) is not str or key not in vocabulary.measures:
+    if type(key) is not str or not (key in vocabulary.measures or _MARK.fullmatch(key)):
         return None
     if key in vocabulary.dates and exact_figure(key, value, vocabulary) is None:
         return None  # the other dates of a table tell whether the day comes first
