@@ -29,7 +29,7 @@ from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.old_word import convert_old_word
 from covenant_rules.files.tabular.pdf_reader import read_pdf
 from covenant_rules.files.tabular.scoring_tables.columns import TableColumns
-from covenant_rules.files.tabular.scoring_tables.header import ABOUT_POINTS, Hint
+from covenant_rules.files.tabular.scoring_tables.header import ABOUT_POINTS
 from covenant_rules.files.tabular.scoring_tables.table import (
     NO_CHOICE,
     ScoringTable,
@@ -352,14 +352,13 @@ def _warnings(
             location = table.grid.span(hidden[0], 1)
             yield diagnostic(HIDDEN_ROWS, location, rows=", ".join(map(str, hidden)))
     yield from rules_outside(candidate.tables)
-    table = candidate.tables[0]
-    filled = {column for cells in table.body.values() for column in cells}
-    for column in sorted(
-        filled - {table.columns.points, table.columns.detail, table.columns.method}
-    ):
-        if table.hint(column) in (Hint.WEIGHT, Hint.STANDARD):
-            header = " ".join(table.headers[column])
-            yield diagnostic(COLUMN_NOT_APPLIED, table.grid.span(1, column), column=header)
+    unread = {
+        " ".join(table.headers[column]): table.grid.span(1, column)
+        for table in reversed(candidate.tables)
+        for column in table.unread_columns
+    }
+    for header, location in unread.items():
+        yield diagnostic(COLUMN_NOT_APPLIED, location, column=header)
     if skipped:
         positions = ", ".join(str(grid.sheet.number) for grid in skipped if grid.sheet)
         yield diagnostic(TABLES_SKIPPED, skipped[0].span(1, 1), tables=positions)
