@@ -60,8 +60,9 @@ def sheet_command(path: Folder, *, out: Path, replace: bool = False, lang: Lang 
         parts = {name: plain(parse_yaml(text, name).value) for name, text in texts.items()}
         if AWARDS in parts:
             parts[AWARDS] = definition(bloc)["awards"]  # a workbook finds its rows by id
-        elif isinstance(files.covenant, Path) and is_workbook(files.covenant):
-            parts[AWARDS] = read_award_settings(files.covenant.read_bytes(), str(files.covenant))
+        elif is_workbook(files.covenant):
+            source = Path(str(files.covenant))
+            parts[AWARDS] = read_award_settings(source.read_bytes(), str(source))
         data = bloc_workbook(parts, rules, document_language(lang))
     else:
         data = texts.get(out.name, texts[COVENANT]).encode()

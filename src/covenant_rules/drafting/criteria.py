@@ -32,10 +32,11 @@ from covenant_rules.compiler.rule_text.writer import Writer, WrittenLine
 from covenant_rules.drafting.arithmetic import is_proved
 from covenant_rules.drafting.guesses import entered_instead, left_unused, unused_in_cells
 from covenant_rules.drafting.items import Item
-from covenant_rules.drafting.printed_amounts import MAX_UNPRINTED, PrintedAmounts
+from covenant_rules.drafting.printed_amounts import PrintedAmounts
 from covenant_rules.drafting.rule_text import has_cells, statements_of
 from covenant_rules.drafting.words import number, says
 from covenant_rules.files.tabular.scoring_tables.numbering import Label
+from covenant_rules.model.terms import NO_MAXIMUM
 
 
 class RuleState(StrEnum):
@@ -78,7 +79,7 @@ class CriterionReader:
         writer = self._writer()
         item = self.item
         effect = "award" if item.worth else item.sign or item.effect or "penalty"
-        points = item.worth or item.limit or MAX_UNPRINTED
+        points = item.worth or item.limit or NO_MAXIMUM
         writer.lines = [WrittenLine(writer.entered(effect, points, self.id, item.title))]
         return writer
 
@@ -305,7 +306,7 @@ class CriterionReader:
                 is_loss = vocabulary.find(r"\btrừ\b", one.text)
                 signs.append(self.item.sign or ("penalty" if is_loss else "bonus"))
         for sign in filter(None, dict.fromkeys(signs)):
-            line = writer.entered(sign, MAX_UNPRINTED, self.id, self.item.title)
+            line = writer.entered(sign, NO_MAXIMUM, self.id, self.item.title)
             writer.lines.append(WrittenLine(line))
 
     def _limited(self, sign: Sign, most: Fraction) -> Writer:

@@ -14,6 +14,7 @@ from covenant_rules.compiled.covenant import MAX_HEADINGS
 from covenant_rules.compiler.covenant.builder import MOST_LINES
 from covenant_rules.compiler.rule_text.composer import names_the_standard
 from covenant_rules.compiler.rule_text.parser import parse
+from covenant_rules.compiler.rule_text.reading import reading_of
 from covenant_rules.compiler.rule_text.statements import (
     Cap,
     Clause,
@@ -190,7 +191,8 @@ class DefinitionBuilder:
             self._ask_notes(item, writer)
             caps += [(item, cap) for cap in reader.outer_caps]
             if writer.lines:
-                criteria.append(Noted(self._criterion(item, writer, state), self._take_notes()))
+                body = self._criterion(reader, writer, state)
+                criteria.append(Noted(body, self._take_notes()))
             elif writer.notes or reader.outer_caps:
                 self._store_remark(item)
         for item, cap in caps:
@@ -214,9 +216,11 @@ class DefinitionBuilder:
             wording = f"{self.last_criterion['wording'] or ''}\n{words}".strip()
             self.last_criterion["wording"] = wording[:MAX_WORDING]
 
-    def _criterion(self, item: Item, writer: Writer, state: RuleState) -> Body:
+    def _criterion(self, reader: CriterionReader, writer: Writer, state: RuleState) -> Body:
+        item = reader.item
+        has_rule = _has_rule(writer, is_left=reader.is_left)
         if not item.is_how:
-            self.roles[item.row] = Role.CRITERION if _has_rule(writer, state) else Role.ENTERED
+            self.roles[item.row] = Role.CRITERION if has_rule else Role.ENTERED
             self.rules[item.row] = state
         for row in item.walk():
             if not row.is_how or row.row != item.row:
@@ -229,7 +233,9 @@ class DefinitionBuilder:
         body["wording"] = wording[:MAX_WORDING] or None
         body["lines"] = [self._line(line) for line in writer.lines]
         self.last_criterion = body
-        self.drafted.append(Drafted(item, body, _has_rule(writer, state)))
+        guess = reader.proposed
+        proposed = None if guess is None else reading_of(_body(item, guess), guess.measures)
+        self.drafted.append(Drafted(item, body, proposed))
         return body
 
     def _line(self, line: WrittenLine) -> Noted:
@@ -279,14 +285,15 @@ def _body(item: Item, writer: Writer) -> dict[str, object]:
     return {**body, **writer.keys(), "lines": [line.body for line in writer.lines]}
 
 
-def _has_rule(writer: Writer, state: RuleState) -> bool:
-    if state is RuleState.LEFT:  # the bonuses and penalties of its cells may still be rules
+def _has_rule(writer: Writer, *, is_left: bool) -> bool:
+    if is_left:  # the bonuses and penalties of its cells may still be rules
         return any(
             clause.sign and not clause.is_entered
             for line in writer.lines
             for clause in line.clauses
         )
-    return state is RuleState.READ
+    members = (member for line in writer.lines for member in line.members)
+    return not all("core.graded" in member.values() for member in members)
 
 
 def _has_lines(criteria: Sequence[Noted], effect: str) -> bool:

@@ -17,7 +17,7 @@ from covenant_rules.compiler.rule_text.unused import (
 )
 from covenant_rules.compiler.rule_text.writer import Writer
 from covenant_rules.drafting.items import Item
-from covenant_rules.drafting.printed_amounts import MAX_UNPRINTED
+from covenant_rules.model.terms import NO_MAXIMUM
 
 
 def left_unused(
@@ -70,7 +70,7 @@ def _entered(clause: Clause, guess: Writer) -> Clause:
     return evolve(
         clause,
         is_entered=True,
-        points=_most_of(clause, guess) or MAX_UNPRINTED,
+        points=_most_of(clause, guess) or NO_MAXIMUM,
         rate=None,
         threshold=None,
         at_most=None,

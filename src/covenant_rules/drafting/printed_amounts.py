@@ -25,10 +25,7 @@ from covenant_rules.compiler.rule_text.thresholds import read_threshold
 from covenant_rules.drafting.items import Item
 from covenant_rules.drafting.rule_text import has_cells
 from covenant_rules.drafting.words import number, says
-
-MAX_UNPRINTED = Fraction(
-    100
-)  # what a person may enter where neither row nor criterion has a figure
+from covenant_rules.model.terms import NO_MAXIMUM
 
 
 @define
@@ -171,5 +168,5 @@ class PrintedAmounts:
         if points and first and first.points < points and first.at_most in (None, points):
             return [evolve(first, at_most=points, rate=first.rate or Rate())]
         self.notes.append(Note(origin, "differs", (cell,)))
-        most = points or self.criterion.worth or MAX_UNPRINTED
+        most = points or self.criterion.worth or NO_MAXIMUM
         return [evolve(printed, points=most, is_entered=True)]

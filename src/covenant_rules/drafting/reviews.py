@@ -9,6 +9,7 @@ from typing import Any
 from attrs import frozen
 
 from covenant_rules.compiler.rule_review.fingerprints import fingerprint
+from covenant_rules.compiler.rule_text.reading import single_lines
 from covenant_rules.drafting.items import Item, Question
 from covenant_rules.drafting.writing import plain_values
 from covenant_rules.text.language import Text, word
@@ -18,16 +19,10 @@ MAX_TITLE = 40
 
 @frozen
 class Drafted:
-    """A criterion of the draft with its row.
-
-    Attributes:
-        has_rule: whether some of its words became lines, so that a person does not enter all points.
-        proposed: the reading of a rule that was guessed and is not applied.
-    """
+    """A criterion of the draft with its row, and the reading of a rule that is only *proposed* for it."""
 
     item: Item
     body: dict[str, Any]
-    has_rule: bool
     proposed: str | None = None
 
 
@@ -47,10 +42,13 @@ def add_reviews(criteria: Sequence[Drafted], questions: Sequence[Question]) -> N
         reasons[owner.body["id"]][reason] = None
     for drafted in criteria:
         doubts = Text.joined("; ", reasons[drafted.body["id"]])
+        values = plain_values(drafted.body)
+        # Where a person enters all points, no rule was made of the words.
+        has_rule = any("core.graded" not in line.values() for line in single_lines(values))
         review = {
             "open": {"vi": doubts.vi, "en": doubts.en} if doubts.vi else None,
             "proposed": drafted.proposed,
-            "read": fingerprint(plain_values(drafted.body)) if drafted.has_rule else None,
+            "read": fingerprint(values) if has_rule else None,
         }
         drafted.body["review"] = {key: value for key, value in review.items() if value}
 

@@ -26,7 +26,8 @@ from covenant_rules.compiler.rule_review.edges import (
     telling_answers,
 )
 from covenant_rules.compiler.rule_review.examples import result_text
-from covenant_rules.compiler.rule_text.typed import replace_rule
+from covenant_rules.compiler.rule_text.reading import single_lines
+from covenant_rules.compiler.rule_text.typed import is_only_guessed, replace_rule
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.scoring.statement.numbers import format_figure
 from covenant_rules.text.diagnostics import SpecError
@@ -41,10 +42,12 @@ class Comparison:
     Attributes:
         difference: an answer for which the two rules differ, in words; None where they agree.
         is_certain: whether the words were read without any assumption.
+        is_complete: whether both ask for the same kinds of answers. A choice says nothing of a threshold.
     """
 
     difference: Text | None
     is_certain: bool
+    is_complete: bool
 
 
 class _IncomparableError(Exception):
@@ -62,6 +65,10 @@ def compare_with_words(criterion: Criterion, covenant: Covenant) -> Comparison |
         assumptions = replace_rule(around, body, wording)
     except SpecError:
         return None
+    if assumptions:
+        if is_only_guessed(body, wording):
+            return None
+        _adopt_counting_of_steps(body, criterion)
     worded_covenant = compile_alone(body, around["measures"])
     if worded_covenant is None:
         return None
@@ -76,7 +83,16 @@ def compare_with_words(criterion: Criterion, covenant: Covenant) -> Comparison |
         return None
     # Words without `mỗi` do not say whether points are taken once.
     is_once = any(line.rule.id == "core.if_any" for line in worded_criterion.lines)
-    return Comparison(difference, not (assumptions or is_once))
+    kinds = [sorted(one.is_choice for one in side.questions) for side in (worded, applied)]
+    return Comparison(difference, not (assumptions or is_once), kinds[0] == kinds[1])
+
+
+def _adopt_counting_of_steps(body: dict[str, Any], criterion: Criterion) -> None:
+    """Count parts of a step where the applied rule does: an office's words do not decide that."""
+    if any(line.bound.get("steps_of") == "part" for line in criterion.lines):
+        for line in single_lines(body):
+            if "steps_of" in line.get("with", ()):
+                line["with"]["steps_of"] = "part"
 
 
 @frozen
@@ -193,6 +209,9 @@ def _same_answers(
     ours: Question, theirs: Question, figures: list[Fraction]
 ) -> list[tuple[Fraction, Fraction]] | None:
     """Return answers that mean the same to both questions, or None where only their results can be compared."""
+    units = {ours.quantity.unit, theirs.quantity.unit}
+    if units == {Unit.YES_NO} and ours.title.vi == theirs.title.vi:
+        return [(answer, answer) for answer in (Fraction(0), Fraction(1))]
     if ours.is_choice or theirs.is_choice or ours.is_entered or theirs.is_entered:
         our_names, their_names = ([*map(name_key, one.quantity.names)] for one in (ours, theirs))
         if not our_names or sorted(our_names) != sorted(their_names):
@@ -201,7 +220,6 @@ def _same_answers(
             (Fraction(level), Fraction(their_names.index(name)))
             for level, name in enumerate(our_names)
         ]
-    units = {ours.quantity.unit, theirs.quantity.unit}
     if len(units) > 1 and units & {Unit.PERCENT, Unit.DATE}:
         raise _IncomparableError
     shared = allowed(allowed(figures, ours.quantity), theirs.quantity)
@@ -213,6 +231,14 @@ def _same_answers(
 def _paired_by_results(worded: _Side, position: int, applied: _Side, other: int) -> _Pair | Text:
     ours = {worded.result({position: answer}): answer for answer in worded.answers(position)}
     theirs = {applied.result({other: answer}): answer for answer in applied.answers(other)}
+    # The grammar adds a level for a unit that is in none; the words do not state it.
+    names = worded.scorer.questions[position].quantity.names
+    added = say("drafting.none_of_them", "vi")
+    ours = {
+        result: answer
+        for result, answer in ours.items()
+        if result in theirs or not (names and names[int(answer)] == added)
+    }
     if ours.keys() == theirs.keys():
         return _Pair(position, other, tuple((ours[result], theirs[result]) for result in ours))
     if unworded := theirs.keys() - ours.keys():

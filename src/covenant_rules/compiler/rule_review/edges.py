@@ -9,6 +9,7 @@ from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiler.rule_review.alone import Answers, Question, Result, Scorer
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.table import Table
+from covenant_rules.model.terms import NO_MAXIMUM
 
 _FINEST = Fraction(1, 100)
 _WIDEST = Fraction(10**9)  # the end of a figure that has none
@@ -19,7 +20,7 @@ _USUAL_COUNTS = (0, 1, 2, 3)
 
 def thresholds_of(scorer: Scorer, question: Question) -> list[Fraction]:
     """Return the figures that an answer is compared with, the highest first."""
-    thresholds = set()
+    thresholds: set[Fraction | None] = set()
     for line in question.lines:
         for setting in line.rule.settings:
             value = line.bound.get(setting.name)
@@ -38,6 +39,8 @@ def telling_answers(scorer: Scorer, question: Question) -> list[Fraction]:
         return [Fraction(level) for level in range(int(high), int(low) - 1, -1)]
     if question.is_entered:
         most = min(high, *(line.points for line in question.lines))
+        if most == NO_MAXIMUM:
+            return allowed(map(Fraction, _USUAL_COUNTS[:2]), question.quantity)
         return allowed([most, Fraction(0), most / 2], question.quantity)
     answers = allowed(_candidates(scorer, question), question.quantity)
     return answers if len(answers) > 1 else allowed([*answers, low, high], question.quantity)
@@ -78,8 +81,9 @@ def allowed(answers: Iterable[Fraction], quantity: Quantity) -> list[Fraction]:
 def ends_of(quantity: Quantity) -> tuple[Fraction, Fraction]:
     """Return the least and the greatest answer."""
     values = quantity.range
-    low = min(Fraction(0), values.high or 0) if values.low is None else values.low
-    return Fraction(low), max(_WIDEST, low) if values.high is None else values.high
+    low = min(Fraction(0), values.high or Fraction(0)) if values.low is None else values.low
+    high = max(_WIDEST, low) if values.high is None else values.high
+    return low, high
 
 
 def _grain(quantity: Quantity) -> Fraction:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from fractions import Fraction
-from os.path import commonprefix
 from textwrap import shorten
 
 from attrs import frozen
@@ -143,10 +142,11 @@ def _shortened(name: str, names: Sequence[str]) -> str:
     if len(name) <= MAX_ANSWER:
         return name
     words = name.split()
-    shared = max(
-        (len(commonprefix([words, other.split()])) for other in names if other != name), default=0
-    )
-    rest = shorten(" ".join(words[min(shared, len(words) - 1) :]), MAX_ANSWER, placeholder="…")
+    others = [other.split() for other in names if other != name]
+    shared = 0
+    while shared < len(words) - 1 and any(one[: shared + 1] == words[: shared + 1] for one in others):
+        shared += 1
+    rest = shorten(" ".join(words[shared:]), MAX_ANSWER, placeholder="…")
     return f"… {rest}" if shared else rest
 
 

@@ -80,12 +80,13 @@ def _difference(
         from covenant_rules.compiler.rule_review.agreement import compare_with_words  # noqa: PLC0415  (the grammar is slow to import)
 
         comparison = compare_with_words(criterion, covenant)
-    if comparison is not None and comparison.difference is None:
+    if comparison is not None and comparison.difference is None and comparison.is_complete:
         return outdated_question(criterion, covenant), True
     is_whole = not (has_rule_in_title(criterion) or has_printed_cells(criterion.wording or ""))
     # Only where the words leave a choice does a person's confirmation outweigh our reading of them.
-    if comparison is not None and is_whole and (comparison.is_certain or not is_confirmed):
-        return comparison.difference, False
+    if comparison is not None and comparison.difference is not None and is_whole:
+        if comparison.is_certain or not is_confirmed:
+            return comparison.difference, False
     return changed_figure(criterion) or outdated_question(criterion, covenant), False
 
 

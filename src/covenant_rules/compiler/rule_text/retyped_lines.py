@@ -79,9 +79,9 @@ class Asked:
         if self.unit == "points":
             high = self.reach
         elif self.unit == "percent":
-            high = ALL if self.reach <= ALL else max(EXCEEDED, 2 * int(self.reach))
+            high = ALL if self.reach <= ALL else max(EXCEEDED, Fraction(2 * int(self.reach)))
         else:
-            high = max(LARGEST, 1000 * int(self.reach))
+            high = max(LARGEST, Fraction(1000 * int(self.reach)))
         return {"unit": self.unit or "number", "low": 0, "high": high, "decimals": self.decimals}
 
 

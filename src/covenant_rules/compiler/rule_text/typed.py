@@ -22,6 +22,7 @@ from covenant_rules.compiler.rule_text.statements import (
     Sign,
     Statement,
 )
+from covenant_rules.compiler.rule_text.unused import unused_words
 from covenant_rules.compiler.rule_text.writer import Writer
 from covenant_rules.formula.quantity import unmistakable_text
 from covenant_rules.model.terms import NO_MAXIMUM
@@ -176,6 +177,14 @@ def _amended(wording: object, text: str, kept: list[Document]) -> str:
     return f"{wording}\n{say('drafting.amended', 'vi', text)}"
 
 
+def is_only_guessed(criterion: Document, text: str) -> bool:
+    """Say whether the grammar reads *text*, but leaves a comparison or a word of choice unused."""
+    try:
+        return bool(unused_words(_read(criterion, text, set(), []), text))
+    except NotUnderstoodError:
+        return False
+
+
 def _new_writer(criterion: Document, taken: set[str]) -> Writer:
     name = str(criterion.get("id"))
     title = criterion.get("title") or name
@@ -203,6 +212,7 @@ def _read(criterion: Document, text: str, taken: set[str], replaced: list[Docume
             raise NotUnderstoodError(note.origin, note.key, *note.values)
     if not writer.lines or not any(isinstance(one, Clause | Judgement) for one in statements):
         raise NotUnderstoodError(Origin(), "clause", text)
+    writer.notes += unused_words(writer, text)
     return writer
 
 

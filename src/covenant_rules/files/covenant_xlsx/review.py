@@ -223,7 +223,7 @@ class Reviewer:
             box for box in map(row.edit, (CORRECTION, READING)) if box is not None and box.text
         ]
         if choice == "proposed" and row.key[REVIEW].get("proposed"):
-            typed.append(Box(row.key[REVIEW]["proposed"], row.span))
+            typed = typed or [Box(row.key[REVIEW]["proposed"], row.span)]
         elif choice == "proposed":
             self._not_used(row.cells[STATE], "no_proposal")
         elif choice == "entered":

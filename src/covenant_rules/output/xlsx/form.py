@@ -35,6 +35,7 @@ from covenant_rules.files.reports.form_layout import (
 from covenant_rules.files.reports.form_reader import KEY, MARK, OF, PASSPORT, Passport, parted
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE, SELF_SCORE
 from covenant_rules.formula.quantity import STATED_POINTS, Quantity, Unit, unmistakable_text
+from covenant_rules.model.terms import NO_MAXIMUM
 from covenant_rules.output.backups import FORMS_MOVED_ASIDE, write_over_form
 from covenant_rules.output.wording.letterhead import body_of
 from covenant_rules.output.xlsx.form_tasks import write_task_sheet
@@ -374,6 +375,8 @@ def _met(quantity: Quantity, cell: str) -> Iterator[str]:
 def _limits(quantity: Quantity, language: Language) -> str:
     """Return in words which values a quantity may take."""
     low, high = quantity.low, quantity.high
+    if quantity.unit is Unit.POINTS and high == NO_MAXIMUM:
+        high = None
     ends = [quantity.format(end, language) for end in (low, high) if end is not None]
     one = "at_most" if low is None else "at_least"
     words = say(f"papers.filling_{('any', one, 'between')[len(ends)]}", language, *ends)

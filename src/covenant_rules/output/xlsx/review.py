@@ -23,6 +23,7 @@ from covenant_rules.files.covenant_xlsx import review as layout
 from covenant_rules.files.loader import read_sheet
 from covenant_rules.output.xlsx.writer import FONT, FORMATS, MAX_HEIGHT, Book, page, text
 from covenant_rules.rules.registry import Registry
+from covenant_rules.scoring.statement.phrases import upper_first
 from covenant_rules.scoring.statement.titles import printed_number
 from covenant_rules.scoring.statement.worth import figure_texts, limits_text, line_text
 from covenant_rules.text.diagnostics import Severity, SpecError
@@ -31,12 +32,12 @@ from covenant_rules.text.language import Language, Text, number_text, say
 _WIDTHS = {
     layout.NUMBER: 6,
     layout.POINTS: 6,
-    layout.READING: 43,
-    layout.EXAMPLES: 25,
-    layout.STATE: 22,
-    layout.CORRECTION: 20,
+    layout.READING: 41,
+    layout.EXAMPLES: 24,
+    layout.STATE: 27,
+    layout.CORRECTION: 28,
 }
-_WORDS_WIDTH = 56  # of the title and the wording together
+_WORDS_WIDTH = 50  # of the title and the wording together
 _MIN_WORDS_WIDTH = 16
 # A row cannot be higher than `MAX_HEIGHT`, so long words get a smaller font.
 _FONT_SIZES = (11, 9, 8, 7, 6)
@@ -106,7 +107,7 @@ def _row(
     if verdict.doubt is not None:
         state.append(verdict.doubt.in_(language))
     if proposed:
-        state.append(say("rule_review.proposal", language, proposed))
+        state.append(say("rule_review.proposal", language))
     cells = {
         layout.NUMBER: printed_number(criterion.id),
         layout.TITLE: criterion.title.vi,
@@ -115,7 +116,8 @@ def _row(
         layout.READING: reading_of(values, measures, language)
         or "\n".join(_as_on_forms(criterion, covenant, language)),
         layout.EXAMPLES: "" if scorer is None else "\n".join(example_texts(scorer, language)),
-        layout.STATE: "\n".join(state),
+        layout.STATE: "\n".join(map(upper_first, state)),
+        layout.CORRECTION: proposed or "",  # it counts only once it is edited or chosen
     }
     cells = {column: text(words) for column, words in cells.items()}
     cells[layout.ROW_KEY] = layout.row_key(values, cells)
@@ -172,6 +174,9 @@ def write_review(book: Book, rows: Sequence[ShownRow], language: Language) -> No
             column,
             {"validate": "list", "source": labels, "show_error": False},
         )
+    column = layout.REVIEW_COLUMNS.index(layout.CORRECTION)
+    prompt = {"validate": "any", "input_message": say("rule_review.prompt", language)}
+    worksheet.data_validation(_HEAD_ROW + 1, column, _HEAD_ROW + len(rows), column, prompt)
     worksheet.set_tab_color(_TAB_COLOUR)
     page(worksheet, footer=name, head_row=_HEAD_ROW)
 
@@ -204,7 +209,7 @@ def _size_and_height(row: ShownRow, widths: Mapping[str, int]) -> tuple[int, int
 
 
 def _line_height(size: int) -> int:
-    return size * 13 // 10
+    return size * 12 // 10
 
 
 @frozen

@@ -197,6 +197,7 @@ def _draw_criterion(drawing: Drawing, name: str, around: Sequence[str]) -> Docum
     criterion |= drawing.optional(8, owner=["Văn phòng"])
     if "owner" in criterion:  # no draw of its own, so that each seed keeps its year
         criterion["wording"] = "- Từ 90% trở lên: 2 điểm\n- Dưới 90%: 0"
+        criterion["review"] = {"open": {"vi": "Dưới 90% thì sao?", "en": "And below 90 %?"}}
     if tape.chance(6):
         slot = drawing.optional(2, floors=[{"target": tape.number(0, 5)}])
         if drawing.uses("shorthand", 3):
