@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections import deque
 from collections.abc import Iterable, Iterator, Mapping
 from hashlib import file_digest, sha256
@@ -32,7 +33,6 @@ from covenant_rules.compiler.documents.problems import (
 )
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, MOST_VALUES, parse_yaml
 from covenant_rules.compiler.policy.ready import expand_awards
-from covenant_rules.compiler.rule_review.states import review_rules
 from covenant_rules.compiler.structuring import structure
 from covenant_rules.files.disk import BACKUPS
 from covenant_rules.files.reports.builder import take_reports
@@ -401,7 +401,7 @@ def _inspected(
     covenant = _with_later_measures(covenant, scope, _digest(document.text, *text))
     lints.check_sums(covenant, problems)
     if not _errors(found):
-        covenant = review_rules(covenant, document, problems)
+        covenant = _with_review(covenant, document, problems)
 
     loading = _Loading(
         files,
@@ -423,6 +423,21 @@ def _inspected(
     warnings = tuple(d for d in ordered if d.severity is Severity.WARNING)
     bloc = evolve(bloc, warnings=warnings, texts=FrozenDict(texts))
     return Loaded(bloc, ordered, document.places, loading.award_places)
+
+
+def _with_review(covenant: Covenant, document: Document, problems: Problems) -> Covenant:
+    """Compare the rules with the office's words for them, if the covenant has any."""
+    places = problems.places
+    if not any(
+        criterion.wording
+        or re.search(r"\d ?(?:điểm|đ)\b", criterion.title.vi)
+        or (*places.nodes[criterion.id], "review") in places.values
+        for criterion in covenant.criteria
+    ):
+        return covenant
+    from covenant_rules.compiler.rule_review.states import review_rules  # noqa: PLC0415  (many covenants have none)
+
+    return review_rules(covenant, document, problems)
 
 
 def _with_later_measures(covenant: Covenant, scope: LineScope, digest: str) -> Covenant:

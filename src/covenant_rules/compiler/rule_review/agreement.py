@@ -83,7 +83,10 @@ def compare_with_words(criterion: Criterion, covenant: Covenant) -> Comparison |
         return None
     # Words without `mỗi` do not say whether points are taken once.
     is_once = any(line.rule.id == "core.if_any" for line in worded_criterion.lines)
-    kinds = [sorted(one.is_choice for one in side.questions) for side in (worded, applied)]
+    kinds = [
+        sorted((one.is_choice, one.quantity.unit is Unit.PERCENT) for one in side.questions)
+        for side in (worded, applied)
+    ]
     return Comparison(difference, not (assumptions or is_once), kinds[0] == kinds[1])
 
 
@@ -221,6 +224,14 @@ def _same_answers(
             for level, name in enumerate(our_names)
         ]
     if len(units) > 1 and units & {Unit.PERCENT, Unit.DATE}:
+        # A count of cases is no rate, but it may stand for the steps of one.
+        has_steps = any(
+            "each" in line.settings
+            for line in (*ours.lines, *theirs.lines)
+            if "count" not in line.sources
+        )
+        if units == {Unit.COUNT, Unit.PERCENT} and not has_steps:
+            return None
         raise _IncomparableError
     shared = allowed(allowed(figures, ours.quantity), theirs.quantity)
     if not shared:

@@ -144,7 +144,9 @@ def _shortened(name: str, names: Sequence[str]) -> str:
     words = name.split()
     others = [other.split() for other in names if other != name]
     shared = 0
-    while shared < len(words) - 1 and any(one[: shared + 1] == words[: shared + 1] for one in others):
+    while shared < len(words) - 1 and any(
+        one[: shared + 1] == words[: shared + 1] for one in others
+    ):
         shared += 1
     rest = shorten(" ".join(words[shared:]), MAX_ANSWER, placeholder="…")
     return f"… {rest}" if shared else rest

@@ -84,9 +84,9 @@ def _difference(
         return outdated_question(criterion, covenant), True
     is_whole = not (has_rule_in_title(criterion) or has_printed_cells(criterion.wording or ""))
     # Only where the words leave a choice does a person's confirmation outweigh our reading of them.
-    if comparison is not None and comparison.difference is not None and is_whole:
-        if comparison.is_certain or not is_confirmed:
-            return comparison.difference, False
+    counts = comparison is not None and is_whole and (comparison.is_certain or not is_confirmed)
+    if comparison is not None and comparison.difference is not None and counts:
+        return comparison.difference, False
     return changed_figure(criterion) or outdated_question(criterion, covenant), False
 
 

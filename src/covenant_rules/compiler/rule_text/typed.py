@@ -128,14 +128,13 @@ def replace_rule(
         writer = _new_writer(criterion, {*measures})
 
         def read_words(words: str) -> Writer:
-            taken = {*measures, *writer.measures}
-            return _read(criterion, words, taken, lines if line is None else [line])
+            return _read_in_reading(criterion, words, {*measures, *writer.measures})
 
         is_reading = len(text) <= MAX_TEXT and read_back(
             writer, text, criterion, measures, read_words
         )
         if not is_reading:
-            writer = read_words(text)
+            writer = _read(criterion, text, {*measures}, lines if line is None else [line])
     except NotUnderstoodError as error:
         problem = diagnostic(
             RULE_NOT_READ, span, criterion=criterion.get("id"), reason=error.note.reason
@@ -214,6 +213,14 @@ def _read(criterion: Document, text: str, taken: set[str], replaced: list[Docume
         raise NotUnderstoodError(Origin(), "clause", text)
     writer.notes += unused_words(writer, text)
     return writer
+
+
+def _read_in_reading(criterion: Document, text: str, taken: set[str]) -> Writer:
+    """Read an office's sentences among those of a reading, where `cộng` always means a bonus."""
+    try:
+        return _read({**criterion, "points": 0}, text, taken, [])
+    except NotUnderstoodError:
+        return _read(criterion, text, taken, [])
 
 
 def _compose_unlimited(writer: Writer, statements: list[Statement], sign: Sign) -> None:
