@@ -17,6 +17,8 @@ TWO_READINGS = "E160"
 QUOTED = re.compile("`([^`]*)`")
 FILE_SYNTAX = re.compile(r"--[a-z]|[a-z_]+:|[a-z_.]+\Z")  # a flag, or a key of the files
 NUMBER = r"-?\d+(?:[./]\d+)?"
+ABOUT_FIGURES = ("W270", "W503", "W650", "W655")  # they give numbers that were read, not text that was typed
+FIGURES = ("value", "total", "meant")
 CHOOSE_COLUMNS = _("đặt tên cột là “TT”, “Nội dung”, “Điểm chuẩn”; hoặc ghi ở mục “Chọn bảng, cột và tệp khác”")
 USE_OWN_FORM = _("bấm “Tải phiếu Excel” trên phiếu của đơn vị, chép số liệu sang rồi tải lên lại")
 EDIT_CRITERION = _("ở “Thiết lập”, bấm tên tiêu chí rồi xem lại “Cách tính điểm” và các số của nó")
@@ -37,10 +39,13 @@ FORM_REMEDIES = {
     "W306": _("ở “Thiết lập”, bấm “Thêm đơn vị”"),
     "W309": _("ở “Thiết lập”, bấm tên tiêu chí rồi ghi “Điểm trần”"),
     "W410": _("đơn vị ghi chỉ tiêu ở đợt “Đăng ký chỉ tiêu”, rồi Trưởng khối phê duyệt"),
+    "W503": _("chín mươi phần trăm thì ghi 90, không ghi 0,9; nếu số đã đúng thì để nguyên"),
     "W505": _("ở “Thiết lập”, bấm “Sáp nhập” cạnh tên đơn vị rồi chọn cách gộp số liệu ấy"),
     "W648": _("ở “Thiết lập”, bấm tên người ấy rồi chọn “Vị trí”"),
     "W675": _("ở “Kiểm phiếu”, đếm lại; phiếu bầu quá số người ghi vào “Số phiếu không hợp lệ”"),
     "W872": _("ở “Thiết lập”, bấm tên hình thức khen thưởng rồi tăng tỷ lệ"),
+    "W905": _("ở “Thiết lập”, bấm tên tiêu chí rồi sửa lời quy định hoặc cách tính cho khớp nhau"),
+    "W906": _("ở “Thiết lập”, sửa từng dòng chưa rõ, hoặc bấm “Xác nhận các dòng chưa rõ”"),
     **dict.fromkeys(("W317", "W319"), EDIT_CRITERION),
     **dict.fromkeys(("W679", "W874", "W875"), EDIT_CLASSES),
 }
@@ -74,6 +79,11 @@ def explain(
     return "\n".join(lines)
 
 
+def explain_cause(diagnostic: cr.Diagnostic, names: Mapping[str, cr.Text]) -> str:
+    """Return what is wrong, for a page that has a remedy of its own."""
+    return _plain(diagnostic, names, with_remedy=False)
+
+
 def explain_error(error: Exception, *, located: bool = False) -> str:
     """Return why the library or a service refuses something."""
     if isinstance(error, cr.CovenantError):
@@ -87,15 +97,20 @@ def _located(diagnostic: cr.Diagnostic) -> str:
     return f"{diagnostic.span.noted}: {line}" if diagnostic.span else line
 
 
-def _plain(diagnostic: cr.Diagnostic, names: Mapping[str, cr.Text]) -> str:
+def _plain(diagnostic: cr.Diagnostic, names: Mapping[str, cr.Text], *, with_remedy: bool = True) -> str:
     values = {name: _plain_value(name, text) for name, text in diagnostic.values.items()}
+    if diagnostic.code in ABOUT_FIGURES:
+        values |= {name: cr.Text.same(written(spoken(values[name]))) for name in FIGURES if name in values}
     diagnostic = evolve(diagnostic, values=values)
     given = {spoken(text) for text in values.values()}
 
     def in_words(quoted: re.Match[str]) -> str:
         return f"“{_title(quoted[1], names, is_key=quoted[1] not in given)}”"
 
-    line = QUOTED.sub(in_words, _sentences(diagnostic.message(language()), _remedy(diagnostic, given)))
+    parts = [diagnostic.message(language())]
+    if with_remedy:
+        parts.append(_remedy(diagnostic, given))
+    line = QUOTED.sub(in_words, _sentences(*parts))
     if diagnostic.code == TWO_READINGS:
         line = re.sub(r"\d+\.\d+", lambda number: written(number[0]), line)
     return re.sub(r"(“[^”]*”) \1", r"\1", line)  # a message may give an id and its title

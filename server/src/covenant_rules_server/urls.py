@@ -9,12 +9,13 @@ from covenant_rules_server.api import unversioned, v1
 from covenant_rules_server.api.common import open_urls
 from covenant_rules_server.forms.awards import AwardForm, EditAwardForm, RemoveAwardForm
 from covenant_rules_server.forms.classes import ClassesForm
-from covenant_rules_server.forms.criteria import CriterionForm, OpenRowsForm
+from covenant_rules_server.forms.criteria import CriterionForm
 from covenant_rules_server.forms.drafts import TextsForm
 from covenant_rules_server.forms.elections import ElectionForm
 from covenant_rules_server.forms.links import LinksForm
 from covenant_rules_server.forms.member_blocs import MemberBlocsForm
 from covenant_rules_server.forms.mergers import MergerForm
+from covenant_rules_server.forms.open_rows import OpenRowsForm
 from covenant_rules_server.forms.personal_awards import PersonalAwardForm
 from covenant_rules_server.forms.ranking import RankingForm
 from covenant_rules_server.forms.staff import StaffForm

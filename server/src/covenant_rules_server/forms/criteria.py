@@ -1,7 +1,8 @@
-"""Settle what an imported table left open: edit a criterion, or accept rows as they were read."""
+"""Edit a criterion: its title, points and rule, and the words that are signed for that rule."""
 
 from __future__ import annotations
 
+from copy import deepcopy
 from fractions import Fraction
 from typing import Any
 
@@ -11,13 +12,14 @@ from django import forms
 from django.http import Http404
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.advice import explain
+from covenant_rules_server.advice import explain, explain_cause
 from covenant_rules_server.forms.drafts import DraftForm, new_id, outline, put, retitled, vietnamese
 from covenant_rules_server.forms.fields import AMOUNT, ValueField, keeping_choice, stored_number
+from covenant_rules_server.forms.open_rows import is_row_of, open_rows, row_box, settle_rows
 from covenant_rules_server.forms.rule_numbers import ANY_NUMBER, number_fields, write_numbers, written_lines
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.questions import sample_rows
-from covenant_rules_server.wording import both_languages, label, labels, open_question
+from covenant_rules_server.wording import both_languages, label, labels
 
 WAYS = {
     "": _("Giữ nguyên"),
@@ -35,15 +37,10 @@ WAYS = {
 NOT_APPLICABLE = ("full", "zero", "drop", "rescale", "rescale_sheet")
 MIN_JURORS = 2
 COUNTED = ("declining", "rising", "bonus", "penalty")
-KEPT_KEYS = ("id", "title", "points", "weight", "not_applicable", "owner", "source", "wording")
+KEPT_KEYS = ("id", "title", "points", "weight", "not_applicable", "owner", "source", "wording", "review")
+DESCRIPTIVE_KEYS = ("title", "owner", "source", "wording", "review")  # they change no points
+WORDS_DIFFER = "W905"
 LIMITS = ("floor", "ceiling")
-
-
-def is_row_of(row: dict[str, Any], node: dict[str, Any]) -> bool:
-    """Say whether an open row belongs to a criterion; rows that were stored without one go by their title."""
-    if "criterion" in row:
-        return bool(row["criterion"] == node["id"])
-    return bool(row["title"] == vietnamese(node.get("title", "")))
 
 
 class CriterionForm(DraftForm):
@@ -76,7 +73,7 @@ class CriterionForm(DraftForm):
                 widget=forms.Textarea({"rows": 3}),
             )
             self.fields["words_only"] = forms.BooleanField(
-                label=_("Chỉ in lời ấy lên phiếu, không đổi cách tính"), required=False
+                label=_("Chỉ in lời ấy lên phiếu, không tính điểm theo nó"), required=False
             )
             self.fields["way"] = forms.ChoiceField(label=_("Cách tính điểm"), choices=WAYS, required=False)
             self.fields["each"] = ValueField(AMOUNT, label=_("Số điểm mỗi trường hợp, nếu tính theo trường hợp"))
@@ -98,12 +95,12 @@ class CriterionForm(DraftForm):
                     ANY_NUMBER, label=label(f"limits.{key}"), help_text=hint, initial=limits.get(key)
                 )
         self._add_present_rule()
-        boxes = {
-            f"row-{position}": _row_box(row, initial=True)
-            for position, row in enumerate(self.draft.open_rows)
+        self.row_boxes = {
+            f"row-{position}": row_box(row, initial=True)
+            for position, row in enumerate(open_rows(self.draft))
             if is_row_of(row, self.node)
         }
-        self.add_section(_("Lưu xong thì các dòng sau đã rõ"), boxes)
+        self.add_section(_("Lưu xong thì các dòng sau đã rõ"), self.row_boxes)
 
     def _add_present_rule(self) -> None:
         """Say how the criterion is scored now, and offer the numbers of its lines."""
@@ -125,6 +122,7 @@ class CriterionForm(DraftForm):
         typed = self.cleaned_data
         way = typed.get("way")
         self._check_numbers(way)
+        rule_before = _rule_of(self.node)
         if "name" in self.changed_data:
             self.node["title"] = retitled(self.shown_title, typed["name"])
         for prefix, line in self.lines.items():
@@ -144,9 +142,61 @@ class CriterionForm(DraftForm):
         elif way:
             self.node |= self._scoring(way)
         self._set_limits()
-        if "wording" in self.fields and "wording" in self.data:  # a page of an earlier version sends none
-            self._set_wording(way)
-        return evolve(self.with_covenant(self.covenant), open_rows=_unmarked_rows(self))
+        remaining = settle_rows(self, self.covenant)
+        # A page of an earlier version sends no words; the library's warning then stands beside them.
+        if "wording" not in self.fields or "wording" not in self.data or way == "removed":
+            return evolve(self.with_covenant(self.covenant), open_rows=remaining)
+        edited = self._with_wording(is_rule_changed=_rule_of(self.node) != rule_before)
+        return evolve(edited, open_rows=remaining)
+
+    def _with_wording(self, *, is_rule_changed: bool) -> Draft:
+        """Return the draft with the typed words. They never stay untrue, unless they are only to be printed."""
+        typed = self.cleaned_data
+        wording = typed["wording"]
+        is_reworded = wording != cr.read_value(self.node.get("wording") or "")
+        if is_reworded:
+            put(self.node, "wording", wording)
+        if is_reworded or typed["words_only"]:  # a person now answers for the words, and no longer the import
+            review = self.node.get("review") or {}
+            review.pop("read", None)
+            put(self.node, "review", review)
+        if not wording or typed["words_only"] or not (is_reworded or is_rule_changed):
+            return self.with_covenant(self.covenant)
+        has_typed_rule = typed["way"] or any(name.startswith(tuple(self.lines)) for name in self.changed_data)
+        if is_reworded and not has_typed_rule:
+            return self.with_covenant(self._scored_by(wording))
+        edited = self.with_covenant(self.covenant)
+        self._check_wording(edited, is_reworded=is_reworded)
+        return edited
+
+    def _scored_by(self, wording: str) -> dict[str, Any]:
+        try:
+            return cr.apply_wording(self.covenant, self.node["id"], wording, warnings=self.assumed)
+        except cr.CovenantError as error:
+            other_ways = _("Hoặc chọn một “Cách tính điểm”, hoặc đánh dấu “Chỉ in lời ấy lên phiếu”.")
+            raise forms.ValidationError({"wording": f"{explain(error.diagnostics)} {other_ways}"}) from error
+
+    def _check_wording(self, edited: Draft, *, is_reworded: bool) -> None:
+        """Refuse a changed rule under words that say another, or under old words that nobody has looked at.
+
+        The library cannot read all words, so its silence is enough only where the edit is made to follow them:
+        it ends a contradiction, or settles a row that the import left open.
+        """
+        is_settling = any(self.cleaned_data[name] for name in self.row_boxes)
+        follows_words = is_reworded or is_settling or self._contradiction(self.draft)
+        if contradiction := self._contradiction(edited):
+            problem = explain_cause(contradiction, edited.rules.names)
+        elif not follows_words:
+            problem = str(_("Cách tính đã đổi, còn lời quy định vẫn như cũ."))
+        else:
+            return
+        remedy = _("Viết lại lời ấy hoặc xóa nó đi. Nếu lời ấy vẫn đúng, đánh dấu “Chỉ in lời ấy lên phiếu”.")
+        raise forms.ValidationError({"wording": f"{problem} {remedy}"})
+
+    def _contradiction(self, draft: Draft) -> cr.Diagnostic | None:
+        """Return the library's warning that the words of the criterion give another rule."""
+        warnings = (warning for warning in draft.rules.bloc.warnings if warning.code == WORDS_DIFFER)
+        return next((warning for warning in warnings if warning.values["criterion"].vi == self.node["id"]), None)
 
     def _check_numbers(self, way: str | None) -> None:
         typed = self.cleaned_data
@@ -158,20 +208,6 @@ class CriterionForm(DraftForm):
         if way == "bonus" and typed["points"] != "0":
             message = _("Mục điểm thưởng có điểm chuẩn là 0. Nếu điểm này nằm trong tổng điểm chuẩn, chọn “{}”.")
             raise forms.ValidationError({"points": message.format(WAYS["rising"])})
-
-    def _set_wording(self, way: str | None) -> None:
-        """Keep a changed text, and score by it unless the form says otherwise."""
-        typed = self.cleaned_data
-        if typed["wording"] == cr.read_value(self.node.get("wording") or ""):
-            return
-        put(self.node, "wording", typed["wording"])
-        if way or typed["words_only"] or not typed["wording"]:
-            return
-        try:
-            self.covenant = cr.apply_wording(self.covenant, self.node["id"], typed["wording"], warnings=self.assumed)
-        except cr.CovenantError as error:
-            other_ways = _("Hoặc chọn một “Cách tính điểm”, hoặc đánh dấu “Chỉ in lời ấy lên phiếu”.")
-            raise forms.ValidationError({"wording": f"{explain(error.diagnostics)} {other_ways}"}) from error
 
     def _set_limits(self) -> None:
         """Write the floor and the ceiling. A page of an earlier version sends neither, and changes neither."""
@@ -277,39 +313,10 @@ class CriterionForm(DraftForm):
         return name
 
 
-class OpenRowsForm(DraftForm):
-    """The printed total, and the open rows that are right as they were read."""
-
-    title = _("Xác nhận các dòng chưa rõ")
-    intro = _("Đánh dấu những dòng đã sửa xong, hoặc đúng như chương trình đã đọc.")
-
-    scale = ValueField(AMOUNT, label=_("Tổng điểm chuẩn"))
-
-    def add_fields(self) -> None:
-        """Add a box for each open row."""
-        self.initial["scale"] = self.draft.rules.definition("covenant").get("scale")
-        for position, row in enumerate(self.draft.open_rows):
-            self.fields[f"row-{position}"] = _row_box(row, initial=False)
-
-    def edit(self) -> Draft:
-        """Take the total, and drop the marked rows."""
-        covenant = self.draft.rules.definition("covenant")
-        if "scale" in self.changed_data:
-            covenant["scale"] = self.cleaned_data["scale"]
-            if not covenant["scale"]:
-                del covenant["scale"]
-        return evolve(self.with_parts(covenant=covenant), open_rows=_unmarked_rows(self))
+def _rule_of(node: dict[str, Any]) -> dict[str, Any]:
+    """Return a copy of all that decides the points of a criterion."""
+    return {key: deepcopy(value) for key, value in node.items() if key not in DESCRIPTIVE_KEYS}
 
 
 def _sum_of(nodes: list[dict[str, Any]]) -> str:
     return stored_number(sum((Fraction(node["points"]) for node in nodes), Fraction()))
-
-
-def _row_box(row: dict[str, Any], *, initial: bool) -> forms.Field:
-    title = f"{_('Dòng')} {row['row']}: {row['title']}" if row["row"] else row["title"]
-    questions = " ".join(map(open_question, row["questions"]))
-    return forms.BooleanField(label=title, help_text=questions, required=False, initial=initial)
-
-
-def _unmarked_rows(form: DraftForm) -> list[dict[str, Any]]:
-    return [row for position, row in enumerate(form.draft.open_rows) if not form.cleaned_data.get(f"row-{position}")]

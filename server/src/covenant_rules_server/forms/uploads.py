@@ -12,6 +12,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.forms.drafts import DraftForm, outline, vietnamese
+from covenant_rules_server.forms.open_rows import keep_marks_of
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.rules import PARTS
 from covenant_rules_server.wording import both_languages
@@ -81,6 +82,7 @@ class TableFields(forms.Form):
         for content in covenant["contents"]:
             if content["title"] == covenant["title"]:  # a table without sections is named after its file
                 content["title"] = {"vi": "Các tiêu chí", "en": "Criteria"}
+        keep_marks_of(open_rows, covenant)  # the question about a heading is shown once, at that heading
         covenant |= identity
         if not covenant.get("scale") and imported.perfect_total:  # a province compares shares of it
             covenant["scale"] = imported.perfect_total

@@ -26,6 +26,8 @@ from covenant_rules_server.state.rounds_due import due_round, rounds_under_way
 from covenant_rules_server.state.snapshots import FINAL, SELF, Snapshot
 from covenant_rules_server.state.targets import lacks_targets
 
+UNCONFIRMED = "W906"
+
 
 class Action(StrEnum):
     """What is to be done."""
@@ -64,7 +66,7 @@ class Wait:
 
 @frozen
 class NextStep:
-    """An action in a round, with the first *unit* that it is about and the *count* of all such units or rows."""
+    """An action in a round, with the first *unit* that it is about and the *count* of all such units."""
 
     action: Action
     round: Round
@@ -294,13 +296,12 @@ def _set_up(year: Year, due: Round) -> NextStep | None:
     snapshot = Snapshot.of(due)
     if not snapshot.rules.titles:
         return NextStep(Action.ADD_UNITS, due)
-    open_rows = Sheet.objects.values_list("open_rows", flat=True).get(pk=snapshot.version.sheet)
+    stored_rows = Sheet.objects.values_list("open_rows", flat=True).get(pk=snapshot.version.sheet)
+    has_open_rows = bool(stored_rows) or any(warning.code == UNCONFIRMED for warning in snapshot.rules.bloc.warnings)
     is_invited = year.memberships.filter(role=Role.UNIT).exists() or year.invitation_set.filter(role=Role.UNIT).exists()
-    if (is_invited and not open_rows) or any(round_.has_acts for round_ in year.rounds.all()):
+    if (is_invited and not has_open_rows) or any(round_.has_acts for round_ in year.rounds.all()):
         return None
-    if open_rows:
-        return NextStep(Action.SETTLE_ROWS, due, count=len(open_rows))
-    return NextStep(Action.INVITE, due)
+    return NextStep(Action.SETTLE_ROWS if has_open_rows else Action.INVITE, due)
 
 
 def _lacks_mark(snapshot: Snapshot, unit: str, juror: str) -> bool:

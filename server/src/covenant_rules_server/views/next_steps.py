@@ -18,7 +18,7 @@ from covenant_rules_server.wording import spoken
 LINKS = {
     Action.ADD_UNITS: (_("Ghi danh sách đơn vị"), "add_units"),
     Action.REVIEW_PROPOSAL: (_("Xem bản sửa giao ước đang chờ"), "changes"),
-    Action.SETTLE_ROWS: (_("Xem {} dòng chưa rõ của bảng điểm"), "setup"),
+    Action.SETTLE_ROWS: (_("Xem các dòng chưa rõ của bảng điểm"), "setup"),
     Action.INVITE: (_("Gửi lời mời cho các đơn vị"), "members"),
     Action.INVITE_APPRAISER: (_("Mời người thẩm định cho {} phiếu"), "members"),
     Action.CORRECT: (_("Sửa phiếu bị trả lại"), "unit"),

@@ -12,10 +12,10 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.advice import explain
-from covenant_rules_server.forms.criteria import is_row_of
 from covenant_rules_server.forms.drafts import DraftForm, RenamesForm, outline
 from covenant_rules_server.forms.links import LinkingForm
 from covenant_rules_server.forms.new_link import NewLinkForm
+from covenant_rules_server.forms.open_rows import is_row_of, open_rows
 from covenant_rules_server.forms.staff import counts_staff
 from covenant_rules_server.forms.years import RoundForm, YearForm, changes_of
 from covenant_rules_server.models import Round
@@ -31,7 +31,7 @@ from covenant_rules_server.state.sources import linkable_publications, newer_pub
 from covenant_rules_server.views.errors import shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_head, posted
 
-SHOWN_ELSEWHERE = ("W306", "W410")  # no units yet; targets that are not registered yet
+SHOWN_ELSEWHERE = ("W306", "W410", "W906")  # no units yet; targets that are not registered yet; open rows
 
 
 @for_head
@@ -46,7 +46,7 @@ def setup(request: Request) -> HttpResponse:
         "bloc": bloc,
         "has_newer": bloc.sources and newer_publications(year, draft.rules, linkable_publications(request.user, year)),
         "total": sum(content.points for content in bloc.covenant.contents),
-        "open_rows": [(row, [node["id"] for node in nodes if is_row_of(row, node)]) for row in draft.open_rows],
+        "open_rows": [(row, [node["id"] for node in nodes if is_row_of(row, node)]) for row in open_rows(draft)],
         "warnings": list(_linked_warnings(draft.rules)),
         "rows": sample_rows(draft.rules),
         "counts_staff": counts_staff(draft.rules),
@@ -139,7 +139,8 @@ def _linked_warnings(rules: Rules) -> Iterator[tuple[str, str]]:
     """Yield each warning with the criterion that it is about, if there is one."""
     for warning in rules.bloc.warnings:
         if warning.code not in SHOWN_ELSEWHERE:
-            node = warning.values["node"].vi if "node" in warning.values else ""
+            subject = warning.values.get("node") or warning.values.get("criterion")
+            node = subject.vi if subject else ""
             yield explain([warning], names=rules.names), node if node in rules.bloc.covenant.nodes else ""
 
 

@@ -1,0 +1,85 @@
+"""An edit never leaves the words of a criterion untrue, and what an import left open can be settled."""
+
+
+import covenant_rules as cr
+import pytest
+
+from covenant_rules_server.services.editions import draft_of
+
+from .followers import advice
+from .pages import text_of
+from .people import account, upload
+from .sample_years import covenant
+
+pytestmark = pytest.mark.slow
+
+WORDS = "Mỗi báo cáo chậm trừ 2 điểm"
+UNREADABLE = "Chậm báo cáo thì bị trừ theo hướng dẫn của khối"
+PAGE = "setup/criteria/2.1"
+TABLE = "TT;Nội dung;Điểm\n1;Dự họp. Tùy mức độ vắng mà trừ từ 1 đến 3 điểm;40\n2;Báo cáo;60"
+EDITS = [{"line-0-with:each": "3"}, {"way": "percent"}, {"points": "30"}, {"ceiling": "10"}, {"not_applicable": "full"}]
+
+
+@pytest.fixture
+def head(any_database, database):
+    return account("thu-ky", (None, "admin", ""))
+
+
+def open_worded(head, wording=WORDS):
+    terms = covenant("bloc")
+    terms["measures"] = {"rate": terms["measures"]["rate"], "late": {"title": "Số báo cáo chậm", "unit": "count", "low": 0, "high": 99}}
+    rule = {"rule": "core.declining", "with": {"each": 2}, "from": {"count": "late"}}
+    terms["contents"][1]["criteria"] = [{"id": "2.1", "title": "Báo cáo", "points": 40, "wording": wording, "source": "Quy chế 12/QC-KTĐ", **rule}]
+    bloc = head.open_year("Khối", covenant=upload("covenant.yaml", cr.load(terms).texts["covenant.yaml"]))
+    head.change("setup/units", {"names": "Xã A"})
+    return bloc
+
+
+def codes(bloc):
+    return {warning.code for warning in draft_of(bloc.year).rules.bloc.warnings}
+
+
+@pytest.mark.parametrize("wording", [WORDS, UNREADABLE])
+def test_a_changed_rule_waits_for_its_words(head, wording):
+    bloc = open_worded(head, wording)
+    before = draft_of(bloc.year).version
+    for typed in EDITS:
+        assert "Viết lại lời ấy" in head.submit(PAGE, typed).text, typed
+    assert draft_of(bloc.year).version == before
+    head.change(PAGE, {"name": "Chế độ báo cáo"})
+
+
+def test_new_words_go_with_a_new_number_and_keep_the_figures(head):
+    bloc = open_worded(head)
+    head.fill("xa-a", {"rate": "100", "late": "5"}, "theo sổ")
+    refused = head.submit(PAGE, {"line-0-with:each": "3", "wording": "Mỗi báo cáo chậm trừ 4 điểm"})
+    assert "khác cách tính đang áp dụng" in refused.text
+    head.change(refused, {"wording": "Mỗi báo cáo chậm trừ 3 điểm"})
+    assert bloc.total("xa-a") == 85
+    paper = text_of(head.get("papers?name=giao-uoc.docx").content)
+    assert ("chậm trừ 3 điểm" in paper, "trừ 2 điểm" in paper) == (True, False)
+
+
+def test_words_that_are_only_printed_are_warned_of_until_the_rule_follows_them(head):
+    bloc = open_worded(head)
+    assert "khác cách tính đang áp dụng" in head.change(PAGE, {"line-0-with:each": "3", "words_only": "on"}).text
+    assert "W905" in codes(bloc)
+    head.change(PAGE, {"line-0-with:each": "2"})
+    assert "W905" not in codes(bloc)
+
+
+def test_the_source_of_a_criterion_is_on_its_form_and_in_the_covenant_to_sign(head):
+    open_worded(head)
+    assert "Quy chế 12/QC-KTĐ" in head.get("units/xa-a").text
+    assert "Quy chế 12/QC-KTĐ" in text_of(head.get("papers?name=giao-uoc.docx").content)
+
+
+@pytest.mark.parametrize("name", ["bang.csv", "covenant.yaml"])
+def test_open_rows_are_settled_however_the_table_came_in(head, name):
+    content = TABLE if name == "bang.csv" else cr.load(cr.import_table(TABLE.encode()).definition()).texts["covenant.yaml"]
+    bloc = head.open_year("Khối", covenant=upload(name, content))
+    head.change("setup/units", {"names": "Xã A"})
+    text, url = advice(head)
+    assert (text, "Còn 1 dòng chưa rõ" in head.get(url).text, "W906" in codes(bloc)) == ("Xem các dòng chưa rõ của bảng điểm", True, True)
+    head.change("setup/open-rows", {"row-0": "on"})
+    assert (advice(head)[0], "W906" in codes(bloc)) == ("Gửi lời mời cho các đơn vị", False)
