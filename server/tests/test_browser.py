@@ -20,6 +20,7 @@ playwright = package("COVENANT_RULES_BROWSER", "playwright.sync_api")
 expect = playwright.expect
 
 PATIENCE = 120_000  # milliseconds: the machine may be busy
+NO_NETWORK = ["--disable-background-networking", "--disable-quic", "--disable-component-update", "--disable-sync", "--no-first-run"]
 NARROW = {"width": 360, "height": 640}
 WIDE = {"width": 1100, "height": 700}
 PHONE = {"viewport": NARROW, "has_touch": True, "is_mobile": True}
@@ -48,7 +49,7 @@ def enter(any_database, pytestconfig):
 
     expect.set_options(PATIENCE)
     with playwright.sync_playwright() as driver:
-        browser = driver.chromium.launch(executable_path=chromium, args=["--no-sandbox", "--disable-gpu", "--disable-background-networking"])
+        browser = driver.chromium.launch(executable_path=chromium, args=["--no-sandbox", "--disable-gpu", *NO_NETWORK])
         yield enter
         browser.close()
     assert [line for line in noise if not re.search("ERR_INTERNET_DISCONNECTED|status of 40[349]", line)] == []
@@ -136,6 +137,15 @@ class Person:
 
     def approve(self, round_, who="đơn vị"):
         return self.press("Bảng chung", round_).click("Chọn cả trang").press(f"Phê duyệt các {who} đã chọn")
+
+    def next_thing(self):
+        """Go to the first page and press what it offers; return its words, or nothing if it says to wait."""
+        offer = self.press("Các khối").page.locator(".next a")
+        if not offer.count():
+            return ""
+        words = offer.inner_text()
+        self.press(words)
+        return words
 
     def hand_in(self):
         return self.press("Xem lại và nộp phiếu").look("check-answers").press("Nộp phiếu")
@@ -252,7 +262,8 @@ def test_from_a_bloc_to_the_province_by_forms(enter, installation):
         clerk.page.goto(f"{server.url}/{path}")
         clerk.see("Chưa thực hiện được").look(name)
     head.press("Gỡ vai trò").see("người cuối cùng").examine("refused").press("Về trang đầu", "Khối 1 · 2026", "Tổng kết", "Xã B")
-    head.write("Tỷ lệ hồ sơ", "90").write("Lý do: Tỷ lệ hồ sơ", "theo sổ").press("Lưu").approve("Tổng kết").press("Công bố kết quả").see("Xã B 53,5 Tốt")  # 45, and the juror's 8,5
+    head.write("Tỷ lệ hồ sơ", "90").write("Lý do: Tỷ lệ hồ sơ", "theo sổ").press("Lưu").approve("Tổng kết")
+    head.see("Xã A: chưa nộp phiếu").examine("asked").press("Vẫn phê duyệt", "Công bố kết quả").see("Xã B 53,5 Tốt")  # 45, and the juror's 8,5
     head.press("Các khối", "Theo dõi mọi khối", "Xét chung các khối").write("Tên cơ quan", "Toàn tỉnh").write("Năm", "2026").press("Tiếp tục")
     head.field("Khối 1").check()
     head.look("member-blocs").press("Lưu", "Thêm hình thức khen thưởng").write("Tên", "Cờ").choose("Thuộc nhóm", "Đơn vị dẫn đầu khối, cụm")
@@ -306,6 +317,43 @@ def test_the_form_of_lam_dong_on_a_phone_without_scripts_and_an_election(enter, 
     clerk.hand_in().see("Đã nộp phiếu").see("Tổng 0,25")
 
     head.press("Các khối").look("next-step").press("Thẩm định 1 phiếu").examine("long-form").press("Kiểm phiếu")
-    head.write("Số người dự", "3").write("Sở B", "2").write("Sở A", "1").press("Lưu").approve("Tổng kết").press("Công bố kết quả")
+    head.write("Số người dự", "3").write("Sở B", "2").write("Sở A", "1").press("Lưu").approve("Tổng kết")
+    head.press("Vẫn phê duyệt", "Công bố kết quả").see("Chưa công bố").press("Vẫn công bố")  # two units have reported nothing
     assert "Khối trưởng năm sau" in head.page.locator("tr", has_text="Sở B").inner_text()
     assert "Khối trưởng năm sau" not in head.page.locator("tr", has_text="Sở A").inner_text()
+
+
+def test_a_cross_scored_year_with_a_ballot_by_what_the_first_page_offers(enter, installation):
+    head = enter(installation().start().first_run_link(), "thu-ky").press("Mở khối đầu tiên từ bảng điểm")
+    head.write("Tên khối", "Khối 1").write("Năm", "2020").attach("Bảng điểm", "khoi-1.docx", word_table()).press("Đọc bảng điểm")
+    assert head.next_thing() == "Ghi danh sách đơn vị"
+    head.write("Tên các đơn vị", "Sở A\nSở B\nSở C").press("Lưu", "2.1 Phát động phong trào")
+    head.choose("Cách tính điểm", "Các đơn vị chấm chéo, lấy trung bình").press("Lưu", "Thêm hình thức khen thưởng")
+    head.write("Tên", "Cờ").choose("Số phiếu kín", "Quá nửa số thành viên").press("Lưu")
+    assert head.next_thing() == "Gửi lời mời cho các đơn vị"
+    links = [field.input_value() for field in head.press("Tạo lời mời").page.locator(".secret").all()]
+    clerks = [enter(link, f"so-{letter}") for link, letter in zip(links, "abc", strict=True)]
+
+    for clerk, revenue, mark in zip(clerks, ("40", "35", "30"), ("20", "15", "10"), strict=True):
+        assert clerk.next_thing() == "Điền và nộp phiếu"
+        clerk.write("Thu ngân sách", revenue).write("Cải cách", "30").write("Chế độ", "10").hand_in()
+        assert head.next_thing() == ""
+        head.see("đang chờ điểm chấm chéo của")
+        assert clerk.next_thing() == "Chấm chéo cho 2 đơn vị"
+        for field in clerk.page.locator(".field > input").all():
+            field.fill(mark)
+        clerk.press("Lưu")
+    for left in (3, 2, 1):
+        assert head.next_thing() == f"Thẩm định {left} phiếu"
+        head.press("Lưu và xác nhận đã thẩm định")
+    assert head.next_thing() == "Phê duyệt 3 phiếu"
+    head.press("Phê duyệt mọi đơn vị đã thẩm định")
+    assert head.next_thing() == "Ghi kết quả kiểm phiếu"
+    head.write("Số người dự", "3").write("Sở A", "3").press("Lưu")
+    assert head.next_thing() == "Xem lại rồi công bố kết quả"
+    head.press("Công bố kết quả")
+
+    assert clerks[2].next_thing() == "Xem kết quả đã công bố"
+    clerks[2].see("1 Sở A 92,5 Cờ 2 Sở B 90 3 Sở C 87,5")  # 80, 75 and 70, and the mean of the two other jurors' marks
+    with ZipFile(clerks[2].download("Biên bản (Word)")) as minutes:
+        assert "92,5" in minutes.read("word/document.xml").decode()

@@ -56,20 +56,19 @@ def test_no_backup_is_made_of_a_file_that_postgresql_replaced(installation):
     assert (refusal.returncode, f"add --postgresql {server.postgresql or 'thi_dua'}" in refusal.stderr) == (1, True)
 
 
-@pytest.mark.slow
-def test_the_data_of_version_0_2_migrate_whole_and_a_restore_is_announced(installation):
-    server = installation()
+def upgrade_whole(server, packed, migration):
+    """Give an installation the data that a release stored, in the tables of its *migration*, and find them unchanged by an upgrade."""
     server.data.mkdir()
     (server.data / "secret.key").write_text("x" * 60)
     file = server.data / "year.sqlite3"
-    file.write_bytes(gzip.decompress((ROOT / "tests/released/1f958e1/server/data/year.sqlite3.gz").read_bytes()))
+    file.write_bytes(gzip.decompress((ROOT / "tests/released" / packed).read_bytes()))
     with closing(sqlite3.connect(file)) as stored:
         stored.execute("UPDATE covenant_rules_server_member SET key = 'old-link-' || id WHERE password = ''")
         stored.commit()
         names = [name for (name,) in stored.execute("SELECT name FROM sqlite_master WHERE type = 'table' AND name LIKE 'covenant_rules_server_%'")]
         columns = {name.rpartition("_")[2]: ", ".join(f'"{row[1]}"' for row in stored.execute(f"PRAGMA table_info({name})")) for name in names}
         if server.postgresql:
-            copy_to_postgresql(server, stored, columns, "0004")
+            copy_to_postgresql(server, stored, columns, migration)
     if server.postgresql:
         file.unlink()
 
@@ -81,6 +80,22 @@ def test_the_data_of_version_0_2_migrate_whole_and_a_restore_is_announced(instal
     server.run("upgrade").check_returncode()
     assert rows() == before
 
+
+@pytest.mark.slow
+def test_the_data_of_version_0_3_open_whole(installation):
+    server = installation()
+    upgrade_whole(server, "8a8e2ef/server/year.sqlite3.gz", "0005")
+    (link,) = (key for name, key in server.start().rows("member", "name, key") if name == "@head")
+    head = Remote(server.url)
+    assert "Việc tiếp theo" in head.submit(f"/join/{link}", {"person": "Người thử"}).text
+    (record, *_) = (bytes(record) for (record,) in server.rows("publication", "record"))
+    assert head.get("/results/1/record").content == record
+
+
+@pytest.mark.slow
+def test_the_data_of_version_0_2_migrate_whole_and_a_restore_is_announced(installation):
+    server = installation()
+    upgrade_whole(server, "1f958e1/server/data/year.sqlite3.gz", "0004")
     server.start()
     (link,) = (key for name, key in server.rows("member", "name, key") if name == "@head")
     head = Remote(server.url)

@@ -255,13 +255,24 @@ def _question(row: Any, rules: Rules, period: str) -> Question:
         row.number,
         row.points,
         "" if _is_marked_in_points(row, covenant) else row.target,
-        row.how,
+        "\n".join(filter(None, (row.how, _source(row, covenant)))),
         row.quantity,
         _choices(row),
         unit_hint=_unit_hint(name, measure.title, rules.registrations[row.unit]) if measure else "",
         juror=juror,
         spare=is_task_sum or is_extra or juror == row.unit,
     )
+
+
+def _source(row: Any, covenant: cr.Covenant) -> str:
+    """Return the documents that a criterion rests on: the one that the covenant names, and its sector's."""
+    if row.kind != "criterion":
+        return ""
+    criterion: Any = covenant.nodes[row.number]
+    sources = [criterion.source] if criterion.source else []
+    if criterion.ready:
+        sources.append(spoken(criterion.ready.source.text))
+    return _("Căn cứ: {}.").format("; ".join(sources)) if sources else ""
 
 
 def _is_marked_in_points(row: Any, covenant: cr.Covenant) -> bool:
@@ -271,8 +282,8 @@ def _is_marked_in_points(row: Any, covenant: cr.Covenant) -> bool:
     if row.kind == "measure":
         names = [Key.parse(row.key).name]
     else:
-        criteria = (criterion for criterion in covenant.criteria if criterion.id == row.number)
-        names = [name for criterion in criteria for line in criterion.lines for name in line.measures]
+        criterion: Any = covenant.nodes[row.number]
+        names = [name for line in criterion.lines for name in line.measures]
     measures = [covenant.measures.get(name) for name in names]
     return bool(measures) and all(measure and measure.quantity.unit == "points" for measure in measures)
 
