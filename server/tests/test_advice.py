@@ -31,9 +31,9 @@ def give_marks(sample):
         sample.people[juror].submit("cross-scores", {f"value:{unit}/mark-{juror}": "30" for unit in UNITS})
 
 
-def open_year(terms, policy, kinds=()):
+def open_year(terms, policy, kinds=(), **registered):
     """Return a year of three units, and its people by role or unit."""
-    units = [{"unit": unit, "title": NAMES[unit]} for unit in UNITS]
+    units = [{"unit": unit, "title": NAMES[unit], **registered} for unit in UNITS]
     rules = load_rules({"covenant": terms, "registrations": {"covenant": "thu", "units": units}, "awards": policy}, {})
     year = years.open_year(Actor(), Draft(rules, []))
     add_rounds(year, rules, kinds)
@@ -157,3 +157,16 @@ def test_a_class_that_waits_for_a_fact_leads_to_the_facts(any_database, database
     people["head"].submit(url, {"remove": "0"})
     finish(list(people.values()), Random(1))
     assert_decided(year)
+
+
+@pytest.mark.slow
+def test_a_slot_that_is_filled_lacks_only_its_own_target_and_may_be_filled_anew(any_database, database):
+    terms = covenant("bloc")
+    terms["contents"][1]["criteria"] = [{"id": "2.1", "title": "Chỉ tiêu riêng", "points": 40, "registered": {"unfilled": "pending", "bounded": True}}]
+    terms["measures"] = {"rate": terms["measures"]["rate"]}
+    line = {"id": "lop", "award": "core.target_met", "with": {"target": "registered", "better": "higher"}, "from": {"actual": "rate"}}
+    year, people = open_year(terms, None, [Round.Kind.TARGETS], slots={"2.1": {"title": "Hồ sơ", "lines": [line]}})
+    clerk = people["a"].at(year.rounds.get(kind="targets"))
+    (due,) = clerk.get("units/a").main.find_class("due")
+    typed = {due.get("id"): "90", "slot:2.1:title": "Số lớp", "slot:2.1:target": "4", "slot:2.1:way": "higher"}
+    assert "Đã nộp phiếu" in clerk.fill("a", typed, then="hand-in").text

@@ -337,8 +337,9 @@ def test_a_cross_scored_year_with_a_ballot_by_what_the_first_page_offers(enter, 
     for clerk, revenue, mark in zip(clerks, ("40", "35", "30"), ("20", "15", "10"), strict=True):
         assert clerk.next_thing() == "Điền và nộp phiếu"
         clerk.write("Thu ngân sách", revenue).write("Cải cách", "30").write("Chế độ", "10").hand_in()
-        assert head.next_thing() == ""
-        head.see("đang chờ điểm chấm chéo của")
+        if clerk is clerks[0]:
+            assert head.next_thing() == ""
+            head.see("đang chờ điểm chấm chéo của Sở B; Sở C")
         assert clerk.next_thing() == "Chấm chéo cho 2 đơn vị"
         for field in clerk.page.locator(".field > input").all():
             field.fill(mark)

@@ -9,7 +9,7 @@ from covenant_rules_server.state import results
 from covenant_rules_server.state.keys import Key, period_of
 from covenant_rules_server.state.questions import questionnaire
 from covenant_rules_server.state.snapshots import FINAL, Snapshot
-from covenant_rules_server.state.targets import lacks_targets
+from covenant_rules_server.state.targets import missing_targets
 from covenant_rules_server.state.tasks import task_key
 from covenant_rules_server.wording import spoken
 
@@ -33,11 +33,9 @@ class Awaited:
 
 def missing_keys(snapshot: Snapshot, unit: str) -> set[str]:
     """Return the keys of the rows without which the result of a unit stays open."""
-    questions = questionnaire(snapshot, unit).by_key
     if snapshot.round.kind == Round.Kind.TARGETS:
-        given = {key for key, answer in snapshot.answers(unit).at(FINAL).items() if answer.value}
-        needed = {key for key, question in questions.items() if not question.target and Key.parse(key).part != "bonus"}
-        return needed - given if lacks_targets(snapshot.rules, unit) else set()
+        return missing_targets(snapshot, unit)
+    questions = questionnaire(snapshot, unit).by_key
     missing = {row for key in _missing_figures(snapshot, unit) for row in _rows_giving(key)}
     return {key for key in missing if key in questions and not questions[key].spare}
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping
 from datetime import date
 from typing import Any
 
@@ -16,7 +16,8 @@ from covenant_rules_server.state.snapshots import FINAL, Snapshot
 from covenant_rules_server.wording import spoken
 
 RESULT = "ket-qua-"  # begins the measure under which units report on what they registered
-SLOT_PARTS = ("title", "target", "way", "bonus")
+NEEDED_PARTS = ("title", "target", "way")
+SLOT_PARTS = (*NEEDED_PARTS, "bonus")
 WAYS = {
     "proportional": _("Theo tỷ lệ hoàn thành"),
     "higher": _("Đủ điểm khi đạt từ mức đăng ký trở lên"),
@@ -86,6 +87,33 @@ def lacks_targets(rules: Rules, unit: str) -> bool:
     return any((target.line, target.setting) not in registration.targets for target in targets)
 
 
+def missing_targets(snapshot: Snapshot, unit: str) -> set[str]:
+    """Return the keys of the rows that a unit has to fill in before all its targets can come into force."""
+    covenant = snapshot.rules.bloc.covenant
+    registration = snapshot.rules.registrations[unit]
+    given = {key for key, answer in snapshot.answers(unit).at(FINAL).items() if answer.value}
+    replaced = _replaced_lines(registration, given)
+    needed = {
+        target.key
+        for target in open_targets(covenant, registration)
+        if (target.line, target.setting) not in registration.targets and target.line not in replaced
+    }
+    for criterion in covenant.criteria:
+        if criterion.slot and criterion.id not in registration.slots:
+            needed.update(slot_key(criterion.id, part) for part in NEEDED_PARTS)
+    return needed - given
+
+
+def _replaced_lines(registration: cr.Registration, given: Container[str]) -> set[str]:
+    """Return the lines of the slots that a unit fills anew on its form; their targets go with them."""
+    return {
+        line.id
+        for slot, filling in registration.slots.items()
+        if any(slot_key(slot, part) in given for part in SLOT_PARTS)
+        for line in filling.lines
+    }
+
+
 def targets_problem(snapshot: Snapshot, unit: str) -> str:
     """Return why the targets of a unit cannot be submitted or approved; nothing where they can."""
     title = spoken(snapshot.rules.titles[unit])
@@ -94,7 +122,7 @@ def targets_problem(snapshot: Snapshot, unit: str) -> str:
         return _("{} chưa ghi chỉ tiêu nào.").format(title)
     for criterion in snapshot.rules.bloc.covenant.criteria:
         given = {part for part in SLOT_PARTS if slot_key(criterion.id, part) in keys}
-        if given and not given >= {"title", "target", "way"}:
+        if given and not given.issuperset(NEEDED_PARTS):
             return _("{}, tiêu chí {}: ghi đủ tên chỉ tiêu, mức đăng ký và cách tính điểm.").format(title, criterion.id)
     return ""
 
@@ -114,6 +142,8 @@ def with_targets(snapshot: Snapshot, signed: Mapping[str, date]) -> Rules:
         for target in open_targets(covenant, rules.registrations[unit]):
             if target.key in values:
                 _branch(_branch(entry, "targets"), target.line)[target.setting] = values[target.key]
+        for line in _replaced_lines(rules.registrations[unit], values):
+            (entry.get("targets") or {}).pop(line, None)
         for criterion in covenant.criteria:
             parts = {part: values.get(slot_key(criterion.id, part), "") for part in SLOT_PARTS}
             if not any(parts.values()):
