@@ -167,7 +167,9 @@ def _method(year: Year, criterion: Criterion, registration: Registration) -> str
             elif title not in text:
                 text = f"{title}: {text}"
         is_standard = line.effect is Effect.AWARD and line.points == criterion.points
-        if line.rule.id == GRADED and line.points not in (0, NO_MAXIMUM) and not is_standard:
+        if line.rule.id == GRADED and line.points == NO_MAXIMUM and not is_standard:
+            text = f"{text}; {say(f'reading.entered_{line.effect}', year.language)}"
+        elif line.rule.id == GRADED and line.points and not is_standard:
             key = "graded_penalty" if line.effect is Effect.PENALTY else "graded_at_most"
             text = year.say(key, text, format_points(line.points, year.language))
         lines.append(upper_first(text))
