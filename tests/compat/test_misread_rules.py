@@ -5,12 +5,14 @@ from pathlib import Path
 import pytest
 
 import covenant_rules as cr
+from covenant_rules.compat.former_tracing import had_fingerprint
 
 HERE = Path(__file__).parent / "misread"
 PLUGIN = (HERE / "wards.py.txt").read_text(encoding="utf-8")
 # Without its last rule the plugin loads today, and `caught` has another formula.
 LOADING = PLUGIN.replace('@wards.rule(vi="Đồng nhất", en="Identity")\n', "")
 PLUGINS = {"refused": PLUGIN, "lazy": PLUGIN.replace("lazy=False", "lazy=True"), "loading": LOADING}
+HAMLETS = (HERE / "hamlets.py.txt").read_text(encoding="utf-8")
 RELEASES = ("dc4eef3", "1f958e1")  # the first kept no formulas in its records
 
 pytestmark = pytest.mark.slow
@@ -55,3 +57,28 @@ def test_a_formula_that_the_function_never_gave_is_still_an_error(install, relea
 
     with pytest.raises(cr.CovenantError, match="fp:"):
         cr.verify((HERE / f"caught-{release}.json").read_bytes())
+
+
+def test_a_record_of_a_missed_float_or_name_verifies_and_names_only_the_wrong_rules(install):
+    """At exactly 90 % and `tốt` the release gave 0 + 0 + 18 points; right are 10 + 5 + 18."""
+    install("hamlets", HAMLETS)
+
+    verification = cr.verify((HERE / "hamlets-8a8e2ef.json").read_bytes())
+
+    assert verification.standings["a"].total == 18
+    warned = [found.values for found in verification.warnings if found.code == "W344"]
+    assert {values["name"].en for values in warned} == {"rule-means-what-is-written"}
+    assert {values["rule"].en for values in warned} == {"hamlets.threshold@1", "hamlets.by_name@1"}
+    today = cr.Registry.discover()
+    assert today["hamlets.threshold"].points(90, points=10) == 10
+    assert today["hamlets.by_name"].points("tốt", points=5) == 5
+
+
+def test_the_committed_fingerprint_of_a_rule_with_int_still_holds(install):
+    install("hamlets", HAMLETS)
+    committed = cr.verify((HERE / "hamlets-8a8e2ef.json").read_bytes()).record.parts["rules"]
+    registry = cr.Registry.discover()
+
+    kept = [name for name, mark in committed.items() if had_fingerprint(registry[name], mark)]
+
+    assert kept == ["hamlets.whole@1"]

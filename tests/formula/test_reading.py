@@ -18,7 +18,7 @@ from covenant_rules.text.language import Text
 LESSONS = {
     "uses_while": ("P161", "200", None),
     "uses_assert": ("P124", "AssertionError", None),
-    "uses_float_call": ("P176", "float", None),
+    "uses_float_call": ("P178", "", "x"),
     "uses_square_root": ("P122", "math.sqrt()", "root(x, 2, decimals=9)"),
     "uses_power_of": ("P176", "2 ** x", None),
     "uses_for": ("P122", "for", "for x in (a, b)"),

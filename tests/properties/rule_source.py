@@ -1,13 +1,16 @@
-"""Random source code of rules, and the judge that holds each against plain Python.
+"""Random source code of rules, and the judge that holds each against plain Python with exact decimals.
 
 `python -m tests.properties.rule_source 20000` runs a long campaign; a second number is the first seed.
 """
 
+import ast
+import linecache
 import sys
 from collections import Counter
 from fractions import Fraction
 from random import Random
 
+from covenant_rules.formula.calling import as_meant
 from covenant_rules.formula.direction import direction, tight_range
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.ranges import range_of
@@ -17,7 +20,8 @@ from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Text
 
 HEADER = """\
-import contextlib, math, random
+import contextlib, enum, math, random
+from decimal import Decimal
 from fractions import Fraction
 from typing import Annotated
 from covenant_rules.plugin import *
@@ -30,6 +34,17 @@ Level = Annotated[Number, Quantity("level", names=("poor", "fair", "good"))]
 Target = Annotated[Number, Quantity("percent", low=1, high=100)]
 FEW = {1, 2, 10}
 calls = [0]
+RATE = 0.35
+LADDER = [(90.1, 1.0), (9.9, 0.7), (0.1, 0.15)]
+SETTINGS = {"points": {"good": 2.2, "fair": 1.1}}
+
+class Grade(enum.Enum):
+    POOR = "poor"
+    FAIR = "fair"
+    GOOD = "good"
+
+def stepped(value, otherwise=0.05):
+    return next((earned for limit, earned in LADDER if value >= limit), otherwise)
 
 def capped(value, most):
     return most if value > most else value
@@ -72,7 +87,8 @@ EVIDENCE = {
 }
 SETTINGS = {"target": [1, 10, 50, 90, 100], "points": [0, Fraction(1, 2), 10]}
 
-# In a form, N is a number, C a condition, F a figure and K a threshold.
+# In a form, N is a number, C a condition, F a figure, K a threshold and D a decimal.
+# NAME and MEMBER are the level, used as its name or as a member of an enum, and ANSWER is `hard` as a `bool`.
 NUMBERS = (
     "(N + N)", "(N - N)", "(N * N)", "(N * Fraction(K, 7))", "(N / Fraction(4))", "(F / target)", "(-N)", "(F ** 2)",
     "min(N, N)", "max(N, N)", "min(F, K)", "max(K, min(F, N))", "abs(N)", "sorted([F, N, K])[1]", "capped(N, N)",
@@ -83,20 +99,31 @@ NUMBERS = (
     "sum(1 for v in (F, F) if v >= K)", "sum([v for v in (F, N) if v > K])", "{0: K, 1: N, 2: K}[level]",
     "{1: N}.get(hard, K)", "[K, K][bool(C)]", "(lambda v: v + v)(N)", "when(C, N, N)", "minimum(N, N)",
     "ratio(N, N, if_zero=K)", "bands(N, {'>= 10': 2, 'otherwise': 1})", "Fraction(math.ceil(share / 40), 3)",
+    "(N * D)", "(D + D)", "(N * RATE)", "stepped(F)", "(F * Number(D))", "(F * Decimal(D))", "Decimal(str(share))",
+    "float(N)", "int(F * D)", "(int(F) / 8)", "(N * (1 / 3))", "min(F, math.inf)", "[K, K, K][level]",
 )  # fmt: skip
 CONDITIONS = (
     "(N >= N)", "(N < N)", "(F >= K)", "(F > K)", "(F <= K)", "(F == K)", "(N != N)", "(K <= F < K)", "(F < F <= N)",
     "(C and C)", "(C or C)", "(not C)", "bool(N)", "bool(hard)", "(F in (K, K))", "(F not in {K, K})", "(F in FEW)",
     "any(v > K for v in (F, F))", "all([C, C])", "at_least(K)(N)", "(F is None)", "(F is not None)", "(C == C)",
+    "(F >= D)", "(F / 100 >= Fraction(D))", "(Decimal('0.9') <= F)", "(N > D)", "isinstance(F, (int, float, Fraction))",
+)  # fmt: skip
+NUMBERS_BY_NAME = (
+    "SETTINGS['points'].get(NAME, K)", "{'poor': K, 'fair': N, 'good': D}[NAME]", "len(NAME.upper())",
+    "{Grade.GOOD: N}.get(MEMBER, K)", "{Grade.FAIR: D}.get(Grade(NAME), K)", "{True: N, False: K}[ANSWER]",
+)  # fmt: skip
+CONDITIONS_BY_NAME = (
+    "(NAME == 'good')", "(NAME != 'poor')", "(NAME in ('fair', 'good'))", "(NAME in {'poor', 'good'})",
+    "(MEMBER == Grade.FAIR)", "(NAME not in SETTINGS['points'])", "(ANSWER == False)",
 )  # fmt: skip
 DOUBTFUL_NUMBERS = (
-    "cleaned(F)", "(N / N)", "(N * 0.5)", "float(F)", "int(F * F)", "counted()", "random.randint(0, 1)", "len(repr(F))",
+    "cleaned(F)", "(N / N)", "(N * math.pi)", "math.sqrt(abs(F))", "int(F * F)", "counted()", "random.randint(0, 1)", "len(repr(F))",
     "len(f'{F}')", "F.denominator", "forgiving(lambda: Fraction(F))", "forgiving(lambda: N / N)", "{K: 1}.get(F, 0)",
-    "forgiving(lambda: F.numerator)", "(min(F, K) / 8)", "[K, K, K][level]",
+    "forgiving(lambda: F.numerator)", "(min(F, K) / 8)", "(N / 3)",
 )  # fmt: skip
 DOUBTFUL_CONDITIONS = (
-    "(C is True)", "(C is not False)", "(hard is True)", "isinstance(N, Fraction)", "isinstance(C, bool)",
-    "(type(N) is int)", "hasattr(F, 'numerator')", "(level == 'good')", "(level in {'fair', 'good'})",
+    "(C is True)", "(C is not False)", "(ANSWER is True)", "isinstance(N, Fraction)", "isinstance(C, bool)",
+    "(type(N) is int)", "hasattr(F, 'numerator')", "(NAME == 'god')", "(MEMBER is Grade.GOOD)",
 )  # fmt: skip
 STATEMENTS = (
     "if C:\n    return R",
@@ -134,8 +161,25 @@ class Writer:
         self.dice = Random(seed)
         self.result = self.dice.choice(list(RESULTS))
         self.doubt = self.dice.choice((0, 0, 0.15))
+        self.by_name = self.dice.random() < 0.4
+        self.has_file = seed % 2 == 1
+        self.text = self._text()
 
     def source(self):
+        """Return the rule as its author writes it."""
+        return self.text.replace("NAME", "level").replace("MEMBER", "level").replace("ANSWER", "hard")
+
+    def function(self):
+        return function_of(self.source(), has_file=self.has_file)
+
+    def meant(self):
+        """Return the rule as plain Python on fractions; no part of the library's tracing is in it."""
+        text = self.text.replace("MEMBER", "Grade(NAME)").replace("ANSWER", "bool(hard)")
+        text = text.replace("NAME", "('poor', 'fair', 'good')[int(level)]").replace("][level]", "][int(level)]")
+        text = text.replace("float(", "Fraction(").replace("Decimal(", "Fraction(")
+        return function_of(ast.unparse(_Exact().visit(ast.parse(text))))
+
+    def _text(self):
         statements = [
             self.form(STATEMENTS, DOUBTFUL_STATEMENTS, 2) for _ in range(self.dice.randrange(3))
         ]
@@ -155,15 +199,19 @@ class Writer:
         for before, letter, after in zip(padded, form, padded[2:], strict=False):
             stands_alone = not before.isalpha() and not after.isalpha()
             parts.append(
-                self.part(letter, depth - 1) if stands_alone and letter in "NCFKR" else letter
+                self.part(letter, depth - 1) if stands_alone and letter in "NCFKDR" else letter
             )
         return "".join(parts)
 
     def part(self, letter, depth):
         if letter == "K":
             return str(self.dice.choice(THRESHOLDS))
-        if letter == "F":
-            return self.dice.choice(["share", "share", "done", "due", "change", "level"])
+        if letter == "D":
+            return self.dice.choice(["0.1", "0.7", "0.9", "1.9", "9.9", "50.1"])
+        if letter == "F":  # the truth of a level differs between its name and its number
+            return self.dice.choice(["share", "share", "done", "due", "change", "share" if self.by_name else "level"])
+        if self.by_name and letter in "NC" and self.dice.random() < 0.15:
+            return self.expand(self.dice.choice(NUMBERS_BY_NAME if letter == "N" else CONDITIONS_BY_NAME), depth)
         if letter == "R":
             return self.expand(self.dice.choice(RESULTS[self.result]), depth + 1)
         if letter == "C":
@@ -177,10 +225,26 @@ class Writer:
         return self.form(NUMBERS, DOUBTFUL_NUMBERS, depth)
 
 
-def function_of(source):
-    """Return the rule that *source* defines; like a rule typed at a prompt, it has no file."""
+class _Exact(ast.NodeTransformer):
+    def visit_Constant(self, node):
+        if isinstance(node.value, float):
+            return ast.parse(f"Fraction('{node.value}')", mode="eval").body
+        return node
+
+    def visit_BinOp(self, node):
+        self.generic_visit(node)
+        if isinstance(node.op, ast.Div):
+            node.right = ast.Call(ast.Name("Fraction"), [node.right], [])
+        return node
+
+
+def function_of(source, *, has_file=False):
+    """Return the rule that *source* defines; without a file it is like a rule typed at a prompt."""
+    file = "<generated>" if has_file else "<string>"
+    if has_file:
+        linecache.cache[file] = (len(source), None, source.splitlines(keepends=True), file)
     names = {"__name__": "generated"}
-    exec(source, names)
+    exec(compile(source, file, "exec"), names)
     return names["rule"]
 
 
@@ -192,7 +256,7 @@ def judge(seed):
     """Return `equal` or the code of the refusal, for the rule of *seed*."""
     writer = Writer(seed)
     source = writer.source()
-    function = function_of(source)
+    function = writer.function()
     try:
         rule = build("own.rule", function, title=Text.same("Rule"), origin=Origin("own", "1"))
     except CovenantError as error:
@@ -200,18 +264,21 @@ def judge(seed):
         assert problem.span is not None, source
         assert problem.help("vi") != problem.help("en"), source
         return problem.code
+    meant = writer.meant()
     for _ in range(2):
         settings = draw(writer.dice, SETTINGS)
         formula = substitute(
             rule.reading.formula({}), {name: Constant(v) for name, v in settings.items()}
         )
         _compare(
-            function,
+            meant,
             formula,
             settings,
             writer,
             f"seed {seed}\n{source[source.index('def rule') :]}",
         )
+        figures = draw(writer.dice, EVIDENCE).values()
+        assert as_meant(function)(*map(float, figures), **settings) == meant(*figures, **settings), source
     return "equal"
 
 

@@ -89,6 +89,7 @@ class Copier:
         names[HELPERS] = SimpleNamespace(
             decimal=_decimal,
             divisor=stand_ins.divisor,
+            formatted=stand_ins.formatted,
             member=self._member,
             is_same=stand_ins.is_same,
             is_in=stand_ins.is_in,

@@ -47,6 +47,7 @@ TOO_MANY_KEYS = "P166"
 USED_AS_TEXT = "P174"
 INFINITE = "P175"
 NO_FORMULA = "P176"
+NEEDS_A_FLOAT = "P178"
 
 UNKNOWN_TEXT = "⟨figure⟩"  # what a figure prints as while it is not known
 
@@ -77,7 +78,7 @@ def refusal(code: str, **values: Any) -> FormulaError:
     return FormulaError(problem)
 
 
-def _note_fault(code: str, **values: Any) -> None:
+def note_fault(code: str, **values: Any) -> None:
     """Refuse what the author is doing just now, but only once all such places are known."""
     trace = current_trace()
     if trace is None or trace.is_literal:
@@ -310,6 +311,10 @@ class Expression:
             raise refusal(NO_FORMULA, used=f".quantize({exp}, {rounding})")
         return build(Op.ROUND, self, data=(decimals, mode))
 
+    def to_integral_value(self, rounding: str | None = None) -> Expression:
+        """Round as `Decimal.to_integral_value` does."""
+        return self.quantize(Decimal(1), rounding)
+
     def is_integer(self) -> Expression | bool:
         """Say whether the number is whole."""
         return self == self.__floor__()
@@ -351,7 +356,6 @@ class Expression:
         limits = trace.facts.range_of(self.node)
         if limits.low is None or limits.high is None or limits.high - limits.low > MAX_DECISIONS:
             return None
-        trace.has_int_paths = True
         low = math.ceil(limits.low)
         high = math.floor(limits.high)
         while low < high:
@@ -372,7 +376,7 @@ class Expression:
     __ror__ = __or__
 
     def __float__(self) -> Never:
-        raise refusal(NO_FORMULA, used="float")
+        raise refusal(NEEDS_A_FLOAT)
 
     __iter__ = _refused("for", "for x in (a, b)")
     __len__ = _refused("len()", "len((a, b))")
@@ -412,7 +416,12 @@ class Expression:
             return int(self) if name == "numerator" else 1
         if not name.startswith("_") and (hasattr("", name) or name in ("name", "value")):
             self.check_not_a_level()
-        if hasattr(NOTHING, name) or (self.kind is not Kind.FRACTION and hasattr(0, name)):
+        is_of_decimal = not name.startswith("_") and hasattr(Decimal, name)
+        if (
+            is_of_decimal
+            or hasattr(NOTHING, name)
+            or (self.kind is not Kind.FRACTION and hasattr(0, name))
+        ):
             raise refusal(NO_FORMULA, used=f".{name}")
         raise AttributeError(f"'Fraction' object has no attribute {name!r}")
 
@@ -448,14 +457,16 @@ def _is_word(figure: Expression, other: object) -> bool:
         return False
     if isinstance(other, Enum) and _is_literal():
         is_word = isinstance(other, str)
-    elif isinstance(other, int):  # a member of an `IntEnum` may bear the name of another level
+    elif isinstance(
+        other, int | float
+    ):  # a member of an `IntEnum` may bear the name of another level
         is_word = number_of_level(other, figure.names) not in (None, other)
     else:
         is_word = isinstance(other, str | Enum)
     if is_word:
         figure.check_not_a_level()
         if other != "":
-            _note_fault(COMPARED_WITH_WORD, word=other)
+            note_fault(COMPARED_WITH_WORD, word=other)
     return is_word
 
 
@@ -539,7 +550,7 @@ def _number_of_float(value: float) -> Fraction:
     if number is not None:
         return number
     nearest = f"{value:.{SHORT_DIGITS}g}"
-    _note_fault(FLOAT, used=repr(value), word=nearest)
+    note_fault(FLOAT, used=repr(value), word=nearest)
     return Fraction(nearest)
 
 

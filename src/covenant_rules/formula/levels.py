@@ -260,7 +260,10 @@ class Level(str):  # noqa: SLOT000  (a subclass of `str` can have no slots with 
         if spelling is int:
             return hash(self.number)
         if issubclass(spelling, Enum):
-            return hash(self._member_of(spelling))
+            member = self._member_of(spelling)
+            if isinstance(member, str):  # as a key it compares itself, and never asks this level
+                self.spellings.note_match(with_figure=False)
+            return hash(member)
         return str.__hash__(self)
 
     def _member_of(self, enum: type[Enum]) -> Enum | None:

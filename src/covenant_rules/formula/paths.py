@@ -72,6 +72,7 @@ class Trace:
         doubts: what the rule did that a symbol may answer otherwise than a number would.
         suspicions: what is mostly harmless, such as a figure in a log; many samples decide.
         has_decisions: whether Python ever asked for the truth of a figure.
+        has_int_paths: whether a conversion took paths that `IntPaths.NEVER` would spare.
     """
 
     place: Span

@@ -85,6 +85,8 @@ def _place(code: CodeType, file: str, instruction: int) -> Span | None:
     text = linecache.getline(file, line).rstrip("\n")
     if start is None or end is None:
         return Span(file, line, 1, len(text) or 1, text)
+    if not text:
+        return Span(file, line, start + 1, max(1, end - start))
     # Python counts columns in bytes; a reader counts characters.
     head = len(text.encode()[:start].decode(errors="replace"))
     tail = len(text.encode()[:end].decode(errors="replace")) if end_line == line else len(text)

@@ -25,7 +25,13 @@ from covenant_rules.formula.expression import POINTS_SETTING, Expression
 from covenant_rules.formula.joining import join
 from covenant_rules.formula.levels import Level, Spellings, number_of_level
 from covenant_rules.formula.narrowing import narrowed
-from covenant_rules.formula.paths import NOT_REPEATABLE, TOO_MANY_PATHS, IntPaths, Trace
+from covenant_rules.formula.paths import (
+    NOT_REPEATABLE,
+    TOO_MANY_DECISIONS,
+    TOO_MANY_PATHS,
+    IntPaths,
+    Trace,
+)
 from covenant_rules.formula.places import definition_place
 from covenant_rules.formula.quantity import ANY, POINTS, SWITCH, Quantity, Unit
 from covenant_rules.formula.slips import slips_in
@@ -166,7 +172,7 @@ class Reading(AddedFields):
 
 
 EVERY = "*"
-_OF_ANY_READING = (TOO_MANY_PATHS, NOT_REPEATABLE, CHANGING_STATE, CHANCE)
+_OF_ANY_READING = (TOO_MANY_PATHS, TOO_MANY_DECISIONS, NOT_REPEATABLE, CHANGING_STATE, CHANCE)
 
 
 Tracer = Callable[[Callable[..., object], Mapping[str, Symbol]], Node]

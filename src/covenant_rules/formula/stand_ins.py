@@ -7,6 +7,7 @@ on symbols and on numbers. On anything else they call the real one.
 from __future__ import annotations
 
 import math
+import re
 import statistics
 from collections.abc import Callable, Iterable, Mapping
 from collections.abc import Set as AbstractSet
@@ -20,11 +21,13 @@ from attrs import frozen
 
 from covenant_rules.formula.expression import (
     IDENTITY_TEST,
+    TYPE_TEST,
     UNSUPPORTED,
     Expression,
     FigureText,
     Kind,
     note_doubt,
+    note_fault,
     refusal,
 )
 from covenant_rules.formula.levels import Level, number_of_level
@@ -55,6 +58,7 @@ def _int(*arguments: Any, **base: int) -> Any:
     # Earlier releases took a path for each value. Where those are few, a rule keeps that formula.
     paths = required_trace().int_paths
     if paths is IntPaths.ALWAYS or (paths is IntPaths.WHERE_FEW and _has_few_values(value)):
+        required_trace().has_int_paths = True
         return int(value)
     return Expression(value.node, Kind.INTEGER) if value.is_whole else math.trunc(value)
 
@@ -100,6 +104,7 @@ def _whole_on_its_path(value: Any) -> Any:
         return value
     if required_trace().int_paths is IntPaths.NEVER:
         return value
+    required_trace().has_int_paths = True
     whole = value.one_of_few()
     return value if whole is None else whole
 
@@ -107,6 +112,13 @@ def _whole_on_its_path(value: Any) -> Any:
 def _type(*arguments: Any) -> Any:
     """Return the type of a value as the rule knows it, so that `type(5) is int` still holds."""
     found: type = type(*arguments)
+    if found is Expression:
+        arguments[0].check_not_a_level()
+        if arguments[0].is_truth:
+            return bool
+        note_fault(TYPE_TEST, used="type()")
+    if found is Level:
+        return str
     if found is Written:
         found = type(getattr(arguments[0], "source", Fraction()))
     return stand_in(found)
@@ -137,7 +149,7 @@ def _isinstance(value: Any, kinds: Any) -> bool:
     if is_parameter and (as_fraction or (as_int and is_count)):
         return True
     if as_int or as_float or as_fraction or as_decimal:
-        note_doubt("isinstance()")
+        note_fault(TYPE_TEST, used="isinstance()")
     return False
 
 
@@ -189,6 +201,13 @@ def _inexact(real: Callable[..., float], word: str) -> Callable[..., object]:
     return function
 
 
+def _isclose(a: Any, b: Any, *, rel_tol: Any = 1e-9, abs_tol: Any = 0) -> bool:
+    a, b = _float(a), _float(b)
+    distance = abs(a - b)
+    limits = (_float(abs_tol), _float(rel_tol) * abs(a), _float(rel_tol) * abs(b))
+    return any(distance <= limit for limit in limits)
+
+
 def _mean(values: Iterable[Any]) -> object:
     numbers = list(values)
     return sum(numbers) / Written(len(numbers))
@@ -196,7 +215,7 @@ def _mean(values: Iterable[Any]) -> object:
 
 @cache
 def _stand_ins() -> Mapping[int, object]:
-    natural = "logarithm(x, decimals=9)"
+    to_base = "round(logarithm(x, decimals=15) / logarithm({}, decimals=15), 9)"
     pairs: list[tuple[object, object]] = [
         (int, _class_like(int, _int)),
         (float, _class_like(float, _float)),
@@ -208,14 +227,15 @@ def _stand_ins() -> Mapping[int, object]:
         (math.isnan, _always(math.isnan, answer=False)),
         (math.isinf, _always(math.isinf, answer=False)),
         (math.isfinite, _always(math.isfinite, answer=True)),
+        (math.isclose, _isclose),
         (math.fabs, lambda value: abs(_float(value))),
         (math.fsum, lambda values: sum(map(_float, values), Written())),
         (math.pow, lambda base, exponent: _float(base) ** exponent),
         (math.sqrt, _inexact(math.sqrt, "root(x, 2, decimals=9)")),
-        (math.log, _inexact(math.log, natural)),
+        (math.log, _inexact(math.log, "logarithm(x, decimals=9)")),
         (math.log1p, _inexact(math.log1p, "logarithm(1 + x, decimals=9)")),
-        (math.log2, _inexact(math.log2, f"{natural} / logarithm(2, decimals=9)")),
-        (math.log10, _inexact(math.log10, f"{natural} / logarithm(10, decimals=9)")),
+        (math.log2, _inexact(math.log2, to_base.format(2))),
+        (math.log10, _inexact(math.log10, to_base.format(10))),
         (statistics.mean, _mean),
         (statistics.fmean, _mean),
     ]
@@ -230,6 +250,17 @@ def stand_in(value: object) -> object:
 def divisor(value: object) -> object:
     """Return a divisor by which an `int` is divided exactly."""
     return Written(value) if isinstance(value, int) else as_written(value)
+
+
+def formatted(template: str, values: Any) -> str:
+    """Return `template % values`, which would turn a figure into a float."""
+    each = values if type(values) is tuple else (values,)
+    if re.fullmatch(r"%\.\d+f", template) and len(each) == 1:
+        return format(_number(each[0]), template[1:])
+    for value in each:
+        if isinstance(value, Expression):
+            return f"{value!s} "  # no longer the text of one figure
+    return str(template % values)
 
 
 def is_same(left: Any, right: Any) -> bool:

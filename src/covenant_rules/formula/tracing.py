@@ -118,12 +118,18 @@ def _place_of(error: Exception) -> Span | None:
 def note_identity_tests(
     traced: Trace, survey: Survey, rewritten: Collection[CodeType], levels: Sequence[str]
 ) -> None:
-    """Note each `is` that was not *rewritten*: a doubt beside a number or one of *levels*, else a suspicion."""
+    """Note each `is` that was not *rewritten*: a doubt beside a number, else a suspicion.
+
+    Raises:
+        FormulaError: it stands beside one of *levels*, which no level given by name ever is.
+    """
     for test in survey.identity_tests:
         if test.code in rewritten:
             continue
-        if isinstance(test.other, Number) or number_of_level(test.other, levels) is not None:
+        if isinstance(test.other, Number):
             traced.doubts.append(test.doubt)
+        elif number_of_level(test.other, levels) is not None and not traced.is_literal:
+            raise FormulaError(test.doubt)
         elif test.other is None:
             traced.suspicions.append(test.doubt)
 

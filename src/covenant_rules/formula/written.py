@@ -96,6 +96,10 @@ class Written(Fraction):
             return Written(self._decimal().quantize(Decimal(1).scaleb(-decimals), rounding))
         return Written(round_exact(self, decimals, mode))
 
+    def to_integral_value(self, rounding: str | None = None) -> Written:
+        """Round as `Decimal.to_integral_value` does."""
+        return self.quantize(Decimal(1), rounding)
+
     def _decimal(self) -> Decimal:
         return Decimal(self.numerator) / self.denominator
 
