@@ -19,7 +19,8 @@ def test_pyright_accepts_the_example_and_rejects_mistakes(tmp_path):
     if npx is None:
         assert os.environ.get("COVENANT_RULES_NODE") != "required", "apt-get install nodejs npm"
         pytest.skip("needs Node.js")
-    for name in ("readme_model.py", "wrong_model.py"):
+    names = ("readme_model.py", "wrong_model.py", "police_plugin.py", "everyday_rules.py")
+    for name in names:
         shutil.copy(EXAMPLES / name, tmp_path)
     settings = {"typeCheckingMode": "strict", "enableTypeIgnoreComments": False}
     (tmp_path / "pyrightconfig.json").write_text(json.dumps(settings))
@@ -30,8 +31,13 @@ def test_pyright_accepts_the_example_and_rejects_mistakes(tmp_path):
     assert process.stdout.startswith("{"), process.stderr
     report = json.loads(process.stdout)
     reported = {(Path(error["file"]).name, error["range"]["start"]["line"]) for error in report["generalDiagnostics"]}
-    lines = (EXAMPLES / "wrong_model.py").read_text(encoding="utf-8").splitlines()
-    assert report["summary"]["filesAnalyzed"] == 2
-    assert reported == {("wrong_model.py", number) for number, line in enumerate(lines) if "# type: ignore" in line}, process.stdout
+    mistakes = {
+        (name, number)
+        for name in names
+        for number, line in enumerate((EXAMPLES / name).read_text(encoding="utf-8").splitlines())
+        if "# type: ignore" in line
+    }
+    assert report["summary"]["filesAnalyzed"] == len(names)
+    assert reported == mistakes, process.stdout
     assert '\\"Criterion\\"' in process.stdout
     assert "Shape" not in process.stdout
