@@ -165,6 +165,9 @@ def test_a_second_column_of_points_is_read_and_a_third_is_named():
     result = cr.import_table(as_docx(rows_of(table)))
 
     assert totals(result.definition(), [(20, "Chưa rõ việc")]) == [26]
+    assert [one.values["column"].en for one in result.diagnostics if one.code == "W960"] == [
+        "Sử dụng khi chấm điểm Điểm tối thiểu"
+    ]
 
 
 @pytest.mark.parametrize("header", ["Điểm trừ một lỗi", "Điểm trừ cho 01 vụ", "Điểm trừ từng lần"])
