@@ -33,9 +33,9 @@ def slow_rows(monkeypatch):
         counts["by unit"] += len(outcome.rows.collect())
         return outcome
 
-    def counting_folded(self, known, places):
+    def counting_folded(self, known, *others):
         counts["folded"] += len(known.table)
-        return folded(self, known, places)
+        return folded(self, known, *others)
 
     monkeypatch.setattr(batch, "score_by_unit", counting_by_unit)
     monkeypatch.setattr(plan.Plan, "_folded", counting_folded)

@@ -3,8 +3,10 @@
 The total is the rate, less the late reports, with 5 more for a plan and 1 for each level: `total_of` computes it.
 """
 
+import sys
 from decimal import Decimal
 from fractions import Fraction
+from functools import partial
 from random import Random
 
 import numpy as np
@@ -436,3 +438,84 @@ def test_a_folder_of_parts_from_spark_is_read(tmp_path):
         result.unit: result.total
         for result in cr.score(cr.load(COVENANT.encode(), reports=tmp_path))
     } == totals_of(frame)
+
+
+# 4. For a sound table, the number of Python calls does not grow with its rows.
+
+
+def count_calls(work):
+    """Return how many functions of Python and of C the second run of *work* calls; the first one plans."""
+    work()
+    name_key.cache_clear()
+    calls = 0
+
+    def count(_frame, event, _argument):
+        nonlocal calls
+        calls += event in ("call", "c_call")
+
+    before = sys.getprofile()
+    sys.setprofile(count)
+    try:
+        work()
+    finally:
+        sys.setprofile(before)
+    return calls
+
+
+def named(frame):
+    return frame.with_columns(
+        unit=pl.format(
+            "Xã Tân {} {}",
+            pl.Series(["Thạnh", "Thành"] * (len(frame) // 2)),
+            pl.int_range(len(frame)) // 2,
+        )
+    )
+
+
+SOUND_TABLES = {
+    "ids": lambda frame: frame,
+    "names": named,
+    "blocs": lambda frame: frame.with_columns(
+        bloc=pl.format("Cụm số {}", pl.int_range(len(frame)) // 10)
+    ),
+    "levels as text": lambda frame: frame.cast(pl.String),
+    "a missing column": lambda frame: frame.drop("level"),
+    "gaps": lambda frame: frame.with_columns(pl.when(pl.col("late") > 2).then("rate")),
+    "titles and an extra column": lambda frame: (
+        named(frame)
+        .rename({"unit": "Đơn vị", "rate": "Tỷ lệ giải quyết"})
+        .with_columns(Khác=pl.lit("xong"))
+    ),
+    "stages": lambda frame: pl.concat(
+        [frame.with_columns(stage=pl.lit(stage)) for stage in ("self", "final")]
+    ),
+    "long": lambda frame: frame.unpivot(index="unit", variable_name="measure"),
+    "registered": lambda frame: frame.reverse(),
+    "registered, by title": lambda frame: frame.with_columns(unit="Xã số " + pl.col("unit")),
+}
+SIZES = (400, 2400)
+SLACK = 200  # calls, a tenth of the added rows: other figures may take another branch
+
+
+@pytest.mark.parametrize("kind", SOUND_TABLES)
+def test_python_calls_do_not_grow_with_the_rows(bloc, kind):
+    counts = []
+    for size in SIZES:
+        frame = pl.from_pandas(figures(size))
+        rules = registered(frame["unit"]) if kind.startswith("registered") else bloc
+        frame = SOUND_TABLES[kind](frame)
+        assert not cr.score(rules, frame).bad
+        counts.append(count_calls(partial(cr.score, rules, frame)))
+
+    assert counts[1] < counts[0] + SLACK
+
+
+def test_python_calls_for_a_file_of_a_real_size_are_those_for_a_small_one(bloc, tmp_path):
+    counts = []
+    for size in (400, 60_000):
+        named(pl.from_pandas(figures(size))).write_csv(tmp_path / "in.csv")
+        counts.append(
+            count_calls(partial(cr.batch, bloc, tmp_path / "in.csv", tmp_path / "out.csv"))
+        )
+
+    assert counts[1] < 2 * counts[0] < 60_000

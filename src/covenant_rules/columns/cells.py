@@ -18,7 +18,7 @@ import polars as pl
 from attrs import evolve, frozen
 
 from covenant_rules.columns.names import MARKS, Kind, Word
-from covenant_rules.columns.results import only
+from covenant_rules.columns.results import LARGEST, only
 from covenant_rules.files.reports.builder import READ_AS_DECIMAL, VALUE_TOO_LONG
 from covenant_rules.files.reports.mark_reader import UNCLEAR_ANSWER
 from covenant_rules.files.tabular.cells import LARGEST_CELL
@@ -30,7 +30,6 @@ from covenant_rules.text import language
 from covenant_rules.text.diagnostics import Diagnostic, NumberError, diagnostic
 from covenant_rules.text.language import exact_text
 
-LARGEST = 2**63 - 1
 SURE_FLOAT = 10**15  # every decimal number of at most 15 digits is a float of its own
 FINEST = 6  # decimals of a number that may have any
 TOO_FINE = "E773"
@@ -98,6 +97,7 @@ def read_cells(
             numbers[name] = _within(numbers[name], -(LARGEST // MEANS), LARGEST // MEANS) * MEANS
             scales[name] *= MEANS
         is_text_figure = cells.dtype == pl.String and word.kind is Kind.MEASURE
+        is_text_figure &= word.quantity.unit not in (*IN_WORDS, Unit.LEVEL)
         if is_text_figure and numbers[name].null_count() > cells.null_count():
             numbers[name] = numbers[name].fill_null(_plain(_respelt(cells, decimal_mark), word))
         if numbers[name].null_count() > cells.null_count():
@@ -222,6 +222,9 @@ def _plain(cells: pl.Series, word: Word) -> pl.Series:
     """Return the numbers of plain cells in parts of their last decimal, null for all others."""
     quantity = word.quantity
     decimals = FINEST if quantity.decimals is None else quantity.decimals
+    if quantity.unit is Unit.LEVEL and cells.dtype == pl.String and not decimals:
+        levels = pl.Enum(quantity.names)
+        return cells.cast(levels, strict=False).to_physical().cast(pl.Int64)
     is_asked = word.kind in MARKS or quantity.unit is Unit.LEVEL  # whose numbers are names
     numbers = None if is_asked else _numbers(cells, quantity.unit, decimals)
     step = Fraction(1) if quantity.step is None else quantity.step * 10**decimals

@@ -63,7 +63,7 @@ def _failed_checks(part: Evidence) -> Iterator[tuple[str, Mask]]:
         for symbol in plan.symbols()
         if symbol.name in gaps
     ]
-    filled = evolve(known, table=known.table.with_columns(stand_ins))
+    filled = evolve(known, table=known.table.with_columns_seq(stand_ins)) if gaps else known
     results, doubtful = plan.values(plan.results, filled)
     for name, failed in results.items():
         rows = holds(failed) | doubtful

@@ -11,7 +11,7 @@ import numpy as np
 import polars as pl
 from attrs import evolve, frozen
 
-from covenant_rules.columns.arrays import Ints
+from covenant_rules.columns.arrays import Ints, Mask
 from covenant_rules.formula.ends import LEAST, MOST, UNBOUNDED
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.lowering import COUNT, ENDLESS, Shape
@@ -38,6 +38,10 @@ class Known:
         """Return the names of those *symbols* that are missing in some row."""
         names = [symbol.name for symbol in symbols if symbol.name not in self.same]
         return [name for name in names if self.table[name].null_count()]
+
+    def filter(self, kept: Mask) -> Known:
+        """Return what is known of some rows."""
+        return self if kept.all() else evolve(self, table=self.table.filter(kept))
 
     def with_ends(self, symbols: Iterable[Symbol]) -> Known:
         """Return the same with the two ends of each of *symbols*, as `end_formulas` names them."""
@@ -66,8 +70,8 @@ class Known:
     def arrays(self, names: Iterable[str]) -> dict[str, Ints]:
         """Return columns as arrays: of int64, or of Python's integers where 64 bits are too few."""
         found: dict[str, Ints] = {}
-        for column in (self.table[name] for name in names):
-            narrow = column.cast(pl.Int64, strict=False)
+        for column in map(self.table.get_column, names):
+            narrow = column if column.dtype == pl.Int64 else column.cast(pl.Int64, strict=False)
             is_wide = narrow.null_count() > column.null_count()
             found[column.name] = (
                 np.array(column.to_list(), object) if is_wide else narrow.to_numpy()

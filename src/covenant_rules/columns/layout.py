@@ -13,7 +13,7 @@ from covenant_rules.columns.cells import FINEST
 from covenant_rules.columns.names import Kind, Word
 from covenant_rules.columns.plan import plan
 from covenant_rules.columns.ranking import HIGH, LOW, RANKED, RANKS, TIE
-from covenant_rules.columns.results import DIGITS, only, rounded
+from covenant_rules.columns.results import DIGITS, only, rounded, settled
 from covenant_rules.columns.roll import PEER, Roll
 from covenant_rules.compiled.bloc import FACTS, PERIODS_WORKED
 from covenant_rules.compiled.covenant import Covenant
@@ -67,7 +67,7 @@ class Layout:
 
     def rows(self, ends: pl.DataFrame, unclassified: pl.Series, ranked: pl.Series) -> pl.DataFrame:
         """Return scores under `schema`, from both *ends* of results as `Plan.run` gives them."""
-        columns = {name: _settled(ends, name) for name in self.places if name in ends}
+        columns = {name: settled(ends, name) for name in self.places if name in ends}
         statuses = pl.Series([status.value for status in _STATUSES])
         number = columns[TOTAL].is_null().cast(pl.UInt8).to_numpy(writable=True)
         number[~ranked.to_numpy()] = _STATUSES.index(Status.EXCLUDED)
@@ -92,13 +92,6 @@ class Layout:
 
 
 _STATUSES = (Status.FINAL, Status.PENDING, Status.EXCLUDED, Status.NOT_CLASSIFIED)
-
-
-def _settled(ends: pl.DataFrame, name: str) -> pl.Series:
-    """Return a result where its two ends meet."""
-    if name + MOST not in ends:
-        return ends[name]
-    return only(ends[name], ends[name].to_physical().eq_missing(ends[name + MOST].to_physical()))
 
 
 def _struck(ends: pl.DataFrame) -> pl.Series:

@@ -1,13 +1,15 @@
 """Plans: formulas ready to be run for many units at a time, as exactly as the fold of one.
 
 Rows are run as columns by numpy. Where evidence is missing, the formulas of the two ends are run.
-Only rows whose range the fold narrows by trying values are folded one by one.
+Where the fold would narrow a range by trying values, these are tried as columns; few such rows are folded.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from fractions import Fraction
+from itertools import compress
 from math import lcm
 from typing import Any, TypeVar
 
@@ -15,12 +17,13 @@ import numpy as np
 import polars as pl
 from attrs import define, evolve, field
 
-from covenant_rules.columns.arrays import Mask
+from covenant_rules.columns.arrays import Ints, Mask
 from covenant_rules.columns.cells import FINEST
 from covenant_rules.columns.known import Known, shape
 from covenant_rules.columns.program import ColumnProgram
-from covenant_rules.columns.results import PLACES, exact_column, folded_column, only
-from covenant_rules.columns.wide_rows import Numbers
+from covenant_rules.columns.results import PLACES, exact_column, folded_column, only, settled
+from covenant_rules.columns.trials import Results, count_of_trials, ends_of, filled
+from covenant_rules.columns.wide_rows import Numbers, is_less
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.formula import tree
@@ -30,7 +33,7 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.lowering import COUNT, ENDLESS, Shape, lower
 from covenant_rules.formula.program import BeyondError
 from covenant_rules.formula.ranges import ranges
-from covenant_rules.formula.tree import Calculation, Node, Op, Symbol, symbols
+from covenant_rules.formula.tree import Apply, Calculation, Node, Op, Symbol, symbols
 from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.scoring.evaluation import values_of
 from covenant_rules.scoring.scorecard import criteria_under
@@ -39,12 +42,13 @@ from covenant_rules.text.language import decimal_places
 from covenant_rules.text.memo import once_per_value
 
 FEW = 16  # rows that are folded sooner than a program is made of the formulas; measured
+WORTH_A_PROGRAM = 2**13  # complete rows that are run apart from those with gaps; measured
+ROWS_FOR_A_TRIAL = 4  # that are folded in the time of one more pass; measured
 MAX_KEPT = 256  # programs and proofs of one plan
 ROW = "#row"
 MAY_BE_MISSING = (None, Role.TARGET, Role.SLOT, Role.BLOC)
 SHAPING = (Role.APPLIES, Role.IN_FORCE, Role.PRESENT)
 Made = TypeVar("Made")
-Results = Mapping[str, Numbers]
 Places = Mapping[str, int | None]  # how many decimals write a result; None: it may be a fraction
 
 
@@ -103,29 +107,65 @@ class Plan:
     def run(self, known: Known, places: Places, if_settled: Collection[str] = ()) -> pl.DataFrame:
         """Return the least value of each result, and under its name with `>` the greatest; null is no limit.
 
-        Of the results *if_settled* nobody needs a range: they may come as one column, null where their ends differ.
+        Of the results *if_settled* nobody needs a range: each is one column, null where its ends differ.
 
         Raises:
             KeyError: there is no such result.
             ColumnNotFoundError: a symbol of these results has no column.
         """
-        needed = self.symbols(places)
-        has_gaps = bool(known.gaps(needed))
+        has_gaps = bool(known.gaps(self.symbols(places)))
         self._seen += len(known.table)
         if self._seen <= FEW or known.table.is_empty():
-            return self._folded(known, places)
-        try:
+            return self._folded(known, places, if_settled)
+        waiting = np.ones(len(known.table), bool)
+        parts = []
+        with suppress(BeyondError):
             if has_gaps:
-                numbers, doubtful = self._ranges(places, known)
-            else:
-                numbers, doubtful = self.values(places, known)
-            columns = _columns(places, numbers, doubtful, if_settled)
-        except BeyondError:
-            return self._folded(known, places)
-        if not doubtful.any():
-            return columns
-        folded = self._folded(evolve(known, table=known.table.filter(doubtful)), places)
-        return pl.concat([columns, folded])[np.argsort(np.argsort(doubtful, kind="stable"))]
+                known = evolve(known, same={**known.same, **self._idle(places, known.same)})
+            for rows, numbers, doubtful in self._passes(places, known, waiting):
+                parts.append((rows[~doubtful], _columns(places, numbers, doubtful, if_settled)))
+                waiting[rows[~doubtful]] = False
+        if waiting.any():
+            rows = np.flatnonzero(waiting)
+            parts.append((rows, self._folded(known.filter(waiting), places, if_settled)))
+        if len(parts) == 1:
+            return parts[0][1]
+        order = np.empty(len(waiting), np.int64)
+        order[np.concatenate([rows for rows, _ in parts])] = np.arange(len(order))
+        return pl.concat([columns for _, columns in parts])[order]
+
+    def _passes(
+        self, names: Collection[str], known: Known, waiting: Mask
+    ) -> Iterator[tuple[Ints, Results, Mask]]:
+        """Yield rows, their results and those of them that stay undecided, the cheapest way first.
+
+        The caller strikes the decided rows off *waiting* before the next pass.
+        """
+        gaps = known.gaps(self.symbols(names))
+        if not gaps:
+            yield np.flatnonzero(waiting), *self.values(names, known)
+            return
+        is_missing = known.table.select(pl.col(name).is_null() for name in gaps)
+        is_complete = ~is_missing.select(pl.any_horizontal(pl.all())).to_series().to_numpy()
+        if np.count_nonzero(is_complete) >= WORTH_A_PROGRAM:
+            yield np.flatnonzero(is_complete), *self.values(names, known.filter(is_complete))
+        yield np.flatnonzero(waiting), *self._ranges(names, known.filter(waiting))
+        if np.count_nonzero(waiting) <= FEW:
+            return
+        symbols = {symbol.name: symbol for symbol in self.symbols(names)}
+        undecided = is_missing.with_row_index(ROW).filter(waiting)
+        for pattern, alike in undecided.partition_by(gaps, as_dict=True).items():
+            missing = [symbols[name] for name in compress(gaps, pattern)]
+            count = count_of_trials(missing, known)
+            if missing and count is not None and count * ROWS_FOR_A_TRIAL <= len(alike):
+                own = evolve(known, table=known.table[alike[ROW]])
+                runs = (self.values(names, tried) for tried in filled(missing, own))
+                yield alike[ROW].to_numpy(), *ends_of(runs)
+
+    def _idle(self, names: Collection[str], same: Mapping[str, Fraction]) -> dict[str, Fraction]:
+        """Return any value for each symbol that cannot count, such as a leader's figure where no row is a leader's."""
+        roots = [self.results[name] for name in names]
+        return self._once(("idle", *names, *same.items()), lambda: _idle_symbols(roots, same))
 
     def values(self, names: Collection[str], known: Known) -> tuple[Results, Mask]:
         """Return results where everything is known, and which rows only the fold can decide.
@@ -185,7 +225,7 @@ class Plan:
                 lacking[rows[ROW].to_numpy()] = self._rows_to_try(names, alike, ())
         return lacking
 
-    def _folded(self, known: Known, places: Places) -> pl.DataFrame:
+    def _folded(self, known: Known, places: Places, if_settled: Collection[str]) -> pl.DataFrame:
         """Return the ends of results row by row, as the exact fold gives them."""
         nodes = [self.results[name] for name in places]
         calculation = self._once(("calculation", *places), lambda: Calculation.of(nodes))
@@ -201,7 +241,7 @@ class Plan:
             ends = [row[place] for row in found]
             results[name] = folded_column([end.low for end in ends], decimals, high=False)
             results[name + MOST] = folded_column([end.high for end in ends], decimals, high=True)
-        return pl.DataFrame(results)
+        return _with_one_end(results, if_settled)
 
 
 def _limits(roots: Sequence[Node], same: Mapping[str, Fraction]) -> dict[Node, Interval]:
@@ -209,6 +249,29 @@ def _limits(roots: Sequence[Node], same: Mapping[str, Fraction]) -> dict[Node, I
         return ranges(roots, {name: Interval.point(value) for name, value in same.items()})
     except RuleError as error:
         raise BeyondError from error
+
+
+def _idle_symbols(roots: Sequence[Node], same: Mapping[str, Fraction]) -> dict[str, Fraction]:
+    limits = _limits(roots, same)
+    counting = set(roots)
+    idle = {}
+    for node, limit in reversed(list(limits.items())):
+        if limit.exact is not None:
+            continue
+        if isinstance(node, Symbol) and node not in counting:
+            ends = (limit.low, limit.high, Fraction(0))
+            idle[node.name] = next(end for end in ends if end is not None)
+        elif isinstance(node, Apply) and node in counting:
+            choice = limits[node.args[0]].exact if node.op is Op.WHEN else None
+            counting.update(node.args if choice is None else [node.args[1 if choice else 2]])
+    return idle
+
+
+def _with_one_end(ends: Mapping[str, pl.Series], if_settled: Collection[str]) -> pl.DataFrame:
+    columns = pl.DataFrame(ends)
+    settled_columns = [settled(columns, name) for name in if_settled if name + MOST in ends]
+    dropped = [column.name + MOST for column in settled_columns]
+    return columns.with_columns(settled_columns).drop(dropped) if dropped else columns
 
 
 def _columns(
@@ -240,9 +303,9 @@ def _columns(
         else:
             columns[name] = column(name + LEAST, decimals)
             columns[name + MOST] = column(name + MOST, decimals)
-        if name not in if_settled or left_out.any():  # the rows that are folded bring both ends
+        if name not in if_settled:
             columns.setdefault(name + MOST, columns[name])
-    return pl.DataFrame(columns)
+    return _with_one_end(columns, if_settled)
 
 
 def holds(condition: Numbers) -> Mask:
@@ -252,12 +315,7 @@ def holds(condition: Numbers) -> Mask:
 
 
 def _ends_meet(numbers: Results, name: str) -> Mask:
-    low, low_bottom = map(np.asarray, numbers[name + LEAST])
-    high, high_bottom = map(np.asarray, numbers[name + MOST])
-    if not np.array_equal(low_bottom, high_bottom):
-        low = low.astype(object) * high_bottom.astype(object)
-        high = high.astype(object) * low_bottom.astype(object)
-    meet: Mask = low == high
+    meet = ~is_less(numbers[name + LEAST], numbers[name + MOST])
     if name + MOST + UNBOUNDED in numbers:
         meet &= ~holds(numbers[name + MOST + UNBOUNDED])
     return meet

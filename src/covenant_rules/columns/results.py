@@ -8,27 +8,27 @@ where a decimal exists, `25/3` where none does. Either way equal numbers are equ
 from __future__ import annotations
 
 from collections.abc import Sequence
-from decimal import Decimal
 from fractions import Fraction
 from itertools import pairwise
-from math import ceil, floor, gcd
+from math import ceil, floor
 
 import numpy as np
 import polars as pl
 import pyarrow as pa
 
 from covenant_rules.columns.arrays import Ints, narrowed
-from covenant_rules.columns.lowest_terms import lowest_terms
 from covenant_rules.columns.wide_rows import Column, PartlyWide, partly_wide, rows_of
+from covenant_rules.formula.ends import MOST
 from covenant_rules.formula.program import BeyondError
 from covenant_rules.formula.rounding import RoundingMode, round_exact
-from covenant_rules.text.language import exact_text
+from covenant_rules.text.language import decimal_places, exact_text
 
 PLACES = 18  # of a decimal that is written at once; 64 bits times as many still fit 128
 DIGITS = 38  # of a column of decimals
 MAX_POWER_OF_FIVE = 5**27  # in 64 bits
 SMALL_PRIMES = 3 * 7 * 11 * 13 * 17 * 19 * 23  # of which most denominators have one, but no decimal
-FEW_TEXTS = 200  # that Python writes sooner than polars starts to
+LARGEST = 2**63 - 1
+REPEATING = 2**14  # with smaller denominators most rows repeat a number, which is written once
 NEAR = 2**-40  # fractions whose floats differ by a greater part are surely in their order
 
 
@@ -48,26 +48,39 @@ def exact_column(tops: Column, bottoms: int | Column, decimals: int | None) -> p
     if object in (tops.dtype, np.asarray(bottoms).dtype):
         every = np.broadcast_to(bottoms, tops.shape).tolist()
         return folded_column(list(map(Fraction, tops.tolist(), every)), decimals)
-    if isinstance(bottoms, int) and 10**decimals % bottoms == 0:
+    if not np.any(10**decimals % bottoms):
         factor = 10**decimals // bottoms
-        if factor == 1 or int(np.abs(tops).max(initial=0)) * factor <= np.iinfo(np.int64).max:
+        if int(np.abs(tops).max(initial=0)) * int(np.max(factor, initial=1)) <= LARGEST:
             return _decimal_column(tops * factor, decimals)
     rows = pl.DataFrame({"top": tops, "bottom": np.broadcast_to(bottoms, tops.shape)})
     top = pl.col("top").cast(pl.Int128) * 10**decimals
     bottom = pl.col("bottom")
     if np.any(10**decimals % bottoms) and rows.select((top % bottom != 0).any()).item():
         raise BeyondError
-    written = (top // bottom).cast(pl.Decimal(DIGITS, 0)) * Decimal(1).scaleb(-decimals)
-    return rows.select(written.alias("")).to_series()
+    digits = rows.select((top // bottom).cast(pl.Decimal(DIGITS, 0))).to_series()
+    # Only the type moves the point. Polars 1 gives null for a product that needs over 38 digits on its way.
+    return pl.Series(digits.to_arrow().view(pa.decimal128(DIGITS, decimals)))
 
 
 def _text_column(tops: Ints, bottoms: Ints) -> pl.Series:
     """Return fractions of 64-bit integers as `exact_text` writes them."""
-    tops, bottoms = lowest_terms(tops, bottoms)
-    # Division by a constant is quick, and leaves few rows to ask.
-    decimals = np.flatnonzero((bottoms // 3 * 3 != bottoms) & (bottoms // 7 * 7 != bottoms))
-    odd_part = bottoms[decimals] // (bottoms[decimals] & -bottoms[decimals])
-    decimals = decimals[MAX_POWER_OF_FIVE % odd_part == 0]
+    base = int(bottoms.max(initial=0)) + 1
+    if base > REPEATING or int(np.abs(tops).max(initial=0)) >= LARGEST // base:
+        return _each_text(tops, bottoms)
+    pairs = tops * base + bottoms
+    in_order = np.sort(pairs)
+    distinct = in_order[np.flatnonzero(np.diff(in_order, prepend=in_order[:1] - 1))]
+    return _each_text(*np.divmod(distinct, base)).gather(np.searchsorted(distinct, pairs))
+
+
+def _each_text(tops: Ints, bottoms: Ints) -> pl.Series:
+    common = np.gcd(tops, bottoms)
+    tops = tops // common
+    bottoms = bottoms // common
+    odd_part = bottoms // (bottoms & -bottoms)
+    decimals = np.flatnonzero(MAX_POWER_OF_FIVE % odd_part == 0)
+    if len(decimals) == len(tops):
+        return _decimal_texts(tops, bottoms)
     rows = pl.DataFrame({"top": tops, "bottom": bottoms})
     texts = rows.select_seq(pl.format("{}/{}", "top", "bottom").alias("")).to_series()
     if not len(decimals):
@@ -77,23 +90,24 @@ def _text_column(tops: Ints, bottoms: Ints) -> pl.Series:
 
 def _decimal_texts(tops: Ints, bottoms: Ints) -> pl.Series:
     """Return fractions in lowest terms that have a decimal, as that."""
-    if len(tops) <= FEW_TEXTS:
-        return _one_by_one(tops, bottoms)
     is_long = 10**PLACES % bottoms != 0
-    written = exact_column(tops, np.where(is_long, 1, bottoms), PLACES).cast(pl.String)
-    texts = written.str.strip_chars_end("0").str.strip_chars_end(".")
+    short_bottoms = np.where(is_long, 1, bottoms)
+    places = decimal_places(Fraction(1, int(np.lcm.reduce(short_bottoms, initial=1))))
+    texts = exact_column(tops, short_bottoms, places or 0).cast(pl.String)
+    if places:
+        texts = texts.str.strip_chars_end("0").str.strip_chars_end(".")
     long = np.flatnonzero(is_long)
     if not len(long):
         return texts
-    return texts.scatter(long, _one_by_one(tops[long], bottoms[long]))
+    return texts.scatter(long, _wide_texts(tops[long], bottoms[long]))
 
 
 def _wide_text_column(tops: PartlyWide, bottoms: PartlyWide) -> pl.Series:
-    """Return the same of any integers; only the rows that need more than 64 bits are written one by one."""
+    """Return the same of any integers; Python writes only the rows that need more than 64 bits."""
     is_wide = tops.is_wide | bottoms.is_wide
     if not is_wide.any():
         return _text_column(tops.narrow, bottoms.narrow)
-    wide_texts = _one_by_one(rows_of(tops, is_wide), rows_of(bottoms, is_wide))
+    wide_texts = _wide_texts(rows_of(tops, is_wide), rows_of(bottoms, is_wide))
     if is_wide.all():
         return wide_texts
     # A third stands in for each wide row: it is written soonest.
@@ -101,19 +115,25 @@ def _wide_text_column(tops: PartlyWide, bottoms: PartlyWide) -> pl.Series:
     return texts.scatter(np.flatnonzero(is_wide), wide_texts)
 
 
-def _one_by_one(tops: Ints, bottoms: Ints) -> pl.Series:
-    return pl.Series(list(map(_text, tops.tolist(), bottoms.tolist())), dtype=pl.String)
-
-
-def _text(top: int, bottom: int) -> str:
-    """Return a fraction as `exact_text` does, sooner where it is no decimal."""
-    common = gcd(top, bottom)
-    bottom //= common
-    if gcd(bottom, SMALL_PRIMES) > 1 or pow(10, bottom.bit_length(), bottom):
-        return f"{top // common}/{bottom}"
-    if bottom == 1:
-        return str(top // common)
-    return exact_text(Fraction(top // common, bottom))
+def _wide_texts(tops: Ints, bottoms: Ints) -> pl.Series:
+    """Return fractions as `exact_text` writes them, with Python's integers but without a loop in Python."""
+    tops = tops.astype(object)
+    bottoms = bottoms.astype(object)
+    common = np.gcd(tops, bottoms)
+    tops //= common
+    bottoms //= common
+    texts = pl.Series(list(map("%d/%d".__mod__, zip(tops, bottoms, strict=True))), dtype=pl.String)
+    rows = np.flatnonzero(np.gcd(bottoms, SMALL_PRIMES) == 1)
+    # A denominator of a decimal divides this power of ten.
+    places = int(bottoms[rows].max(initial=1)).bit_length()
+    rows = rows[10**places % bottoms[rows] == 0]
+    if not len(rows):
+        return texts
+    digits = np.abs(tops[rows]) * (10**places // bottoms[rows])
+    padded = pl.Series(list(map(str, digits))).str.zfill(places + 1)
+    signs = pl.Series(["", "-"]).gather((tops[rows] < 0).astype(np.int8))
+    written = signs + padded.str.head(-places) + "." + padded.str.tail(places)
+    return texts.scatter(rows, written.str.strip_chars_end("0").str.strip_chars_end("."))
 
 
 def _decimal_column(digits: Ints, decimals: int) -> pl.Series:
@@ -143,6 +163,13 @@ def folded_column(
 def only(values: pl.Series, kept: pl.Series) -> pl.Series:
     """Return *values* with null wherever *kept* is false."""
     return values if kept.all() else values.zip_with(kept, pl.Series([None], dtype=values.dtype))
+
+
+def settled(ends: pl.DataFrame, name: str) -> pl.Series:
+    """Return a result where its two ends meet."""
+    if name + MOST not in ends:
+        return ends[name]
+    return only(ends[name], ends[name].to_physical().eq_missing(ends[name + MOST].to_physical()))
 
 
 def rounded(column: pl.Series, decimals: int, mode: RoundingMode) -> pl.Series:

@@ -126,7 +126,7 @@ class Scorer:
     ) -> tuple[pl.DataFrame, Mapping[str, int], list[Wrong]]:
         """Return the cells of *chunk* as numbers beside what its units signed, their scales, and findings."""
         cells = read_cells(chunk, words, lambda: self.table.decimal_mark)
-        heads = pl.DataFrame({AT: np.arange(len(chunk)), GROUP: self.table.blocs.of(chunk[BLOC])})
+        heads = pl.DataFrame({AT: np.arange(len(chunk)), GROUP: self.table.blocs_of(chunk)})
         units = chunk[UNIT].cast(pl.String).fill_null("")
         if self.roll.bloc.registrations:
             heads = heads.hstack(self.roll.signed_by(units))
@@ -186,7 +186,7 @@ class Scorer:
     def _misplaced(self, numbers: pl.DataFrame) -> Iterator[Wrong]:
         """Yield the rows that belong to nobody: no unit, no bloc, a unit that nobody registered."""
         for column, is_blank in ((UNIT, numbers[ID] == ""), (BLOC, numbers[GROUP] == NO_GROUP)):
-            for at in is_blank.arg_true():
+            for at in np.flatnonzero(is_blank.to_numpy()).tolist():
                 yield at, column, diagnostic(BLANK_NAME, column=column)
         if not self.roll.bloc.registrations:
             return

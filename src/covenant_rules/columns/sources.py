@@ -7,6 +7,7 @@ import re
 import sys
 from collections.abc import Mapping, Sequence
 from functools import cached_property
+from inspect import signature
 from itertools import chain, pairwise
 from pathlib import Path
 from types import NoneType
@@ -245,6 +246,19 @@ def _validated(table: pa.Table, path: Path, vocabulary: Vocabulary) -> Source:
     return Source.of(_from_arrow(table), str(path))
 
 
+def _ragged_rows_allowed() -> dict[str, Any]:
+    """Return the options with which this version of polars fills short rows and cuts long ones."""
+    known = signature(pl.scan_csv).parameters
+    options: dict[str, Any] = {}
+    if "missing_columns" in known:
+        options["missing_columns"] = "insert"
+    if "extra_columns" in known:
+        options["extra_columns"] = "ignore"
+    else:
+        options["truncate_ragged_lines"] = True
+    return options
+
+
 def _scan_csv(path: Path) -> Source:
     with path.open(encoding="utf-8-sig", newline="") as file:
         filled = ((number, line) for number, line in enumerate(file, 1) if line.strip(' \t\r\n,;"'))
@@ -267,8 +281,7 @@ def _scan_csv(path: Path) -> Source:
         row_index_name=ROW,
         glob=False,
         schema=dict.fromkeys(names, pl.String()),
-        missing_columns="insert",
-        extra_columns="ignore",
+        **_ragged_rows_allowed(),
     )
     is_small = lines * len(names) <= SMALL_CELLS
     if is_small:
@@ -329,7 +342,16 @@ def _irregular_rows(path: Path, skipped: int, delimiter: str, width: int) -> dic
     goes_on = quotes.shift(1, fill_value=0) == 1  # a cell in quotes goes on from the line before
     cells = line.str.replace_all(QUOTED, "").str.count_matches(delimiter, literal=True) + 1
     doubtful = ((cells != width) & (line != "")) | goes_on | (quotes == 1)
-    lines = pl.scan_lines(path, glob=False).slice(skipped)
+    lines = pl.scan_csv(  # each line is one cell
+        path,
+        separator="\0",
+        quote_char=None,
+        has_header=False,
+        skip_lines=skipped,
+        glob=False,
+        schema={"line": pl.String()},
+        **_ragged_rows_allowed(),
+    ).fill_null("")
     rows = lines.select(line, (~goes_on).cum_sum().alias(ROW), doubtful.alias("doubtful"))
     texts = rows.filter("doubtful").group_by(ROW, maintain_order=True).agg(line.str.join("\n"))
     return dict(texts.collect().iter_rows())

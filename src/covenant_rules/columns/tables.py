@@ -5,13 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 
+import numpy as np
 import polars as pl
 from attrs import evolve, frozen
 
+from covenant_rules.columns.arrays import Ints
 from covenant_rules.columns.cells import BadCell, Wrong
 from covenant_rules.columns.names import MARKS, Kind, NotPlainError, Vocabulary, Word, read_header
 from covenant_rules.columns.outcome import warn_of_absent_units
-from covenant_rules.columns.ranking import BlocNumbers
+from covenant_rules.columns.ranking import NO_GROUP, BlocNumbers
 from covenant_rules.columns.roll import ID, Roll
 from covenant_rules.columns.sources import ROW, SERIAL, SKIPPED, Bad, Source, as_text
 from covenant_rules.columns.spellings import one_spelling
@@ -42,7 +44,6 @@ from covenant_rules.text.stages import corrected_stages, stage_key
 
 SIMILAR_STAGES = "W502"
 REPEATED_UNIT = "W771"
-ONE_BLOC = "-"  # the bloc of all rows where none is named
 CHUNK = 2**17  # rows that are scored at a time
 
 
@@ -88,11 +89,12 @@ class Table:
         if rows is None:
             yield self.rows.lazy().collect()
 
+    def blocs_of(self, rows: pl.DataFrame) -> Ints:
+        """Return the number of the bloc of each of some *rows*."""
+        return self._blocs.of(rows[BLOC]) if self.has_blocs else np.full(len(rows), NO_GROUP + 1)
+
     @cached_property
-    def blocs(self) -> BlocNumbers:
-        """The numbers of the blocs that the rows name."""
-        if not self.has_blocs:
-            return BlocNumbers(pl.Series([ONE_BLOC]))
+    def _blocs(self) -> BlocNumbers:
         return BlocNumbers(self.rows.lazy().select(pl.col(BLOC).unique()).collect().to_series())
 
     @cached_property
@@ -243,7 +245,7 @@ def _with_blocs(rows: pl.LazyFrame, roll: Roll) -> pl.LazyFrame:
             raise NotPlainError  # the two are held against each other
         return rows
     if registered.is_empty():
-        return rows.with_columns(pl.lit(ONE_BLOC).alias(BLOC))
+        return rows.with_columns(pl.lit("-").alias(BLOC))
     blocs = (
         pl.col(UNIT).cast(pl.String).replace_strict(registered[ID], registered[BLOC], default=None)
     )
@@ -260,7 +262,7 @@ def _repeated_units(table: Table) -> Iterator[Wrong]:
     names = one_spelling(rows[UNIT])
     if names.n_unique() == len(names):
         return
-    keys = pl.DataFrame({UNIT: names, BLOC: table.blocs.of(rows[BLOC])})
+    keys = pl.DataFrame({UNIT: names, BLOC: table.blocs_of(rows)})
     is_repeated = ~pl.struct(UNIT, BLOC).is_first_distinct() & (pl.col(UNIT) != "")
     repeated = rows.filter(keys.select(is_repeated).to_series())
     if repeated.is_empty():

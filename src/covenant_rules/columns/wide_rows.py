@@ -66,8 +66,22 @@ def rows_of(column: PartlyWide, rows: Mask) -> Ints:
     return np.asarray(column[rows])
 
 
+def is_less(left: Numbers, right: Numbers) -> Mask:
+    """Return the rows in which one exact number is less than another."""
+    left_top, left_bottom = map(np.asarray, left)
+    right_top, right_bottom = map(np.asarray, right)
+    if not np.array_equal(left_bottom, right_bottom):
+        left_top = left_top.astype(object) * right_bottom.astype(object)
+        right_top = right_top.astype(object) * left_bottom.astype(object)
+    less: Mask = left_top < right_top
+    return less
+
+
 def concatenated(blocks: Sequence[Column]) -> Column:
     """Return the rows of all *blocks*, in 64 bits where all fit."""
+    first, *others = blocks
+    if not others and isinstance(first, np.ndarray) and first.dtype != object:
+        return first.astype(np.int64, copy=False)
     parts = [partly_wide(block) for block in blocks]
     narrow = np.concatenate([part.narrow for part in parts])
     if not any(len(part.wide) for part in parts):
