@@ -47,6 +47,7 @@ ELSEWHERE = {
         ("E370", "E371", "E372", "E373", "E374", "W375", "W376", "E378", "E379"),
         "made in tests/plugins/test_ready.py",
     ),
+    **dict.fromkeys(("W380", "E381", "E382", "E383", "E384"), "made in tests/plugins/test_indicators.py and test_standing.py"),
     "E598": "made in tests/plugins/test_user_invariants.py",
     **dict.fromkeys(
         ("W345", "W346", "W347", "W348", "W349"),
@@ -149,6 +150,10 @@ ELSEWHERE = {
     **dict.fromkeys(
         (*(f"E{n}" for n in (962, 963, 964, *range(967, 973))), "W965", "W966", "W973", "W974"),
         "made in the tests of drafting",
+    ),
+    **dict.fromkeys(
+        ("W975", "W976", "E977", "W978", "E979"),
+        "speaks of a PDF or a .doc file: made in the tests of drafting",
     ),
     **dict.fromkeys(("E260", "E261"), "made in the tests of nested criteria"),
     **dict.fromkeys(
