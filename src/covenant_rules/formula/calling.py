@@ -59,6 +59,10 @@ class _Caller:
         self._function = function
         self._readers: dict[tuple[tuple[str, str], ...], Reader] = {}
 
+    def __reduce__(self) -> tuple[Any, ...]:
+        """Leave out what was learnt; Spark sends the rules of a script to its workers by value."""
+        return _Caller, (self._function,)
+
     def call(self, args: tuple[object, ...], kwargs: Mapping[str, Any]) -> object:
         if any(isinstance(value, Expression) for value in (*args, *kwargs.values())):
             return self._function(*args, **kwargs)  # another rule is being traced
