@@ -16,6 +16,7 @@ from covenant_rules.formula.quantity import Unit
 from covenant_rules.rules import indicators
 from covenant_rules.rules.ready import Kind, Ready, day_text, indicator_of, is_shared_way
 from covenant_rules.rules.registry import Registry
+from covenant_rules.rules.standing import last_day
 from covenant_rules.scoring.statement.worth import figure_texts, line_text, titled_figures
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Language, Text, exact_text, say, word
@@ -27,17 +28,6 @@ NAMED_AS = {
     Kind.SCORECARD: "",
 }
 USUAL_POINTS = 10
-
-
-def last_day(ready: Ready, registry: Registry) -> date | None:
-    """Return the last day of the text of *ready*, or of the bodies that its sector is for."""
-    sector = registry.sector(ready.id.partition(".")[0])
-    return ready.source.until or (None if sector is None else sector.until)
-
-
-def is_dated(ready: Ready, registry: Registry) -> bool:
-    """Say whether *ready* has an end or a later text, so that lists put it last."""
-    return last_day(ready, registry) is not None or ready.source.successor is not None
 
 
 def ready_heading(ready: Ready, language: Language, until: date | None = None) -> str:

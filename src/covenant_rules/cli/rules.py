@@ -7,13 +7,7 @@ from collections.abc import Iterator, Sequence
 
 from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.options import Lang
-from covenant_rules.cli.ready_pages import (
-    form_lines,
-    is_dated,
-    last_day,
-    ready_heading,
-    ready_lines,
-)
+from covenant_rules.cli.ready_pages import form_lines, ready_heading, ready_lines
 from covenant_rules.cli.screen import CLEAN, fitted, language_of, show, write
 from covenant_rules.files.covenant_xlsx.cell_syntax import choices
 from covenant_rules.formula.quantity import Quantity
@@ -24,6 +18,7 @@ from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.rule import Rule
 from covenant_rules.rules.sector import LoadedSector
+from covenant_rules.rules.standing import is_dated, last_day
 from covenant_rules.text.diagnostics import UnknownRuleError, diagnostic, did_you_mean
 from covenant_rules.text.language import Language, Text, say
 from covenant_rules.text.searching import has_words

@@ -77,15 +77,30 @@ def _definitions(sector: LoadedSector) -> dict[str, object]:
             rule.formerly,
         )
     for name, measure in sector.measures.items():
-        definitions[name] = (measure.quantity, measure.merge, repr(as_written(measure.computed)))
+        definitions[name] = (
+            measure.quantity,
+            measure.merge,
+            repr(_without_caps(as_written(measure.computed))),
+        )
     for name, profile in sector.profiles.items():
         # As text, since the order of a table's rows counts.
-        definitions[f"profile: {sector.id}.{name}"] = repr(as_written(profile.slots))
+        definitions[f"profile: {sector.id}.{name}"] = repr(_without_caps(as_written(profile.slots)))
     for name, ready in sector.ready.items():
         written = written_ready(ready)
-        parts = (written.definition, written.defaults, written.optional, written.indicator)
-        definitions[f"use: {name}"] = (repr(parts), ready.points, ready.source)
+        parts = _without_caps([written.definition, written.defaults, written.optional])
+        source = ready.source
+        cited = (str(source), source.read, source.since, source.until)
+        definitions[f"use: {name}"] = (repr(parts), ready.points, cited)
+        if ready.indicator:  # one that an earlier release loaded has none
+            definitions[f"indicator: {name}"] = repr(written.indicator)
     return definitions
+
+
+def _without_caps(written: object) -> object:
+    """Return a definition without `capped`, which `percent_of` has written since 0.4, in older plugins too."""
+    if isinstance(written, Mapping):
+        return {key: _without_caps(inner) for key, inner in written.items() if key != "capped"}
+    return [_without_caps(inner) for inner in written] if isinstance(written, list) else written
 
 
 def missing_rules(

@@ -345,7 +345,7 @@ class _Teller:
             text = self.say("at_most", text, self.number(line.at_most))
         return (
             text
-            if isinstance(source.node, Symbol)
+            if isinstance(source.node, Symbol) or figure_at(source.node)
             else self.say("of", self.named(source.node)[0], text)
         )
 
