@@ -1,0 +1,311 @@
+"""The worksheet Review: what it shows, and what each edit does."""
+
+import io
+import re
+import zipfile
+from fractions import Fraction
+
+import docx
+import openpyxl
+import pytest
+from tests.docs.pages import DOCS
+from tests.drafting.drawn_rules import CORE, around, only_criterion
+from tests.drafting.review_worksheet import Workbook
+from tests.drafting.worded import imported, totals
+
+import covenant_rules as cr
+from covenant_rules.cli import run
+from covenant_rules.compiler.rule_review.fingerprints import fingerprint
+from covenant_rules.output.xlsx.form import form
+
+LATE = ("Báo cáo", "10", "Mỗi báo cáo chậm trừ 2 điểm, không quá 6 điểm")
+BANDS = ("Hồ sơ", "5", "Từ 98% trở lên: 5 điểm; từ 95% đến dưới 98%: 3 điểm; dưới 95%: 0 điểm")
+RANGES = ("Văn hóa", "10", "Tốt: 9-10 điểm. Không gửi thì không xếp hạng")
+GUESS = ("Sự cố", "10", "Lỗi nhẹ trừ 2 điểm; lỗi nặng trừ 5 điểm (chỉ trừ theo mức cao nhất)")
+UNREAD_BONUS = "TT;Nội dung;Điểm;Cách chấm\nI;Chung;5\n1;Họp;5\nII;Điểm cộng\n2;Sáng kiến;;Từ 1 đến 3 điểm".encode()
+UNITS = {"covenant": "bang-diem", "units": [{"unit": "a", "title": "A"}]}
+
+
+@pytest.fixture(scope="module")
+def written(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("imported")
+    return Workbook.imported(folder, [LATE, BANDS, RANGES, GUESS, ("Họp", "5", "")])
+
+
+@pytest.fixture
+def book(written, tmp_path):
+    (tmp_path / "covenant.xlsx").write_bytes(written.path.read_bytes())
+    return Workbook(tmp_path / "covenant.xlsx")
+
+
+def open_rows(book):
+    warning = book.warnings().get("W906")
+    return warning.values["criteria"].vi if warning else ""
+
+
+def points(book, number, answer):
+    bloc = book.load()
+    (measure,) = {name for line in bloc.covenant.nodes[number].lines for name in line.measures}
+    return cr.evaluate(bloc, {measure: answer}).card.criteria[number].points.exact
+
+
+def test_a_row_has_the_words_the_reading_examples_and_a_state(written):
+    row = written.shown("2")
+
+    assert (row["title"], row["points"], row["wording"]) == BANDS
+    assert row["reading"] == (
+        "Hỏi “Hồ sơ”: từ 98% trở lên được 5 điểm; từ 95% đến dưới 98% được 3 điểm; dưới 95% được 0 điểm."
+    )
+    assert row["examples"] == "98%: 5 điểm\n97,99%: 3 điểm\n95%: 3 điểm\n94,99%: 0 điểm"
+    assert written.shown("1")["examples"].endswith("3 trường hợp: 4 điểm")
+    states = [written.shown(number)["state"].partition("\n")[0] for number in "135"]
+    assert states == ["Đã đọc", "Cần xác nhận", "Người chấm ghi điểm"]
+    assert (open_rows(written), set(written.warnings())) == ("3, 4", {"W906"})
+
+
+@pytest.mark.parametrize("column", ["correction", "reading"])
+def test_an_edited_reading_is_applied_and_shown_back(book, column):
+    before = book.load().covenant
+    book.review("1", **{column: book.shown("1")["reading"].replace("trừ 2", "trừ 1,5")})
+    warnings = book.warnings()
+
+    assert points(book, "1", 2) == 7
+    assert book.load().covenant.measures == before.measures
+    assert "1 trường hợp: 8,5 điểm" in warnings["W907"].message("vi")
+    assert "lời quy định cho 8 điểm, cách tính cho 8,5 điểm" in warnings["W905"].message("vi")
+
+
+def test_confirming_does_not_hide_words_that_say_otherwise(book):
+    book.review("1", correction="Mỗi báo cáo chậm trừ 3 điểm", state="Đã xác nhận")
+    assert "W905" in book.warnings()
+
+    book.review("1", wording="Mỗi báo cáo chậm trừ 3 điểm")
+    assert "W905" not in book.warnings()
+
+
+@pytest.mark.slow
+def test_a_confirmation_lapses_when_the_rule_changes(book):
+    book.review("3", correction="Mỗi lỗi trừ 9 điểm", state="Đã xác nhận")
+    book.refresh()
+    assert (open_rows(book), book.shown("3")["state"]) == ("4", "Đã xác nhận")
+    assert book.load().covenant.nodes["3"].wording == RANGES[2]
+
+    book.criterion("3", below=2, at_most=9)
+    assert open_rows(book) == "3, 4"
+    assert book.warnings()["W905"].values["criterion"].vi == "3"
+
+
+def test_what_was_changed_elsewhere_is_not_confirmed_unseen(book):
+    book.criterion("3", rule="Mỗi lỗi trừ 9 điểm")
+    book.review("3", state="Đã xác nhận")
+
+    assert open_rows(book) == "3, 4"
+
+
+def test_a_proposal_counts_only_once_it_is_chosen(book):
+    assert "trừ 5 điểm" in book.shown("4")["correction"]
+    assert [line.rule.id for line in book.load().covenant.nodes["4"].lines] == ["core.graded"]
+
+    book.review("4", state="Dùng đề xuất")
+    assert "core.graded" not in [line.rule.id for line in book.load().covenant.nodes["4"].lines]
+    assert open_rows(book) == "3"
+
+
+def test_a_right_correction_of_a_guess_is_not_held_against_the_guess(book):
+    book.review("4", correction="Hỏi “Lỗi”: chọn một mức: “Không” trừ 0; “Nhẹ” trừ 2; “Nặng” trừ 5")
+
+    assert points(book, "4", "Nặng") == 5
+    assert "W905" not in book.warnings()
+
+
+@pytest.mark.parametrize(
+    "cells",
+    [
+        {"points": "12"},
+        {"examples": "1: 3 điểm"},
+        {"state": "xong"},
+        {"state": "Dùng đề xuất"},
+        {"correction": "Mỗi lần trừ 1 điểm", "reading": "Mỗi lần trừ 3 điểm"},
+        {"correction": "Mỗi lần trừ 1 điểm", "key": None},
+    ],
+)
+def test_an_edit_that_is_not_used_is_named(book, cells):
+    book.review("1", **cells)
+
+    assert book.warnings()["W908"].span.line == 4
+
+
+@pytest.mark.parametrize(
+    ("criteria", "review"),
+    [
+        ({"wording": "Mỗi lần trừ 1 điểm"}, {"wording": "Mỗi lần trừ 3 điểm"}),
+        ({"rule": "Mỗi lần trừ 1 điểm"}, {"correction": "Mỗi lần trừ 3 điểm"}),
+    ],
+)
+def test_edits_on_both_worksheets_are_named(book, criteria, review):
+    book.criterion("1", **criteria)
+    book.review("1", **review)
+
+    assert "W908" in book.warnings()
+
+
+@pytest.mark.parametrize(
+    ("text", "code"),
+    [
+        ("Làm cho tốt", "E963"),
+        ("Hỏi “Lỗi”: mỗi trường hợp trừ 1.000 điểm", "E963"),
+        ("Hỏi “Tỷ lệ”: từ 90% trở lên được 10 điểm; dưới 80% được 0 điểm", "E330"),
+    ],
+)
+def test_a_faulty_correction_is_refused_at_its_cell(book, text, code):
+    book.review("1", correction=text)
+    (error,) = (one for one in cr.check(book.path, registry=CORE) if one.code.startswith("E"))
+
+    assert (error.code, error.span.line, error.span.column) == (code, 4, 8)
+
+
+def test_rows_and_columns_may_be_moved(book):
+    book.review("1", correction="Mỗi lần trừ 3 điểm")
+    workbook = openpyxl.load_workbook(book.path)
+    worksheet = workbook.worksheets[-1]
+    worksheet.move_range("A4:I4", rows=9)
+    worksheet.insert_cols(3)
+    worksheet.delete_rows(1)
+    workbook.save(book.path)
+
+    assert points(book, "1", 1) == 7
+
+
+@pytest.mark.slow
+def test_check_writes_nothing_and_sheet_keeps_the_old_file(book, capsys):
+    folder = str(book.path.parent)
+    book.review("1", correction="Mỗi lần trừ 3 điểm")
+    edited = book.path.read_bytes()
+
+    assert run(["check", folder]) == 0
+    assert run(["sheet", folder, "--out", str(book.path)]) != 0
+    assert book.path.read_bytes() == edited
+    assert run(["sheet", folder, "--out", str(book.path), "--replace", "--lang", "vi"]) == 0
+    assert (book.path.parent / "ban-cu/1/covenant.xlsx").read_bytes() == edited
+    assert "mỗi trường hợp trừ 3 điểm" in book.shown("1")["reading"]
+    capsys.readouterr()
+    run(["check", folder])
+    assert "ban-cu" not in "".join(capsys.readouterr())
+
+
+@pytest.mark.slow
+def test_forms_and_the_covenant_to_sign_carry_the_cautions(book):
+    book.review("1", correction="Mỗi lần trừ 3 điểm")
+    bloc = cr.load(book.path, registry=CORE, registrations=UNITS)
+    paper = docx.Document(io.BytesIO(cr.papers(cr.score(bloc))["giao-uoc.docx"]))
+    signed = {
+        row.cells[1].text: row.cells[-1].text
+        for table in paper.tables
+        for row in table.rows
+        if row.cells[1:]
+    }
+    rows = [row for page in cr.questions(bloc, "a") for row in page.rows]
+    asked = {row.title: row.how for row in rows if row.kind == "criterion" and row.how}
+
+    for texts in (signed, asked):
+        assert "lời quy định khác cách tính" in texts[LATE[0]]
+        assert "Lưu ý" not in texts[BANDS[0]]
+        assert "chưa được xác nhận" in texts[RANGES[0]]
+
+
+def test_ten_ordinary_criteria_fit_one_landscape_page(tmp_path):
+    book = Workbook.imported(tmp_path, [LATE, BANDS] * 4 + [RANGES, GUESS])
+    worksheet = openpyxl.load_workbook(book.path).worksheets[-1]
+    # A4 without the margins, and the width of a digit of the workbook's font, in points.
+    page_width, page_height, digit = 771, 501, 6
+    columns = worksheet.column_dimensions.values()
+    width = sum(digit * one.width * (one.max - one.min + 1) for one in columns if not one.hidden)
+    height = sum(row.height or 0 for row in worksheet.row_dimensions.values() if not row.hidden)
+
+    assert worksheet.page_setup.orientation == "landscape"
+    assert height * page_width / width <= page_height
+
+
+@pytest.mark.parametrize("page", ["import.md", "vi/nhap-bang-diem.md"])
+def test_the_readings_of_the_manual_are_read(page):
+    text = (DOCS / page).read_text(encoding="utf-8")
+    rows = re.search(r"\| (?:reading|cách hiểu) \|.*\n.*\n((?:\|.*\n)+)", text)[1]
+    sentences = [row.split("|")[1].strip() for row in rows.splitlines()]
+    covenant = cr.apply_wording(imported("10", "").definition(), "1", "\n".join(sentences))
+    levels = next(one["names"] for one in covenant["measures"].values() if "names" in one)
+
+    # 6 by the band; 2 + 1 + 2 taken, but at most 4; 1.25 for 2.5 %, and 3 entered.
+    assert totals(covenant, [(1, 3, levels[1], 90, 102.5, 0, 3)]) == [Fraction("6.25")]
+
+
+def test_an_office_sentence_may_stand_among_those_of_a_reading():
+    text = 'Hỏi "Số vụ tồn": mỗi vụ trừ 1 điểm\nMỗi sáng kiến cộng 0,5 điểm, tối đa 1 điểm'
+    covenant = cr.apply_wording(imported("10", "").definition(), "1", text)
+
+    assert next(iter(covenant["measures"].values()))["title"] == "Số vụ tồn"
+    assert totals(covenant, [(3, 5)]) == [8]
+
+
+@pytest.mark.parametrize(
+    ("text", "best"),
+    [
+        ("Loại A cộng 3 điểm; loại B cộng 2 điểm", "Loại A"),
+        ("Tốt: 3 điểm; Khá: 2 điểm", "Tốt"),
+        ("Mỗi sáng kiến cộng 1 điểm, tối đa 3 điểm", 7),
+    ],
+)
+def test_a_bonus_without_a_maximum_takes_any_rule(text, best):
+    covenant = cr.apply_wording(cr.import_table(UNREAD_BONUS).definition(), "2", text)
+
+    assert totals(covenant, [(5, best)]) == [8]
+
+
+@pytest.mark.slow
+def test_a_maximum_that_the_table_does_not_state_is_not_printed(tmp_path):
+    book = Workbook.of_table(tmp_path, UNREAD_BONUS)
+    bloc = cr.load(book.path, registry=CORE, registrations=UNITS)
+    paper = docx.Document(io.BytesIO(cr.papers(cr.score(bloc))["giao-uoc.docx"]))
+    signed = " ".join(
+        cell.text for table in paper.tables for row in table.rows for cell in row.cells
+    )
+    page = zipfile.ZipFile(io.BytesIO(form(bloc, unit="a"))).read("xl/worksheets/sheet1.xml")
+    prompts = " ".join(re.findall('prompt="([^"]*)"', page.decode()))
+    row = book.shown("2")
+
+    assert row["reading"] == "Người chấm ghi điểm cộng."
+    assert not re.search(r"\d{3}", f"{signed} {prompts} {row['examples']}")
+
+
+@pytest.mark.parametrize(
+    ("words", "rule", "settings", "differs"),
+    [
+        ("Từ 95% trở lên được 50 điểm, thấp hơn được 20 điểm", "banded", {"table": {"< 95": 20, ">= 95": 50}}, False),
+        ("Từ 95% trở lên được 50 điểm, thấp hơn được 20 điểm", "banded", {"table": {"< 90": 20, ">= 90": 50}}, True),
+        ("Từ 95% trở lên được 50 điểm, thấp hơn được 20 điểm", "percentage", None, True),
+        ("Từ 95% trở lên: 50 điểm; dưới 95%: 0 điểm", "banded", {"table": {"<= 95": 0, "> 95": 50}}, True),
+        ("Điểm = tỷ lệ x điểm tối đa", "percentage", None, False),
+        ("Hội đồng chấm", "percentage", None, True),
+    ],
+)  # fmt: skip
+def test_a_written_covenant_is_compared_with_its_words(words, rule, settings, differs):
+    criterion = {"id": "1", "title": "Hồ sơ", "points": 50, "wording": words}
+    criterion |= {"rule": f"core.{rule}", "with": settings, "from": {"value": "rate"}}
+    rate = {"title": "Tỷ lệ", "unit": "percent", "low": 0, "high": 100, "decimals": 1}
+    covenant = around({key: value for key, value in criterion.items() if value}, {"rate": rate})
+
+    assert ("W905" in {one.code for one in cr.load(covenant, registry=CORE).warnings}) == differs
+
+
+def test_a_dropped_exemption_is_named():
+    covenant = imported("10", f"{LATE[2]}. Không phát sinh thì được điểm tối đa").definition()
+    del only_criterion(covenant)["not_applicable"]
+
+    assert "W905" in {one.code for one in cr.load(covenant, registry=CORE).warnings}
+
+
+def test_a_stored_fingerprint_keeps_its_meaning():
+    """Workbooks store these hashes, so this is the value that was first written, and may never change."""
+    line = {"penalty": "core.per_case", "with": {"each": "0.5"}, "from": {"count": "late"}}
+    criterion = {"title": "Báo cáo", "points": "10", "wording": LATE[2], "lines": [line]}
+
+    assert fingerprint(criterion) == "443f2f-9dcb67"
