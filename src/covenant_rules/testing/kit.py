@@ -20,10 +20,14 @@ from covenant_rules.text.language import Language, Text, say, word
 NO_FAILURES: Mapping[str, str] = {}
 
 
-def _failure_name(check: Check, rule: Rule | Ready) -> str:
+def _checked_name(check: Check, rule: Rule | Ready) -> str:
     # K15 is also run on the rule of the same id.
     kind = READY if check is READY_IS_STABLE else ""
-    return f"{check.code} {kind}{rule.id}"
+    return f"{kind}{rule.id}"
+
+
+def _failure_name(check: Check, rule: Rule | Ready) -> str:
+    return f"{check.code} {_checked_name(check, rule)}"
 
 
 @frozen
@@ -156,7 +160,7 @@ def conformance(
 
     found = _subject(name, expected_failures)
     cases = [
-        pytest.param(check, rule, id=f"{check.code}-{check.title.en}-{rule.id}")
+        pytest.param(check, rule, id=f"{check.code}-{check.title.en}-{_checked_name(check, rule)}")
         for check, rule in _plan(found)
     ]
 
