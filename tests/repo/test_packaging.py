@@ -10,6 +10,7 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules.cli import run
+from covenant_rules.text import installation
 
 ROOT = Path(__file__).parents[2]
 SUBPROJECTS = [*sorted(ROOT.glob("plugins/covenant-rules-*")), ROOT / "server"]
@@ -25,6 +26,7 @@ def built_wheel(project, folder):
 @pytest.fixture
 def without_sectors(monkeypatch):
     monkeypatch.setattr(cr.Registry, "discover", cr.Registry.of)
+    monkeypatch.setattr(installation, "_is_installed", lambda _: False)
 
 
 @pytest.mark.slow
