@@ -40,6 +40,8 @@ from covenant_rules.files.covenant_xlsx.reader import (
 from covenant_rules.files.covenant_xlsx.targets import TargetColumn, take_target, target_columns
 from covenant_rules.output.xlsx.review import take_review_rows, write_review
 from covenant_rules.output.xlsx.writer import DIGITS, LONGEST_TEXT, Book, fit, page
+from covenant_rules.rules.ready import all_settings, day_text
+from covenant_rules.rules.standing import is_dated, last_day
 from covenant_rules.text.diagnostics import ReportError, diagnostic
 from covenant_rules.text.language import Language, Text, id_of, say, word, words
 
@@ -265,7 +267,8 @@ class _Book(Book):
     def __init__(self, title: str, registry: Registry, language: Language) -> None:
         super().__init__(title)
         self.registry, self.language = registry, language
-        self.ready = {f"{layout.READY} {one.id}": one for one in registry.ready_criteria}
+        current_first = sorted(registry.ready_criteria, key=lambda one: is_dated(one, registry))
+        self.ready = {f"{layout.READY} {one.id}": one for one in current_first}
 
     def meaning(self, key: str) -> str:
         """Return what a key of the sheet means."""
@@ -279,7 +282,13 @@ class _Book(Book):
     def label(self, rule: str) -> str:
         """Return a rule as it is chosen: its title, then its id, which alone is read."""
         known = self.registry.rules.get(rule) or self.ready.get(rule)
-        return rule if known is None else f"{known.title.in_(self.language)} — {rule}"
+        if known is None:
+            return rule
+        title = known.title
+        until = last_day(self.ready[rule], self.registry) if rule in self.ready else None
+        if until is not None:
+            title = word("commands.until").filled(title, day_text(until))
+        return f"{title.in_(self.language)} — {rule}"
 
     def table(
         self,
@@ -402,7 +411,9 @@ class _Book(Book):
                 sheet.write_string(row, column, text, self.style("text"))
             fit(sheet, row, (self.label(rule.id), *asked), widths)
         for row, (name, ready) in enumerate(self.ready.items(), 1 + len(self.registry.rules)):
-            settings = "\n".join(str(told(one, "with", self.language)) for one in ready.settings)
+            settings = "\n".join(
+                str(told(one, "with", self.language)) for one in all_settings(ready)
+            )
             texts = (self.label(name), ready.source.text.in_(self.language), settings)
             for column, text in enumerate(texts):
                 sheet.write_string(row, column, text, self.style("text"))
