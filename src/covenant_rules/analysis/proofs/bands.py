@@ -8,7 +8,6 @@ from fractions import Fraction
 
 from covenant_rules.analysis.proofs.extremes import DOWN, UP, Extremes
 from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, Figures, NoFigures
-from covenant_rules.analysis.proofs.sums import replaced
 from covenant_rules.formula import tree
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.table import Band
@@ -31,17 +30,17 @@ def figures_within(node: Node, band: Band, extremes: Extremes) -> Figures | NoFi
         return IMPOSSIBLE
     if band.meets(Interval(least.value, greatest.value)):
         between = _between(node, band, extremes, least.figures, greatest.figures)
-        if not isinstance(between, NoFigures):
+        if between is not None:
             return between
     return extremes.solve(node, *_in_band(node, band))
 
 
 def _between(
     node: Node, band: Band, extremes: Extremes, worst: Figures, best: Figures
-) -> Figures | NoFigures:
+) -> Figures | None:
     """Go from the worst report to the best, cluster by cluster, and look closer where the band is passed."""
     space = extremes.space
-    clusters = list(dict.fromkeys(space.tied_to([name]) for name in space.names_in(node)))
+    clusters = space.clusters_in(node)
     from_below = Band(low=band.low, with_low=band.with_low)
 
     def after(steps: int) -> dict[str, Fraction]:
@@ -58,10 +57,7 @@ def _between(
     if band.holds(space.value(node, figures)):
         return figures
     near = clusters[max(0, steps - FREED_CLUSTERS) : steps + 1]
-    freed = {name for cluster in near for name in cluster}
-    fixed = {name: Constant(value) for name, value in figures.items() if name not in freed}
-    solved = space.solve(*_in_band(replaced([node], fixed)[node], band))
-    return solved if isinstance(solved, NoFigures) else {**figures, **solved}
+    return space.solve_near(figures, near, *_in_band(node, band))
 
 
 def _in_band(node: Node, band: Band) -> Sequence[Node]:

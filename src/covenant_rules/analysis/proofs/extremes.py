@@ -11,7 +11,14 @@ from fractions import Fraction
 
 from attrs import frozen
 
-from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, UNKNOWN, Figures, NoFigures
+from covenant_rules.analysis.proofs.solver import (
+    IMPOSSIBLE,
+    NARROWING_EFFORT,
+    UNKNOWN,
+    VERDICT_EFFORT,
+    Figures,
+    NoFigures,
+)
 from covenant_rules.analysis.proofs.space import Space
 from covenant_rules.analysis.proofs.sums import RISING_OPERATORS, replaced, sum_of, terms_of
 from covenant_rules.formula import tree
@@ -25,6 +32,8 @@ MOST_DEPTH = 60  # of taking apart; what lies deeper is asked whole
 MOST_ROUNDS = 14  # of asking the solver for a better value
 MOST_CLIMBED = 2000  # symbols times nodes of a formula that is tried value by value
 CLIMBS = 3
+WINDOW = 8  # clusters that are changed together
+MOST_WINDOWS = 50
 
 
 @frozen
@@ -80,11 +89,21 @@ class Extremes:
             return extreme.figures
         if extreme.bound is not None and sign * extreme.bound <= sign * limit:
             return IMPOSSIBLE
-        return self.solve(node, beyond(node, limit, sign))
+        wanted = beyond(node, limit, sign)
+        answer = self.solve(node, wanted)
+        if answer is not UNKNOWN:
+            return answer
+        # Too hard as a whole, a fault may still lie in a few neighbouring criteria.
+        clusters = self.space.clusters_in(node)
+        for first in range(0, len(clusters), WINDOW // 2)[:MOST_WINDOWS]:
+            near = self.space.solve_near(extreme.figures, clusters[first : first + WINDOW], wanted)
+            if near is not None:
+                return near
+        return UNKNOWN
 
-    def solve(self, node: Node, *wanted: Node) -> Figures | NoFigures:
+    def solve(self, node: Node, *wanted: Node, effort: int = VERDICT_EFFORT) -> Figures | NoFigures:
         """Return figures for some conditions on *node*; the solver is told the proved bounds of its parts."""
-        return self.space.solve(*wanted, *self._proved_bounds(node))
+        return self.space.solve(*wanted, *self._proved_bounds(node), effort=effort)
 
     def _proved_bounds(self, node: Node) -> Iterator[Node]:
         for part in tree.arrange([node]):
@@ -231,7 +250,7 @@ class Extremes:
             if turn == 1 and bound is not None:
                 limit = bound
                 wanted = _within(node, bound, -sign)
-            answer = self.solve(node, wanted)
+            answer = self.solve(node, wanted, effort=NARROWING_EFFORT)
             if answer is UNKNOWN and turn != 1:
                 break
             if answer is IMPOSSIBLE:

@@ -73,7 +73,7 @@ class Reports:
         self._declare_figures()
         numbers = (number for parts in self._criteria() for number in parts.numbers)
         self._fix(self.formula.total, self.formula.sheet.sides.with_penalty, *numbers)
-        conditions = [*self._checks(), *self._bounds_of_aggregates()]
+        conditions = [*self._checks(), *self._assessed(), *self._bounds_of_aggregates()]
         limits = ranges(conditions)
         # What is true or false whatever is reported says nothing about reports.
         binding = [one for one in dict.fromkeys(conditions) if holds(limits[one]) is None]
@@ -91,8 +91,7 @@ class Reports:
         """Whether a mark could change the total."""
         roles = (role_of(symbol.name) for symbol in symbols(self.formula.total))
         return any(
-            role in (Role.WAIVED, Role.ABSENT)
-            or (role is Role.APPLIES and self._is_optional(key[0]))
+            role in (Role.WAIVED, Role.ABSENT) or (role is Role.APPLIES and _is_of_node(key[0]))
             for role, key in roles
         )
 
@@ -162,7 +161,7 @@ class Reports:
         known = self.party.evidence.of_symbol(role, key)
         if role is Role.WAIVED and self.with_marks:
             return self._mark(Mark.WAIVER, key[0])
-        if role is Role.APPLIES and self.with_marks and known == ON and self._is_optional(key[0]):
+        if role is Role.APPLIES and self.with_marks and known == ON and _is_of_node(key[0]):
             return tree.apply(Op.NOT, self._mark(Mark.NOT_APPLICABLE, key[0]))
         if known is not None and known.exact is not None:
             return Constant(known.exact)
@@ -173,12 +172,6 @@ class Reports:
         quantity = _on_grid(symbol.quantity.within(limits.low, limits.high), [])
         self.supposed[symbol.name] = self._opened(Symbol(symbol.name, quantity))
         return self.supposed[symbol.name]
-
-    def _is_optional(self, mark: str) -> bool:
-        """Say whether a report decides if this applies; a registration does for periods and posts."""
-        node = mark.partition("@")[0]
-        of_posts = (node in nodes for nodes in self.party.covenant.posts.values())
-        return bool(node) and not any(of_posts)
 
     def _mark(self, kind: Mark, subject: str) -> Symbol:
         name = f"{kind} {subject}"
@@ -231,6 +224,20 @@ class Reports:
                 steps = tree.multiply(Constant(1 / Fraction(*check.step)), value)
                 yield tree.apply(Op.EQUAL, steps, tree.rounded(steps, 0, RoundingMode.FLOOR))
 
+    def _assessed(self) -> Iterator[Node]:
+        """Yield that exemptions leave something to assess in each period; else the period would not count."""
+        covenant = self.party.covenant
+        for period in self.party.evidence.participation.counting if self.with_marks else ():
+            nodes = self.formula.periods[period].nodes
+            applying = [
+                tree.all_of(nodes[content.id].applies, nodes[criterion.id].applies)
+                for content in covenant.contents
+                for criterion in content.criteria
+                if criterion.points
+            ]
+            if applying:
+                yield self.fixed(tree.any_of(*applying))
+
     def _bounds_of_aggregates(self) -> Iterator[Node]:
         """Yield what follows for the bloc from the unit being in it, and note the unit's own share."""
         for name in list(self.aggregates):
@@ -263,6 +270,11 @@ class Reports:
             return None
         is_compared = any(role_of(symbol.name)[0] is Role.BLOC for symbol in symbols(node))
         return self.fixed(node) if self._is_reported(node) and not is_compared else None
+
+
+def _is_of_node(mark: str) -> bool:
+    """Say whether *mark* names a content or criterion rather than a period, which a registration decides."""
+    return not mark.startswith("@")
 
 
 def measures_of(line: Line, covenant: Covenant) -> list[str]:

@@ -7,6 +7,7 @@ same shape ask the same question.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from enum import Enum
 from fractions import Fraction
 from itertools import combinations, product
 from math import ceil, floor, prod
@@ -20,14 +21,31 @@ from covenant_rules.formula.table import Band, Table
 from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol, arrange, compute
 
 MOST_CASES = 130  # a factor with so few values is multiplied case by case, which stays linear
-MOST_COMPARED = 24  # quotients or roots of one question whose order is stated pair by pair
+MOST_COMPARED = (
+    24  # roundings, quotients or roots of one question whose order is stated pair by pair
+)
 
 _COMPARISONS = {Op.AT_LEAST: ">=", Op.MORE: ">", Op.EQUAL: "="}
 _CONNECTIVES = {Op.ALL: "and true", Op.ANY: "or false", Op.NOT: "not"}
+_ROUNDING_ERRORS = {
+    RoundingMode.FLOOR: Band(Fraction(-1), Fraction(0), with_low=False),
+    RoundingMode.CEILING: Band(Fraction(0), Fraction(1), with_high=False),
+    RoundingMode.DOWN: Band(Fraction(-1), Fraction(1), with_low=False, with_high=False),
+    RoundingMode.HALF_UP: Band(Fraction(-1, 2), Fraction(1, 2)),
+    RoundingMode.HALF_EVEN: Band(Fraction(-1, 2), Fraction(1, 2)),
+}
 
 
 class UnknownOperatorError(Exception):
     """A formula has an operator without a translation; nothing is proved about it."""
+
+
+class Precision(Enum):
+    """How much of the arithmetic a solver is told."""
+
+    ROUGH = "rough"  # as `LINEAR`, and a rounded number is a free value within a step of the unrounded one
+    LINEAR = "linear"  # a product or a quotient of unknowns is a free value within its range
+    EXACT = "exact"
 
 
 @frozen
@@ -44,16 +62,16 @@ class Script:
     is_linear: bool
 
 
-def translate(conditions: Sequence[Node], *, relaxed: bool = False) -> Script:
+def translate(conditions: Sequence[Node], precision: Precision = Precision.EXACT) -> Script:
     """Return the question whether all *conditions* can hold together.
 
-    A root or a logarithm is a free value within its range, and if *relaxed* so is a product or a quotient of
-    unknowns. More is then possible than in truth: "no" remains a proof, but "yes" must be checked.
+    What is a free value at this *precision* makes more possible than is in truth: "no" remains a proof, but "yes"
+    must be checked. A root or a logarithm is always a free value within its range.
 
     Raises:
         UnknownOperatorError: an operator has no translation.
     """
-    writer = _Writer(conditions, relaxed=relaxed)
+    writer = _Writer(conditions, precision)
     for node in arrange(conditions):
         writer.define(node)
     writer.state_orders()
@@ -105,15 +123,16 @@ def _in_band(value: str, band: Band) -> str:
 class _Writer:
     """Writes one definition for each node, its arguments first."""
 
-    def __init__(self, roots: Sequence[Node], *, relaxed: bool) -> None:
+    def __init__(self, roots: Sequence[Node], precision: Precision) -> None:
         self.roots = roots
-        self.relaxed = relaxed
+        self.precision = precision
         self.lines: list[str] = []
         self.symbols: list[Symbol] = []
         self.is_linear = True
         self.numbers: dict[Node, str] = {}
         self.truths: dict[Node, str] = {}
         self.cases: dict[Node, Sequence[Fraction]] = {}
+        self.switches: set[Node] = set()  # 0 or 1, and linear in a variable
         self.ordered: dict[object, list[Apply]] = {}
         self._limits: Mapping[Node, Interval] | None = None
 
@@ -130,6 +149,10 @@ class _Writer:
             self.cases[node] = [node.value]
         elif isinstance(node, Symbol):
             self.numbers[node] = self._variable(node)
+        elif node.op is Op.NOT and node.args[0] in self.switches:
+            self.numbers[node] = f"(- 1.0 {self.numbers[node.args[0]]})"
+            self.cases[node] = self.cases[node.args[0]]
+            self.switches.add(node)
         elif node.op in _COMPARISONS:
             left, right = (self.numbers[arg] for arg in node.args)
             self._define_condition(node, f"({_COMPARISONS[node.op]} {left} {right})")
@@ -165,6 +188,8 @@ class _Writer:
         self.require(_in_band(f"(to_real {name})", Band(first, last)))
         if first is not None and last == first + 1:
             self.cases[symbol] = [first * grain, (first + 1) * grain]
+            if self.cases[symbol] == [0, 1]:
+                self.switches.add(symbol)
         return f"(* {_literal(grain)} (to_real {name}))"
 
     def _operator(self, node: Apply) -> str:  # noqa: C901  (one case for each operator)
@@ -186,21 +211,45 @@ class _Writer:
             case Op.MINIMUM | Op.MAXIMUM:
                 return self._extreme(args, "<=" if node.op is Op.MINIMUM else ">=")
             case Op.WHEN:
-                return f"(ite {self.truth(node.args[0])} {args[1]} {args[2]})"
+                return self._choice(node)
             case Op.STEPS:
                 count = self._quotient(None, f"(- {args[0]} {args[1]})", node.args[2])
-                return self._extreme([self._named(_floor(count)), "0.0"], ">=")
+                return self._extreme([self._whole(count, RoundingMode.FLOOR), "0.0"], ">=")
             case Op.ROUND if isinstance(node.data, tuple):
+                self.ordered.setdefault((node.op, node.data), []).append(node)
                 decimals, mode = node.data
                 scale = _literal(Fraction(10) ** decimals)
                 scaled = self._named(f"(* {scale} {args[0]})")
-                return f"(/ {_whole_number(scaled, mode)} {scale})"
+                return self._within_range(node, f"(/ {self._whole(scaled, mode)} {scale})")
             case Op.ROOT | Op.LOGARITHM:
                 self.ordered.setdefault((node.op, node.data), []).append(node)
                 return self._free_value(node)
             case Op.TABLE if isinstance(node.data, Table):
                 return self._table(node.data, args)
         raise UnknownOperatorError(node.op)
+
+    def _whole(self, value: str, mode: RoundingMode) -> str:
+        if self.precision is not Precision.ROUGH:
+            return self._named(_whole_number(value, mode))
+        whole = self._free_value(None)
+        self.require(_in_band(f"(- {whole} {value})", _ROUNDING_ERRORS[mode]))
+        return whole
+
+    def _choice(self, node: Apply) -> str:
+        condition, then, otherwise = node.args
+        choice = f"(ite {self.truth(condition)} {self.numbers[then]} {self.numbers[otherwise]})"
+        if condition not in self.switches:
+            return choice
+        # Bounds that are linear in a switch spare the solver from trying all combinations of switches.
+        choice = self._named(choice)
+        switch = self.numbers[condition]
+        on = self._range_of(then)
+        off = self._range_of(otherwise)
+        for comparison, if_on, if_off in ((">=", on.low, off.low), ("<=", on.high, off.high)):
+            if if_on is not None and if_off is not None:
+                bound = f"(+ {_literal(if_off)} (* {_literal(if_on - if_off)} {switch}))"
+                self.require(f"({comparison} {choice} {bound})")
+        return choice
 
     def _extreme(self, args: Sequence[str], comparison: str) -> str:
         best = args[0]
@@ -220,7 +269,7 @@ class _Writer:
         result = f"(* 1.0 {' '.join(self.numbers[arg] for arg in unknown)})" if unknown else "1.0"
         if len(unknown) > 1:
             self.is_linear = False
-            if self.relaxed:
+            if self.precision is not Precision.EXACT:
                 return self._free_value(node)
         for factor in (arg for arg in node.args if arg in self.cases):
             factors = {value: value for value in self.cases[factor]}
@@ -237,7 +286,7 @@ class _Writer:
             self.ordered.setdefault(whole, []).append(node)
         divisor = self.numbers[whole]
         quotient = self._free_value(node)
-        if not self.relaxed:
+        if self.precision is Precision.EXACT:
             self.require(f"(or (= {divisor} 0.0) (= (* {quotient} {divisor}) {part}))")
         # What tells a share from an excess is linear, as a fraction and in per cent.
         for mark in map(_literal, (0, 1, 100)):
@@ -259,10 +308,12 @@ class _Writer:
         """Return a new unknown, within the range of a node."""
         name = f"f{len(self.lines)}"
         self.lines.append(f"(declare-const {name} Real)")
-        if like is not None:
-            limits = self._range_of(like)
-            self.require(_in_band(name, Band(limits.low, limits.high)))
-        return name
+        return name if like is None else self._within_range(like, name)
+
+    def _within_range(self, node: Node, value: str) -> str:
+        limits = self._range_of(node)
+        self.require(_in_band(value, Band(limits.low, limits.high)))
+        return value
 
     def _range_of(self, node: Node) -> Interval:
         if self._limits is None:
@@ -297,12 +348,12 @@ class _Writer:
             self.cases[node] = distinct
 
     def state_orders(self) -> None:
-        """State that roots, logarithms and quotients by the same divisor keep the order of their arguments."""
+        """State that roundings, roots, logarithms and quotients by the same divisor keep the order of their arguments."""
         for alike in self.ordered.values():
             for first, second in combinations(alike[:MOST_COMPARED], 2):
                 left = self.numbers[first.args[0]]
                 right = self.numbers[second.args[0]]
-                if first.op is Op.ROOT:
+                if first.op in (Op.ROOT, Op.ROUND):
                     provided = "true"
                 elif first.op is Op.LOGARITHM:
                     provided = f"(or (= {left} {right}) (and (> {left} 0.0) (> {right} 0.0)))"

@@ -2,18 +2,24 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from enum import Enum
 from fractions import Fraction
 from typing import Any
 
-from covenant_rules.analysis.proofs.smtlib import Script, UnknownOperatorError, translate
+from covenant_rules.analysis.proofs.smtlib import Precision, Script, UnknownOperatorError, translate
 from covenant_rules.analysis.proofs.sums import replaced
 from covenant_rules.formula.tree import Apply, Constant, Node, Op, arrange, evaluate, symbols
 
-# In Z3's own steps, never in seconds: a verdict is the same on a slow machine and on a fast one.
-LINEAR_EFFORT = 3_000_000
-NONLINEAR_EFFORT = 300_000
+# Efforts are in Z3's own steps, never in seconds: a verdict is the same on a slow machine and on a fast one.
+VERDICT_EFFORT = 4_000_000
+NARROWING_EFFORT = 800_000
+# After so many failures with one effort, a covenant has shown that it is hard, and gets only a share of it.
+PATIENCE = 6
+SMALL_SHARE = 10
+# Z3's two simplex solvers; each decides at once some questions on which the other fails.
+ARITHMETICS = (6, 2)
 ROUND_DIVISORS = (100, 1000)
 
 Figures = Mapping[str, Fraction]
@@ -34,7 +40,8 @@ class Solver:
 
     def __init__(self, z3: Any) -> None:
         self._z3 = z3
-        self._answers: dict[str, Sequence[Fraction] | NoFigures] = {}
+        self._answers: dict[tuple[str, int, int], Sequence[Fraction] | NoFigures] = {}
+        self._failures = Counter[int]()
 
     @classmethod
     def installed(cls) -> Solver:
@@ -52,57 +59,67 @@ class Solver:
         """Whether there is a solver to ask."""
         return self._z3 is not None
 
-    def solve(self, conditions: Sequence[Node]) -> Figures | NoFigures:
+    def solve(
+        self, conditions: Sequence[Node], effort: int = VERDICT_EFFORT
+    ) -> Figures | NoFigures:
         """Return values of the symbols for which all *conditions* hold, or why there are none."""
         if not self.is_installed:
             return UNKNOWN
+        granted = effort if self._failures[effort] < PATIENCE else effort // SMALL_SHARE
         try:
-            return self._solve(conditions)
+            answer = self._solve(conditions, granted)
         except UnknownOperatorError:
             return UNKNOWN
+        if answer is UNKNOWN:
+            self._failures[effort] += 1
+        return answer
 
-    def _solve(self, conditions: Sequence[Node]) -> Figures | NoFigures:
-        relaxed = translate(conditions, relaxed=True)
-        answer = self._checked(relaxed, conditions, {}, LINEAR_EFFORT)
-        if answer is IMPOSSIBLE or relaxed.is_linear:
-            return answer
+    def _solve(self, conditions: Sequence[Node], effort: int) -> Figures | NoFigures:
+        """Ask from the easiest form of the question to the hardest, until one decides it."""
+        rough = translate(conditions, Precision.ROUGH)
+        values = self._linear(rough, effort)
+        if isinstance(values, NoFigures):
+            return values  # a finer form would be harder still
+        answer = _checked(rough, values, conditions, {})
 
         # With its divisors fixed a question is mostly linear, and its figures are round.
         for fixed in _round_divisors(conditions):
             simpler = replaced(conditions, {name: Constant(fixed[name]) for name in fixed})
-            script = translate([simpler[condition] for condition in conditions], relaxed=True)
-            figures = self._checked(script, conditions, fixed, LINEAR_EFFORT)
+            script = translate([simpler[one] for one in conditions], Precision.LINEAR)
+            figures = _checked(script, self._linear(script, effort // 2), conditions, fixed)
             if not isinstance(figures, NoFigures):
                 return figures
-        if answer is not UNKNOWN:
-            return answer
-        return self._checked(translate(conditions), conditions, {}, NONLINEAR_EFFORT)
+        if answer is UNKNOWN:
+            linear = translate(conditions, Precision.LINEAR)
+            answer = _checked(linear, self._linear(linear, effort), conditions, {})
+        if answer is UNKNOWN and not rough.is_linear:
+            exact = translate(conditions)
+            values = self._answer(exact, effort // SMALL_SHARE, ARITHMETICS[0])
+            answer = _checked(exact, values, conditions, {})
+        return answer
 
-    def _checked(
-        self, script: Script, conditions: Sequence[Node], fixed: Figures, effort: int
-    ) -> Figures | NoFigures:
-        """Return the solver's answer; a solution that the exact arithmetic denies is none."""
-        if script.text not in self._answers:
-            self._answers[script.text] = self._ask(script, effort)
-        values = self._answers[script.text]
-        if isinstance(values, NoFigures):
-            return values
-        figures = dict(fixed)
-        for symbol, value in zip(script.symbols, values, strict=True):
-            figures[symbol.name] = value * (symbol.quantity.grain or 1)
-        for symbol in symbols(*conditions):
-            if symbol.name not in figures:  # a fixed divisor has made it irrelevant
-                figures[symbol.name] = min(symbol.quantity.probes([Fraction(0)]), key=abs)
-            if not symbol.quantity.range.contains(figures[symbol.name]):
-                return UNKNOWN
-        return figures if all(evaluate(conditions, figures)) else UNKNOWN
+    def _linear(self, script: Script, effort: int) -> Sequence[Fraction] | NoFigures:
+        for arithmetic in ARITHMETICS:
+            values = self._answer(script, effort, arithmetic)
+            if values is not UNKNOWN:
+                return values
+        return UNKNOWN
 
-    def _ask(self, script: Script, effort: int) -> Sequence[Fraction] | NoFigures:
+    def _answer(
+        self, script: Script, effort: int, arithmetic: int
+    ) -> Sequence[Fraction] | NoFigures:
+        key = (script.text, effort, arithmetic)
+        if key not in self._answers:
+            self._answers[key] = self._ask(script, effort, arithmetic)
+        return self._answers[key]
+
+    def _ask(self, script: Script, effort: int, arithmetic: int) -> Sequence[Fraction] | NoFigures:
         z3 = self._z3
         # In a context of its own, an answer does not depend on the questions before it.
         context = z3.Context()
-        solver = z3.SimpleSolver(ctx=context)
-        solver.set(rlimit=effort)
+        solver = z3.SimpleSolver(ctx=context)  # the tactics of `Solver` give up by the clock
+        solver.set(rlimit=effort, relevancy=0)
+        solver.set("arith.solver", arithmetic)
         solver.from_string(script.text)
         verdict = solver.check()
         if verdict == z3.unsat:
@@ -118,6 +135,26 @@ class Solver:
                 value = value.approx()
             values.append(Fraction(value.as_string()))
         return values
+
+
+def _checked(
+    script: Script,
+    values: Sequence[Fraction] | NoFigures,
+    conditions: Sequence[Node],
+    fixed: Figures,
+) -> Figures | NoFigures:
+    """Return the solver's *values* as figures; a solution that the exact arithmetic denies is none."""
+    if isinstance(values, NoFigures):
+        return values
+    figures = dict(fixed)
+    for symbol, value in zip(script.symbols, values, strict=True):
+        figures[symbol.name] = value * (symbol.quantity.grain or 1)
+    for symbol in symbols(*conditions):
+        if symbol.name not in figures:  # a fixed divisor has made it irrelevant
+            figures[symbol.name] = min(symbol.quantity.probes([Fraction(0)]), key=abs)
+        if not symbol.quantity.range.contains(figures[symbol.name]):
+            return UNKNOWN
+    return figures if all(evaluate(conditions, figures)) else UNKNOWN
 
 
 def _round_divisors(conditions: Sequence[Node]) -> Iterator[Figures]:

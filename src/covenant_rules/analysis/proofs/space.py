@@ -8,7 +8,14 @@ from fractions import Fraction
 from functools import cached_property, lru_cache
 from math import ceil, floor
 
-from covenant_rules.analysis.proofs.solver import Figures, NoFigures, Solver
+from covenant_rules.analysis.proofs.solver import (
+    NARROWING_EFFORT,
+    VERDICT_EFFORT,
+    Figures,
+    NoFigures,
+    Solver,
+)
+from covenant_rules.analysis.proofs.sums import replaced
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Calculation, Constant, Node, Symbol, arrange
@@ -120,10 +127,25 @@ class Space:
         """Say whether *figures* keep the conditions on *names*."""
         return all(self.value(condition, figures) for condition in self.conditions_on(names))
 
-    def solve(self, *wanted: Node) -> Figures | NoFigures:
+    def solve(self, *wanted: Node, effort: int = VERDICT_EFFORT) -> Figures | NoFigures:
         """Return figures of this space for which the *wanted* conditions hold too."""
         names = self.tied_to(name for node in wanted for name in self.names_in(node))
-        return self.solver.solve([*wanted, *self.conditions_on(names)])
+        return self.solver.solve([*wanted, *self.conditions_on(names)], effort)
+
+    def clusters_in(self, node: Node) -> list[tuple[str, ...]]:
+        """Return the clusters of the symbols under *node*, in order of appearance."""
+        return list(dict.fromkeys(self._clusters[name] for name in self.names_in(node)))
+
+    def solve_near(
+        self, figures: Figures, freed: Iterable[Sequence[str]], *wanted: Node
+    ) -> Figures | None:
+        """Return *figures* with only the *freed* clusters changed so that the *wanted* conditions hold."""
+        start = {**self.plain, **figures}
+        free = {name for cluster in freed for name in cluster}
+        fixed = {name: Constant(value) for name, value in start.items() if name not in free}
+        simpler = replaced(wanted, fixed)
+        solved = self.solve(*(simpler[one] for one in wanted), effort=NARROWING_EFFORT)
+        return None if isinstance(solved, NoFigures) else start | dict(solved)
 
     def values_to_try(self, name: str, nodes: Iterable[Node]) -> Sequence[Fraction]:
         """Return the values of a symbol at which something may happen in *nodes*, plain ones first."""

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
 
 from covenant_rules.formula import tree
-from covenant_rules.formula.tree import Apply, Constant, Node, Op
+from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol
 
 ONE = Fraction(1)
 # Their value never falls when an argument rises.
@@ -50,9 +50,35 @@ def sum_of(factors: Mapping[Node, Fraction], terms: Iterable[Node]) -> Node:
 
 def replaced(roots: Iterable[Node], values: Mapping[str, Node]) -> dict[Node, Node]:
     """Return what each node under *roots* becomes with other formulas for some symbols; constants are folded."""
-    nodes = tree.arrange(roots)
-    done: dict[Node, Node] = {
-        node: values.get(node.name, node) for node in nodes if isinstance(node, tree.Symbol)
-    }
-    tree.put_in([node for node in nodes if not isinstance(node, tree.Symbol)], {}, done)
+    done: dict[Node, Node] = {}
+    for node in tree.arrange(roots):
+        if isinstance(node, Apply):
+            done[node] = _simplified(node, [done[arg] for arg in node.args])
+        elif isinstance(node, Symbol):
+            done[node] = values.get(node.name, node)
+        else:
+            done[node] = node
     return done
+
+
+def _simplified(node: Apply, args: Sequence[Node]) -> Node:
+    """Return the operator of *node* applied to *args*, without what constants among them decide."""
+    match node.op, args:
+        case Op.ADD, _:
+            return tree.add(*args)
+        case Op.MULTIPLY, (left, right):
+            return tree.multiply(left, right)
+        case Op.SUBTRACT, (left, right):
+            return tree.subtract(left, right)
+        case Op.WHEN, (Apply(Op.AT_LEAST, compared), *branches) if compared == tuple(branches):
+            return tree.maximum(*branches)  # the best of two criteria
+        case Op.WHEN, _:
+            return tree.when(*args)
+        case Op.ALL | Op.ANY, _:
+            deciding = node.op is Op.ANY
+            if any(isinstance(arg, Constant) and bool(arg.value) == deciding for arg in args):
+                return tree.constant(int(deciding))
+            args = [arg for arg in args if not isinstance(arg, Constant)]
+            if len(args) == 1 and isinstance(args[0], Apply) and args[0].op in tree.CONDITIONS:
+                return args[0]
+    return tree.apply(node.op, *args, data=node.data)
