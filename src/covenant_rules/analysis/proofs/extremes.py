@@ -32,8 +32,6 @@ MOST_DEPTH = 60  # of taking apart; what lies deeper is asked whole
 MOST_ROUNDS = 14  # of asking the solver for a better value
 MOST_CLIMBED = 2000  # symbols times nodes of a formula that is tried value by value
 CLIMBS = 3
-WINDOW = 8  # clusters that are changed together
-MOST_WINDOWS = 50
 
 
 @frozen
@@ -58,6 +56,10 @@ def beyond(node: Node, limit: Fraction, sign: int) -> Node:
 
 def _within(node: Node, limit: Fraction, sign: int) -> Node:
     return tree.apply(Op.NOT, beyond(node, limit, sign))
+
+
+def _with_values(node: Node, values: Figures) -> Node:
+    return replaced([node], {name: Constant(value) for name, value in values.items()})[node]
 
 
 def _end(limits: Interval, sign: int) -> Fraction | None:
@@ -89,17 +91,10 @@ class Extremes:
             return extreme.figures
         if extreme.bound is not None and sign * extreme.bound <= sign * limit:
             return IMPOSSIBLE
-        wanted = beyond(node, limit, sign)
-        answer = self.solve(node, wanted)
-        if answer is not UNKNOWN:
-            return answer
-        # Too hard as a whole, a fault may still lie in a few neighbouring criteria.
-        clusters = self.space.clusters_in(node)
-        for first in range(0, len(clusters), WINDOW // 2)[:MOST_WINDOWS]:
-            near = self.space.solve_near(extreme.figures, clusters[first : first + WINDOW], wanted)
-            if near is not None:
-                return near
-        return UNKNOWN
+        at_ends = self._directed_ends(node, ranges([node]), sign)
+        rest = _with_values(node, at_ends)
+        answer = self.solve(rest, beyond(rest, limit, sign))
+        return answer if isinstance(answer, NoFigures) else {**answer, **at_ends}
 
     def solve(self, node: Node, *wanted: Node, effort: int = VERDICT_EFFORT) -> Figures | NoFigures:
         """Return figures for some conditions on *node*; the solver is told the proved bounds of its parts."""
@@ -118,8 +113,7 @@ class Extremes:
         limits = ranges([node])
         at_ends = self._directed_ends(node, limits, sign)
         if at_ends:
-            constants = {name: Constant(value) for name, value in at_ends.items()}
-            rest = self.of(replaced([node], constants)[node], sign, depth)
+            rest = self.of(_with_values(node, at_ends), sign, depth)
             return Extreme(rest.value, {**rest.figures, **at_ends}, rest.bound)
 
         factors = terms_of(node)

@@ -348,7 +348,7 @@ class _Writer:
             self.cases[node] = distinct
 
     def state_orders(self) -> None:
-        """State that roundings, roots, logarithms and quotients by the same divisor keep the order of their arguments."""
+        """State that roundings, roots, logarithms and quotients by one divisor keep the order of their arguments."""
         for alike in self.ordered.values():
             for first, second in combinations(alike[:MOST_COMPARED], 2):
                 left = self.numbers[first.args[0]]
