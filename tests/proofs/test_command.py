@@ -6,15 +6,25 @@ import sys
 
 import pytest
 import yaml
-from tests.support.small_covenants import COUNT, SHARE, banded, covenant, criterion, per_case, percentage
+from tests.support.small_covenants import (
+    COUNT,
+    SHARE,
+    banded,
+    covenant,
+    criterion,
+    per_case,
+    percentage,
+)
 
-from covenant_rules.cli import main
+from covenant_rules.cli import run
 from covenant_rules.testing import invariants
 
 MEASURES = {"x": SHARE, "n": COUNT}
 SOUND = covenant([criterion(100, percentage("x"))], {"x": SHARE})
 TOO_MANY = covenant([criterion(105, percentage("x"))], {"x": SHARE}, points=100)
-GATED = covenant([criterion(5, percentage("x"), per_case("penalty", "n", 1, only_if="full"))], MEASURES)
+GATED = covenant(
+    [criterion(5, percentage("x"), per_case("penalty", "n", 1, only_if="full"))], MEASURES
+)
 OUT_OF_REACH = covenant([criterion(5, banded("x", {">= 50": 4, "< 50": 0}))], {"x": SHARE})
 
 
@@ -31,12 +41,17 @@ def written(folder, definition):
         (TOO_MANY, "en", 1, "these figures give 105 points, and the covenant allows 100"),
         (TOO_MANY, "vi", 1, "các số liệu này cho 105 điểm, mà giao ước chỉ cho phép 100"),
         (GATED, "vi", 1, "từ 99,9 % thành 100 % là tốt hơn, nhưng mất 0,995 điểm ở 1.1"),
-        (OUT_OF_REACH, "en", 1, "no report earns the full 5 points of 1.1 “Item”; none gets more than 4"),
+        (
+            OUT_OF_REACH,
+            "en",
+            1,
+            "no report earns the full 5 points of 1.1 “Item”; none gets more than 4",
+        ),
         (SOUND | {"rounding": None}, "en", 1, "Nothing was proved"),
     ],
 )
 def test_the_command_says_what_it_found(definition, language, code, sentence, tmp_path, capsys):
-    assert main(["check", "--prove", written(tmp_path, definition), "--lang", language]) == code
+    assert run(["check", "--prove", written(tmp_path, definition), "--lang", language]) == code
     assert sentence in capsys.readouterr().out
 
 
@@ -44,7 +59,7 @@ def test_json_has_the_diagnostics_and_a_proof_of_each_covenant(tmp_path, capsys)
     written(tmp_path / "a", SOUND)
     written(tmp_path / "b", TOO_MANY)
 
-    code = main(["check", "--prove", str(tmp_path), "--format", "json"])
+    code = run(["check", "--prove", str(tmp_path), "--format", "json"])
 
     document = json.loads(capsys.readouterr().out)
     sound, faulty = document["proofs"]
@@ -57,7 +72,7 @@ def test_json_has_the_diagnostics_and_a_proof_of_each_covenant(tmp_path, capsys)
 def test_without_the_solver_the_command_says_what_to_install(tmp_path, capsys, monkeypatch):
     monkeypatch.setitem(sys.modules, "z3", None)
 
-    assert main(["check", "--prove", written(tmp_path, SOUND), "--lang", "en"]) != 0
+    assert run(["check", "--prove", written(tmp_path, SOUND), "--lang", "en"]) != 0
     assert "pip install z3-solver" in capsys.readouterr().err
 
 
@@ -90,9 +105,14 @@ def test_loading_scoring_and_checking_never_import_the_solver(tmp_path):
     program = """
 import sys
 import covenant_rules as cr
-from covenant_rules.cli import main
+from covenant_rules.cli import run
 cr.evaluate(sys.argv[1], {"x": 5}).text()
-main(["check", sys.argv[1]])
+run(["check", sys.argv[1]])
 sys.exit("z3" in sys.modules)
 """
-    assert subprocess.run([sys.executable, "-c", program, written(tmp_path, SOUND)], check=False).returncode == 0
+    assert (
+        subprocess.run(
+            [sys.executable, "-c", program, written(tmp_path, SOUND)], check=False
+        ).returncode
+        == 0
+    )

@@ -2,6 +2,7 @@
 
 from copy import deepcopy
 from fractions import Fraction
+from functools import partial
 from itertools import product
 
 import pytest
@@ -17,6 +18,7 @@ import covenant_rules as cr
 from covenant_rules.analysis.proofs.bands import figures_within
 from covenant_rules.analysis.proofs.extremes import DOWN, UP, Extremes
 from covenant_rules.analysis.proofs.losses import Losses, Step
+from covenant_rules.analysis.proofs.prover import Prover
 from covenant_rules.analysis.proofs.smtlib import Precision, translate
 from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, NoFigures, Solver
 from covenant_rules.analysis.proofs.space import Space
@@ -29,7 +31,10 @@ from covenant_rules.testing.years.strategy import draw_year, seeded_tape
 pytestmark = pytest.mark.slow
 
 MANY = settings(
-    max_examples=examples(1000), deadline=None, derandomize=True, suppress_health_check=list(HealthCheck)
+    max_examples=examples(1000),
+    deadline=None,
+    derandomize=True,
+    suppress_health_check=list(HealthCheck),
 )
 # Each of these examples loads and proves a covenant, so shrinking one would take minutes.
 FEW = settings(MANY, max_examples=examples(200) // 2, phases=[Phase.generate])
@@ -68,7 +73,9 @@ def applied(op, first, second, third, mode=RoundingMode.HALF_UP):
     return Apply(op, arguments.get(op, (first, second)), data.get(op))
 
 
-LEAVES = st.sampled_from([*SYMBOLS, *SYMBOLS, *(Constant(Fraction(n, 2)) for n in (-3, 0, 1, 2, 5))])
+LEAVES = st.sampled_from(
+    [*SYMBOLS, *SYMBOLS, *(Constant(Fraction(n, 2)) for n in (-3, 0, 1, 2, 5))]
+)
 SMALL_FORMULAS = st.recursive(
     LEAVES,
     lambda inner: st.builds(
@@ -151,7 +158,9 @@ def test_losses_agree_with_brute_force(formula, condition, sign):
     assume(not space.seems_empty)
     scored = [(figures, evaluate([formula], figures)[0]) for figures in grid]
     falls = any(
-        lower["a"] < higher["a"] and lower | {"a": higher["a"]} == higher and sign * after < sign * before
+        lower["a"] < higher["a"]
+        and lower | {"a": higher["a"]} == higher
+        and sign * after < sign * before
         for (lower, before), (higher, after) in product(scored, repeat=2)
     )
 
@@ -180,7 +189,9 @@ OTHERS = st.builds(
     AMOUNTS,
     st.sampled_from(({}, {"only_if": "full"}, {"at_most": 1})),
 )
-LIMITS = st.sampled_from(({"floor": 0}, {"bonus": 1}, {"penalty": 1}, {"ceiling": 3}, {"net": {"high": 1}}))
+LIMITS = st.sampled_from(
+    ({"floor": 0}, {"bonus": 1}, {"penalty": 1}, {"ceiling": 3}, {"net": {"high": 1}})
+)
 CRITERIA = st.builds(
     lambda award, others, limits: small.criterion(3, award, *others, limits=limits),
     AWARDS,
@@ -190,7 +201,11 @@ CRITERIA = st.builds(
 
 
 @FEW
-@given(st.lists(CRITERIA, min_size=1, max_size=3), LIMITS, st.sampled_from(("line", "criterion", "total")))
+@given(
+    st.lists(CRITERIA, min_size=1, max_size=3),
+    LIMITS,
+    st.sampled_from(("line", "criterion", "total")),
+)
 def test_verdicts_on_a_covenant_agree_with_scoring_every_report(criteria, limits, stage):
     rounding = {"decimals": 1, "mode": "half_even", "at": stage}
     measures = dict.fromkeys("xyz", FEW_CASES)
@@ -269,7 +284,9 @@ def planted_criteria(kind, at):
 
 
 @FEW
-@given(st.integers(0, 10**6), st.sampled_from(("at_most", "better", "full_points")), st.integers(1, 99))
+@given(
+    st.integers(0, 10**6), st.sampled_from(("at_most", "better", "full_points")), st.integers(1, 99)
+)
 def test_a_fault_planted_in_a_drawn_covenant_is_found(seed, kind, at):
     year = drawn_year(seed)
     answers = []
@@ -280,9 +297,14 @@ def test_a_fault_planted_in_a_drawn_covenant_is_found(seed, kind, at):
         covenant["measures"] |= {"planted": small.SHARE, "other": small.SHARE}
         covenant["contents"].append(small.content("9", [criterion], when_missing="pending"))
         covenant["rounding"]["at"] = "total"  # so would rounding
-        proof = cr.prove(evolve(year, covenant=covenant, awards=None).load(), total=(None, 10**5))
+        prover = Prover(evolve(year, covenant=covenant, awards=None).load(), Solver.installed())
+        questions = {
+            "at_most": partial(prover.limits, cr.Interval(None, Fraction(10**5))),
+            "better": prover.improvements,
+            "full_points": prover.reach,
+        }
         subject = None if kind == "at_most" else "9.1"
-        asked = [one for one in proof.answers if (one.question, one.subject) == (kind, subject)]
+        asked = [one for one in questions[kind]() if (one.question, one.subject) == (kind, subject)]
         answers.append({one.verdict for one in asked if not one.is_stated})
     sound, faulty = answers
 

@@ -83,7 +83,9 @@ def _moves(
     """Return how every node moves with each of *names* under it; *limits* has the nodes in working order."""
     found: dict[Node, dict[str, Direction]] = {}
     for node in limits:
-        if isinstance(node, Apply):
+        if isinstance(node, Apply) and node.op in _NEVER_FALLING:
+            found[node] = _merged([found[arg] for arg in node.args])
+        elif isinstance(node, Apply):
             below = [found[arg] for arg in node.args]
             ends = [limits[arg] for arg in node.args]
             found[node] = {
@@ -95,6 +97,16 @@ def _moves(
         else:
             found[node] = {}
     return found
+
+
+def _merged(below: Sequence[Mapping[str, Direction]]) -> dict[str, Direction]:
+    """Return the directions of a sum, without asking each of hundreds of terms about each symbol."""
+    merged: dict[str, Direction] = {}
+    for moves in below:
+        for name, move in moves.items():
+            before = merged.get(name, move)
+            merged[name] = move if before is move else _together(before, move)
+    return merged
 
 
 def _apply(node: Apply, moves: list[Direction], limits: list[Interval]) -> Direction:

@@ -110,16 +110,16 @@ class Extremes:
     def _search(self, node: Node, sign: int, depth: int) -> Extreme:
         if isinstance(node, Constant):
             return Extreme(node.value, {}, node.value)
+        factors = terms_of(node)
+        groups = self.space.independent(factors)
+        if len(groups) > 1 or (node not in factors and len(factors) <= 1):
+            return self._added_up(node, factors, groups, sign, depth)
+
         limits = ranges([node])
         at_ends = self._directed_ends(node, limits, sign)
         if at_ends:
             rest = self.of(_with_values(node, at_ends), sign, depth)
             return Extreme(rest.value, {**rest.figures, **at_ends}, rest.bound)
-
-        factors = terms_of(node)
-        groups = self.space.independent(factors)
-        if len(groups) > 1 or (node not in factors and len(factors) <= 1):
-            return self._added_up(node, factors, groups, sign, depth)
 
         best = Extreme(self.space.value(node, {}), {}, _end(limits[node], sign))
         if len(limits) * len(self.space.names_in(node)) <= MOST_CLIMBED:

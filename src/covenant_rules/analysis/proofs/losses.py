@@ -8,7 +8,7 @@ from math import floor
 
 from attrs import evolve, frozen
 
-from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, Figures, NoFigures
+from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, UNKNOWN, Figures, NoFigures
 from covenant_rules.analysis.proofs.space import FINE_GRAIN, Space
 from covenant_rules.analysis.proofs.sums import RISING_OPERATORS, replaced, sum_of, terms_of
 from covenant_rules.compiled.switches import Role, role_of
@@ -18,6 +18,7 @@ from covenant_rules.formula.ranges import ranges
 from covenant_rules.formula.tree import Apply, Node, Op, Symbol
 
 MOST_DEPTH = 60
+FEW_SYMBOLS = 6
 MOST_HALVINGS = 40
 RAISED = "'"  # marks a symbol of the second report
 # When one unit's figure rises, these rise by no more than it does.
@@ -103,6 +104,11 @@ class Losses:
             return answers[0] if answers else IMPOSSIBLE
 
         moved = sum_of(factors, terms)
+        if node not in factors and len(self.space.names_in(moved)) <= FEW_SYMBOLS:
+            # The terms of one criterion often move against each other, so their sum is asked first.
+            answer = self._solved(moved, figure, aggregates, sign)
+            if answer is not UNKNOWN:
+                return answer
         if parts and depth < MOST_DEPTH:
             answers = [self.against(part, figure, way, depth) for part, way in parts]
             if all(answer is IMPOSSIBLE for answer in answers):

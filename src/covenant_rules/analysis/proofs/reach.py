@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from fractions import Fraction
 
 from attrs import evolve
 
 from covenant_rules.analysis.proofs.bands import figures_within
 from covenant_rules.analysis.proofs.extremes import UP
-from covenant_rules.analysis.proofs.replay import witnesses_of
+from covenant_rules.analysis.proofs.replay import Replay, replay, witnesses_of
 from covenant_rules.analysis.proofs.reports import Reports
 from covenant_rules.analysis.proofs.results import Answer, Question, Verdict
 from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, NoFigures
@@ -28,13 +29,33 @@ def criterion_answers(reports: Reports) -> Iterator[Answer]:
         for period in reversed(participation.counting)
         for criterion in participation.applying[period]
     }
-    for criterion in tracked(list(reports.party.covenant.criteria), "reach"):
-        if criterion.points and criterion.id in periods:
-            node = reports.formula.periods[periods[criterion.id]].nodes[criterion.id].points
-            asked = Answer(
-                question=Question.FULL_POINTS, subject=criterion.id, limit=criterion.points
-            )
+    criteria = [one for one in reports.party.covenant.criteria if one.points and one.id in periods]
+    nodes = [reports.formula.periods[periods[one.id]].nodes[one.id].points for one in criteria]
+    # Reading a report takes as long as the covenant is large, and one report answers for most criteria.
+    best = _best_report(reports, tracked(nodes, "reach"))
+    for criterion, node in zip(criteria, nodes, strict=True):
+        asked = Answer(question=Question.FULL_POINTS, subject=criterion.id, limit=criterion.points)
+        witness = None if best is None else best.witness(node)
+        if witness is not None and witness.points >= criterion.points:
+            bearing = completed(reports, node, {})
+            figures = {name: witness.figures[name] for name in bearing if name in witness.figures}
+            supposed = {
+                name: witness.supposed[name] for name in bearing if name in witness.supposed
+            }
+            witness = evolve(witness, figures=figures, supposed=supposed)
+            yield evolve(asked, verdict=Verdict.PROVED, witnesses=(witness,))
+        else:
             yield _reaches(reports, asked, node, Band(low=criterion.points))
+
+
+def _best_report(reports: Reports, nodes: Iterable[Node]) -> Replay | None:
+    """Return a report in which each of *nodes* is at its best, unless it shares figures with a later one."""
+    if reports.aggregates:
+        return None
+    figures: dict[str, Fraction] = {}
+    for node in nodes:
+        figures |= completed(reports, node, reports.extremes.of(reports.fixed(node), UP).figures)
+    return replay(reports, figures)
 
 
 def class_answers(spaces: Sequence[Reports], policy: Policy) -> Iterator[Answer]:
