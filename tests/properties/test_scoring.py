@@ -19,9 +19,12 @@ from covenant_rules.compiled.switches import Role, at_period, role_of
 from covenant_rules.formula import tree
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.tree import evaluate, symbols
-from covenant_rules.model.caps import Limits
+from covenant_rules.model.caps import CAPS, Limits, Parts
 from covenant_rules.model.terms import Combine, NotApplicable, Stage, Unknown
 from covenant_rules.rules.rule import bind
+from covenant_rules.scoring.evaluation import Evaluation, Formulas
+from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.parts import limited
 from covenant_rules.scoring.scorecard import Status, score_units
 from covenant_rules.scoring.whole import open_symbols, whole
 from covenant_rules.testing.years.strategy import draw_year, seeded_tape
@@ -130,6 +133,33 @@ def test_every_cap_holds_at_every_level(bloc):
             net = bonus.exact - penalty.exact
             assert limits.net_low is None or net >= limits.net_low
             assert limits.net_high is None or net <= limits.net_high
+    if sheet.rounding.at in (Stage.LINE, Stage.TOTAL):
+        # The capped bonus and penalty are the ones that the points have.
+        evidence = evidence_of(bloc, "final").of(card.unit)
+        awards = Formulas([whole(card.filled, evidence.participation.stated).sheet.award])
+        (award,) = Evaluation(awards, evidence).values()
+        assert card.unrounded.exact == award.exact + card.bonus.exact - card.penalty.exact
+
+
+@settings(MANY, max_examples=never_few(1000))
+@given(st.data(), st.sampled_from(list(CAPS)), some.numbers(0, 3))
+def test_every_cap_holds_in_the_points(data, name, size):
+    """What a cap takes off a bonus or a penalty, it takes off the points too."""
+    award, bonus, penalty = (data.draw(some.numbers(0, 5)) for _ in range(3))
+    cap = -size if name == "net_low" else size
+    net = bonus - penalty
+    expected = {
+        "bonus": award + min(bonus, cap) - penalty,
+        "penalty": award + bonus - min(penalty, cap),
+        "net_high": award + min(net, cap),
+        "net_low": award + max(net, cap),
+        "ceiling": min(award + net, cap),
+        "floor": max(award + net, cap),
+    }
+
+    parts = limited(Parts(*map(tree.constant, (award, bonus, penalty))), Limits(**{name: cap}))
+
+    assert parts.points.value == expected[name]
 
 
 @MANY
