@@ -18,7 +18,7 @@ from typing import TYPE_CHECKING
 from attrs import evolve, field, frozen
 
 from covenant_rules.compiled.bloc import Bloc, Registration, Report, fill
-from covenant_rules.compiled.covenant import Effect
+from covenant_rules.compiled.covenant import Effect, measures_behind
 from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.formula import rationals
 from covenant_rules.formula.direction import Direction, direction
@@ -285,7 +285,8 @@ class Benches:
         sheets = {id(s): s for s in (fill(self.bloc.covenant, r) for r in self.bloc.registrations)}
         every = symbols(*(line.formula for sheet in sheets.values() for line in sheet.lines))
         roles = [role_of(symbol.name) for symbol in every]
-        return {key[1] for role, key in roles if role is Role.BLOC}
+        names = {key[1] for role, key in roles if role is Role.BLOC}
+        return {measure for name in names for measure in measures_behind(name, self.bloc.covenant)}
 
 
 @frozen(eq=False)
