@@ -152,9 +152,15 @@ def _all_figures(
 
 
 def _numbers(figures: Mapping[str, object], vocabulary: Vocabulary) -> dict[str, Fraction] | None:
+    parsers = vocabulary.plain_parsers
     numbers = {}
     for key, value in figures.items():
-        number = exact_figure(key, value, vocabulary)
+        if (
+            type(value) is str and key in parsers
+        ):  # as a form sends it; a call costs more than the parser
+            number = parsers[key](value)
+        else:
+            number = exact_figure(key, value, vocabulary)
         if number is None:
             return None
         numbers[key] = number
