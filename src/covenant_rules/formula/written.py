@@ -73,7 +73,7 @@ class Written(Fraction):
     __eq__ = _exactly("__eq__")
     __hash__ = Fraction.__hash__
 
-    def __rpow__(self, base: Any) -> Any:  # type: ignore[override]
+    def __rpow__(self, base: Any) -> Any:
         base = as_written(base)
         if not isinstance(base, int | float | Fraction):
             return NotImplemented
