@@ -296,6 +296,33 @@ def test_a_written_covenant_is_compared_with_its_words(words, rule, settings, di
     assert ("W905" in {one.code for one in cr.load(covenant, registry=CORE).warnings}) == differs
 
 
+def test_a_share_of_the_points_is_no_changed_figure():
+    covenant = cr.apply_wording(
+        imported("10", "").definition(), "1", "Hỏi “Đủ”: có thì 10; không thì 4"
+    )
+    only_criterion(covenant)["wording"] = (
+        "Nếu chưa đủ thì đạt 40%* điểm tối đa. Xã đảo thì nhân đôi"
+    )
+
+    assert "W905" not in {one.code for one in cr.load(covenant, registry=CORE).warnings}
+
+
+def test_examples_of_weighted_shares_name_their_figures(tmp_path):
+    words = "Tính điểm theo công thức: (b/a)*1.50 + (c/a)*1.00. Trong đó: a là số việc. b là đúng hạn. c là muộn."
+    book = Workbook.imported(tmp_path, [("Nhiệm vụ", "1,5", words)])
+    row = book.shown("1")
+    book.review("1", correction=row["reading"].replace("nhân 1 điểm", "nhân 0,5 điểm"))
+
+    assert row["examples"].splitlines() == [
+        "“Đúng hạn” 10/10: 1,5 điểm",
+        "“Đúng hạn” 9/10: 1,35 điểm",
+        "“Muộn” 10/10: 1 điểm",
+        "Mẫu số bằng 0: 0 điểm",
+    ]
+    assert "“Muộn” 10/10: 0,5 điểm" in book.warnings()["W907"].message("vi")
+    assert "W905" in book.warnings()
+
+
 def test_a_dropped_exemption_is_named():
     covenant = imported("10", f"{LATE[2]}. Không phát sinh thì được điểm tối đa").definition()
     del only_criterion(covenant)["not_applicable"]

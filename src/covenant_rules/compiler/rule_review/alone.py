@@ -52,12 +52,19 @@ _SAMPLE_TARGET = Fraction(100)
 
 @frozen
 class Question:
-    """One figure that a criterion depends on, with the lines that take it."""
+    """One figure that a criterion depends on, with the lines that take it.
+
+    Attributes:
+        formula: how it is computed from reported measures; None where it is reported itself.
+        measures: the titles of those measures, by id.
+    """
 
     symbol: str
     title: Text
     quantity: Quantity
     lines: tuple[Line, ...]
+    formula: Node | None = None
+    measures: Mapping[str, Text] = field(factory=dict, hash=False)
 
     @property
     def is_choice(self) -> bool:
@@ -182,5 +189,7 @@ def _questions(
                 name = f"figure {len(questions)}"
                 stand_ins[node] = Symbol(name, source.quantity)
                 title = figure_at(source.node) or line.title
-                questions[node] = Question(name, title, source.quantity, (line,))
+                reported = [one.name for one in tree.symbols(node) if one.name in covenant.measures]
+                titles = {measure: covenant.measures[measure].title for measure in reported}
+                questions[node] = Question(name, title, source.quantity, (line,), node, titles)
     return stand_ins, tuple(questions.values())

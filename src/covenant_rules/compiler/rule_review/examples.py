@@ -18,6 +18,7 @@ from covenant_rules.compiler.rule_review.edges import (
     thresholds_of,
 )
 from covenant_rules.formula.quantity import Unit
+from covenant_rules.formula.tree import Apply, Op, Symbol, arrange, evaluate, symbols
 from covenant_rules.scoring.statement.numbers import format_figure, format_points
 from covenant_rules.text.language import Language, Text, say, word
 
@@ -105,7 +106,9 @@ def _of_one_question(scorer: Scorer, flawless: Answers) -> list[Example]:
 
 def example_texts(scorer: Scorer, language: Language) -> list[str]:
     """Return the examples of a criterion in words, such as `97%: 3 điểm`."""
-    texts = []
+    texts = _weighted_share_texts(scorer, language)
+    if texts:
+        return texts
     if scorer.target is not None:
         texts.append(say("rule_review.if_target", language, scorer.target))
     for example in examples_of(scorer):
@@ -120,6 +123,37 @@ def example_texts(scorer: Scorer, language: Language) -> list[str]:
                 case = say("rule_review.example_alone", language, example.position + 1, case)
         texts.append(f"{case[:1].upper()}{case[1:]}: {result_text(example.result).in_(language)}")
     return texts
+
+
+def _weighted_share_texts(scorer: Scorer, language: Language) -> list[str]:
+    """Return examples of `(b/a) × 1,5 + (c/a) × 1` in its own letters, since its one figure means nothing to a reader."""
+    question = scorer.questions[0] if len(scorer.questions) == 1 else None
+    if question is None or question.formula is None:
+        return []
+    formula = question.formula
+    ratios = [
+        node for node in arrange([formula]) if isinstance(node, Apply) and node.op is Op.RATIO
+    ]
+    if len(ratios) != 1 or len(symbols(formula)) != len(question.measures):
+        return []
+    part, whole, _ = ratios[0].args
+    if isinstance(part, Symbol) or not isinstance(whole, Symbol):
+        return []
+    parts = [symbol.name for symbol in symbols(part)]
+    cases = [(parts[0], 10), (parts[0], 9), *((name, 10) for name in parts[1:])]
+    nothing = dict.fromkeys(question.measures, Fraction(0))
+
+    def told(case: str, figures: dict[str, Fraction]) -> str:
+        result = scorer.result(evaluate([formula], figures))
+        return f"{case}: {result_text(result).in_(language)}"
+
+    titles = [title.in_(language) for title in question.measures.values()]
+    texts = []
+    for name, count in cases[: MAX_EXAMPLES - 1]:
+        title = _shortened(question.measures[name].in_(language), titles)
+        figures = {**nothing, whole.name: Fraction(10), name: Fraction(count)}
+        texts.append(told(f"“{title}” {count}/10", figures))
+    return [*texts, told(say("rule_review.example_no_whole", language), nothing)]
 
 
 def _answer_text(

@@ -19,6 +19,7 @@ _AMOUNT = rf"({_NUMBER}) ?(?:điểm|đ)\b|\b(?:trừ|cộng|thưởng):? ({_NUM
 _CELL = rf"\[[-+ ]*({_NUMBER})"
 _STATED = rf"{_AMOUNT}|({_NUMBER}) ?%|{_CELL}"
 _SIGNED_AMOUNT = rf"\b(?:trừ|cộng|thưởng):? ({_NUMBER}) ?(?:điểm|đ)\b"
+_SHARE_OF_POINTS = rf"({_NUMBER}) ?%[ *×x]*(?:của |tổng |số |mức )*điểm"
 # Settings that words leave out when they have their usual value: each 1 %, of 100 % of a plan.
 _IMPLIED = {"per": 1, "step": 1, "target": 100}
 
@@ -39,7 +40,10 @@ def changed_figure(criterion: Criterion) -> Text | None:
     settings = {figure for line in criterion.lines for figure in _settings(line, criterion)}
     settings |= {abs(cap) for _, cap in criterion.limits}
     settings |= {group.at_most for group in groups_of(criterion.items) if group.at_most}
-    unworded = settings - _figures(f"({_NUMBER})", words) - {0}
+    named = _figures(f"({_NUMBER})", words)
+    shares = _figures(_SHARE_OF_POINTS, words)
+    derived = {share * points / 100 for share in shares for points in (*named, criterion.points)}
+    unworded = settings - named - derived - {0}
     unapplied = _figures(_STATED, words) - settings - _constants(criterion.lines)
     unapplied -= {criterion.points, Fraction(0), Fraction(100)}
     if unworded and unapplied:
