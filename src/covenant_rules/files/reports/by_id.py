@@ -155,9 +155,8 @@ def _numbers(figures: Mapping[str, object], vocabulary: Vocabulary) -> dict[str,
     parsers = vocabulary.plain_parsers
     numbers = {}
     for key, value in figures.items():
-        if (
-            type(value) is str and key in parsers
-        ):  # as a form sends it; a call costs more than the parser
+        # A form sends text, and the call of `exact_figure` costs more than parsing it.
+        if type(value) is str and key in parsers:  # noqa: SIM108
             number = parsers[key](value)
         else:
             number = exact_figure(key, value, vocabulary)
