@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Mapping
 from fractions import Fraction
 from typing import Any
@@ -29,6 +30,7 @@ from covenant_rules.compiler.rule_review.examples import result_text
 from covenant_rules.compiler.rule_text.reading import single_lines
 from covenant_rules.compiler.rule_text.typed import is_only_guessed, replace_rule
 from covenant_rules.formula.quantity import Unit
+from covenant_rules.formula.tree import Constant, Node, arrange
 from covenant_rules.scoring.statement.numbers import format_figure
 from covenant_rules.text.diagnostics import SpecError
 from covenant_rules.text.language import Text, say, word
@@ -83,11 +85,17 @@ def compare_with_words(criterion: Criterion, covenant: Covenant) -> Comparison |
         return None
     # Words without `mỗi` do not say whether points are taken once.
     is_once = any(line.rule.id == "core.if_any" for line in worded_criterion.lines)
-    kinds = [
-        sorted((one.is_choice, one.quantity.unit is Unit.PERCENT) for one in side.questions)
-        for side in (worded, applied)
-    ]
-    return Comparison(difference, not (assumptions or is_once), kinds[0] == kinds[1])
+    return Comparison(difference, not (assumptions or is_once), _kinds(worded) == _kinds(applied))
+
+
+def _kinds(scorer: Scorer) -> Counter[tuple[bool, bool, frozenset[Node]]]:
+    """Count the questions by what their points do not show: their kind, and the weights of a computed figure."""
+    kinds: Counter[tuple[bool, bool, frozenset[Node]]] = Counter()
+    for question in scorer.questions:
+        nodes = arrange([question.formula]) if question.formula is not None else ()
+        weights = frozenset(node for node in nodes if isinstance(node, Constant))
+        kinds[question.is_choice, question.quantity.unit is Unit.PERCENT, weights] += 1
+    return kinds
 
 
 def _adopt_counting_of_steps(body: dict[str, Any], criterion: Criterion) -> None:

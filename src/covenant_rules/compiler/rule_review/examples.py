@@ -126,7 +126,7 @@ def example_texts(scorer: Scorer, language: Language) -> list[str]:
 
 
 def _weighted_share_texts(scorer: Scorer, language: Language) -> list[str]:
-    """Return examples of `(b/a) × 1,5 + (c/a) × 1` in its own letters, since its one figure means nothing to a reader."""
+    """Return examples of `(b/a) × 1,5 + (c/a) × 1` by its parts, since their sum means nothing to a reader."""
     question = scorer.questions[0] if len(scorer.questions) == 1 else None
     if question is None or question.formula is None:
         return []

@@ -42,9 +42,12 @@ def changed_figure(criterion: Criterion) -> Text | None:
     settings |= {group.at_most for group in groups_of(criterion.items) if group.at_most}
     named = _figures(f"({_NUMBER})", words)
     shares = _figures(_SHARE_OF_POINTS, words)
-    derived = {share * points / 100 for share in shares for points in (*named, criterion.points)}
-    unworded = settings - named - derived - {0}
+    derived = {
+        share * points / 100: share for share in shares for points in (*named, criterion.points)
+    }
+    unworded = settings - named - derived.keys() - {0}
     unapplied = _figures(_STATED, words) - settings - _constants(criterion.lines)
+    unapplied -= {share for points, share in derived.items() if points in settings}
     unapplied -= {criterion.points, Fraction(0), Fraction(100)}
     if unworded and unapplied:
         return word("rule_review.figures_differ").filled(_listed(unapplied), _listed(unworded))
