@@ -92,7 +92,7 @@ def test_a_computed_measure_is_not_reported() -> None:
     """What the sheet computes cannot be reported, and a condition that names no measure is refused."""
     with pytest.raises(cr.CovenantError) as refused:
         _bloc([{**ROWS[0], "share_done": 100}])
-    assert [one.code for one in refused.value.diagnostics] == ["E513"]
+    assert [one.code for one in refused.value.diagnostics] == ["E514"]
     with pytest.raises(cr.CovenantError) as refused:
         _bloc(ROWS, CLASSES.replace("of: amended", "of: ammended"))
     (found,) = refused.value.diagnostics

@@ -322,6 +322,8 @@ class _Builder:
         if len(candidates) > 1:
             meanings = ", ".join(f"`{key}`" for key in candidates)
             return diagnostic(AMBIGUOUS_NAME, cell.named, name=name, meanings=meanings)
+        if name.partition("@")[0] in self.vocabulary.covenant.computed:
+            return diagnostic(COMPUTED_MEASURE, cell.named, measure=name[:80])
         titles = {measure.title.vi for measure in self.measures.values()}
         near = did_you_mean(name, titles if " " in name else self.measures)
         code = COMPUTED_MEASURE if name in FACTS else UNKNOWN_MEASURE
