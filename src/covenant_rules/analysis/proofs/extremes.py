@@ -26,12 +26,14 @@ from covenant_rules.formula.direction import Direction, directions
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.ranges import range_of_operator, ranges
 from covenant_rules.formula.tree import Apply, Constant, Node, Op
+from covenant_rules.text.progress import tracked
 
 UP, DOWN = 1, -1
 MOST_DEPTH = 60  # of taking apart; what lies deeper is asked whole
 MOST_ROUNDS = 14  # of asking the solver for a better value
 MOST_CLIMBED = 2000  # symbols times nodes of a formula that is tried value by value
 CLIMBS = 3
+MANY_TERMS = 10  # from so many, their progress is shown
 
 
 @frozen
@@ -158,7 +160,7 @@ class Extremes:
         figures: dict[str, Fraction] = {}
         bounds = []
         weighted = []
-        for group in groups:
+        for group in tracked(groups, "reach") if len(groups) >= MANY_TERMS else groups:
             part = group[0] if len(group) == 1 else sum_of(factors, group)
             factor = factors[part] if len(group) == 1 else Fraction(1)
             extreme = self.of(part, sign if factor > 0 else -sign, depth)

@@ -16,7 +16,7 @@ from covenant_rules.analysis.proofs.solver import Solver
 from covenant_rules.analysis.proofs.space import Space
 from covenant_rules.analysis.proofs.sums import replaced
 from covenant_rules.compiled.bloc import FACTS
-from covenant_rules.compiled.covenant import Covenant, Line
+from covenant_rules.compiled.covenant import Covenant, Line, measures_behind
 from covenant_rules.compiled.switches import Role, at_period, in_period, role_of
 from covenant_rules.files.reports.computed_values import checks_of
 from covenant_rules.formula import tree
@@ -279,15 +279,8 @@ def _is_of_node(mark: str) -> bool:
 
 def measures_of(line: Line, covenant: Covenant) -> list[str]:
     """Return every measure that *line* looks at, be it the unit's own figure or the bloc's."""
-    measures = []
-    waiting = [key[-1] for role, key in line.roles if role in (None, Role.BLOC)]
-    for measure in waiting:  # it grows by what the bloc's computed figures are made of
-        if measure in covenant.computed:
-            roles = (role_of(one.name) for one in symbols(covenant.computed[measure].source.node))
-            waiting += [key[-1] for role, key in roles if role in (None, Role.BLOC)]
-        else:
-            measures.append(measure)
-    return list(dict.fromkeys(measures))
+    names = (key[-1] for role, key in line.roles if role in (None, Role.BLOC))
+    return list(dict.fromkeys(one for name in names for one in measures_behind(name, covenant)))
 
 
 def _on_grid(quantity: Quantity, steps: list[Fraction]) -> Quantity:

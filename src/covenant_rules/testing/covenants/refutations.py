@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from fractions import Fraction
 
-from covenant_rules.analysis.proofs.results import Answer, Question, Witness
+from covenant_rules.analysis.proofs.results import Answer, Witness
 from covenant_rules.analysis.proofs.space import plainness
 from covenant_rules.analysis.proofs.wording import answer_text
 from covenant_rules.compiled.bloc import Bloc
@@ -33,11 +33,11 @@ def refutation_message(
             lower, higher = sorted(trials, key=lambda trial: trial.figures[answer.figure or ""])
             shown = lower
             fault = next(laws.losses_between(lower, higher, answer.figure), None)
-        elif answer.question is not Question.WITHOUT_BONUS and not answer.is_stated:
+        elif any(laws.totals_within_limits(trials[0], allowed)):
             shown = _smallest(trials[0], allowed)
             fault = next(laws.totals_within_limits(shown, allowed), None)
         else:
-            break
+            continue
         if fault is not None:
             return f"{sentence}\n{fault}\nwhen {shown!r}"
     return sentence
