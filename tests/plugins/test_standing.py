@@ -35,6 +35,14 @@ def test_a_later_text_counts_from_its_first_day():
     assert pickle.loads(pickle.dumps(source)) == source
 
 
+def test_a_text_holds_to_its_last_day_whatever_followed_it():
+    later = Citation("Thông tư 2", read="press")
+
+    assert not Citation(
+        "Thông tư 1", read="text", until=date(2023, 12, 31), successor=later
+    ).is_succeeded_on(date(2023, 12, 31))
+
+
 def test_every_legal_text_says_whom_it_binds():
     assert [
         ready.id for ready in EVERY_READY if ready.source.read != "press" and not ready.source.binds

@@ -49,7 +49,7 @@ class Citation(AddedFields):
         fixes: what the article decides, such as "the threshold of 70 %", under `vi` and `en`.
         copied: the day of the copy that was read, or the latest that it can be; later changes are not known.
         successor: a later text on the same matter. A covenant gets a warning if its year reaches the `since` of
-            that text, or else the day of the copy.
+            that text, or else passes the last day of this one, or the day of the copy.
 
     >>> law = Citation("Luật 53/2019/QH14", "khoản 2 Điều 15", read="text", since=date(2020, 7, 1))
     >>> print(law.text.en)
@@ -105,7 +105,11 @@ class Citation(AddedFields):
         """Return whether a later text is known on *day*; without a day, whether one is known at all."""
         if self.successor is None:
             return False
-        return day is None or (self.successor.since or self.copied or date.min) <= day
+        if day is None:
+            return True
+        if self.successor.since is not None:
+            return self.successor.since <= day
+        return (self.until or self.copied or date.min) < day
 
     def applies_on(self, day: date | None) -> bool:
         """Return whether the text is in force on *day*; without a day, whether it has no end."""
