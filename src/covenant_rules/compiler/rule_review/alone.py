@@ -8,7 +8,6 @@ from typing import Any
 
 from attrs import evolve, field, frozen
 
-from covenant_rules import model
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect, Line
 from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.compiler.covenant.builder import sheet
@@ -22,6 +21,7 @@ from covenant_rules.formula import tree
 from covenant_rules.formula.labels import figure_at
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.tree import Calculation, Node, Symbol
+from covenant_rules.model.covenant import Covenant as WrittenCovenant
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.whole import whole
 from covenant_rules.text.diagnostics import CovenantError, Severity
@@ -123,7 +123,7 @@ def compile_alone(criterion: Mapping[str, Any], measures: Mapping[str, Any]) -> 
     try:
         document = parse_yaml(written(values), "-")
         problems = Problems(document.places)
-        shape = structure(document, model.Covenant, problems)
+        shape = structure(document, WrittenCovenant, problems)
         if shape is None:
             return None
         scope = LineScope(Registry.of(), problems, when_missing=shape.when_missing)
