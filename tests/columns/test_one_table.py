@@ -340,12 +340,14 @@ def test_columns_tell_the_same_names_apart_as_a_folder(names):
     assert len(pairs) == len(set(spelt)) == len(set(map(name_key, names)))
 
 
-def test_columns_suspect_every_name_that_a_folder_doubts():
+@pytest.mark.parametrize("last_code", [0x1EFF, 0x10FFFF], ids=["Latin", "any"])
+def test_columns_suspect_every_name_that_a_folder_doubts(last_code):
     dice = Random(1)
     names = [
         "".join(dice.choices([*LABELS, *PIECES, " ", " ", " "], k=dice.randint(1, 3)))
         for _ in range(4000)
     ]
+    names = [name for name in names if ord(max(name)) <= last_code]
     is_suspect = spellings.bare_names(pl.Series(names)).str.contains(
         f"{labels.NO_UNIT}|{labels.SIGNER}"
     )

@@ -349,8 +349,20 @@ def rows_of_every_unit(run):
 
 
 def by_frame(run, folder):
-    table = pl.DataFrame(cr.score(run.bloc, pl.DataFrame(rows_of_every_unit(run))))
+    rows = rows_of_every_unit(run)
+    table = pl.DataFrame(cr.score(run.bloc, pl.DataFrame(rows)))
     assert_same(run.scores, scores_of(table), "frame differs")
+    by_sorted_frame(run, rows)
+
+
+def by_sorted_frame(run, rows):
+    """The rows of each unit are in another order, and pandas holds their units in its index."""
+    import pandas as pd  # noqa: PLC0415  (slow to import)
+
+    places = {unit: place for place, unit in enumerate(dict.fromkeys(row["unit"] for row in rows))}
+    frame = pd.DataFrame(rows)[::-1].sort_values("unit", key=lambda units: units.map(places), kind="stable")
+    frame = frame.rename_axis("row_key").set_index("unit", append=True)
+    assert_same(run.scores, scores_of(cr.score(run.bloc, frame).table), "sorted frame differs")
 
 
 def by_batch(run, folder):

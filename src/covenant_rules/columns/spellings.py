@@ -6,9 +6,12 @@ These functions only pick suspects. `name_key` and the readers of a folder judge
 from __future__ import annotations
 
 import unicodedata
+from functools import cache
 
+import numpy as np
 import polars as pl
 
+from covenant_rules.columns.arrays import Ints
 from covenant_rules.text.names import name_key
 
 SLICE = 2**17  # names that are joined into one text
@@ -24,6 +27,8 @@ _INVISIBLE = bytes(code for code in (*range(1, 32), 127) if code not in _BLANKS)
 _AS_SPACES = bytes.maketrans(_BLANKS, b" " * len(_BLANKS))
 _Y_AS_I = bytes.maketrans(b"y", b"i")
 _NOT_IN_KEYS = b" '\"+<>=%"
+_AFTER_LATIN = 0x1F00
+_NO_LETTER = b"\xff"
 _TONES = "\u0300\u0301\u0303\u0309\u0323"
 
 
@@ -94,17 +99,36 @@ def _joined(names: pl.Series) -> str:
 
 
 def _bare_text(text: str) -> bytes:
-    if not text.isascii():
-        text = unicodedata.normalize("NFKD", text).casefold()
-        for characters, reading in _READ_AS.items():
-            for character in characters:
-                text = text.replace(character, reading)
-    bare = text.encode("ascii", "ignore").lower().translate(_AS_SPACES, _INVISIBLE)
+    letters = text.encode() if text.isascii() else _looked_up(text)
+    bare = letters.lower().translate(_AS_SPACES, _INVISIBLE)
     if b" " not in bare:
         return bare
     while b"  " in bare:
         bare = bare.replace(b"  ", b" ")
     return bare.replace(b" \0", b"\0").replace(b"\0 ", b"\0")
+
+
+def _looked_up(text: str) -> bytes:
+    """Return `_in_ascii` of a long text, several times sooner where it has only Latin letters and marks."""
+    codes = np.frombuffer(text.encode("utf-32-le"), np.uint32)
+    letters = _latin_letters().take(codes, mode="clip").tobytes()
+    return _in_ascii(text) if _NO_LETTER in letters else letters
+
+
+@cache
+def _latin_letters() -> Ints:
+    """Return the byte of each code point up to the Vietnamese letters; a mark gets an invisible one."""
+    readings = _in_ascii(END.join(map(chr, range(1, _AFTER_LATIN)))).split(END.encode())
+    letters = [_NO_LETTER if len(reading) > 1 else reading or b"\x7f" for reading in readings]
+    return np.frombuffer(b"".join([END.encode(), *letters, _NO_LETTER]), np.uint8)
+
+
+def _in_ascii(text: str) -> bytes:
+    text = unicodedata.normalize("NFKD", text).casefold()
+    for characters, reading in _READ_AS.items():
+        for character in characters:
+            text = text.replace(character, reading)
+    return text.encode("ascii", "ignore")
 
 
 def _key_text(bare: bytes) -> bytes:
