@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from argparse import ArgumentParser
 from collections.abc import Sequence
 from pathlib import Path
@@ -13,23 +14,25 @@ from benchmarks.workloads import ROOT
 
 
 def main(arguments: Sequence[str] | None = None) -> None:
-    """Print each row as it is measured."""
+    """Print the tables; each single measurement goes to the standard error as it is made."""
     parser = ArgumentParser(prog="python -m benchmarks", description=__doc__)
     parser.add_argument(
         "--only", nargs="+", choices=GROUPS, default=ON_THE_PAGE, help="the groups to run"
     )
     parser.add_argument("--scale", type=float, default=1, help="a factor for all sizes")
     parser.add_argument(
-        "--write", action="store_true", help="rewrite the table and chart of docs/benchmarks.md"
+        "--write",
+        action="store_true",
+        help="rewrite the tables and the chart of docs/benchmarks.md",
     )
     options = parser.parse_args(arguments)
-    print(report.describe_machine(), report.HEADER, sep="\n\n")  # noqa: T201
     comparisons = []
     for name in options.only:
         with TemporaryDirectory() as folder:
             for comparison in GROUPS[name](Path(folder), options.scale):
                 comparisons.append(comparison)
-                print(report.table_row(comparison), flush=True)  # noqa: T201
+                print(report.table_row(comparison), file=sys.stderr)  # noqa: T201
+    print(report.tables(comparisons), report.describe_machine(), sep="\n\n")  # noqa: T201
     if options.write:
         report.update_page(ROOT / "docs/benchmarks.md", comparisons)
         report.draw_chart(ROOT / "docs/benchmarks.svg", comparisons)

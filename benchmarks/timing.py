@@ -17,6 +17,7 @@ from typing import TypeVar
 from attrs import frozen
 
 Result = TypeVar("Result")
+EQUAL = "equal"
 MAX_ROUNDS = 3
 ENOUGH_SECONDS = 4
 # A child starts with the peak memory of its parent, so a small process stands between.
@@ -30,18 +31,34 @@ print(used.ru_utime + used.ru_stime, used.ru_maxrss / 1024)
 
 @frozen
 class Comparison:
-    """The seconds of a public call beside those of a *peer*."""
+    """The seconds of a public call beside those of a *peer*, on a shipped *family* or on a covenant of its own."""
 
     call: str
     seconds: float
     peer: str
     peer_seconds: float
     results: str
+    family: str = ""
 
     @property
     def ratio(self) -> float:
         """How many times as long our call takes."""
         return self.seconds / self.peer_seconds
+
+
+def scaled(size: int, scale: float) -> int:
+    """Return a size under `--scale`."""
+    return max(3, round(size * scale))
+
+
+def rounds_for(scale: float) -> int:
+    """Return how often both sides run; once is enough for a trial."""
+    return MAX_ROUNDS if scale >= 1 else 1
+
+
+def verdict(differing: int, agreement: str = EQUAL) -> str:
+    """Return what is said of the results of both sides."""
+    return f"{differing:,} differ" if differing else agreement
 
 
 def middle_of(measure: Callable[[], Comparison], rounds: int) -> Comparison:
