@@ -22,6 +22,7 @@ ADVICE = [
     ),
     ("P122", "math.sqrt(x)", "root(x, 2, decimals=9)", None, {"x": 2}, "1.414213562"),
     ("P122", "x ** 0.5", "root(x, 2, decimals=9)", None, {"x": 2}, "1.414213562"),
+    ("P122", "float('%.2f' % x)", "round(x, 2)", None, {"x": "2.6740"}, "2.67"),
     ("P122", "x ** 1.5", "root(x ** 3, 2, decimals=9)", None, {"x": 4}, 8),
     ("P122", "math.log(x)", "logarithm(x, decimals=9)", None, {"x": 2}, "0.693147181"),
     ("P122", "math.log1p(x)", "logarithm(1 + x, decimals=9)", None, {"x": 1}, "0.693147181"),

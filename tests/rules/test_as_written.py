@@ -112,7 +112,6 @@ WITH_SOURCE = [
     ("passed = 29 if x > 5 else 0\nreturn 1 if passed / 100 * 100 >= 29 else 0", {"x": 6}, 1, ""),
     ("x * 0.1234567890123456", {"x": 1}, Fraction("0.1234567890123456"), ""),
     ("settings.met(x) * sum(settings.weights)", {"x": 90}, Fraction("0.3"), SETTINGS),
-    ("float('%.2f' % x)", {"x": 2.675}, Fraction("2.68"), ""),
     ("logging.debug('%d of %s' % (x, 5))\nreturn x", {"x": 2}, 2, ""),
     ("1 if done is True else 0", {"done": True}, 1, ""),
     ("1 if (x > 5) is not False else 0", {"x": 6}, 1, ""),

@@ -145,10 +145,12 @@ class FigureText(str):  # noqa: SLOT000  (it holds its figure)
         """Return the number that the text writes, as in `Decimal(str(x))` or `float(f"{x:.2f}")`."""
         if not self.spec:
             return self.figure
-        decimals = re.fullmatch(r"\.(\d+)f", self.spec)
-        if decimals is None:
+        found = re.fullmatch(r"(%?)\.(\d+)f", self.spec)
+        if found is None:
             self._refuse()
-        return round(self.figure, int(decimals[1]))
+        if found[1]:  # `%` rounds the nearest float, so a tie may go either way
+            raise refusal(UNSUPPORTED, used=f'"{self.spec}" % x', word=f"round(x, {found[2]})")
+        return round(self.figure, int(found[2]))
 
     def _refuse(self, *_: object) -> Never:
         raise refusal(USED_AS_TEXT)

@@ -7,7 +7,6 @@ on symbols and on numbers. On anything else they call the real one.
 from __future__ import annotations
 
 import math
-import re
 import statistics
 from collections.abc import Callable, Iterable, Mapping
 from collections.abc import Set as AbstractSet
@@ -253,13 +252,11 @@ def divisor(value: object) -> object:
 
 
 def formatted(template: str, values: Any) -> str:
-    """Return `template % values`, which would turn a figure into a float."""
+    """Return `template % values`, which would turn a symbol into a float."""
     each = values if type(values) is tuple else (values,)
-    if re.fullmatch(r"%\.\d+f", template) and len(each) == 1:
-        return format(_number(each[0]), template[1:])
     for value in each:
         if isinstance(value, Expression):
-            return f"{value!s} "  # no longer the text of one figure
+            return format(value, template)
     return str(template % values)
 
 
