@@ -170,3 +170,12 @@ def test_a_slot_that_is_filled_lacks_only_its_own_target_and_may_be_filled_anew(
     (due,) = clerk.get("units/a").main.find_class("due")
     typed = {due.get("id"): "90", "slot:2.1:title": "Số lớp", "slot:2.1:target": "4", "slot:2.1:way": "higher"}
     assert "Đã nộp phiếu" in clerk.fill("a", typed, then="hand-in").text
+
+
+def test_jurors_are_waited_for_where_a_missing_mark_would_count_as_zero(database):
+    _, people = open_year(covenant("bloc") | {"when_missing": "zero"}, None)
+    people["a"].fill("a", {"rate": "90"}, then="hand-in")
+    people["b"].submit("cross-scores", {"value:a/mark-b": "30"})
+    assert words(people["appraiser"]).endswith("chờ điểm chấm chéo của Tên-Chi.")
+    people["c"].submit("cross-scores", {"value:a/mark-c": "30"})
+    assert words(people["appraiser"]) == "Thẩm định 1 phiếu"

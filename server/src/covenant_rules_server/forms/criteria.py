@@ -39,6 +39,7 @@ MIN_JURORS = 2
 COUNTED = ("declining", "rising", "bonus", "penalty")
 KEPT_KEYS = ("id", "title", "points", "weight", "not_applicable", "owner", "source", "wording", "review")
 DESCRIPTIVE_KEYS = ("title", "owner", "source", "wording", "review")  # they change no points
+FINGERPRINTS = ("read", "confirmed")
 WORDS_DIFFER = "W905"
 LIMITS = ("floor", "ceiling")
 
@@ -156,18 +157,22 @@ class CriterionForm(DraftForm):
         is_reworded = wording != cr.read_value(self.node.get("wording") or "")
         if is_reworded:
             put(self.node, "wording", wording)
-        if is_reworded or typed["words_only"]:  # a person now answers for the words, and no longer the import
-            review = self.node.get("review") or {}
-            review.pop("read", None)
-            put(self.node, "review", review)
-        if not wording or typed["words_only"] or not (is_reworded or is_rule_changed):
+        if is_reworded or typed["words_only"] or "name" in self.changed_data:
+            self._drop_fingerprints()
+        if typed["words_only"] or not (is_reworded or is_rule_changed):
             return self.with_covenant(self.covenant)
         has_typed_rule = typed["way"] or any(name.startswith(tuple(self.lines)) for name in self.changed_data)
-        if is_reworded and not has_typed_rule:
+        if is_reworded and wording and not has_typed_rule:
             return self.with_covenant(self._scored_by(wording))
         edited = self.with_covenant(self.covenant)
-        self._check_wording(edited, is_reworded=is_reworded)
-        return edited
+        self._check_wording(edited, is_unseen=bool(wording) and not is_reworded)
+        return self.with_covenant(self.covenant) if self._drop_fingerprints() else edited
+
+    def _drop_fingerprints(self) -> bool:
+        """Forget what was read or confirmed, since a person now answers for the criterion; say whether anything was."""
+        review = self.node.get("review") or {}
+        put(self.node, "review", {key: value for key, value in review.items() if key not in FINGERPRINTS})
+        return not review.keys().isdisjoint(FINGERPRINTS)
 
     def _scored_by(self, wording: str) -> dict[str, Any]:
         try:
@@ -176,17 +181,17 @@ class CriterionForm(DraftForm):
             other_ways = _("Hoặc chọn một “Cách tính điểm”, hoặc đánh dấu “Chỉ in lời ấy lên phiếu”.")
             raise forms.ValidationError({"wording": f"{explain(error.diagnostics)} {other_ways}"}) from error
 
-    def _check_wording(self, edited: Draft, *, is_reworded: bool) -> None:
+    def _check_wording(self, edited: Draft, *, is_unseen: bool) -> None:
         """Refuse a changed rule under words that say another, or under old words that nobody has looked at.
 
         The library cannot read all words, so its silence is enough only where the edit is made to follow them:
         it ends a contradiction, or settles a row that the import left open.
         """
         is_settling = any(self.cleaned_data[name] for name in self.row_boxes)
-        follows_words = is_reworded or is_settling or self._contradiction(self.draft)
+        follows_words = is_settling or self._contradiction(self.draft)
         if contradiction := self._contradiction(edited):
             problem = explain_cause(contradiction, edited.rules.names)
-        elif not follows_words:
+        elif is_unseen and not follows_words:
             problem = str(_("Cách tính đã đổi, còn lời quy định vẫn như cũ."))
         else:
             return

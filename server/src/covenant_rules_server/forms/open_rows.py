@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.forms.drafts import DraftForm, outline, put, vietnamese
 from covenant_rules_server.forms.fields import AMOUNT, ValueField
 from covenant_rules_server.services.editions import Draft
-from covenant_rules_server.wording import open_question
+from covenant_rules_server.wording import open_question, spoken
 
 Row = dict[str, Any]
 
@@ -41,13 +41,14 @@ class OpenRowsForm(DraftForm):
 
 def open_rows(draft: Draft) -> list[Row]:
     """Return the rows that the upload of a table left open, then those that a `covenant.xlsx` or YAML marks."""
+    cautioned = {criterion.id: criterion for criterion in draft.rules.bloc.covenant.criteria if criterion.caution}
     marked = []
     for node, _siblings in outline(draft.rules.definition("covenant")["contents"]):
-        review = node.get("review") or {}
-        is_stored = any(is_row_of(row, node) for row in draft.open_rows)
-        if review.get("open") and not review.get("confirmed") and not is_stored:
-            title = vietnamese(node.get("title") or node["id"])
-            marked.append({"row": "", "title": title, "questions": [review["open"]], "criterion": node["id"]})
+        is_open = "review" in node and node["id"] in cautioned
+        if is_open and not any(is_row_of(row, node) for row in draft.open_rows):
+            criterion = cautioned[node["id"]]
+            question = (node["review"] or {}).get("open") or spoken(criterion.caution or "").removesuffix(".")
+            marked.append({"row": "", "title": criterion.title.vi, "questions": [question], "criterion": node["id"]})
     return [*draft.open_rows, *marked]
 
 
@@ -69,7 +70,10 @@ def settle_rows(form: DraftForm, covenant: dict[str, Any]) -> list[Row]:
     """Take the marks of the rows that are ticked out of *covenant*, and return the stored rows that remain."""
     rows = open_rows(form.draft)
     unticked = {position: row for position, row in enumerate(rows) if not form.cleaned_data.get(f"row-{position}")}
-    keep_marks_of(list(unticked.values()), covenant)
+    for node, _siblings in outline(covenant["contents"]):
+        positions = [position for position, row in enumerate(rows) if is_row_of(row, node)]
+        if positions and unticked.keys().isdisjoint(positions):
+            node.pop("review", None)
     return [row for position, row in unticked.items() if position < len(form.draft.open_rows)]
 
 
@@ -77,7 +81,7 @@ def keep_marks_of(rows: list[Row], covenant: dict[str, Any]) -> None:
     """Leave only the criteria of *rows* marked as open, so that the library's warning ends with the last of them."""
     for node, _siblings in outline(covenant["contents"]):
         review = node.get("review") or {}
-        if review.get("open") and not review.get("confirmed") and not any(is_row_of(row, node) for row in rows):
+        if review.get("open") and not any(is_row_of(row, node) for row in rows):
             del review["open"]
             review.pop("proposed", None)
             put(node, "review", review)

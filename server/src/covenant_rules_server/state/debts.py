@@ -9,11 +9,12 @@ from attrs import frozen
 from django.utils.timezone import now
 
 from covenant_rules_server.models import Role, Round, Year
+from covenant_rules_server.state import results
 from covenant_rules_server.state.gaps import is_undetermined, missing_keys
-from covenant_rules_server.state.keys import period_of
+from covenant_rules_server.state.keys import Key, period_of
 from covenant_rules_server.state.permissions import Access, FormRights
-from covenant_rules_server.state.progress import Status, Step, progress_of
-from covenant_rules_server.state.questions import questionnaire
+from covenant_rules_server.state.progress import Status, Step, participants, progress_of
+from covenant_rules_server.state.questions import marks_of, questionnaire
 from covenant_rules_server.state.snapshots import FINAL, SELF, Snapshot
 
 
@@ -108,7 +109,8 @@ def awaited_marks(snapshot: Snapshot, unit: str) -> dict[str, str]:
         return {}
     questions = questionnaire(snapshot, unit).by_key
     given = {key for key, answer in snapshot.answers(unit).own.items() if answer.value}
-    lacking = {key: juror for key in missing_keys(snapshot, unit) - given if (juror := questions[key].juror)}
+    needed = missing_keys(snapshot, unit) | _presumed_marks(snapshot, unit)
+    lacking = {key: juror for key in needed - given if (juror := questions[key].juror)}
     if not lacking:
         return {}
     months = {part.period: part for part in snapshot.round.parts.select_related("year")}
@@ -118,6 +120,22 @@ def awaited_marks(snapshot: Snapshot, unit: str) -> dict[str, str]:
         if FormRights.of(snapshot.of_round(months.get(period, snapshot.round)), unit, SELF).takes_marks
     }
     return {key: juror for key, juror in lacking.items() if period_of(key) in open_periods}
+
+
+def _presumed_marks(snapshot: Snapshot, unit: str) -> set[str]:
+    """Return the empty marks that a scorecard does not miss, because the covenant counts what is missing as 0."""
+    covenant = snapshot.rules.bloc.covenant
+    presumed = {name for line in covenant.lines if line.when_missing != "pending" for name in line.measures}
+    jurors = {juror for name, juror in covenant.jurors.items() if name in presumed}
+    if not jurors or not results.scorecard(snapshot, unit).is_classified:
+        return set()
+    decided = {key for key, answer in snapshot.answers(unit).decided.items() if answer.value}
+    return {
+        key
+        for juror in jurors.intersection(participants(snapshot))
+        for key in marks_of(snapshot, unit, juror)
+        if Key.parse(key).subject in presumed and key not in decided
+    }
 
 
 def jurors_among(snapshot: Snapshot, marks: Mapping[str, str]) -> tuple[str, ...]:
