@@ -696,7 +696,7 @@ def test_demo(capsys, folder, name, lang, tmp_path, monkeypatch):
     assert max(len(line) for line in out.splitlines() if "/" not in line) <= 80
     assert "\x1b" not in out
     commands = [line.split()[1:] for line in out.splitlines() if line.startswith("  covenant-rules ")]
-    assert [run(command) for command in commands] == [0, 0]
+    assert [run(command) for command in commands] == [0, 0, 0]
 
 
 @pytest.mark.slow
@@ -712,6 +712,6 @@ def test_the_demo_shows_ranks_then_awards_then_a_criterion_then_the_report(capsy
 
 def test_demo_of_an_incomplete_installation(monkeypatch, capsys, folder):
     """Without its specs the demonstration ends in a diagnostic."""
-    monkeypatch.setattr(demo.Example.KHOI_1, "completed", Path("no/such/bloc"))
+    monkeypatch.setattr(demo.Example, "completed", Path("no/such/bloc"))
     assert run(["demo", "--lang", "en"]) == 1
     assert "error[E101]" in capsys.readouterr().err
