@@ -208,7 +208,7 @@ ELSEWHERE = {
         "speaks of a decision record or its keys: made in the tests of records",
     ),
     **dict.fromkeys(
-        ("E730", "E731", "E732", *(f"W{n}" for n in range(730, 737))),
+        ("E730", "E731", "E732", *(f"W{n}" for n in range(730, 737) if n != 733)),
         "speaks of what a record holds and of later corrections: made in the tests of records",
     ),
     **dict.fromkeys(
