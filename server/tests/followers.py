@@ -90,7 +90,8 @@ def finish_form(person, page, questions, random):
             key = row.get("id")
             typed[f"note:{key}"] = f"theo sổ {random.random()}"
             is_empty = not row.xpath(".//input[@value != ''] | .//option[@selected]")
-            if is_empty or "wrong" in row.classes:
+            is_figure = questions[key].kind in ("measure", "tasks")  # cleared stated points only need a reason
+            if is_figure and (is_empty or "wrong" in row.classes):
                 typed |= answer_to(questions[key], random)
         buttons = page.main.xpath(".//p[@class='after']/button")
         typed |= {button.get("name"): "" for button in buttons}
