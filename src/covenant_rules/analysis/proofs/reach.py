@@ -17,6 +17,7 @@ from covenant_rules.analysis.proofs.tidying import completed
 from covenant_rules.formula.table import Band
 from covenant_rules.formula.tree import Node
 from covenant_rules.model.policy import Policy
+from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.progress import tracked
 
 
@@ -42,7 +43,7 @@ def criterion_answers(reports: Reports) -> Iterator[Answer]:
             supposed = {
                 name: witness.supposed[name] for name in bearing if name in witness.supposed
             }
-            witness = evolve(witness, figures=figures, supposed=supposed)
+            witness = evolve(witness, figures=FrozenDict(figures), supposed=FrozenDict(supposed))
             yield evolve(asked, verdict=Verdict.PROVED, witnesses=(witness,))
         else:
             yield _reaches(reports, asked, node, Band(low=criterion.points))

@@ -21,6 +21,7 @@ from covenant_rules.formula.tree import Constant, Node, substitute
 from covenant_rules.scoring.evaluation import Evaluation, Formulas
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.text.diagnostics import CovenantError
+from covenant_rules.text.frozen import FrozenDict
 
 REASON = "?"  # a mark needs one, and it changes no points
 
@@ -68,10 +69,10 @@ def replay(reports: Reports, values: Figures, others: Figures | None = None) -> 
         return None  # exempt from everything, the unit is not assessed at all
     shown = Witness(
         Fraction(0),
-        figures,
+        FrozenDict(figures),
         tuple(f"{kind}:{subject}" for kind, subject in marks),
-        {name: values[name] for name in reports.supposed if name in values},
-        peer_figures if peers else {},
+        FrozenDict({name: values[name] for name in reports.supposed if name in values}),
+        FrozenDict(peer_figures if peers else {}),
     )
     return Replay(evidence, shown)
 

@@ -11,7 +11,7 @@ from typing import TypeAlias
 from attrs import field, frozen
 
 from covenant_rules.rules.rule import Better
-from covenant_rules.text.frozen import frozen_dict
+from covenant_rules.text.frozen import FrozenDict
 
 Reported: TypeAlias = Fraction | bool | date | str
 
@@ -49,10 +49,10 @@ class Witness:
     """
 
     points: Fraction
-    figures: Mapping[str, Reported] = field(converter=frozen_dict, hash=False)
+    figures: Mapping[str, Reported] = field(hash=False)
     marks: tuple[str, ...] = ()
-    supposed: Mapping[str, Fraction] = field(factory=dict, converter=frozen_dict, hash=False)
-    others: Mapping[str, Reported] = field(factory=dict, converter=frozen_dict, hash=False)
+    supposed: Mapping[str, Fraction] = field(factory=FrozenDict, hash=False)
+    others: Mapping[str, Reported] = field(factory=FrozenDict, hash=False)
 
 
 @frozen(kw_only=True)

@@ -188,7 +188,7 @@ class _Writer:
         self.require(_in_band(f"(to_real {name})", Band(first, last)))
         if first is not None and last == first + 1:
             self.cases[symbol] = [first * grain, (first + 1) * grain]
-            if self.cases[symbol] == [0, 1]:
+            if first == 0 and grain == 1:
                 self.switches.add(symbol)
         return f"(* {_literal(grain)} (to_real {name}))"
 
