@@ -52,7 +52,7 @@ class Prover:
 
     def extremes(self) -> list[Answer]:
         """Return the least and the greatest total."""
-        return self._ask(self.parties, partial(self._in_each_space, extreme_answers))
+        return self._ask(self.parties, self._extreme_answers)
 
     def limits(self, allowed: Interval) -> list[Answer]:
         """Return whether totals keep within *allowed*, and within what the covenant states."""
@@ -81,6 +81,15 @@ class Prover:
         """Return what some party has not registered yet."""
         names = (name for party in self.parties for name in self.reports(party).supposed)
         return tuple(dict.fromkeys(names))
+
+    def _extreme_answers(self, party: Party) -> Iterator[Answer]:
+        reached: dict[object, Answer] = {}
+        for answer in self._in_each_space(extreme_answers, party):
+            # A report without marks is a witness among those with marks too.
+            known = reached.get((answer.question, answer.bound))
+            yield answer if known is None else evolve(known, with_marks=answer.with_marks)
+            if answer.verdict is Verdict.PROVED:
+                reached[answer.question, answer.bound] = answer
 
     def _reach_answers(self, party: Party) -> Iterator[Answer]:
         yield from criterion_answers(self.reports(party))

@@ -66,7 +66,7 @@ def proof_text(
 
 
 def _telling_extremes(answers: Sequence[Answer]) -> Iterator[Answer]:
-    """Yield the extremes, but not those that marks leave as they are."""
+    """Yield the extremes, but not those that marks are proved to leave as they are."""
     extremes = [answer for answer in answers if answer.question in EXTREMES]
     usual: dict[object, set[str]] = {}
     for answer in extremes:
@@ -74,7 +74,8 @@ def _telling_extremes(answers: Sequence[Answer]) -> Iterator[Answer]:
             usual.setdefault((answer.question, answer.bound), set()).update(answer.units)
     for answer in extremes:
         alike = usual.get((answer.question, answer.bound))
-        if not answer.with_marks or alike is None or not alike.issuperset(answer.units):
+        is_repeated = answer.with_marks and alike is not None and alike.issuperset(answer.units)
+        if not is_repeated or answer.verdict is Verdict.UNDECIDED:
             yield answer
 
 
