@@ -26,7 +26,6 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.model.caps import CAPS
 from covenant_rules.model.terms import Combine
 from covenant_rules.scoring.evidence import UnitEvidence
-from covenant_rules.scoring.statement.needs import needs_text
 from covenant_rules.scoring.statement.numbers import format_points, printed_points, say_count
 from covenant_rules.scoring.statement.phrases import Phrases, figure_title, upper_first
 from covenant_rules.scoring.statement.sums import ROUNDING, balance, step_title
@@ -70,6 +69,8 @@ class Sentences:
 
     def needs(self, criterion: Criterion) -> Iterator[str]:
         """Yield what the unit missed, if it has less than the standard points and the results do not say why."""
+        from covenant_rules.scoring.statement.needs import needs_text  # noqa: PLC0415  (commands start sooner)
+
         points = self.card.criteria[criterion.id].points.exact
         if self.evidence is not None and points is not None and points < criterion.points:
             yield from needs_text(criterion, self.evidence, self.language)
