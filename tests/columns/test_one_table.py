@@ -216,6 +216,7 @@ ODD_LINES = {
     "note on money": (",Ghi chú: số liệu tính bằng tỷ đồng,,,,,", "W625", {}),
     "short note on money": ("Ghi chú: số liệu tính bằng tỷ đồng", "W625", {}),
     "header again": (f"{HEADER}\n1,Xã Mới,50,0,1,1,9", None, {"Xã Mới": "final"}),
+    "blank row": (",,,,,,", None, {}),
     "ditto": ("9,nt,50,0,1,1,9", "W777", {"nt": "final"}),
     "short row": ("9,Xã Mới,50", None, {"Xã Mới": "refused"}),
     "wrong figure": ("9,Xã Mới,150,0,1,1,9", None, {"Xã Mới": "refused"}),

@@ -30,7 +30,8 @@ class BlocNumbers:
 
     def __init__(self, names: pl.Series) -> None:
         blank = pl.Series([""])  # which is the first in rank, and so `NO_GROUP`
-        self._names = blank.append(names.cast(pl.String).drop_nulls()).unique()
+        runs = names.cast(pl.String).rle().struct.field("value")
+        self._names = blank.append(runs.drop_nulls()).unique()
         self._numbers = one_spelling(self._names).rank("dense").cast(pl.Int64) - 1
 
     def of(self, names: pl.Series) -> Ints:

@@ -270,12 +270,13 @@ def _scan_csv(path: Path) -> Source:
     has_units = any(column_role(name) in (UNIT, PERSON) for name in names)
     if not has_units or len(set(names)) < len(names) or head.endswith("\r"):
         raise NotPlainError
-    lines, is_regular = _count_lines(path, delimiter, len(names))
+    lines, is_regular, has_blank_rows = _count_lines(path, delimiter, len(names))
     if UNIT not in names and (lines < MANY_ROWS or not is_regular):
         raise NotPlainError
     rows = pl.scan_csv(  # every cell stays the text that it is
         path,
         separator=delimiter,
+        quote_char=None if is_regular else '"',  # lines without quotes are found sooner
         has_header=False,
         skip_lines=above,
         row_index_name=ROW,
@@ -291,13 +292,14 @@ def _scan_csv(path: Path) -> Source:
     has_stray_quotes = any(_has_stray_quote(texts[row + 1], delimiter) for row in bad)
     if delimiter == ",":
         bad = _parted_numbers(rows, names) | bad
-    rows = rows.filter(pl.any_horizontal(pl.exclude(ROW).is_not_null()))
+    if has_blank_rows or not is_regular:  # with this filter, every query must parse all columns
+        rows = rows.filter(pl.any_horizontal(pl.exclude(ROW).is_not_null()))
     held = rows.collect() if is_small else rows
     return Source(held, lines - above, str(path), above, bad, has_stray_quotes=has_stray_quotes)
 
 
-def _count_lines(path: Path, delimiter: str, width: int) -> tuple[int, bool]:
-    """Return the number of lines, and whether each has *width* cells and no quotes.
+def _count_lines(path: Path, delimiter: str, width: int) -> tuple[int, bool, bool]:
+    """Return the number of lines, whether each has *width* cells and no quotes, and whether such a one may be blank.
 
     Raises:
         UnicodeError: the file is not in UTF-8.
@@ -307,6 +309,8 @@ def _count_lines(path: Path, delimiter: str, width: int) -> tuple[int, bool]:
     regular_line = f"{delimiter * (width - 1)}\n".encode()
     lines = 0
     is_regular = True
+    blank_cells = regular_line.rstrip(b"\n")
+    has_blank_rows = False
     with path.open("rb") as stream:
         while block := stream.read(BLOCK_BYTES) + stream.readline():
             block.decode()
@@ -318,8 +322,9 @@ def _count_lines(path: Path, delimiter: str, width: int) -> tuple[int, bool]:
                 marks += b"\n"
             count = marks.count(b"\n")
             lines += count
+            has_blank_rows |= block.startswith(blank_cells) or b"\n" + blank_cells in block
             is_regular &= len(marks) == len(regular_line) * count and marks == regular_line * count
-    return lines, is_regular
+    return lines, is_regular, has_blank_rows
 
 
 def _parted_numbers(rows: pl.LazyFrame, names: Sequence[str]) -> dict[int, tuple[BadCell, ...]]:

@@ -64,7 +64,7 @@ class Table:
     heads: tuple[str, ...]
     bad: Bad
     has_blocs: bool
-    warnings: tuple[Diagnostic, ...] = ()
+    warnings: Sequence[Diagnostic]
 
     @property
     def file(self) -> str:
@@ -94,8 +94,13 @@ class Table:
         return self._blocs.of(rows[BLOC]) if self.has_blocs else np.full(len(rows), NO_GROUP + 1)
 
     @cached_property
+    def names(self) -> pl.DataFrame:
+        """The `ROW`, `unit` and `bloc` of all rows, which are held whole even of a large file."""
+        return self.rows.lazy().select(ROW, as_text(UNIT), BLOC).collect()
+
+    @cached_property
     def _blocs(self) -> BlocNumbers:
-        return BlocNumbers(self.rows.lazy().select(pl.col(BLOC).unique()).collect().to_series())
+        return BlocNumbers(self.names[BLOC])
 
     @cached_property
     def decimal_mark(self) -> str | None:
@@ -152,11 +157,11 @@ def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
             warning = diagnostic(NOTHING_TO_CORRECT, stage=stage, earlier=earlier[0])
             findings.append((0, UNIT, warning))
     has_blocs = BLOC in heads or not roll.blocs.is_empty()
-    table = Table(source, wide, words, heads, bad, has_blocs)
+    table = Table(source, wide, words, heads, bad, has_blocs, warnings)
     if not roll.bloc.registrations:
         findings += _repeated_units(table)
-    located = (evolve(why, span=table.place(row + 1, column)) for row, column, why in findings)
-    return evolve(table, warnings=(*warnings, *located))
+    warnings += (evolve(why, span=table.place(row + 1, column)) for row, column, why in findings)
+    return table
 
 
 def _without_torn_cells(source: Source) -> Source:
@@ -258,7 +263,7 @@ def _repeated_units(table: Table) -> Iterator[Wrong]:
     Raises:
         NotPlainError: a long table spells a unit in two ways.
     """
-    rows = table.rows.lazy().select(ROW, as_text(UNIT), BLOC).collect()
+    rows = table.names
     names = one_spelling(rows[UNIT])
     if names.n_unique() == len(names):
         return
