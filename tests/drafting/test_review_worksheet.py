@@ -16,6 +16,7 @@ from tests.drafting.worded import imported, totals
 import covenant_rules as cr
 from covenant_rules.cli import run
 from covenant_rules.compiler.rule_review.fingerprints import fingerprint
+from covenant_rules.compiler.rule_text.reading import reading_of
 from covenant_rules.output.xlsx.form import form
 
 LATE = ("Báo cáo", "10", "Mỗi báo cáo chậm trừ 2 điểm, không quá 6 điểm")
@@ -159,7 +160,8 @@ def test_edits_on_both_worksheets_are_named(book, criteria, review):
 )
 def test_a_faulty_correction_is_refused_at_its_cell(book, text, code):
     book.review("1", correction=text)
-    (error,) = (one for one in cr.check(book.path, registry=CORE) if one.code.startswith("E"))
+    problems = cr.check(book.path, registry=CORE)
+    (error,) = (one for one in problems if one.code.startswith(("E", "W907")))
 
     assert (error.code, error.span.line, error.span.column) == (code, 4, 8)
 
@@ -211,6 +213,7 @@ def test_forms_and_the_covenant_to_sign_carry_the_cautions(book):
         assert "lời quy định khác cách tính" in texts[LATE[0]]
         assert "Lưu ý" not in texts[BANDS[0]]
         assert "chưa được xác nhận" in texts[RANGES[0]]
+    assert "dưới 95%: 0 điểm\nCách tính áp dụng:\n" in signed[BANDS[0]]
 
 
 def test_ten_ordinary_criteria_fit_one_landscape_page(tmp_path):
@@ -321,6 +324,70 @@ def test_examples_of_weighted_shares_name_their_figures(tmp_path):
     ]
     assert "“Muộn” 10/10: 0,5 điểm" in book.warnings()["W907"].message("vi")
     assert "W905" in book.warnings()
+
+
+@pytest.mark.parametrize("amount", ["1", "2", "7"])
+def test_a_changed_amount_is_named_although_the_words_hold_that_number_elsewhere(tmp_path, amount):
+    words = (
+        "- Thiếu 01 loại sổ: trừ 2 điểm/loại.\n- Làm mất hồ sơ: trừ 10 điểm/lần.\n"
+        "- Đã nhắc mà không sửa: trừ 2 điểm/nội dung."
+    )
+    book = Workbook.imported(tmp_path, [("Hồ sơ", "20", words)])
+    corrected = book.shown("1")["reading"].replace("trừ 10 điểm", f"trừ {amount} điểm")
+    unread = f"{words}\nXã đảo thì nhân đôi."
+    book.review("1", correction=corrected, wording=unread, state="Đã xác nhận")
+
+    assert f"ghi 10, cách tính dùng {amount}" in book.warnings()["W905"].message("vi")
+
+
+def test_a_row_is_not_confirmed_while_it_holds_a_proposal(book):
+    book.review("4", state="Đã xác nhận")
+    assert "Dùng đề xuất" in book.warnings()["W908"].message("vi")
+    assert open_rows(book) == "3, 4"
+
+    book.review("4", correction=None)
+    assert (open_rows(book), set(book.warnings())) == ("3", {"W906"})
+
+
+@pytest.mark.slow
+def test_a_rule_typed_for_points_that_were_entered_only_awaits_confirmation(book):
+    book.review("3", state="Đã xác nhận")
+    book.refresh()
+    book.review("3", correction="Mỗi lỗi trừ 9 điểm")
+    book.review("4", correction="Hỏi “Lỗi”: chọn một mức: “Không” trừ 0; “Nhẹ” trừ 2; “Nặng” trừ 5")
+    book.refresh()
+
+    assert set(book.warnings()) == {"W906"}
+    for number in "34":
+        assert book.shown(number)["state"].startswith("Cần xác nhận\nQuy tắc đã được sửa")
+
+
+def test_of_a_long_reading_the_changed_sentence_is_shown(tmp_path):
+    words = "\n".join(
+        f"Mỗi lần chậm gửi báo cáo loại {kind} về khối trừ 1 điểm" for kind in "ABCDEFG"
+    )
+    book = Workbook.imported(tmp_path, [("Báo cáo", "10", words)])
+    before, _, after = book.shown("1")["reading"].rpartition("trừ 1")
+    book.review("1", correction=f"{before}trừ 4{after}")
+
+    assert "mỗi trường hợp trừ 4 điểm. Các câu khác như cũ" in book.warnings()["W907"].message("vi")
+
+
+def test_a_sum_of_levels_is_no_stated_maximum():
+    words = "- Cấp huyện: Giải Nhất 6đ, Giải Nhì 5đ.\n- Cấp tỉnh: Giải Nhất 15đ, Giải Nhì 12đ.\n- Xã đảo thì nhân đôi."
+    table = UNREAD_BONUS.replace("Từ 1 đến 3 điểm".encode(), f'"{words}"'.encode())
+    covenant = cr.import_table(table).definition()
+    (criterion,) = covenant["contents"][1]["criteria"]
+
+    assert reading_of(criterion, covenant["measures"]) == "Người chấm ghi điểm cộng."
+
+
+def test_levels_that_may_not_count_together_are_only_proposed():
+    words = (
+        "Mỗi lần chậm trừ 1 điểm; mỗi lần sai trừ 2 điểm. Không trừ đồng thời hai mức cho một việc."
+    )
+
+    assert "proposed" in only_criterion(imported("10", words).definition())["review"]
 
 
 def test_a_dropped_exemption_is_named():

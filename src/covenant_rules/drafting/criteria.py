@@ -79,7 +79,8 @@ class CriterionReader:
         writer = self._writer()
         item = self.item
         effect = "award" if item.worth else item.sign or item.effect or "penalty"
-        points = item.worth or item.limit or NO_MAXIMUM
+        stated = None if item.is_summed else item.limit
+        points = item.worth or stated or NO_MAXIMUM
         writer.lines = [WrittenLine(writer.entered(effect, points, self.id, item.title))]
         return writer
 

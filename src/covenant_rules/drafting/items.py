@@ -49,6 +49,7 @@ class Item:
         is_how: whether it is a part of how its row is scored.
         is_cut: whether its text was too long to keep.
         is_rough: whether its points are a range or several numbers, from which no rule can be made.
+        is_summed: whether its points are only our sum of the levels in its words, which the table does not state.
         is_each: whether the header above its figure says that it is for each case.
         is_running: whether its number runs through the headings of the table.
         plus: points that are printed with a plus, and so taken for a bonus.
@@ -70,6 +71,7 @@ class Item:
     is_rough: bool = False
     is_each: bool = False
     is_running: bool = False
+    is_summed: bool = field(default=False, kw_only=True)
     plus: Fraction | None = None
     is_total: bool = False
     is_wide: bool = False
@@ -228,6 +230,7 @@ def _row_items(name: str, row: PrintedRow, *, is_bonus: bool) -> list[Item]:
         rules = ""
     elif item.text and not (item.has_figure or stacked or options):
         item.points = _points_in_words(method)
+        item.is_summed = item.points not in (None, *figures_about_points(method))
     items = [item] if item.text or item.has_figure else []
     items += stacked or options
     if rules:

@@ -153,7 +153,7 @@ CHOICE = (
     r"\bchỉ (?:được |bị )?(?:điền|chọn|chấm|tính|lấy|trừ|cộng|áp dụng|xét|hưởng)\b[^;]{0,40}?"
     r"\b(?:0?1(?![\d.,])|một|nhất|đầu)\b"
     r"|\b(?:trừ )?(?:theo|mức|lấy|tính)\b[^;:\d]{0,20} (?:cao|thấp|nặng|nhẹ|lớn) (?:nhất|hơn)(?! ?[\w:])"
-    r"|\bkhông (?:được )?(?:cộng|trừ|tính) (?:dồn|gộp|trùng|lũy kế|luỹ kế)|^\W*hoặc\b"
+    r"|\bkhông (?:được )?(?:cộng|trừ|tính) (?:dồn|gộp|trùng|đồng thời|lũy kế|luỹ kế)|^\W*hoặc\b"
     r"|\b(?:một|0?1) (?:trong (?:các |\w+ )?(?:mức|cách|phương án)|\w+ duy nhất)\b"
     r"|\bchọn (?:một|0?1|mức)\b|\bt(?:ùy|uỳ) (?:theo )?(?:mức|tính chất)|\btrừ \w+ đầu\b"
 )

@@ -26,7 +26,7 @@ from covenant_rules.compiler.rule_text.reading import reading_of, single_lines
 from covenant_rules.compiler.rule_text.typed import SCORING_KEYS, measures_named, replace_rule
 from covenant_rules.files.tabular.grid import Box, Grid
 from covenant_rules.files.tabular.tables import MAX_TITLE_ROWS
-from covenant_rules.text.diagnostics import Diagnostic, Span, SpecError, diagnostic
+from covenant_rules.text.diagnostics import LONGEST_LIST, Diagnostic, Span, SpecError, diagnostic
 from covenant_rules.text.language import Text, say, word
 from covenant_rules.text.names import name_key
 
@@ -45,6 +45,7 @@ CORRECTION = "review.correction"
 ROW_KEY = "review.key"
 REVIEW_COLUMNS = (NUMBER, TITLE, POINTS, WORDING, READING, EXAMPLES, STATE, CORRECTION, ROW_KEY)
 CHOICES = ("confirmed", "open", "proposed", "entered")  # of the cell STATE
+MAX_SENTENCES = 200  # whose hashes a key holds
 
 Body = dict[str, Any]
 
@@ -61,6 +62,7 @@ def row_key(criterion: Mapping[str, Any], cells: Mapping[str, str]) -> str:
         "shown": fingerprint(criterion),
         "lines": _lines_fingerprint(criterion),
         "cells": {column: text_hash(text) for column, text in cells.items()},
+        "sentences": [text_hash(row) for row in cells[READING].splitlines()[:MAX_SENTENCES]],
         REVIEW: criterion.get(REVIEW) or {},
     }
     return json.dumps(key, ensure_ascii=False)
@@ -167,8 +169,14 @@ class Reviewer:
             self._not_used(box, "shown_only")
         self._take_words(row, path, criterion, is_stale=not has_same_words(found, row.key["shown"]))
         choice = self._choice(row)
-        if correction := self._correction(row, choice, criterion):
-            self._correct(correction, row, path, criterion, review)
+        correction = self._correction(row, choice, criterion)
+        if correction and not self._correct(correction, row, path, criterion, review):
+            return
+        proposal = row.cells.get(CORRECTION)
+        if choice == "confirmed" and review.get("proposed") and proposal and proposal.text:
+            # It may mean the proposal or the reading, and the two give other points.
+            self._not_used(row.cells[STATE], "proposal_waits")
+            choice = None
         if choice == "open":
             review.pop("confirmed", None)
             review.setdefault("open", _both(word("rule_review.reopened")))
@@ -183,7 +191,7 @@ class Reviewer:
             criterion[REVIEW] = review
             self.cells[(*path, REVIEW)] = row.span
         if correction or not has_same_rule(found, row.key["shown"]):
-            self._show(criterion, row.span if correction is None else correction.span)
+            self._show(criterion, row, row.span if correction is None else correction.span)
 
     def _take_words(
         self, row: ReviewRow, path: PathKey, criterion: Body, *, is_stale: bool
@@ -237,40 +245,61 @@ class Reviewer:
 
     def _correct(
         self, box: Box, row: ReviewRow, path: PathKey, criterion: Body, review: Body
-    ) -> None:
+    ) -> bool:
+        """Replace the rule of a criterion; say whether the correction could be read."""
         if not has_same_rule(_lines_fingerprint(criterion), row.key["lines"]):
             self._not_used(Box(None, self.cells[path]), "overruled")
+        was_entered = all("core.graded" in line.values() for line in single_lines(criterion))
         try:
             assumptions = replace_rule(
                 self.covenant, criterion, box.text, span=box.span, keeps_words=True
             )
         except SpecError as error:
             self.problems += error.diagnostics
-            return
+            return False
         review.pop("proposed", None)
+        # That a person was to apply the words does not show that they differ from the new rule.
+        has_lapsed = was_entered and review.pop("confirmed", None)
+        if has_lapsed or "open" in review:  # the doubts were about the old rule
+            review["open"] = _both(word("rule_review.corrected"))
         if assumptions:
             review["open"] = _both(Text.joined("; ", (one.values["reason"] for one in assumptions)))
         replaced = [(*path, key) for key in (*SCORING_KEYS, "limits")]
         for place in [place for place in self.cells if place[: len(path) + 1] in replaced]:
             del self.cells[place]
         self.cells |= dict.fromkeys(replaced, box.span)
+        return True
 
-    def _show(self, criterion: Body, span: Span) -> None:
+    def _show(self, criterion: Body, row: ReviewRow, span: Span) -> None:
         """Tell the reading and the examples that the worksheet does not show yet."""
         measures = measures_named(criterion, self.covenant.get("measures") or {})
         alone = compile_alone(criterion, measures)
         scorer = None if alone is None else scorer_of(next(alone.criteria), alone)
         if scorer is None:
             return  # loading names the error, or the rule is a sector's
-        reading = Text.each(
-            lambda language: " ".join((reading_of(criterion, measures, language) or "…").split())
-        )
+        whole = Text.each(lambda language: reading_of(criterion, measures, language) or "…")
+        reading = _new_sentences(whole, row.key.get("sentences"))
         examples = Text.each(lambda language: "; ".join(example_texts(scorer, language)))
         self.problems.append(
             diagnostic(
                 NEW_READING, span, criterion=criterion.get("id"), reading=reading, examples=examples
             )
         )
+
+
+def _new_sentences(reading: Text, shown: object) -> Text:
+    """Return a reading on one line. A message cuts long values, so of a long one only what was not *shown* before."""
+    rows = [
+        Text(vi=vi, en=en)
+        for vi, en in zip(reading.vi.split("\n"), reading.en.split("\n"), strict=True)
+    ]
+    if max(len(reading.vi), len(reading.en)) > LONGEST_LIST and isinstance(shown, list):
+        new = [
+            row for row in rows if text_hash(row.vi) not in shown and text_hash(row.en) not in shown
+        ]
+        if 0 < len(new) < len(rows):
+            rows = [*new, word("rule_review.rest_as_before")]
+    return Text.joined(" ", rows)
 
 
 def _entered_by_person(criterion: Body) -> str:

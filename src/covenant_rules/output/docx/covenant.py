@@ -213,6 +213,8 @@ def _criterion_rows(year: Year) -> Iterator[Row]:
                 if _is_registered(criterion)
                 else _method(year, criterion, anybody)
             )
+            if criterion.wording and method:
+                method = f"{say('rule_review.applied', language)}\n{method}"
             parts = [*wording_text(criterion, language), method, _terms(year, criterion)]
             how = "\n".join(filter(None, [*parts, _sources(year, criterion)])).strip()
             yield Row(
