@@ -357,7 +357,7 @@ def by_frame(run, folder):
 
 def by_sorted_frame(run, rows):
     """The rows of each unit are in another order, and pandas holds their units in its index."""
-    import pandas as pd  # noqa: PLC0415  (slow to import)
+    import pandas as pd  # slow to import
 
     places = {unit: place for place, unit in enumerate(dict.fromkeys(row["unit"] for row in rows))}
     frame = pd.DataFrame(rows)[::-1].sort_values("unit", key=lambda units: units.map(places), kind="stable")
