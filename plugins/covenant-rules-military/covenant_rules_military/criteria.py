@@ -11,7 +11,7 @@ from covenant_rules_military.base import MOST_OF_A_PLAN, military
 
 recruits = military.criterion(
     "recruits",
-    vi="Hoàn thành chỉ tiêu giao quân",
+    vi="Hoàn thành chỉ tiêu tuyển quân, giao quân",
     en="The quota of recruits",
     source=sources.BLOC_2017,
     indicator={

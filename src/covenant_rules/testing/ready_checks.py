@@ -64,7 +64,9 @@ def worked(subject: Subject, ready: Ready) -> Iterator[str]:
         except CovenantError as error:
             yield f"case {number}: {'; '.join(one.message('en') for one in error.diagnostics)}"
             continue
-        wanted = case["gives"] if ready.kind is Kind.CONDITION else exact(case["gives"])
+        wanted = case["gives"]
+        if ready.kind is not Kind.CONDITION:
+            wanted = exact(repr(wanted) if isinstance(wanted, float) else wanted)
         if result is None:
             yield f"case {number} lacks a figure"
         elif result != wanted:
