@@ -326,6 +326,7 @@ def test_a_default_that_no_line_uses_is_refused() -> None:
         ),
         (({"figures": {"offences": 100}, "with": {"target": 75}, "gives": 10},), "lacks a figure"),
         (({"figure": {}, "gives": 10},), "no keys but"),
+        (({"figures": {"solved_cases": 74, "offences": 100}, "with": {"target": 75}, "gives": 0.1},), "gives 0, and says 0.1"),
     ],
 )
 def test_the_kit_finds_a_wrong_case(cases: tuple[dict[str, Any], ...], said: str) -> None:
