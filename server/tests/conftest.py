@@ -22,6 +22,8 @@ DECREE = ROOT / "specs/nghi-dinh-335/2026/cong-chuc"
 SMALL = Path(__file__).parent / "data/small"
 shared_file = runpy.run_path(str(ROOT / "tests/support/shared.py"))["shared_file"]
 
+TELLING_SEEDS = (14,)  # it approves a year-end before one of its months is appraised
+
 
 def pytest_addoption(parser):
     parser.addoption("--postgresql", metavar="NAME", help="run in this database, and in new ones beside it")
@@ -30,7 +32,7 @@ def pytest_addoption(parser):
     parser.addoption("--kills", type=int, default=1, help="how often the server is killed in the storm")
     parser.addoption("--sequences", type=int, default=2, help="how many sequences are drawn from each of 12 openings")
     parser.addoption("--acts", type=int, default=6, help="how many acts a sequence has at most")
-    parser.addoption("--long-sequences", type=int, default=3, help="how many sequences of 50 acts begin in an empty year")
+    parser.addoption("--long-sequences", type=int, default=2, help="how many sequences of 50 acts begin in an empty year")
     parser.addoption("--first-seed", type=int, default=0, help="the seed of the first of them")
     parser.addoption("--pictures", type=Path, help="add the pictures of pages that this folder lacks")
 
@@ -38,7 +40,8 @@ def pytest_addoption(parser):
 def pytest_generate_tests(metafunc):
     if "long_sequence" in metafunc.fixturenames:
         first = metafunc.config.getoption("first_seed")
-        metafunc.parametrize("long_sequence", range(first, first + metafunc.config.getoption("long_sequences")))
+        seeds = range(first, first + metafunc.config.getoption("long_sequences"))
+        metafunc.parametrize("long_sequence", sorted({*seeds, *TELLING_SEEDS}))
 
 
 def execute(database, statement):

@@ -92,12 +92,15 @@ def debts_of(snapshot: Snapshot, unit: str, step: str, access: Access, staffing:
         rights = FormRights(snapshot.round, progress, FINAL)
         marks = {key: juror for key, juror in marks.items() if not rights.is_elsewhere(key)}
         return Debts(unit, jurors_among(snapshot, marks), submission)
+    awaits_appraiser = not progress.is_appraised and staffing.has_appraiser(unit) and access.stage_for(unit) != FINAL
+    if awaits_appraiser and snapshot.round.part_of_id:  # an approved year-end has shut the appraiser out already
+        awaits_appraiser = not FormRights.of(snapshot, unit, FINAL).lock
     return Debts(
         unit,
         jurors_among(snapshot, marks),
         submission,
         figures=is_undetermined(snapshot, unit) and bool(missing_keys(snapshot, unit) - marks.keys()),
-        appraisal=not progress.is_appraised and staffing.has_appraiser(unit) and access.stage_for(unit) != FINAL,
+        appraisal=awaits_appraiser,
     )
 
 
