@@ -59,7 +59,7 @@ def test_the_readme_is_true(reader, monkeypatch):
     """The Python of the README runs: it scores a bloc, and its plugin is one that the engine loads."""
     monkeypatch.chdir(ROOT)
     pieces = [block for block in blocks(ROOT / "README.md") if block.language == "python"]
-    assert len(pieces) == 4
+    assert len(pieces) == 5
     typed = (ROOT / "tests" / "typing" / "police_plugin.py").read_text(encoding="utf-8")
     assert typed.endswith(pieces[1].text)  # so mypy reads it too
     for block in pieces:

@@ -13,6 +13,7 @@ from tests.support.formatted_tables import Number, Text, write_xlsx
 
 from covenant_rules.files.tabular.formats import read_grids
 from covenant_rules.files.tabular.grid import BadCell, CellDuration, CellNumber
+from covenant_rules.files.tabular.scaled_numbers import ScaledNumber
 
 pytestmark = pytest.mark.external
 
@@ -61,6 +62,8 @@ def folder(tmp_path_factory):
 
 def agrees(value, displayed):
     """Say whether *displayed* is *value*, rounded, with the same words."""
+    if isinstance(value, ScaledNumber):
+        value = value.scaled
     if isinstance(value, CellDuration):
         hours, minutes, seconds = map(int, displayed.split(":"))
         return value.seconds == 3600 * hours + 60 * minutes + seconds

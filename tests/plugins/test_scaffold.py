@@ -144,4 +144,4 @@ def test_from_wheels_in_a_fresh_environment(written, elsewhere, tmp_path):
     assert found["tourism"] == ("loaded", "covenant-rules-tourism", 1)
     done = run(python, "-m", "pytest", *QUIET, cwd=tmp_path)
     assert done.returncode == 0, done.stdout + done.stderr
-    assert "19 passed" in done.stdout
+    assert "21 passed" in done.stdout
