@@ -5,11 +5,12 @@ A target is the covenant's to give. With `each`, passing it earns a bonus.
 
 from __future__ import annotations
 
-from covenant_rules_districts.sector import MOST_OF_A_PLAN
-
 from covenant_rules.plugin import percent_of
 from covenant_rules_communes import sources
 from covenant_rules_communes.sector import communes
+
+# Not taken from `districts`, since this sector also loads beside its first release.
+MOST_OF_A_PLAN = 100_000  # per cent; a plan may be passed many times over
 
 OWN_POINTS = {
     "vi": "Nghị định chỉ nêu tiêu chí; cách tính điểm theo tỷ lệ là của bộ mẫu này.",
