@@ -132,6 +132,12 @@ def test_a_feature_of_the_strategy_leaves_columns_only_where_the_manual_says(fea
             continue
         assert (seed, slow_rows["by unit"]) == (seed, 0)
         # A row that lacks a figure may need its values tried, which the fold does.
-        assert slow_rows["folded"] <= table["total"].null_count(), seed
+        # So may one that was away for a period, although its total is known.
+        figures = {row["measure"] for row in rows if ":" not in row["measure"]}
+        given = {(row["unit"], row["measure"]) for row in rows}
+        incomplete = [
+            unit for unit, total in table.select("unit", "total").rows() if total is None or any((unit, name) not in given for name in figures)
+        ]
+        assert slow_rows["folded"] <= len(incomplete), seed
         in_columns += 1
     assert in_columns

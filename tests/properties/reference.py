@@ -7,6 +7,7 @@ the figures that a rule computes, from their declarations.
 
 from __future__ import annotations
 
+from copy import copy
 from fractions import Fraction
 from math import ceil, floor
 from typing import NamedTuple
@@ -335,6 +336,11 @@ class Year:
         known = facts(self.bloc.covenant, registration)
         if measure in known:
             return known[measure]
+        if "rule" in (self.measures or {}).get(measure, {}):
+            other = copy(self)
+            other.registration = registration
+            value = other.figure(measure)
+            return Fraction(self.measures[measure]["names"].index(value)) if isinstance(value, str) else value
         return self.reports[registration.unit].values[at_period(measure, self.period)]
 
 

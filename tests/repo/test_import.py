@@ -86,11 +86,12 @@ def test_public_names():
 
 @pytest.mark.slow
 def test_no_float_in_the_arithmetic():
-    """No module writes a float literal, but the one whose machine numbers have proved errors, and the one that measures gaps in a PDF."""
+    """No module writes a float literal, but those with proved errors, that measure a PDF, or that stand in for Python's floats."""
+    allowed = ("columns/estimates.py", "files/tabular/pdf_text.py", "files/tabular/pdf_letters.py", "formula/stand_ins.py")
     floats = [
         f"{name_of(path)}:{node.lineno}"
         for path in MODULES
-        if name_of(path) not in ("columns/estimates.py", "files/tabular/pdf_text.py")
+        if name_of(path) not in allowed
         for node in ast.walk(ast.parse(path.read_text(encoding="utf-8")))
         if isinstance(node, ast.Constant) and isinstance(node.value, float)
     ]
