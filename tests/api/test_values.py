@@ -22,7 +22,7 @@ def values():
     return [
         bloc, bloc.covenant, bloc.reports[0], standings, first, first.card, first.position, first.ledger,
         cr.conclude(standings), cr.Registry.discover(), cr.Quantity("percent", low=0, high=100),
-        bloc.covenant.title, wrong.diagnostics[0], wrong, cr.verify(cr.record(bloc)),
+        first.card.title, wrong.diagnostics[0], wrong, cr.verify(cr.record(bloc)),
         cr.Assumption("weight", "1", cr.steps(1, 2)), cr.Draws(10, seed=1), cr.Format("module:function"),
         cr.prove("specs/nghe-an/du-thao/2025", total=(0, 90)),
         cr.Entries(()), first.card.total, first.status, cr.Severity.ERROR, cr.Registration("a", cr.Text.same("A")),

@@ -91,6 +91,8 @@ _SILENT = {
     "headings",
     "source",
     "unranked_because",
+    "wording",
+    "ready",
 }  # no points in them
 
 

@@ -11,7 +11,7 @@ Percent = Annotated[Number, Quantity("percent", low=0, high=100)]
 @sector.rule(vi="Tỷ lệ", en="Share")
 def share(actual: Percent, /, *, points: Points) -> Points:
     """Points in proportion to the percentage reached."""
-    if actual >= 90 or actual is points:
+    if actual >= 90 or actual is not actual + 0:
         return points
     return points * actual / 100
 
