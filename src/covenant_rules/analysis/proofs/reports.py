@@ -188,7 +188,9 @@ class Reports:
         if lacks_fact and line.when_missing is Unknown.ZERO:
             self.supposed[absent.name] = self._opened(absent)
             yield absent
-        for measure in line.measures if self.with_marks else ():
+        if not self.with_marks:
+            return
+        for measure in line.measures:
             name = at_period(measure, period or None)
             users = self._users[name] if name in self.figures else []
             if not users or any(role is Role.BLOC for one in users for role, _ in one.roles):
@@ -227,7 +229,9 @@ class Reports:
     def _assessed(self) -> Iterator[Node]:
         """Yield that exemptions leave something to assess in each period; else the period would not count."""
         covenant = self.party.covenant
-        for period in self.party.evidence.participation.counting if self.with_marks else ():
+        if not self.with_marks:
+            return
+        for period in self.party.evidence.participation.counting:
             nodes = self.formula.periods[period].nodes
             applying = [
                 tree.all_of(nodes[content.id].applies, nodes[criterion.id].applies)
