@@ -189,3 +189,89 @@ def test_an_installed_sector_that_is_left_out_is_not_called_not_installed():
     assert "is installed, but left out" in problem.message("en")
     assert "Registry.discover(" in problem.help("en")
     assert cr.Registry.discover()["police.clearance"].id == "police.clearance"
+
+
+STATE = """\
+import itertools, random
+ticks = itertools.count()
+kept = collections.deque()
+calls = []
+"""
+# The code, the refused body, the words of the advice and the body that follows them, which gives 3 for x=60 and n=1.
+ADVICE_ON_STATE = [
+    ("P162", "3 if x > 50 + next(ticks) else 0", "no cache, counter", "3 if x > 50 else 0"),
+    (
+        "P168",
+        "calls.append(1)\nreturn 3 * len(calls) if x > 50 else 0",
+        "use a local variable",
+        "calls = []\ncalls.append(1)\nreturn 3 * len(calls) if x > 50 else 0",
+    ),
+    (
+        "P169",
+        "3 if x > 50 and random.random() < 0.5 else 0",
+        "take the result as evidence",
+        "3 if x > 50 and n == 1 else 0",
+    ),
+    ("P170", "3 * x.__module__.endswith('written')", "not from types", "3 * n"),
+]
+
+
+@pytest.mark.parametrize("case", ADVICE_ON_STATE, ids=lambda case: case[0])
+def test_the_advice_on_state_gives_the_meant_value(case):
+    code, body, advice, mended = case
+
+    with pytest.raises(cr.CovenantError) as caught:
+        declare(function_of(body, ("x", "n"), before=STATE))
+
+    (problem,) = caught.value.diagnostics
+    assert problem.code == code
+    assert advice in problem.help("en")
+    _, rule = declare(function_of(mended, ("x", "n"), before=STATE))
+    assert rule.points(60, 1) == 3
+
+
+NUMPY = "import numpy as np"
+
+
+@pytest.mark.parametrize(
+    ("body", "points"),
+    [
+        ("np.clip(x * 0.3, 0.5, 2.7)", {1: "0.5", 3: "0.9", 12: "2.7"}),
+        ("np.minimum(x, 10)", {3: "3", 12: "10"}),
+        ("np.max([x, 4.1])", {3: "4.1", 12: "12"}),
+    ],
+)
+def test_numpy_may_compare_figures(body, points):
+    function, rule = declare(function_of(body, before=NUMPY))
+
+    for figure, expected in points.items():
+        assert rule.points(figure) == function(figure) == Fraction(expected)
+
+
+@pytest.mark.parametrize(
+    ("body", "advice", "mended", "points"),
+    [
+        ("np.where(x > 5, 1, 0)", "a if condition else b", "1 if x > 5 else 0", "1"),
+        ("np.round(x, 1)", "round(x, 1)", "round(x, 1)", "6.8"),
+        ("np.mean([x, 1])", "(a + b) / 2", "(x + 1) / 2", "3.88"),
+        ("np.sqrt(x)", "root(x, 2, decimals=9)", "root(x, 2, decimals=9)", "2.6"),
+    ],
+)
+def test_what_numpy_cannot_compute_is_named_in_the_rule(body, advice, mended, points):
+    with pytest.raises(cr.CovenantError) as caught:
+        declare(function_of(body, before=NUMPY))
+
+    (problem,) = caught.value.diagnostics
+    assert problem.code == "P179"
+    assert body in problem.span.text
+    assert advice in problem.help("en")
+    assert declare(function_of(mended))[1].points("6.76") == Fraction(points)
+
+
+def test_a_fault_after_numpy_is_not_blamed_on_it():
+    body = "capped = np.minimum(x, 10)\nreturn capped + {}['bonus']"
+
+    with pytest.raises(cr.CovenantError) as caught:
+        declare(function_of(body, before=NUMPY))
+
+    assert [problem.code for problem in caught.value.diagnostics] == ["P124"]

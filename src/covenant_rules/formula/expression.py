@@ -380,8 +380,15 @@ class Expression:
     def __float__(self) -> Never:
         raise refusal(NEEDS_A_FLOAT)
 
+    def __len__(self) -> Never:
+        trace = current_trace()
+        if trace is not None and trace.numpy_place and trace.numpy_place == author_place():
+            # NumPy asks whether this is a sequence, and a number gives the same answer.
+            raise TypeError("a figure has no length")
+        self.check_not_a_level()
+        raise refusal(UNSUPPORTED, used="len()", word="len((a, b))")
+
     __iter__ = _refused("for", "for x in (a, b)")
-    __len__ = _refused("len()", "len((a, b))")
     __getitem__ = _refused("[]", "table[int(x)]")
     __contains__ = _refused("in", "x in (a, b)")
     __xor__ = __rxor__ = _refused("^", "bool(a) != bool(b)")
@@ -412,6 +419,9 @@ class Expression:
             trace.suspicions.append(diagnostic(USED_AS_TEXT, author_place()))
 
     def __getattr__(self, name: str) -> object:
+        trace = current_trace()
+        if trace is not None and name == "__array_interface__":
+            trace.numpy_place = author_place()
         if self.kind is not Kind.FRACTION and name == "as_integer_ratio":
             return lambda: (int(self), 1)  # what `Fraction(x)` asks first since Python 3.15
         if self.kind is not Kind.FRACTION and name in ("numerator", "denominator"):

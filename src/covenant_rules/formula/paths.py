@@ -73,6 +73,7 @@ class Trace:
         suspicions: what is mostly harmless, such as a figure in a log; many samples decide.
         has_decisions: whether Python ever asked for the truth of a figure.
         has_int_paths: whether a conversion took paths that `IntPaths.NEVER` would spare.
+        numpy_place: where NumPy was last given a figure in the present call.
     """
 
     place: Span
@@ -85,6 +86,7 @@ class Trace:
     suspicions: list[Diagnostic] = field(factory=list)
     has_decisions: bool = False
     has_int_paths: bool = False
+    numpy_place: Span | None = None
     _start: Facts = field(factory=Facts, init=False)
     _waiting: list[Sequence[Decision]] = field(factory=list, init=False)
     _script: Sequence[Decision] = field(default=(), init=False)
@@ -113,6 +115,7 @@ class Trace:
     def _follow(self, script: Sequence[Decision], call: Callable[[], Node]) -> None:
         self._script = script
         self._made = []
+        self.numpy_place = None
         try:
             result = call()
         except (_Stop, Exception):

@@ -43,8 +43,9 @@ def is_authors_module(name: object) -> bool:
 
 
 def is_authors(frame: FrameType) -> bool:
-    """Say whether *frame* runs an author's code."""
-    return is_authors_module(frame.f_globals.get("__name__"))
+    """Say whether *frame* runs an author's code; a place inside NumPy would tell them nothing."""
+    module = frame.f_globals.get("__name__")
+    return is_authors_module(module) and not f"{module}.".startswith("numpy.")
 
 
 def author_frame() -> FrameType | None:

@@ -45,6 +45,9 @@ RAISES = "P124"
 RETURNS_NO_NUMBER = "P125"
 DISAGREES = "P170"
 RETURNS_A_WORD = "P177"
+GIVEN_TO_NUMPY = "P179"
+# What NumPy provokes by looking for an array in a symbol, and by the values that it returns.
+CAUSED_BY_NUMPY = ("P122", "P123", RAISES, RETURNS_NO_NUMBER)
 LONGEST_ERROR = 200
 CALLS_FOR_CHANCE = 200  # of a rule that names chance, to see whether it matters
 LEAST_TRACES_FOR_CHANCE = 8
@@ -74,8 +77,22 @@ def trace(call: Callable[[], object], traced: Trace, survey: Survey, levels: Seq
             traced.doubts.append(diagnostic(CHANGING_STATE, place, used=type(changed).__name__))
         return _node_of_result(value, traced, levels)
 
-    traced.explore(result)
+    try:
+        traced.explore(result)
+    except FormulaError as error:
+        if _is_caused_by_numpy(error.diagnostics[0], traced):
+            raise FormulaError(diagnostic(GIVEN_TO_NUMPY, traced.numpy_place)) from error
+        raise
     traced.doubts += survey.doubts
+
+
+def _is_caused_by_numpy(problem: Diagnostic, traced: Trace) -> bool:
+    """Say whether the call failed on the line that gave NumPy a figure, or by what it then returned."""
+    if traced.numpy_place is None or problem.code not in CAUSED_BY_NUMPY:
+        return False
+    if problem.span is None or problem.span == traced.place:
+        return True
+    return problem.span.line == traced.numpy_place.line
 
 
 def _node_of_result(value: object, traced: Trace, levels: Sequence[str]) -> Node:
