@@ -6,6 +6,7 @@ import pytest
 from tests.support.one_criterion import covenant_of, errors, points, scored
 
 import covenant_rules as cr
+from covenant_rules.cli import run
 from covenant_rules.plugin import Citation, Quantity, Sector, percent_of
 
 COURT = "courts.criminal_settlement"
@@ -260,3 +261,13 @@ def test_no_ready_criterion_refuses_figures_within_their_limits():
             rows.append(row)
 
         assert errors(covenant, reports=rows) == [], ready.id
+
+
+def test_the_page_of_a_criterion_says_that_a_target_replaces_its_own_setting(capsys):
+    covenant = covenant_of({"use": "police.fewer_offences", "with": {"target": 20}})
+    figures = {"police.offences": 80, "police.offences_before": 100}
+
+    assert run(["rules", "police.fewer_offences", "--lang", "en"]) == 0
+
+    assert "with: drop (required, or `target` in its place)" in capsys.readouterr().out
+    assert points(scored(covenant, {"a": figures})) == {"a": 10}

@@ -14,7 +14,7 @@ from covenant_rules.compiler.lone_criterion import covenant_around
 from covenant_rules.files.loader import load
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.rules import indicators
-from covenant_rules.rules.ready import Kind, Ready, day_text, indicator_of, is_shared_way
+from covenant_rules.rules.ready import Kind, Ready, day_text, indicator_of, is_shared_way, scored_by
 from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.standing import last_day
 from covenant_rules.scoring.statement.worth import figure_texts, line_text, titled_figures
@@ -116,6 +116,8 @@ def _setting_lines(ready: Ready, language: Language) -> Iterator[str]:
             text = (
                 f"  with: {name} ({say('ready.optional', language, _flow(ready.optional[name]))})"
             )
+        elif _is_replaced_by_target(ready, name):
+            text = f"  with: {name} ({say('ready.required_or_target', language)})"
         else:
             text = f"  with: {name} ({say('ready.required', language)})"
         is_shared = indicator is not None and name in indicators.SETTINGS
@@ -130,6 +132,13 @@ def _setting_lines(ready: Ready, language: Language) -> Iterator[str]:
         if name in indicator.defaults:
             text += f" = {_flow(indicator.defaults[name])}"
         yield f"{text}: {say(f'ready.about_{name}', language)}"
+
+
+def _is_replaced_by_target(ready: Ready, setting: str) -> bool:
+    """Say whether a covenant that gives the shared `target` needs no such *setting*."""
+    if not is_shared_way(ready, {indicators.TARGET: None}):
+        return False
+    return setting not in scored_by(ready, {indicators.TARGET: ""}).settings
 
 
 def _flow(value: object) -> str:
