@@ -6,7 +6,7 @@ direction stands at its end, and a cap or a rounding is taken off. Only what rem
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
 
 from attrs import frozen
@@ -160,9 +160,16 @@ class Extremes:
         figures: dict[str, Fraction] = {}
         bounds = []
         weighted = []
-        for group in tracked(groups, "reach") if len(groups) >= MANY_TERMS else groups:
-            part = group[0] if len(group) == 1 else sum_of(factors, group)
-            factor = factors[part] if len(group) == 1 else Fraction(1)
+        waiting: Iterable[list[Node]] = groups
+        if len(groups) >= MANY_TERMS:
+            waiting = tracked(groups, "reach")
+        for group in waiting:
+            if len(group) == 1:
+                part = group[0]
+                factor = factors[part]
+            else:
+                part = sum_of(factors, group)
+                factor = Fraction(1)
             extreme = self.of(part, sign if factor > 0 else -sign, depth)
             figures |= self._whole_clusters(extreme.figures)
             weighted.append((part, factor))
