@@ -375,3 +375,22 @@ def test_without_the_solver_the_error_names_its_package(monkeypatch):
         cr.prove(covenant(EXCLUSIVE, XY))
 
     assert "pip install z3-solver" in error.value.diagnostics[0].help("en")
+
+
+@pytest.mark.parametrize(("side", "better"), [("lower", "higher"), ("higher", "lower")])
+def test_steps_taken_off_on_one_side_of_a_target_make_the_other_side_better(side, better):
+    settings = {"target": 50, "per": 1, "each": 0.5, "better": side, "steps_of": "whole"}
+    penalty = {"penalty": "core.exceed_points", "with": settings, "from": {"actual": "x"}}
+    scored = criterion(10, {"award": "core.full"}, penalty, limits={"floor": 0})
+
+    proof = cr.prove(covenant([scored], {"x": SHARE}))
+
+    assert proof
+    assert only(asked(proof, "better", "1.1")).better == better
+
+
+def test_limits_may_be_written_as_decimals():
+    bonus = criterion(10, percentage("x"), per_case("bonus", "n", 0.1, at_most=1.1))
+
+    assert cr.prove(covenant([bonus], XY), total=(0, 11.1))
+    assert cr.prove(covenant([bonus], XY), total=(0, 11.09)).refuted

@@ -22,7 +22,7 @@ from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effec
 from covenant_rules.compiled.switches import Role, at_period, role_of
 from covenant_rules.formula import tree
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import ANY, Exact, Quantity, Unit, exact
+from covenant_rules.formula.quantity import ANY, Exact, Quantity, Unit, exact, exact_as_written
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Constant, Node, Symbol, arrange, rewrite, symbols
@@ -62,8 +62,8 @@ class Assumed(StrEnum):
         raise ValueError(f"there is no assumption {value!r}; the kinds are: {', '.join(cls)}")
 
 
-def _exact(given: Iterable[Exact]) -> tuple[Fraction, ...]:
-    return tuple(dict.fromkeys(map(exact, given)))
+def _exact(given: Iterable[Exact | float]) -> tuple[Fraction, ...]:
+    return tuple(dict.fromkeys(map(exact_as_written, given)))
 
 
 @frozen

@@ -14,7 +14,7 @@ from enum import StrEnum
 from fractions import Fraction
 from functools import lru_cache
 from itertools import pairwise
-from math import ceil, floor
+from math import ceil, floor, isfinite
 from numbers import Integral
 from typing import Any
 
@@ -87,12 +87,25 @@ def _unit(name: str) -> Unit:
         raise RuleError(diagnostic(NO_SUCH_CHOICE, used=name, word=", ".join(Unit))) from None
 
 
-def _limit(value: Exact | date | None) -> Fraction | None:
+def _limit(value: Exact | float | date | None) -> Fraction | None:
     return Fraction(value.toordinal()) if isinstance(value, date) else _exact_or_open(value)
 
 
-def _exact_or_open(value: Exact | None) -> Fraction | None:
-    return None if value is None else exact(value)
+def _exact_or_open(value: Exact | float | None) -> Fraction | None:
+    return None if value is None else exact_as_written(value)
+
+
+def exact_as_written(value: object) -> Fraction:
+    """Return *value* as an exact number; a float is the decimal that was written, if it is a short one.
+
+    >>> exact_as_written(0.1)
+    Fraction(1, 10)
+    """
+    if isinstance(value, float) and isfinite(value):
+        decimal = shortest_decimal(float(value))
+        if float(decimal) == value:
+            return Fraction(decimal)
+    return exact(value)
 
 
 def exact(value: object) -> Fraction:

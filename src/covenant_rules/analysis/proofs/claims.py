@@ -71,7 +71,10 @@ def _sign(line: Line, figure: str, moves: Mapping[Node, Mapping[str, Direction]]
     is_first_alone = bool(sources) and sources[0] in _ONE_WAY and not any(sources[1:])
     into_first: int = sources[0].value if sources and sources[0] and is_first_alone else 0
 
-    declared = line.rule.better or line.bound.get("better")
+    declared: object = line.rule.better
+    # In a penalty this setting names the side that is counted, such as the steps under a target.
+    if declared is None and line.effect is not Effect.PENALTY:
+        declared = line.bound.get("better")
     if is_first_alone and declared in tuple(Better):
         return into_first * SIGNS[Better(str(declared))]
 

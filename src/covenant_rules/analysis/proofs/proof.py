@@ -19,7 +19,7 @@ from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.files.loader import load
 from covenant_rules.formula.interval import Interval, greatest, least
-from covenant_rules.formula.quantity import Exact, exact
+from covenant_rules.formula.quantity import Exact, exact_as_written
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import from_extra
@@ -103,7 +103,7 @@ class Proof:
 def prove(
     covenant: Provable,
     *,
-    total: tuple[Exact | None, Exact | None] = (None, None),
+    total: tuple[Exact | float | None, Exact | float | None] = (None, None),
     registry: Registry | None = None,
 ) -> Proof:
     """Decide for every report that totals keep their limits, nobody loses by doing better, and all can be earned.
@@ -137,9 +137,9 @@ def loaded(covenant: Provable, registry: Registry | None) -> Bloc:
     return covenant if isinstance(covenant, Bloc) else load(covenant, registry=registry)
 
 
-def limits_of(total: tuple[Exact | None, Exact | None]) -> Interval:
+def limits_of(total: tuple[Exact | float | None, Exact | float | None]) -> Interval:
     """Return a caller's limits of the total as an interval."""
-    low, high = (None if end is None else exact(end) for end in total)
+    low, high = (None if end is None else exact_as_written(end) for end in total)
     return Interval(low, high)
 
 
