@@ -54,7 +54,9 @@ def describe(root: Node, language: Language, name_of: Callable[[str], Text] = Te
             case Symbol(name):
                 found[node] = name_of(name).in_(language)
             case Apply(op, args, data):
-                parts = [_bracketed(found[arg], arg, op) for arg in args]
+                parts = [
+                    _bracketed(found[arg], arg, op, position) for position, arg in enumerate(args)
+                ]
                 found[node] = _phrase(op, parts, data, language)
     return found[root]
 
@@ -230,11 +232,17 @@ def _worked(known: _Known, language: Language) -> str:
     return f"{text} {relation}"
 
 
-def _bracketed(text: str, node: Node, around: Op) -> str:
+def _bracketed(text: str, node: Node, around: Op, position: int) -> str:
+    """Return the *text* of *node* as it stands among the arguments of *around*."""
     tight = (Op.MULTIPLY, Op.DIVIDE, Op.RATIO, Op.SUBTRACT)
     loose = (Op.ADD, Op.SUBTRACT, Op.DIVIDE)
+    is_divisor = around in (Op.DIVIDE, Op.RATIO) and position == 1
+    if is_divisor and isinstance(node, Constant) and "/" in text:
+        return f"({text})"
     if not isinstance(node, Apply):
         return text
+    if is_divisor and node.op in (Op.MULTIPLY, Op.RATIO):
+        return f"({text})"
     if around in _SIGNS and node.op in (Op.WHEN, Op.ROUND, *CONDITIONS):
         return f"({text})"  # words have no precedence
     mixed = {node.op, around} == {Op.ALL, Op.ANY}
