@@ -264,7 +264,9 @@ def _near(call: Call, rule: Rule, name: str) -> Iterator[Fraction]:
         elif isinstance(node, Apply) and isinstance(node.data, Table):
             limits |= {x for row in node.data.rows for band in row.bands for x in band.limits}
     for limit in sorted(x for x in limits if quantity.range.contains(x))[:MOST_EDGES]:
-        for near in (limit - grain, limit, limit + grain):
+        # A constant may be a factor, such as 0.7, which no level or count can be.
+        edge = limit if quantity.grain is None else limit // grain * grain
+        for near in (edge - grain, edge, edge + grain):
             if quantity.range.contains(near):
                 yield near
 

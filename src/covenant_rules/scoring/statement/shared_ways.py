@@ -91,6 +91,8 @@ def leader_text(line: Line, value_of: ValueOf, language: Language) -> str:
     reached = say("needs.of_target", language, number(rate), figure(target))
     if rate < FULL:
         gap = figure(target - actual)
+        if source.quantity.unit is Unit.PERCENT:
+            gap = format_figure(target - actual, Quantity(Unit.PERCENTAGE_POINT), language)
         return say(
             "needs.under_target", language, reached, gap, half, number(max(rate, Fraction(0)))
         )

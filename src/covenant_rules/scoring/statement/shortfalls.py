@@ -58,6 +58,10 @@ class Shortfall:
 def failed_conditions(line: Line, values: Values, parts: Sequence[PartOf] = ()) -> list[Shortfall]:
     """Return what must change for *line* to give more points; *parts* are the covenant's."""
     shortfalls = _in_nearest_branch(line, values, parts)
+    if len(shortfalls) == 1 and _earns_on_the_way(line, shortfalls[0], values):
+        return (
+            _for_the_most(line, shortfalls[0].figure, shortfalls[0].quantity, values) or shortfalls
+        )
     # More of one figure may raise what another needs, where that is a share of it.
     moved = {name: one.needed for one in shortfalls if (name := _measure_of(one))}
     if not shortfalls or len(moved) < len(shortfalls):
@@ -70,6 +74,21 @@ def failed_conditions(line: Line, values: Values, parts: Sequence[PartOf] = ()) 
         if name:
             shortfalls.append(evolve(one, value=values[name]))
     return _most_demanding(shortfalls)
+
+
+def _earns_on_the_way(line: Line, shortfall: Shortfall, values: Values) -> bool:
+    """Say whether *line* already gives more just short of the value that is needed, so that this is no threshold."""
+    if shortfall.reference is not None:
+        return False
+    step = shortfall.quantity.grain or FINEST
+    if abs(shortfall.needed - shortfall.value) <= step:
+        return False
+    if shortfall.needed > shortfall.value:
+        step = -step
+    points_at = _trying(line.formula, shortfall.figure, shortfall.quantity, values)
+    now = points_at(shortfall.value)
+    just_short = points_at(shortfall.needed + step)
+    return now is not None and just_short is not None and just_short > now
 
 
 def _measure_of(shortfall: Shortfall) -> str | None:
@@ -125,12 +144,23 @@ def nearest_better(line: Line, values: Values) -> list[Shortfall]:
     needed = min(edges, key=lambda edge: abs(edge - value), default=None)
     if needed is not None:
         return [Shortfall(figure, source.quantity, value, needed, figure)]
+    return _for_the_most(line, figure, source.quantity, values)
+
+
+def _for_the_most(line: Line, figure: Node, quantity: Quantity, values: Values) -> list[Shortfall]:
+    """Return the nearest value of *figure* at which *line* gives as much as at the better end of its range."""
+    value = _value(figure, values)
+    points_at = _trying(line.formula, figure, quantity, values)
+    now = None if value is None else points_at(value)
+    if value is None or now is None:
+        return []
+    limits = quantity.range
     ends = (points_at(end) for end in (limits.low, limits.high) if end is not None)
     most = max((points for points in ends if points is not None), default=now)
-    needed = _nearest(value, source.quantity, lambda one: points_at(one) == most)
+    needed = _nearest(value, quantity, lambda tried: points_at(tried) == most)
     if most <= now or needed is None:
         return []
-    return [Shortfall(figure, source.quantity, value, needed, figure, is_for_the_most=True)]
+    return [Shortfall(figure, quantity, value, needed, figure, is_for_the_most=True)]
 
 
 @frozen

@@ -446,6 +446,10 @@ class _Teller:
                 case Apply(Op.MORE, (Symbol() as answer, Constant(value=0))):
                     if answer.quantity.unit is Unit.YES_NO:
                         return Symbol(self.say("is_yes", self.title(answer.name)))
+                case Apply(Op.EQUAL, (Symbol() as answer, Constant(value))):
+                    if answer.quantity.names and answer.quantity.range.contains(value):
+                        level = answer.quantity.format(value, self.language)
+                        return Symbol(f"{self.title(answer.name)} = {level}")
             return part
 
         titles = {one.name: Symbol(self.title(one.name)) for one in symbols(node)}

@@ -1,0 +1,63 @@
+"""What forms and accounts say of rules that an author wrote with branches."""
+
+from typing import Annotated
+
+import pytest
+from tests.support.small_covenants import SHARE, covenant, criterion
+
+import covenant_rules as cr
+from covenant_rules.plugin import Number, Points, Quantity, Sector
+from covenant_rules.testing import checks
+
+DANGERS = ("low", "high")
+Share = Annotated[Number, Quantity("percent", low=0, high=100, decimals=1)]
+Allowed = Annotated[Number, Quantity("number", low=0.5, high=100, decimals=1)]
+Danger = Annotated[str, Quantity("level", names=DANGERS)]
+forest = Sector("forest", vi="Rừng", en="Forest", api=1)
+
+
+@forest.rule(vi="Trong mức cho phép", en="Within the allowance")
+def within(area: Share, danger: Danger, /, *, allowed: Allowed, points: Points) -> Points:
+    return points if area <= allowed * {"low": 1, "high": 1.3}[danger] else 0
+
+
+@forest.rule(vi="Diện tích cháy", en="Burnt area")
+def burnt(area: Share, danger: Danger, /, *, allowed: Allowed, points: Points) -> Points:
+    allowed = allowed * {"low": 1, "high": 1.3}[danger]
+    return points * (1 - min(0.7 * (max(0, area - allowed) / allowed), 0.9))
+
+
+def bloc_of(rule):
+    line = {"award": rule, "with": {"allowed": 10}, "from": {"area": "x", "danger": "y"}}
+    measures = {"x": SHARE, "y": {"title": "Danger", "unit": "level", "names": list(DANGERS)}}
+    return cr.load(
+        covenant([criterion(10, line)], measures),
+        reports=[{"unit": "a", "x": 17, "y": "high"}],
+        registry=cr.Registry.of(forest),
+    )
+
+
+@pytest.mark.parametrize(
+    ("rule", "advice"),
+    [
+        ("forest.within", "13 %"),
+        ("forest.burnt", "For the most that this gives: rate must be at most 13 %"),
+    ],
+)
+def test_a_value_is_called_needed_only_if_nothing_short_of_it_earns_more(rule, advice):
+    account = cr.evaluate(bloc_of(rule), {"x": 17, "y": "high"}).text("en")
+
+    assert advice in account
+    assert ("For the most" in account) == (rule == "forest.burnt")
+
+
+def test_a_factor_of_a_rule_is_not_tried_as_a_level():
+    rule = cr.Registry.of(forest)["forest.burnt"]
+
+    assert list(checks.edges(None, rule)) == []
+
+
+def test_a_form_calls_levels_by_their_names():
+    page, _ = cr.questions(bloc_of("forest.burnt"), "a", language="en")
+
+    assert any("Danger = low" in text for row in page.rows for text in row.texts)
