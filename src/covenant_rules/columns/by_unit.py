@@ -12,6 +12,7 @@ import polars as pl
 from attrs import evolve
 
 from covenant_rules.columns.cells import BadCell
+from covenant_rules.columns.checks import replaced_target
 from covenant_rules.columns.layout import EXACT, TOTAL, VETOES, Layout, layout_of
 from covenant_rules.columns.names import MARKS, OF_A_NAME, Kind, Word
 from covenant_rules.columns.outcome import Outcome, Request, warn_of_absent_units
@@ -145,6 +146,8 @@ def _sign(member: Registration, word: Word, cell: Cell, problems: list[Diagnosti
     if word.kind is Kind.RANKED:
         return evolve(member, ranked=member.ranked and bool(value))
     line, _, setting = word.key.rpartition(".")
+    for warning in replaced_target(member.targets.get((line, setting)), value):
+        problems.append(evolve(warning, span=cell.at))
     return evolve(member, targets={**member.targets, (line, setting): value})
 
 

@@ -26,8 +26,10 @@ from covenant_rules.files.tabular.cells import DEFAULT_STAGE, UNIT
 from covenant_rules.formula.program import BeyondError
 from covenant_rules.formula.tree import Symbol
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.text.diagnostics import Diagnostic, Span
+from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 from covenant_rules.text.memo import once_per_value
+
+REPLACED_TARGET = "W809"
 
 
 def suspect_rows(part: Evidence) -> tuple[Mask, Mask]:
@@ -40,6 +42,7 @@ def suspect_rows(part: Evidence) -> tuple[Mask, Mask]:
         if name in part.scales:
             warnings |= part.table[name].is_not_null().to_numpy() & _is_unused(part, name)
     warnings |= part.ask(lambda s: bool(s.evidence.idle and s.evidence.report.waivers))
+    warnings |= part.replaces_a_target()
     try:
         for name, rows in _failed_checks(part):
             (errors if name.startswith("E") else warnings)[rows] = True
@@ -84,6 +87,12 @@ def _conditions(covenant: Covenant) -> Plan:
     return Plan(dict(failure_conditions(covenant)))
 
 
+def replaced_target(signed: Fraction | None, given: Fraction) -> Iterator[Diagnostic]:
+    """Yield a warning if a table gives another target than the one that the unit *signed*."""
+    if signed is not None and signed != given:
+        yield diagnostic(REPLACED_TARGET, given=given, signed=signed)
+
+
 def judge_rows(
     part: Evidence, roll: Roll, words: Mapping[str, Word], aggregates: Sequence[Symbol]
 ) -> Iterator[Wrong]:
@@ -99,6 +108,8 @@ def judge_rows(
         for name, value in cells.items():
             if words[name].kind is Kind.TARGET:
                 line, _, setting = words[name].key.rpartition(".")
+                for warning in replaced_target(targets.get((line, setting)), value):
+                    yield row[AT], name, warning
                 targets[line, setting] = value
         member = evolve(member, unit=row[ID], targets=targets, bloc=None)
         agreed = {words[name].key: NO_REASON for name in cells if words[name].is_agreed}

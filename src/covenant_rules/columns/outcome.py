@@ -66,10 +66,16 @@ class Request:
 
 def signed_bloc(covenant: Bloc | Covenant, registrations: Sequence[Registration]) -> Bloc:
     """Return as much of a bloc as the scoring of a table needs."""
+    registrations = tuple(registrations)
+    if not all(isinstance(registration, Registration) for registration in registrations):
+        raise TypeError(
+            "`registrations` takes the `registrations` of a loaded bloc; "
+            "pass `load(covenant, registrations=…)` in place of the covenant"
+        )
     if isinstance(covenant, Covenant):
-        return Bloc(covenant, tuple(registrations))
+        return Bloc(covenant, registrations)
     expect(covenant, Bloc, "covenant")
-    registrations = tuple(registrations) or covenant.registrations
+    registrations = registrations or covenant.registrations
     if covenant.links.figures:
         return evolve(covenant, registrations=registrations, reports=())
     return Bloc(covenant.covenant, registrations)
