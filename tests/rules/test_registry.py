@@ -463,3 +463,28 @@ def test_a_former_name_is_a_warning(tmp_path):
     bloc = load_bloc(tmp_path, SHEET.replace("RULE", "wards.part"), UNITS, registry=ward_profiles())
     (found,) = [w for w in bloc.warnings if w.code == "W204"]
     assert "wards.half" in found.message("vi")
+
+
+@pytest.mark.parametrize(
+    ("statement", "code"), [("limit = undefined", "P143"), ("Quantity('hectare')", "P131")]
+)
+def test_a_fault_at_import_is_shown_at_its_line(install, capsys, statement, code):
+    install("wards", f"from covenant_rules.plugin import Quantity\n{statement}\n")
+
+    (reason,) = plugin("wards").reasons
+
+    assert (reason.code, reason.span.line, reason.span.text) == (code, 2, statement)
+    assert run(["plugins", "doctor", "wards"]) == 1
+    assert f"places: {reason.span.file}:2:" in capsys.readouterr().out
+
+
+def test_a_rule_and_a_ready_criterion_are_told_apart_by_their_keys():
+    registry = Registry.discover()
+
+    with pytest.raises(UnknownRuleError) as as_a_rule:
+        registry["police.fewer_offences"]
+    with pytest.raises(UnknownRuleError) as as_a_criterion:
+        registry.ready("police.fall")
+
+    assert as_a_rule.value.diagnostics[0].suggestion == "use: police.fewer_offences"
+    assert as_a_criterion.value.diagnostics[0].suggestion == "rule: police.fall"

@@ -223,8 +223,11 @@ def doctor_command(name: str, *, as_json: Json = False, lang: Lang = None) -> in
         "status": "not installed" if plugin is None else str(plugin.proved.status),
         "engine_api": API,
         "reasons": [why.message(language) for why in reasons],
-        "did_you_mean": did_you_mean(name, [claim.name for claim in claims]),
+        "did_you_mean": None,
+        "places": [f"{why.span.file}:{why.span.within}" for why in reasons if why.span],
     }
+    if plugin is None:
+        found["did_you_mean"] = did_you_mean(name, [claim.name for claim in claims])
     if as_json:
         _print_json(found)
     else:

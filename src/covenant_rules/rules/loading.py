@@ -21,11 +21,12 @@ from types import FrameType
 
 from attrs import evolve, field, frozen
 
+from covenant_rules.formula.places import instruction_place
 from covenant_rules.rules.lazy import LazyRules
 from covenant_rules.rules.rule import Origin, Rule
 from covenant_rules.rules.sector import API, LoadedSector, Sector, load_sector
 from covenant_rules.text.added_fields import AddedFields
-from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic
+from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Span, diagnostic
 from covenant_rules.text.frozen import FrozenDict
 
 GROUP = "covenant_rules"
@@ -202,7 +203,23 @@ def fault(origin: Origin, error: BaseException) -> Diagnostic:
     told = type(error).__name__
     with suppress(Exception):  # its text is made by code of the package, too
         told = f"{told}: {error}"
-    return diagnostic("P143", package=origin.package, error=told[:LONGEST])
+    return diagnostic("P143", _place_in_plugin(error), package=origin.package, error=told[:LONGEST])
+
+
+def _place_in_plugin(error: BaseException) -> Span | None:
+    """Return the innermost place in a plugin's own package through which *error* passed."""
+    plugin_package = None
+    place = None
+    entry = error.__traceback__
+    while entry is not None:
+        package = str(entry.tb_frame.f_globals.get("__name__")).partition(".")[0]
+        is_callers = package in ("covenant_rules", "pluggy") or package in sys.stdlib_module_names
+        if plugin_package is None and not is_callers:
+            plugin_package = package
+        if package == plugin_package:
+            place = instruction_place(entry.tb_frame.f_code, entry.tb_lasti)
+        entry = entry.tb_next
+    return place
 
 
 class _TimeIsUp(BaseException):
@@ -290,7 +307,9 @@ def _outcome(claim: Claim) -> Outcome:
     except IncompatibleError as error:
         return Outcome(PluginStatus.INCOMPATIBLE, reasons=error.diagnostics)
     except CovenantError as error:
-        return Outcome(PluginStatus.FAILED, reasons=error.diagnostics)
+        place = _place_in_plugin(error)
+        reasons = (evolve(reason, span=reason.span or place) for reason in error.diagnostics)
+        return Outcome(PluginStatus.FAILED, reasons=tuple(reasons))
     except (KeyboardInterrupt, _TimeIsUp):
         raise
     except BaseException as error:  # noqa: BLE001  (even an exit is the plugin's own fault, and named)

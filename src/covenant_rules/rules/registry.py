@@ -163,6 +163,8 @@ class Registry:
         if sector is None and any(plugin.sector == sector_id for plugin in self.plugins):
             raise self._unknown(name)
         near = did_you_mean(name, [ready.id for ready in self._ready_of_kind(kind)])
+        if kind == Kind.CRITERION and sector is not None and name in sector.rules:
+            near = f"rule: {name}"
         is_misspelt = near is not None and near.partition(".")[2] == name.partition(".")[2]
         if self.sector_missing(name) and not is_misspelt:
             raise UnknownRuleError(diagnostic("E207", rule=name, sector=sector_id))
@@ -240,6 +242,8 @@ class Registry:
             if meant not in self.rules:
                 return UnknownRuleError(diagnostic("E207", rule=rule_id, sector=sector))
         near = did_you_mean(rule_id, self.rules)
+        if any(ready.id == rule_id for ready in self._ready_of_kind(Kind.CRITERION)):
+            near = f"use: {rule_id}"
         return UnknownRuleError(diagnostic("E204", rule=rule_id, suggestion=near))
 
 
