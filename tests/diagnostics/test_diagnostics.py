@@ -119,6 +119,7 @@ ELSEWHERE = {
     ),
     "E560": "speaks of the file to write",
     "E561": "speaks of the file to write",
+    "W573": "speaks of forms for no unit: made in tests/forms",
     "W572": "needs forms of an earlier run: made in tests/forms",
     **dict.fromkeys(
         ("E562", "E563", "E564", "E565", "E566", "E567", "E568", "E569", "W570", "W571"),
@@ -140,6 +141,7 @@ ELSEWHERE = {
             "E805",
             "E806",
             "E808",
+            "W809",
         ),
         "speaks of a data frame or a file of columns: made in the tests of columns",
     ),

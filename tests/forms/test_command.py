@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 
 import pytest
+from tests.support.small_covenants import SHARE, covenant, criterion, percentage
 
 import covenant_rules as cr
 from covenant_rules.cli import run
@@ -199,3 +201,18 @@ def test_score_writes_what_its_ending_says(folder, tmp_path, capsys, kind):
     assert capsys.readouterr().out.startswith("unit,")
     assert (tmp_path / f"ket-qua.{kind}").read_bytes()[:2] == b"PK"
     assert {p.name for p in tmp_path.iterdir()} == {"bloc", f"ket-qua.{kind}"}
+
+
+def test_without_registrations_forms_are_for_the_units_that_report(tmp_path, capsys):
+    bloc = tmp_path / "khoi"
+    bloc.mkdir()
+    written = covenant([criterion(10, percentage("x"))], {"x": SHARE})
+    (bloc / "covenant.yaml").write_text(json.dumps(written), encoding="utf-8")
+    command = ["form", str(bloc), "--out", str(tmp_path / "forms"), "--lang", "en"]
+
+    assert run(command) == 0
+    assert "W573" in capsys.readouterr().err
+
+    (bloc / "reports.csv").write_text("unit,x\nAn Bình,90\nTân Hòa,80\n", encoding="utf-8")
+    assert run(command) == 0
+    assert sorted(path.stem for path in (tmp_path / "forms").iterdir()) == ["An Bình", "Tân Hòa"]

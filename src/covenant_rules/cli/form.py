@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from covenant_rules.cli.blocs import installed_rules, ready
+from covenant_rules.cli.blocs import installed_rules, ready, show_warnings
 from covenant_rules.cli.options import Folder, Lang, Registrations
 from covenant_rules.cli.screen import CLEAN, backing_up, document_language, language_of, write
 from covenant_rules.compiled.bloc import unknown_unit
-from covenant_rules.files.loader import Files, inspect
+from covenant_rules.files.loader import Files, Loaded, inspect
 from covenant_rules.files.reports.form_layout import reporters
 from covenant_rules.files.reports.stored_forms import stored_form
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
@@ -21,6 +21,7 @@ from covenant_rules.text.progress import tracked
 from covenant_rules.text.stages import stage_key, stage_name
 
 KIND = ".xlsx"
+NO_UNITS = "W573"
 
 
 def form_command(
@@ -51,10 +52,10 @@ def form_command(
         Fill in what was reported at this stage, such as self for an appraisal.
     """
     files = Files.of(path, registrations=registrations)
-    if prefill is None:  # what was reported before does not matter, whatever is wrong with it
-        files = files.without_reports
-    bloc = ready(inspect(files, installed_rules()), language_of(lang))
+    bloc = ready(_loaded(files, reads_reports=prefill is not None), language_of(lang))
     known = reporters(bloc)
+    if not known:
+        show_warnings([diagnostic(NO_UNITS, file=path)], language_of(lang))
     if out.suffix.lower() == KIND:
         wanted = {out: unit}
     elif out.suffix[1:].isalpha() and not out.is_dir():
@@ -82,3 +83,16 @@ def form_command(
             write_over_form(file, data, backups)
             write(f"{file}\n")
     return CLEAN
+
+
+def _loaded(files: Files, *, reads_reports: bool) -> Loaded:
+    """Return the year. Whatever is wrong with its reports does not matter, but they may name its units."""
+    if reads_reports:
+        return inspect(files, installed_rules())
+    signed = inspect(files.without_reports, installed_rules())
+    if signed.bloc is None or signed.bloc.registrations:
+        return signed
+    reported = inspect(files, installed_rules())
+    if reported.errors:
+        return signed
+    return reported
