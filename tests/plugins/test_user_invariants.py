@@ -3,6 +3,7 @@
 from fractions import Fraction
 
 import pytest
+from tests.support import small_covenants as small
 
 import covenant_rules as cr
 from covenant_rules import model as m
@@ -68,3 +69,30 @@ def test_without_any_registered_target_the_invariants_do_not_pass_unchecked():
 
     with pytest.raises(cr.SpecError, match=r"E598.*1\.1\.target"):
         invariants(covenant, total=(0, 5))("totals_within_limits")
+
+
+@pytest.mark.parametrize(
+    ("line", "measure", "pair"),
+    [
+        (
+            small.banded("x", {">= 95": 12, "90 ..< 95": 15, "80 ..< 90": 10, "< 80": 0}),
+            small.SHARE,
+            "15 at 94.9, 12 at 95",
+        ),
+        (
+            {
+                "award": "core.levels",
+                "with": {"levels": {"poor": 0, "fair": 15, "good": 6}},
+                "from": {"level": "x"},
+            },
+            {"title": "Grade", "unit": "level", "names": ["poor", "fair", "good"]},
+            "15 at fair, 6 at good",
+        ),
+    ],
+    ids=["bands", "levels"],
+)
+def test_swapped_points_at_the_top_of_a_table_give_a_warning(line, measure, pair):
+    test = invariants(small.covenant([small.criterion(15, line)], {"x": measure}))
+
+    with pytest.warns(UserWarning, match=pair):
+        test("better_never_scores_less")

@@ -111,6 +111,7 @@ def test_every_cap_holds_at_every_level(bloc):
     """No bonus, penalty or points of the sheet, a content or a criterion pass the caps of that node,
     except that rounding may reach the rounded cap."""
     (card,), sheet = scored(bloc), bloc.covenant
+    assume(card.status is not Status.NOT_CLASSIFIED)  # it has no total to cap
     stages = {Content: Stage.CONTENT, Criterion: Stage.CRITERION}
     levels = [(sheet.limits, None, card.unrounded, card.bonus, card.penalty)]
     # The criteria of a content that does not apply are not scored at all.

@@ -319,8 +319,14 @@ def _odd_pair(table: Table, axis: Sequence[Fraction]) -> Pair | None:
     moves = [(a, b) for a, b in pairwise(points) if a[1] != b[1]]
     rising = [(a, b) for a, b in moves if a[1] < b[1]]
     falling = [(a, b) for a, b in moves if a[1] > b[1]]
-    fewer = min(rising, falling, key=len)
-    return fewer[0] if fewer else None
+    if not rising or not falling:
+        return None
+    if len(rising) != len(falling):
+        return min(rising, falling, key=len)[0]
+    # With as many steps up as down, the two ends tell which way the table goes.
+    if points[0][1] < points[-1][1]:
+        return falling[0]
+    return rising[0]
 
 
 def _between(table: Table, axes: Sequence[Sequence[Fraction]]) -> Iterator[Values]:

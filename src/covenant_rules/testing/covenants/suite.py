@@ -38,6 +38,7 @@ INVARIANTS = (
     "accounts_add_up",
     "routes_agree",
 )
+TABLE_OUT_OF_ORDER = "W331"
 NO_SOLVER = "nothing was proved, and reports were only tried: run `pip install z3-solver`"
 
 Law = Callable[[Trial, st.DataObject], laws.Faults]
@@ -46,7 +47,7 @@ Law = Callable[[Trial, st.DataObject], laws.Faults]
 def invariants(
     covenant: Bloc | model.Covenant | Mapping[str, object] | str | PathLike[str],
     *,
-    total: tuple[Exact | None, Exact | None] = (None, None),
+    total: tuple[Exact | float | None, Exact | float | None] = (None, None),
     examples: int = 50,
     registry: Registry | None = None,
 ) -> Callable[..., None]:
@@ -55,7 +56,7 @@ def invariants(
     That totals keep their limits, and that a figure which the rules call better never scores less, is proved as
     by `prove`. Hypothesis attacks what stays undecided, from the best and the worst report. From there it also
     tests that ranges hold, accounts add up, and a file and a data frame score alike. Every run draws the same
-    figures. Points and classes that nobody can earn give a warning.
+    figures. Points and classes that nobody can earn give a warning, and so does a table whose points are out of order.
 
     Args:
         covenant: a loaded bloc, or anything that `load` takes. Each distinct registration is examined.
@@ -132,6 +133,10 @@ class _Suite:
             measures = {(answer.figure or "").partition("@")[0] for answer in undecided or answers}
             self._attack(subjects, partial(laws.better_never_scores_less, measures=measures))
         self._warn(answers)
+        # A table whose best points lie in the middle calls neither end better, so nothing was asked of it.
+        for problem in self.prover.bloc.warnings:
+            if problem.code == TABLE_OUT_OF_ORDER:
+                warnings.warn(problem.message("en"), stacklevel=2)
 
     def ranges_hold(self) -> None:
         __tracebackhide__ = True
