@@ -20,7 +20,7 @@ INSTALLING = """\
 Installing, with no network. This takes a few minutes and is done once.
 """
 INSTALL_FAILED = """\
-Không cài đặt được. Hãy đóng các cửa sổ khác của chương trình, kiểm tra chỗ trống trên đĩa,
+Không cài đặt được. Hãy đóng các cửa sổ khác của phần mềm, kiểm tra chỗ trống trên đĩa,
 rồi giải nén lại vào một thư mục ngắn mà bạn ghi được, ví dụ D:\\thi-dua.
 The install failed. Close the program's other windows, check the free disk space,
 then unzip again into a short folder that you can write to, such as D:\\thi-dua.

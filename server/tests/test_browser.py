@@ -163,7 +163,7 @@ def test_from_an_empty_server_to_the_board(enter, installation, tmp_path):
     secretary.open_bloc("Cụm 2", "cum-2.docx", word_table()).write("Tên các đơn vị", "Xã C\nXã D").press("Lưu")
     secretary.press("Thời hạn, quyền xem, người ký").write("Hạn nộp", "2001-06-30").look("settings").press("Lưu")
     secretary.press("Bảng chung", "Xã C").click("Điền từ tệp Excel hoặc Word")
-    secretary.attach("Phiếu Excel", "tu-cham.docx", word_table({"1.1": 30, "1.2": 30, "2.1": 20, "2.2": "8,5"}))
+    secretary.attach("Biểu mẫu Excel", "tu-cham.docx", word_table({"1.1": 30, "1.2": 30, "2.1": 20, "2.2": "8,5"}))
     secretary.press("Đọc tệp").see("Tổng 88,5").press("Lưu và xác nhận đã thẩm định")
 
     secretary.open_bloc("Khối 1", "khoi-1.docx", word_table()).write("Tên các đơn vị", "1. Sở A\n2. Sở B").press("Lưu")

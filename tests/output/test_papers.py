@@ -69,7 +69,7 @@ def revenue(figures, title="Giao ước", criterion="Thu", blocs=None):
         "70/70, đạt 100%, vượt 5 ", "4 tiêu chí, điểm chuẩn 200. Có 5/6 đơn vị", "7 tiêu chí, điểm chuẩn 100",
         "5/6 đơn vị đạt từ 75 điểm", "tổng số: 5.485",  # the article's 5.486 is not the sum of its parts
         "Công an tỉnh Kiên Giang đạt 91,25 điểm; Thanh tra tỉnh đạt 90,75", "978,85", "Cờ thi đua của UBND tỉnh: Công an",
-        "UBND tỉnh: Bộ Chỉ huy Quân sự", "Khối trưởng năm 2018: Bộ Chỉ huy Bộ đội Biên phòng", "Khối phó năm 2018: Viện Kiểm sát",
+        "UBND tỉnh: Bộ Chỉ huy Quân sự", "Trưởng khối năm 2018: Bộ Chỉ huy Bộ đội Biên phòng", "Phó trưởng khối năm 2018: Viện Kiểm sát",
     ],
 )  # fmt: skip
 def test_the_report_of_the_bloc_has_the_figures_of_its_article(figure):
@@ -118,8 +118,8 @@ def test_the_report_of_the_bloc_has_the_figures_of_its_article(figure):
             [
                 "892,50",
                 "884,80",
-                "Cụm trưởng năm 2018: Huyện An Biên",
-                "Cụm phó năm 2018: Huyện Vĩnh Thuận",
+                "Trưởng cụm năm 2018: Huyện An Biên",
+                "Phó trưởng cụm năm 2018: Huyện Vĩnh Thuận",
             ],
         ),
     ],
@@ -174,7 +174,7 @@ def test_bac_giang_has_its_mid_year_report():
 @pytest.mark.parametrize("name", ["giao-uoc.docx", REPORT, "bien-ban.docx", "to-trinh.docx"])
 def test_a_cluster_is_called_one(name):
     text = paper(CLUSTER, name).lower()
-    assert "cụm trưởng" in text
+    assert "trưởng cụm" in text
     assert "khối" not in text
 
 
@@ -336,7 +336,7 @@ def test_other_commands_use_the_office(tmp_path):
     cells = {
         cell for row in openpyxl.load_workbook(tmp_path / "a.xlsx").active.values for cell in row
     }
-    assert {"CỤM THI ĐUA SỐ 1", "CỤM TRƯỞNG", "NGƯỜI LẬP BIỂU"} <= cells
+    assert {"CỤM THI ĐUA SỐ 1", "TRƯỞNG CỤM", "NGƯỜI LẬP BIỂU"} <= cells
     assert (tmp_path / "a.csv").read_bytes().startswith(b"unit,")
     assert "CỤM THI ĐUA SỐ 1" in word_text((tmp_path / "a.docx").read_bytes())
     assert "vượt 88,2%" in (tmp_path / "a.html").read_text(encoding="utf-8")

@@ -118,8 +118,8 @@ def test_awards_have_their_sheet(completed, printed):
     assert given == [
         ("Cờ thi đua của UBND tỉnh", "Công an tỉnh Kiên Giang", "được đề nghị"),
         ("Bằng khen của Chủ tịch UBND tỉnh", "Bộ Chỉ huy Quân sự tỉnh Kiên Giang", "được đề nghị"),
-        ("Khối trưởng năm 2018", "Bộ Chỉ huy Bộ đội Biên phòng tỉnh Kiên Giang", "được bầu chọn"),
-        ("Khối phó năm 2018", "Viện Kiểm sát Nhân dân tỉnh Kiên Giang", "được bầu chọn"),
+        ("Trưởng khối năm 2018", "Bộ Chỉ huy Bộ đội Biên phòng tỉnh Kiên Giang", "được bầu chọn"),
+        ("Phó trưởng khối năm 2018", "Viện Kiểm sát Nhân dân tỉnh Kiên Giang", "được bầu chọn"),
     ]
     assert all(line[0] in "✓✗?" for row in rows for line in row[3].splitlines())
     without = score(evolve(printed.bloc, awards=None))
@@ -242,7 +242,7 @@ def test_the_minutes_follow_the_form_of_a_vietnamese_document(completed):
     assert paragraphs[title + 1] == "Họp khối thi đua chấm điểm, đợt tổng kết"
     assert [row[1] for row in tables[1][1:]] == [r.title.vi for r in completed.bloc.registrations]
     assert "- Cờ thi đua của UBND tỉnh: Công an tỉnh Kiên Giang." in paragraphs
-    assert "- Khối trưởng năm 2018: Bộ Chỉ huy Bộ đội Biên phòng tỉnh Kiên Giang." in paragraphs
+    assert "- Trưởng khối năm 2018: Bộ Chỉ huy Bộ đội Biên phòng tỉnh Kiên Giang." in paragraphs
     assert [cell.split("\n")[0] for cell in tables[-1][0]] == ["THƯ KÝ", "CHỦ TỌA"]
     section = docx.Document(BytesIO(data)).sections[0]
     assert (round(section.page_width.mm), round(section.page_height.mm)) == (210, 297)
@@ -275,7 +275,7 @@ def test_the_minutes_speak_english_too(completed):
     paragraphs, tables = texts(minutes(completed, "en"))
     assert "MINUTES" in paragraphs
     assert tables[2][1][1] == "Provincial police"
-    assert not any("Đơn vị" in p or "Khối trưởng" in p for p in paragraphs)
+    assert not any("Đơn vị" in p or "Trưởng khối" in p for p in paragraphs)
 
 
 def test_no_control_character_breaks_the_minutes(two_stages):

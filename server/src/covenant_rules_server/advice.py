@@ -20,7 +20,7 @@ NUMBER = r"-?\d+(?:[./]\d+)?"
 ABOUT_FIGURES = ("W270", "W503", "W650", "W655")  # they give numbers that were read, not text that was typed
 FIGURES = ("value", "total", "meant")
 CHOOSE_COLUMNS = _("đặt tên cột là “TT”, “Nội dung”, “Điểm chuẩn”; hoặc ghi ở mục “Chọn bảng, cột và tệp khác”")
-USE_OWN_FORM = _("bấm “Tải phiếu Excel” trên phiếu của đơn vị, chép số liệu sang rồi tải lên lại")
+USE_OWN_FORM = _("bấm “Tải biểu mẫu Excel” trên phiếu của đơn vị, chép số liệu sang rồi tải lên lại")
 EDIT_CRITERION = _("ở “Thiết lập”, bấm tên tiêu chí rồi xem lại “Cách tính điểm” và các số của nó")
 EDIT_CLASSES = _("ở “Thiết lập”, bấm “Xếp loại” rồi xem lại các mức")
 # Remedies for the browser, where those of the library name its command line or the keys of its files.

@@ -16,9 +16,8 @@ from covenant_rules.output.atomic_write import make_folder
 from covenant_rules.output.backups import FORMS_MOVED_ASIDE, write_over_form
 from covenant_rules.output.file_names import file_stems
 from covenant_rules.text.diagnostics import ReportError, diagnostic
-from covenant_rules.text.language import id_of
 from covenant_rules.text.progress import tracked
-from covenant_rules.text.stages import stage_key, stage_name
+from covenant_rules.text.stages import stage_in_file_name, stage_key
 
 KIND = ".xlsx"
 
@@ -67,7 +66,7 @@ def form_command(
         old_forms = (stored_form(out / f"{stem}{KIND}") for stem in stems.values())
         stages = (old_form.stage for old_form in old_forms if old_form.has_entries)
         is_shared = any(other and stage_key(other) != stage_key(stage) for other in stages)
-        ending = f"-{id_of(stage_name(stage).vi)}{KIND}" if is_shared else KIND
+        ending = f"-{stage_in_file_name(stage)}{KIND}" if is_shared else KIND
         wanted = {
             out / f"{stems[unit_id]}{ending}": unit_id
             for unit_id in known

@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from functools import cache
 
-from covenant_rules.text.language import Text, words
+from covenant_rules.text.language import Text, id_of, words
 from covenant_rules.text.names import NameIndex, name_key
 
 FINAL = "final"
+# Stored reports hold these titles, and so do the names of stored forms.
+_STORED_TITLES = {"head": "Khối trưởng, Khối phó thẩm định"}
 
 
 def usual_stage(name: str) -> str | None:
@@ -41,13 +43,20 @@ def corrected_stages(stage: str, corrects: Mapping[str, str]) -> list[str]:
 @cache
 def _usual_stages() -> NameIndex:
     titles = {
-        key.removeprefix("stage_"): title
+        key.removeprefix("stage_"): [title.vi, title.en]
         for key, title in words("standings").items()
         if key.startswith("stage_")
     }
+    for stage, stored in _STORED_TITLES.items():
+        titles[stage].append(stored)
     return NameIndex(titles)
 
 
 def stage_name(stage: str) -> Text:
     """Return the usual name of a stage, or its id where it has none."""
     return words("standings").get(f"stage_{stage.replace('-', '_')}") or Text.same(stage)
+
+
+def stage_in_file_name(stage: str) -> str:
+    """Return the part of a form's file name that tells its stage."""
+    return id_of(_STORED_TITLES.get(stage) or stage_name(stage).vi)

@@ -69,7 +69,7 @@ class CriterionForm(DraftForm):
         if "criteria" not in self.node:
             self.fields["wording"] = ValueField(
                 label=_("Quy định, viết bằng lời"),
-                help_text=_("Chương trình tính điểm theo lời này. Ví dụ: Mỗi lần vắng họp trừ 0,5 điểm."),
+                help_text=_("Phần mềm tính điểm theo lời này. Ví dụ: Mỗi lần vắng họp trừ 0,5 điểm."),
                 initial=self.node.get("wording"),
                 widget=forms.Textarea({"rows": 3}),
             )

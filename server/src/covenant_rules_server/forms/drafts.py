@@ -96,7 +96,7 @@ class TextsForm(DraftForm):
     """The texts themselves, for all that the other forms do not offer."""
 
     title = _("Toàn văn (YAML)")
-    intro = _("Dành cho người quen với tệp của chương trình. Ở đây có mọi quy định của năm.")
+    intro = _("Dành cho người quen với tệp của phần mềm. Ở đây có mọi quy định của năm.")
     locates_errors = True
 
     def add_fields(self) -> None:

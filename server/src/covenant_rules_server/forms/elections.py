@@ -25,7 +25,7 @@ class ElectionForm(DraftForm):
     title = _("Bầu chức danh")
     intro = _("Ai đủ phiếu và nhiều phiếu nhất thì trúng cử. Sau hội nghị, ghi số phiếu ở trang “Kiểm phiếu”.")
 
-    name = ValueField(label=_("Chức danh"), help_text=_("Ví dụ: Khối trưởng năm sau."), required=True, max_length=400)
+    name = ValueField(label=_("Chức danh"), help_text=_("Ví dụ: Trưởng khối năm sau."), required=True, max_length=400)
     seats = ValueField(COUNT, label=_("Số đơn vị được bầu"), required=True)
     members = ValueField(COUNT, label=_("Số thành viên có quyền bỏ phiếu"), required=True)
 

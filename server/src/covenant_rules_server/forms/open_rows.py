@@ -20,7 +20,7 @@ class OpenRowsForm(DraftForm):
     """The printed total, and the open rows that are right as they were read."""
 
     title = _("Xác nhận các dòng chưa rõ")
-    intro = _("Đánh dấu những dòng đã sửa xong, hoặc đúng như chương trình đã đọc.")
+    intro = _("Đánh dấu những dòng đã sửa xong, hoặc đúng như phần mềm đã đọc.")
 
     scale = ValueField(AMOUNT, label=_("Tổng điểm chuẩn"))
 

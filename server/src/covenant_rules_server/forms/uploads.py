@@ -36,7 +36,7 @@ class TableFields(forms.Form):
     tables = forms.RegexField(
         r"^[0-9]{1,4}([, ]+[0-9]{1,4})*\Z",
         label=_("Đọc bảng thứ mấy trong tệp"),
-        help_text=_("Để trống thì chương trình tự tìm. Ví dụ: 2 hoặc 2,3."),
+        help_text=_("Để trống thì phần mềm tự tìm. Ví dụ: 2 hoặc 2,3."),
         required=False,
         strip=True,
     )

@@ -106,7 +106,7 @@ def applied_migrations(executor: MigrationExecutor) -> list[tuple[str, str]]:
     applied = sorted(key for key in executor.loader.applied_migrations if key[0] == APP)
     if any(key not in executor.loader.graph.nodes for key in applied):
         raise RefusedError(
-            "Dữ liệu này do một phiên bản mới hơn ghi: hãy nâng cấp chương trình.\n"
+            "Dữ liệu này do một phiên bản mới hơn ghi: hãy nâng cấp phần mềm.\n"
             "A later version wrote these data: upgrade the program."
         )
     return applied

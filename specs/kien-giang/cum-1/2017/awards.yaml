@@ -30,12 +30,12 @@ awards:
 
 elections:
   - id: next_head
-    title: {vi: Cụm trưởng năm 2018, en: Head of the cluster in 2018}
+    title: {vi: Trưởng cụm năm 2018, en: Head of the cluster in 2018}
     ballot: cum-truong
     seats: 1
     ties: undecided
   - id: next_deputy
-    title: {vi: Cụm phó năm 2018, en: Deputy head of the cluster in 2018}
+    title: {vi: Phó trưởng cụm năm 2018, en: Deputy head of the cluster in 2018}
     ballot: cum-pho
     seats: 1
     ties: undecided
@@ -53,7 +53,7 @@ ballots:
     written: false
     quorum: {share: ">= 2/3", counts: present}
   - id: cum-truong
-    title: {vi: Bầu Cụm trưởng, en: Election of the head}
+    title: {vi: Bầu Trưởng cụm, en: Election of the head}
     members: 5
     denominator: members
     passes: "> 50 %"
@@ -61,7 +61,7 @@ ballots:
     written: false
     quorum: {share: ">= 2/3", counts: present}
   - id: cum-pho
-    title: {vi: Bầu Cụm phó, en: Election of the deputy head}
+    title: {vi: Bầu Phó trưởng cụm, en: Election of the deputy head}
     members: 5
     denominator: members
     passes: "> 50 %"

@@ -30,12 +30,12 @@ awards:
 
 elections:
   - id: next_head
-    title: {vi: Khối trưởng năm 2018, en: Head of the bloc in 2018}
+    title: {vi: Trưởng khối năm 2018, en: Head of the bloc in 2018}
     ballot: khoi-truong
     seats: 1
     ties: undecided
   - id: next_deputy
-    title: {vi: Khối phó năm 2018, en: Deputy head of the bloc in 2018}
+    title: {vi: Phó trưởng khối năm 2018, en: Deputy head of the bloc in 2018}
     ballot: khoi-pho
     seats: 1
     ties: undecided
@@ -53,7 +53,7 @@ ballots:
     written: false
     quorum: {share: ">= 2/3", counts: present}
   - id: khoi-truong
-    title: {vi: Bầu Khối trưởng, en: Election of the head}
+    title: {vi: Bầu Trưởng khối, en: Election of the head}
     members: 6
     denominator: members
     passes: "> 50 %"
@@ -61,7 +61,7 @@ ballots:
     written: false
     quorum: {share: ">= 2/3", counts: present}
   - id: khoi-pho
-    title: {vi: Bầu Khối phó, en: Election of the deputy head}
+    title: {vi: Bầu Phó trưởng khối, en: Election of the deputy head}
     members: 6
     denominator: members
     passes: "> 50 %"
