@@ -339,3 +339,14 @@ def test_one_unread_row_leaves_the_other_penalties_of_a_list_applied():
 
     assert totals(result.definition(), [(20, 2, 1, 0), (20, 0, 1, 4)]) == [13, 13]
     assert [row.row for row in result.rows if row.questions] == ["7"]
+
+
+def test_a_rate_that_may_pass_the_whole_is_asked_about_and_is_better_when_higher():
+    head = ["TT", "Nội dung", "Điểm chuẩn", "Cách chấm"]
+    row = ["1", "Tỷ lệ hồ sơ đúng hạn", "10", "Đạt 100% được 10 điểm, cứ giảm 1% trừ 0,5 điểm"]
+
+    result = cr.import_table(as_csv([head, ["I", "Chuyên môn"], row]))
+
+    assert "allowed to pass 100 %" in questions_of(result)
+    assert totals(result.definition(), [(98,)]) == [9]
+    assert cr.prove(result.definition())

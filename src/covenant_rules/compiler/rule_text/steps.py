@@ -74,6 +74,9 @@ def target_lines(
     writer.note(origin, "whole_steps")
     if target is None and is_rate:
         writer.note(origin, "percentage_points")
+    is_share = is_rate and target is not None and find(words.SHARE_WORD, title) is not None
+    if is_share and target == ALL and all(step.sign == "penalty" for step in steps):
+        writer.note(origin, "may_pass_all")
     rule = "core.exceed_relative" if is_relative else "core.exceed_points"
     lines = []
     for step in steps:
