@@ -22,7 +22,7 @@ from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effec
 from covenant_rules.compiled.switches import Role, at_period, role_of
 from covenant_rules.formula import tree
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import ANY, Exact, Quantity, Unit, exact, exact_as_written
+from covenant_rules.formula.quantity import ANY, Exact, Quantity, Unit, exact_as_written
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Constant, Node, Symbol, arrange, rewrite, symbols
@@ -85,7 +85,7 @@ class Assumption:
     where: str
     values: tuple[Fraction, ...] = field(converter=_exact)
     name: str = ""
-    at: Fraction | None = field(default=None, converter=optional(exact))
+    at: Fraction | None = field(default=None, converter=optional(exact_as_written))
     unit: str | None = None
 
     def __repr__(self) -> str:
@@ -120,7 +120,7 @@ class Draws:
     seed: int
 
 
-def steps(low: Exact, high: Exact, step: Exact = 1) -> tuple[Fraction, ...]:
+def steps(low: Exact | float, high: Exact | float, step: Exact | float = 1) -> tuple[Fraction, ...]:
     """Return the values from *low* to *high* in equal steps.
 
     Raises:
@@ -129,7 +129,7 @@ def steps(low: Exact, high: Exact, step: Exact = 1) -> tuple[Fraction, ...]:
     >>> steps(1, 2, "0.5")
     (Fraction(1, 1), Fraction(3, 2), Fraction(2, 1))
     """
-    first, last, width = exact(low), exact(high), exact(step)
+    first, last, width = map(exact_as_written, (low, high, step))
     if width <= 0 or last < first:
         raise SpecError(diagnostic("E840", low=first, high=last, step=width))
     count = int((last - first) / width) + 1
