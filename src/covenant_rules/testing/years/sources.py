@@ -17,6 +17,7 @@ from covenant_rules.testing.years.year import Document
 
 NUMERIC_UNITS = (Unit.PERCENT, Unit.COUNT, Unit.NUMBER, Unit.DAY)
 WORD_UNITS = (Unit.YES_NO, Unit.LEVEL, Unit.DATE)
+CAPPED_RATIO = 150  # per cent, which drawn counts often pass
 COUNT = Quantity(Unit.COUNT, low=0)
 # These rules only compare their evidence, so it may be a word, or have no upper limit.
 COMPARING_RULES = ("core.banded", "core.decision", "core.grid", "core.target_met")
@@ -119,7 +120,11 @@ def _draw_ratio(drawing: Drawing) -> Evidence:
     whole = draw_measure(drawing, COUNT)
     high = 100 * (part.quantity.high or 1)
     ratio = {"of": part.source, "to": whole.source, "if_zero": drawing.tape.number(0, 100)}
-    return Evidence({"ratio": ratio, "low": 0, "high": high}, Quantity(Unit.PERCENT, 0, high, None))
+    source: Document = {"ratio": ratio, "low": 0, "high": high}
+    if drawing.tape.chance(4):
+        high = CAPPED_RATIO
+        source |= {"high": high, "capped": True}
+    return Evidence(source, Quantity(Unit.PERCENT, 0, high, None))
 
 
 def _draw_sum(drawing: Drawing, wanted: Quantity) -> Evidence:
