@@ -167,7 +167,8 @@ def source(found, measures):
     if node.op is Op.MULTIPLY and isinstance(node.args[1], Apply):
         of, to, if_zero = node.args[1].args
         ratio = {"of": of.name, "to": to.name, "if_zero": if_zero.value * 100}
-        return {"ratio": ratio, "low": found.quantity.low, "high": found.quantity.high}
+        capped = {"capped": True} if found.is_capped else {}
+        return {"ratio": ratio, "low": found.quantity.low, "high": found.quantity.high, **capped}
     weights = {}
     for term in node.args if node.op is Op.ADD else [node]:
         if isinstance(term, Symbol):

@@ -112,6 +112,9 @@ def _need(shortfall: Shortfall, evidence: UnitEvidence, language: Language) -> s
     quantity = shortfall.quantity
     title = _title(shortfall.figure, evidence, language)
     needed = format_figure(shortfall.needed, quantity, language)
+    if quantity.unit is Unit.DATE and shortfall.reference is None:
+        side = "to_day" if shortfall.needed < shortfall.value else "from_day"
+        needed = say(f"worth.{side}", language, needed)
     if quantity.unit in IN_WORDS and shortfall.reference is None:
         return say("needs.answer", language, title, needed)
     value = shortfall.value

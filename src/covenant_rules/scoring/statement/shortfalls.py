@@ -27,6 +27,7 @@ from covenant_rules.formula.tree import (
     arrange,
     symbols,
 )
+from covenant_rules.formula.worth import worth
 from covenant_rules.scoring.statement.indicators import band_limits
 
 FINEST = Fraction(1, 100)  # of a figure that may have any decimals
@@ -59,9 +60,8 @@ def failed_conditions(line: Line, values: Values, parts: Sequence[PartOf] = ()) 
     """Return what must change for *line* to give more points; *parts* are the covenant's."""
     shortfalls = _in_nearest_branch(line, values, parts)
     if len(shortfalls) == 1 and _earns_on_the_way(line, shortfalls[0], values):
-        return (
-            _for_the_most(line, shortfalls[0].figure, shortfalls[0].quantity, values) or shortfalls
-        )
+        (gradual,) = shortfalls
+        return _for_the_most(line, gradual.figure, gradual.quantity, values, [gradual.needed])
     # More of one figure may raise what another needs, where that is a share of it.
     moved = {name: one.needed for one in shortfalls if (name := _measure_of(one))}
     if not shortfalls or len(moved) < len(shortfalls):
@@ -144,23 +144,45 @@ def nearest_better(line: Line, values: Values) -> list[Shortfall]:
     needed = min(edges, key=lambda edge: abs(edge - value), default=None)
     if needed is not None:
         return [Shortfall(figure, source.quantity, value, needed, figure)]
-    return _for_the_most(line, figure, source.quantity, values)
+    return _for_the_most(line, figure, source.quantity, values, [])
 
 
-def _for_the_most(line: Line, figure: Node, quantity: Quantity, values: Values) -> list[Shortfall]:
-    """Return the nearest value of *figure* at which *line* gives as much as at the better end of its range."""
+def _for_the_most(
+    line: Line, figure: Node, quantity: Quantity, values: Values, promising: Sequence[Fraction]
+) -> list[Shortfall]:
+    """Return the nearest value of *figure* at which *line* gives the most; *promising* values are tried too."""
     value = _value(figure, values)
     points_at = _trying(line.formula, figure, quantity, values)
     now = None if value is None else points_at(value)
     if value is None or now is None:
         return []
-    limits = quantity.range
-    ends = (points_at(end) for end in (limits.low, limits.high) if end is not None)
-    most = max((points for points in ends if points is not None), default=now)
-    needed = _nearest(value, quantity, lambda tried: points_at(tried) == most)
+    goals = [*_ends(quantity), *promising]
+    if all(points_at(goal) != line.points for goal in goals):  # the best may lie in the middle
+        goals += _turning_points(line, figure, quantity, values)
+    reached = (points_at(goal) for goal in goals)
+    most = max((points for points in reached if points is not None), default=now)
+    needed = _nearest(value, quantity, lambda tried: points_at(tried) == most, goals)
     if most <= now or needed is None:
         return []
     return [Shortfall(figure, quantity, value, needed, figure, is_for_the_most=True)]
+
+
+def _turning_points(line: Line, figure: Node, quantity: Quantity, values: Values) -> list[Fraction]:
+    """Return the values of *figure* on and beside which the points of *line* turn or jump, if it is straight."""
+    others: dict[Node, Node] = {
+        symbol: Constant(values[symbol.name]) for symbol in symbols(line.formula)
+    }
+    found = worth(_replaced(line.formula, others | {figure: Symbol(_TRIED, quantity)}))
+    if found is None:
+        return []
+    grain = quantity.grain or FINEST
+    limits = {limit // grain * grain for piece in found.pieces for limit in piece.band.limits}
+    beside = (limit + step for limit in sorted(limits) for step in (-grain, 0, grain))
+    return [tried for tried in beside if quantity.range.contains(tried)]
+
+
+def _ends(quantity: Quantity) -> list[Fraction]:
+    return [end for end in (quantity.range.high, quantity.range.low) if end is not None]
 
 
 @frozen
@@ -273,7 +295,7 @@ class _Search:
             result = result_at(tried)
             return result is not None and bool(result) == wanted
 
-        needed = _nearest(value, quantity, is_enough)
+        needed = _nearest(value, quantity, is_enough, _ends(quantity))
         if needed is None and _is(condition, Op.EQUAL):
             sides = (_value(side, self.values) for side in getattr(condition, "args", ()))
             needed = next((side for side in sides if side is not None and is_enough(side)), None)
@@ -330,13 +352,17 @@ def _most_demanding(shortfalls: Sequence[Shortfall]) -> list[Shortfall]:
 
 
 def _nearest(
-    value: Fraction, quantity: Quantity, is_enough: Callable[[Fraction], bool]
+    value: Fraction,
+    quantity: Quantity,
+    is_enough: Callable[[Fraction], bool],
+    goals: Sequence[Fraction],
 ) -> Fraction | None:
-    """Return the value next to *value* that is enough, on the way to an end of *quantity* that is."""
+    """Return the value next to *value* that is enough, on the way to one of *goals* that is."""
     grain = quantity.grain or FINEST
     found = []
-    for end, backwards in ((quantity.high, floor), (quantity.low, ceil)):
-        if end is None or not is_enough(backwards(end / grain) * grain):
+    for end in goals:
+        backwards = floor if end >= value else ceil
+        if not is_enough(backwards(end / grain) * grain):
             continue
         lacking = backwards(value / grain)
         enough = backwards(end / grain)

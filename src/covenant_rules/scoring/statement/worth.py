@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
+from math import floor
 
 from attrs import frozen
 
@@ -37,18 +38,22 @@ from covenant_rules.formula.tree import (
     symbols,
 )
 from covenant_rules.formula.words import describe
-from covenant_rules.formula.worth import SHARE, Piece, Worth, worth
+from covenant_rules.formula.worth import SHARE, Piece, Worth, with_whole_ends, worth
 from covenant_rules.model.terms import Combine
 from covenant_rules.rules.indicators import TOWARDS_TARGET
 from covenant_rules.rules.rule import bind
 from covenant_rules.scoring.statement.computed_figures import applications_in
 from covenant_rules.scoring.statement.shared_ways import bloc_name, is_against_leader, terms_text
+from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Language, decimal_places, number_text, say, word
 
 MOST_DECIMALS = 4  # of what one case is worth; more of them are told as a proportion
 EXCESS_RULES = ("core.exceed_points", "core.exceed_relative")
 TARGET_MET = "core.target_met"
 _ONE_IN_PLURAL = re.compile(r"(?<![\d.,])(1 (?:percentage point|point|case|day))s\b")
+SLOPING: Mapping[Effect, str] = FrozenDict(
+    {Effect.BONUS: "sloping_bonus", Effect.PENALTY: "sloping_penalty"}
+)
 LONGEST = 300  # letters of a formula that people still read
 
 
@@ -484,7 +489,7 @@ class _Teller:
             return self.value(low, quantity)
         with_low, with_high, is_day = band.with_low, band.with_high, quantity.unit is Unit.DATE
         if quantity.grain == 1:
-            low, with_low = (low if low is None or with_low else low + 1), True
+            low, with_low = (low if low is None or with_low else Fraction(floor(low) + 1)), True
             if is_day:
                 high, with_high = (high if high is None or with_high else high - 1), True
         if low is not None and limits.low is not None and low <= limits.low:
@@ -507,6 +512,42 @@ class _Teller:
 
     def pieces(self, found: Worth) -> list[str]:
         """Return what is told of each piece, the best first; a cap is told with what it caps."""
+        told = self.in_short(found) or self.band_by_band(found)
+        first, last = found.pieces[0], found.pieces[-1]
+        return told[::-1] if last.points > first.points else told
+
+    def band_by_band(self, found: Worth) -> list[str]:
+        """Return each piece with its own band; nothing if a slope has no end."""
+        told = []
+        for piece in with_whole_ends(found):
+            band = self.band(piece.band, found.quantity)
+            low = piece.band.low
+            high = piece.band.high
+            if not piece.slope:
+                if piece.points or self.effect is Effect.AWARD:
+                    told.append(self.say("of", band, self.amount(piece.points)))
+            elif low is None or high is None:
+                return []
+            else:
+                span = self.span(piece.band, found.quantity)
+                ends = (self.number(piece.worth(low)), self.number(piece.worth(high)))
+                told.append(self.say(SLOPING.get(self.effect, "sloping"), span, *ends))
+        return told
+
+    def span(self, band: Band, quantity: Quantity) -> str:
+        """Return a band with both its ends, also where one is the limit of the figure."""
+        assert band.low is not None
+        assert band.high is not None
+        start = "from" if band.with_low else "above"
+        end = "to" if band.with_high else "below"
+        ends = (self.value(band.low, quantity), self.value(band.high, quantity))
+        return self.say(f"{start}_{end}", *ends)
+
+    def in_short(self, found: Worth) -> list[str]:
+        """Return the pieces in the usual words of scoring tables; nothing where these do not fit."""
+        # Those words do not say where a slope ends, so they fit only one.
+        if sum(piece.slope != 0 for piece in found.pieces) > 1:
+            return []
         told: list[str] = []
         pieces = [None, *found.pieces, None]
         for before, piece, after in zip(pieces, pieces[1:], pieces[2:], strict=False):
@@ -521,8 +562,7 @@ class _Teller:
                 points = self.amount(piece.points)
                 band = self.band(piece.band, found.quantity) if len(found.pieces) > 1 else ""
                 told.append(self.say("of", band, points) if band else points)
-        first, last = found.pieces[0], found.pieces[-1]
-        return told[::-1] if last.points > first.points else told
+        return told
 
     def is_nothing(self, piece: Piece, after: Piece | None) -> bool:
         """Say whether a level piece goes without saying: nothing is gained or lost, or not yet."""
@@ -559,9 +599,6 @@ class _Teller:
             unit = quantity.name.in_(self.language)
             told = self.say("falling", self.number(least), unit, self.number(-slope))
             return told if cap is None else self.say("at_least", told, self.number(cap))
-        elif least is not None and most is not None:
-            ends = (self.number(least), self.number(most))
-            return self.say("sloping", self.band(piece.band, quantity), *ends)
         else:
             return ""
         return told if cap is None else self.say("at_most", told, self.number(cap))

@@ -1,0 +1,87 @@
+"""A rule of several slopes: its form, read word for word, and its advice give what its function gives."""
+
+import re
+from fractions import Fraction
+from itertools import pairwise
+from typing import Annotated
+
+from hypothesis import example, given, settings
+from hypothesis import strategies as st
+from tests.support.small_covenants import covenant, criterion
+
+import covenant_rules as cr
+from covenant_rules.plugin import Number, Points, Quantity, Sector
+
+HIGHEST = 40
+Count = Annotated[Number, Quantity("count", low=0, high=HIGHEST)]
+CASES = {"title": "Cases", "unit": "count", "low": 0, "high": HIGHEST}
+NUMBER = r"(?:about )?([\d.]+)"
+PRINTED_DECIMALS = Fraction(1, 10**4)
+
+
+@st.composite
+def corners(draw):
+    """Draw the corners of a line that rises to full points and falls again, as figures with their points."""
+    halves = draw(st.lists(st.integers(1, 2 * HIGHEST - 1), min_size=4, max_size=4, unique=True))
+    first, top, end_of_top, last = (Fraction(half, 2) for half in sorted(halves))
+    low = st.integers(0, 9)
+    return [(first, draw(low)), (top, 10), (end_of_top, 10), (last, draw(low))]
+
+
+def points_at(figure, corners):
+    if figure <= corners[0][0]:
+        return corners[0][1]
+    for (left, at_left), (right, at_right) in pairwise(corners):
+        if figure <= right:
+            return at_left + (at_right - at_left) * (figure - left) / (right - left)
+    return corners[-1][1]
+
+
+def bloc_of(corners):
+    sector = Sector("own", vi="Riêng", en="Own", api=1)
+
+    @sector.rule(vi="Quy tắc", en="Rule")
+    def slopes(figure: Count, /, *, points: Points) -> Points:
+        return min(max(points * points_at(figure, corners) / 10, 0), points)
+
+    line = {"award": "own.slopes", "from": {"figure": "x"}}
+    written = covenant([criterion(10, line)], {"x": CASES})
+    return cr.load(written, reports=[{"unit": "a", "x": 0}], registry=cr.Registry.of(sector))
+
+
+def read_clause(clause):
+    """Return the points that a clause of a form gives to each figure that it names."""
+    band, _, worth = clause.partition(": ")
+    limits = [int(limit) for limit in re.findall(r"\d+", band)]
+    first = 0 if band.endswith("or less") else limits[0]
+    last = HIGHEST if band.endswith("or more") else limits[-1]
+    ends = [Fraction(points) for points in re.findall(NUMBER, worth)]
+    step = (ends[-1] - ends[0]) / max(last - first, 1)
+    return [(figure, ends[0] + step * (figure - first)) for figure in range(first, last + 1)]
+
+
+PLATEAU = [(Fraction(10), 0), (Fraction(35, 2), 10), (Fraction(20), 10), (Fraction(30), 4)]
+
+
+@settings(max_examples=15, deadline=None)
+@given(corners())
+@example(PLATEAU)
+def test_a_form_gives_every_figure_its_points_once(corners):
+    page, _ = cr.questions(bloc_of(corners), "a", language="en")
+    (how,) = [row.how for row in page.rows if row.is_asked]
+
+    told = sorted(pair for clause in how.split("; ") for pair in read_clause(clause))
+
+    assert [figure for figure, _ in told] == list(range(HIGHEST + 1))
+    for figure, points in told:
+        assert abs(points - points_at(figure, corners)) <= PRINTED_DECIMALS, how
+
+
+def test_advice_leads_to_the_nearest_figure_with_the_most_points():
+    bloc = bloc_of(PLATEAU)
+
+    too_few = cr.evaluate(bloc, {"x": 3}).text("en")
+    too_many = cr.evaluate(bloc, {"x": 25}).text("en")
+
+    assert "For the most that this gives: cases must reach 18" in too_few
+    assert "For the most that this gives: cases must be at most 20" in too_many
