@@ -2,10 +2,13 @@
 
 import re
 
+import covenant_rules as cr
 import pytest
 
+from covenant_rules_server.advice import explain
 from covenant_rules_server.models import Round, Year
 from covenant_rules_server.state import results
+from covenant_rules_server.state.rules import load_rules
 from covenant_rules_server.state.snapshots import Snapshot
 
 from .people import UNITS, Bloc, account, edit
@@ -94,3 +97,15 @@ def test_points_that_jurors_give_have_no_target_and_a_refused_count_no_decimal_e
     assert re.findall(r"Chỉ tiêu[^:]*: \d+", open_sample("bloc").people["a"].get("units/a").text) == ["Chỉ tiêu: 100"]
     problem = bloc.enter("xa-a").fill("xa-a", {"trees": "nhiều"}).main.xpath(".//p[@data-problem='trees']/text()")
     assert problem == ["“nhiều” không phải là số. Chỉ ghi số, không kèm lời giải thích; không có trường hợp nào thì ghi 0."]
+
+
+@pytest.mark.slow
+def test_published_results_warn_only_of_figures_that_count(bloc):
+    bloc.enter("xa-a").fill("xa-a", {"rate": "0,9"}, then="hand-in")
+    bloc.enter("xa-b").fill("xa-b", {"rate": "0,8"}, then="hand-in")
+    bloc.enter("@appraiser").fill("xa-a", {"rate": "90"}, "ghi nhầm")
+    head = bloc.enter("@head")
+    head.approve(*UNITS)
+    told = warned(head.publish())
+    assert "Xã B" in told
+    assert "Xã A" not in told

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 import covenant_rules as cr
+from attrs import evolve
 from django.utils.timezone import localdate
 
 from covenant_rules_server.models import Round
@@ -17,6 +18,7 @@ from covenant_rules_server.state.snapshots import FINAL, Answers, Snapshot
 from covenant_rules_server.state.targets import targets_problem, with_targets
 
 OTHER_SCALE = "W655"
+RECORDED_FIGURES = "reports.csv"  # the part of a record that holds them
 SCALED_UNITS = ("percent", "money", "number")
 MAX_COMPARED = 100  # units; to compare them, every save makes the next page read their figures again
 
@@ -39,6 +41,27 @@ def of_form(snapshot: Snapshot, unit: str) -> list[cr.Diagnostic]:
     of_texts = set(map(id, rules.bloc.warnings))  # every unit's bloc repeats them
     bloc = stored_reports(rules, results.group_of(snapshot, unit))
     return _distinct(warning for warning in bloc.warnings if id(warning) not in of_texts)
+
+
+def of_record(standings: cr.Standings) -> list[cr.Diagnostic]:
+    """Return the warnings of recorded results. A figure that the appraiser replaced raises none."""
+    bloc = standings.bloc
+    affecting = [warning for warning in bloc.warnings if warning.affects_results]
+    of_texts = [warning for warning in affecting if not _is_about_figures(warning)]
+    if len(of_texts) == len(affecting) or len(bloc.stages) == 1:
+        return affecting
+    rows = [row for row in cr.read_entries(bloc).figures if row["stage"] == standings.stage]
+    if not rows:
+        return of_texts
+    try:
+        counted = cr.with_frame(evolve(bloc, reports=(), warnings=()), rows)
+    except cr.CovenantError:  # an earlier release may have taken figures that are refused now
+        return affecting
+    return _distinct([*of_texts, *counted.warnings])
+
+
+def _is_about_figures(warning: cr.Diagnostic) -> bool:
+    return warning.span is not None and warning.span.file.endswith(RECORDED_FIGURES)
 
 
 def outliers(snapshot: Snapshot, units: Iterable[str]) -> list[cr.Diagnostic]:

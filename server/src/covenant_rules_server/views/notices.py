@@ -66,7 +66,6 @@ def published_warnings(access: Access, publication: Publication) -> list[str]:
     """Return the warnings of what a publication was computed from."""
     if access.oversees:
         with suppress(cr.CovenantError):  # its ranks stay readable where a plugin is gone
-            bloc = recorded_standings(bytes(publication.record)).bloc
-            affecting = (warning for warning in bloc.warnings if warning.affects_results)
-            return explain(affecting, names=Rules(bloc, {}).names).splitlines()
+            standings = recorded_standings(bytes(publication.record))
+            return explain(warnings.of_record(standings), names=Rules(standings.bloc, {}).names).splitlines()
     return []
