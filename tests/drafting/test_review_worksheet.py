@@ -403,3 +403,16 @@ def test_a_stored_fingerprint_keeps_its_meaning():
     criterion = {"title": "Báo cáo", "points": "10", "wording": LATE[2], "lines": [line]}
 
     assert fingerprint(criterion) == "443f2f-9dcb67"
+
+
+@pytest.mark.parametrize("question", ["Thu ngân sách, so với kế hoạch", "Số thu so với dự toán"])
+def test_a_question_that_a_correction_repeats_is_asked_once(tmp_path, question):
+    words = "Đạt 100% dự toán được 20 điểm; không đạt thì tính theo tỷ lệ thực hiện/dự toán x 20 điểm"
+    book = Workbook.imported(tmp_path, [("Thu ngân sách", "20", words)])
+    correction = (
+        f"(1) Hỏi “{question}”: đạt 100% thì được 20 điểm, chưa đạt thì tính theo tỷ lệ.\n"
+        f"(2) Hỏi “{question}”: cứ cao hơn 100% đủ 1% thì cộng 0,2 điểm, tối đa 3 điểm."
+    )
+    book.review("1", correction=correction)
+
+    assert [points(book, "1", answer) for answer in (90, 110)] == [18, 22]

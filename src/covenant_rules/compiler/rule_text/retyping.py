@@ -203,8 +203,26 @@ class _Retyper:
             if quotable(measure.get("title")) == title and asked.fits(measure):
                 self.asked[key] = name
                 return name
-        self.asked[key] = self.writer.declare("", title, asked.new_quantity())
+        repeated = self._repeated(asked, title)
+        self.asked[key] = repeated or self.writer.declare("", title, asked.new_quantity())
         return self.asked[key]
+
+    def _repeated(self, asked: Asked, title: str) -> str | None:
+        """Return the measure of an earlier sentence with the same question, whatever its number."""
+        if asked.kind == "points":
+            return None  # each line of entered points has its own mark, under the same title
+        for (_, earlier_title, kind), name in self.asked.items():
+            if (earlier_title, kind) != (title, asked.kind):
+                continue
+            if asked.fits(self.writer.measures.get(name) or self.measures[name]):
+                return name
+            if kind == "figure" and name in self.writer.measures:
+                # A new measure reaches only as far as its first sentence needed.
+                wider = {**self.writer.measures[name], "high": asked.new_quantity()["high"]}
+                if asked.fits(wider):
+                    self.writer.measures[name] = wider
+                    return name
+        return None
 
     def _old_measures(self, number: int | None) -> list[str]:
         """Return the measures of the old rule; of two with one title, that of the same number comes first."""
