@@ -171,7 +171,7 @@ ELSEWHERE = {
         "speaks of a table to draft a sheet from: made in the tests of drafts",
     ),
     **dict.fromkeys(
-        ("E943", "E944", "E945", "E946"),
+        ("E943", "E944", "E945", "E946", "E947"),
         "speaks of a sheet in a workbook: made in the tests of worksheets",
     ),
     "E895": "speaks of the policy that a command asks for",

@@ -416,3 +416,21 @@ def test_a_question_that_a_correction_repeats_is_asked_once(tmp_path, question):
     book.review("1", correction=correction)
 
     assert [points(book, "1", answer) for answer in (90, 110)] == [18, 22]
+
+
+def test_a_ready_criterion_in_the_row_of_a_line_is_sent_to_its_criterion(tmp_path):
+    pytest.importorskip("covenant_rules_communes")
+    chosen = "Giải quyết đơn thư, phản ánh, kiến nghị — use: communes.petitions"
+    book = Workbook.imported(tmp_path, [BANDS])
+    book.criterion("1", below=1, rule=chosen)
+    with pytest.raises(cr.SpecError) as raised:
+        cr.load(book.path)
+    (error,) = raised.value.diagnostics
+    assert error.code == "E947"
+    assert "in the row “Criterion” above, then delete this row" in error.help("en")
+
+    book.criterion("1", rule=chosen)
+    mended = openpyxl.load_workbook(book.path)
+    mended.worksheets[0].delete_rows(error.span.line)
+    mended.save(book.path)
+    assert "communes.petitions_settled" in cr.load(book.path).covenant.measures

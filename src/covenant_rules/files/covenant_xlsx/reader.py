@@ -93,6 +93,7 @@ WORKSHEETS = {  # by the key that only they have
 TARGET = "target:"  # before the header of such a column, which has no hidden key
 UNKNOWN_TARGET = "W456"
 EXACT_POINTS = "W623"
+READY_IN_LINE = "E947"
 STRUCTURED = {
     "with.table", "with.levels", "with", "from", MORE, "names", "periods", "tasks", *LISTED, *NAMES, "ballots",
     "reports", "quota.of", "posts", "post",
@@ -132,6 +133,14 @@ def _as_use(key: str, box: Box) -> tuple[str, Box]:
     """Return the cell of a criterion's rule under the key `use`, where a ready criterion was chosen in it."""
     _, marked, name = box.text.rpartition(READY) if key == "rule" else ("", "", "")
     return ("use", Box(name.strip(), box.span)) if marked else (key, box)
+
+
+def _misplaced_ready(row: _Row) -> Iterator[Diagnostic]:
+    """Refuse a ready criterion in the row of a line; one list serves the whole column, so it is offered there."""
+    for key, box in row:
+        used_as, name = _as_use(key, box)
+        if key == "rule" and used_as == "use":
+            yield diagnostic(READY_IN_LINE, box.span, name=name.text)
 
 
 def nested_kind_text(level: int) -> Text:
@@ -498,6 +507,7 @@ class _Reader:
                 open_criteria[level:] = [above[-1]]
                 row = [_as_use(key, box) for key, box in row]  # noqa: PLW2901
             elif kind in LINES and kind not in GROUPS:
+                self.found += _misplaced_ready(row)
                 row = [(kind if key == "rule" else key, box) for key, box in row]  # noqa: PLW2901
             self._fill(body, path, row)
             if kind in GROUPS:  # one that holds a sum has its lines in its own row
