@@ -381,3 +381,21 @@ def test_a_title_in_one_language_is_whole(folder, title, vi, en):
     (folder / "registrations.yaml").write_text(UNITS.replace("{vi: A, en: A}", title), encoding="utf-8")
     (unit,) = load(folder, registry=CORE).registrations
     assert (unit.title.vi, unit.title.en) == (vi, en)
+
+
+@pytest.mark.parametrize(
+    ("rule", "codes"),
+    [
+        ("rule: core.target_met, with: {target: 0.5, better: lower}, from: {actual: share}", []),
+        ("rule: core.banded, with: {table: {'<= 0.5': 5, '> 2': 0, otherwise: 3}}, from: {value: share}", []),
+        ("rule: core.target_met, with: {target: 90, better: higher}, from: {actual: share}", ["W503"]),
+    ],
+)
+def test_per_cents_as_small_as_their_thresholds_are_no_fractions(folder, rule, codes):
+    sheet = (folder / "covenant.yaml").read_text("utf-8").replace("rule: core.percentage, from: {value: share}", rule)
+    (folder / "covenant.yaml").write_text(sheet, encoding="utf-8")
+    shares = ["0.5", "0.75", "0.8"]
+    cells = [(unit, "final", "share", value) for unit, value in zip("abc", shares, strict=True)]
+    assert [code for code, _ in warned(folder, cells) if code in ("W503", "W504")] == codes
+    covenant = load(folder, registry=CORE).covenant
+    assert [one.code for one in cr.batch(covenant, folder / "reports.csv", folder / "out.csv").warnings] == codes

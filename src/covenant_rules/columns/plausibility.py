@@ -11,7 +11,12 @@ from attrs import define, field
 
 from covenant_rules.compiled.bloc import Bloc, Report
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiler.thresholds import MOST_RELATED, Share, held_as_fractions
+from covenant_rules.compiler.thresholds import (
+    MOST_RELATED,
+    Share,
+    held_as_fractions,
+    highest_threshold,
+)
 from covenant_rules.files.reports.outliers import USUAL_AMOUNT, USUAL_PERCENT, find_outliers
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
 from covenant_rules.formula.quantity import Quantity, Unit
@@ -89,4 +94,8 @@ class ScaleSample:
             yield from find_outliers(
                 Bloc(covenant, (), reports), lambda unit, _stage, _key: spans[unit]
             )
-        yield from held_as_fractions(self.name, self.quantity.high, self.fractions, self.extremes)
+        if self.fractions:
+            threshold = highest_threshold(covenant, self.name)
+            yield from held_as_fractions(
+                self.name, self.quantity.high, self.fractions, self.extremes, threshold
+            )

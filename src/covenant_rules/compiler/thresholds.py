@@ -5,17 +5,45 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
 
+from covenant_rules.compiled.covenant import Covenant, Line
+from covenant_rules.formula.table import Table
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 
 MOST_RELATED = 5
 FAR = 12  # times: what is this far below all others is nearer to them as a fraction
 MOSTLY = Fraction(7, 10)  # a sheet hardly asks for so much of one per cent, and no more
+WHOLE = Fraction(100)
+THRESHOLDS = ("target", "threshold", "over", "worst", "best")  # settings in the unit of the figure
 
 Share = tuple[Fraction, str, Span]  # a per cent, whose it is, and where it stands
 
 
+def highest_threshold(covenant: Covenant, key: str) -> Fraction:
+    """Return the highest per cent that the lines hold a figure against; a hundred where one of them names none."""
+    measure = key.partition("@")[0]
+    lines = [line for line in covenant.lines if measure in line.measures]
+    highest = [max(_thresholds(line), default=WHOLE) for line in lines]
+    if not highest or min(highest) <= 0:
+        return WHOLE  # a threshold of nothing tells no scale
+    return max(highest)
+
+
+def _thresholds(line: Line) -> list[Fraction]:
+    if len(set(line.measures)) > 1:
+        return []  # they may be those of another figure, or of a ratio
+    found = [line.settings[name] for name in THRESHOLDS if name in line.settings]
+    for table in line.bound.values():
+        if isinstance(table, Table):
+            found += [limit for row in table.rows for band in row.bands for limit in band.limits]
+    return found
+
+
 def held_as_fractions(
-    measure: str, high: Fraction | None, small: Sequence[Share], large: Iterable[Fraction]
+    measure: str,
+    high: Fraction | None,
+    small: Sequence[Share],
+    large: Iterable[Fraction],
+    threshold: Fraction = WHOLE,
 ) -> Iterator[Diagnostic]:
     """Name per cents of a measure that are likely held as fractions: 0.95 for 95 %.
 
@@ -27,10 +55,12 @@ def held_as_fractions(
         high: its greatest value.
         small: its per cents between nothing and one, those written with a sign left out.
         large: its values above one.
+        threshold: the highest that the covenant holds it against; a value near that is as meant.
     """
     others = sorted(set(large)) if small else []
     least = others[0] if others else Fraction(100)
-    cells = [one for one in small if one[0] * FAR < least]
+    usual = least if others else min(least, threshold)
+    cells = [one for one in small if one[0] * FAR < usual]
     meant = max((value * 100 for value, _, _ in cells), default=Fraction(0))
     most = min(100 if high is None else high, 2 * others[-1] if others else 100)
     if cells and least / 2 <= meant <= most:

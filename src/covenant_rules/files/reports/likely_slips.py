@@ -8,7 +8,7 @@ from fractions import Fraction
 from functools import partial
 
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.compiler.thresholds import Share, held_as_fractions
+from covenant_rules.compiler.thresholds import Share, held_as_fractions, highest_threshold
 from covenant_rules.files.reports.drafts import Draft
 from covenant_rules.files.tabular.cells import SELF_SCORE
 from covenant_rules.files.tabular.plausibility import written_alike
@@ -61,7 +61,9 @@ def check_percentages(drafts: Collection[Draft], vocabulary: Vocabulary) -> Iter
         if small:
             values = (draft.values[key] for draft in drafts if key in draft.values)
             large = (value for value in values if value > 1)
-            yield from held_as_fractions(key, vocabulary.measures[key].quantity.high, small, large)
+            high = vocabulary.measures[key].quantity.high
+            threshold = highest_threshold(vocabulary.covenant, key)
+            yield from held_as_fractions(key, high, small, large, threshold)
 
 
 def check_self_scores(bloc: Bloc, locate: Callable[[str, str, str], Span]) -> Iterator[Diagnostic]:
