@@ -161,3 +161,13 @@ def test_the_folder_for_excel_differs_only_by_a_byte_order_mark(bloc):
     assert plain.startswith(b"unit,")
     assert head.export(f"?{link.partition('?')[2]}").read("reports.csv") == b"\xef\xbb\xbf" + plain
     assert head.get("export?bom=excel").status == 400
+
+
+@pytest.mark.slow
+def test_published_accounts_cite_no_place_for_typed_figures(bloc):
+    head = bloc.enter("@head")
+    head.approve(*UNITS)
+    head.publish()
+    page = bytes(Publication.objects.get().page).decode()
+    assert "Xã A" in page
+    assert "frame:" not in page

@@ -82,6 +82,8 @@ def decided_bloc(round_: Round, rules: Rules, reports: cr.Bloc) -> tuple[cr.Bloc
     if round_.kind != Round.Kind.FINAL:
         rules = without_awards(rules)
     bloc = scorable(join_reports(rules.bloc, [reports]), FINAL)
+    # The figures were typed into forms, so an account has no file and line to cite for them.
+    bloc = evolve(bloc, reports=[evolve(report, places={}) for report in bloc.reports])
     # Read back from a record, self-scores would be inherited where the appraiser cleared them, or be held
     # against the linked figures of the year-end.
     if bloc.covenant.corrects or (bloc.links.figures and round_.kind == Round.Kind.MIDYEAR):
