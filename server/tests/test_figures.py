@@ -203,3 +203,10 @@ def test_cross_scores_are_given_by_their_jurors_only(database, folder):
     bloc.enter("@appraiser").fill("xa-a", {"not_applicable:by_c": "có"}, "vắng họp", then="appraise")
     bloc.enter("xa-b").submit("cross-scores", {"value:xa-a/by_b": "10"})
     assert bloc.total("xa-a") == 40 + 50
+
+
+@pytest.mark.parametrize(("typed", "remedy"), [("485/500", "thì ghi 90 vào ô tỷ lệ"), ("90..95", "Chỉ ghi số")])
+def test_what_is_no_number_is_quoted_as_it_was_typed(bloc, typed, remedy):
+    (problem,) = bloc.enter("xa-a").fill("xa-a", {"rate": typed}).main.xpath(".//p[@data-problem='rate']/text()")
+    assert problem.startswith(f"“{typed}” không phải là số")
+    assert remedy in problem

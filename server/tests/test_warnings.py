@@ -109,3 +109,14 @@ def test_published_results_warn_only_of_figures_that_count(bloc):
     told = warned(head.publish())
     assert "Xã B" in told
     assert "Xã A" not in told
+
+
+def test_a_figure_with_the_number_of_its_criterion_is_named_by_its_title(folder):
+    measures = {"3": {"title": "Tỷ lệ đến lớp", "unit": "percent", "low": 0, "high": 100, "decimals": 2}}
+    criterion = {"id": "3", "title": "Giáo dục", "points": 10, "rule": "core.percentage", "from": {"value": "3"}}
+    terms = cr.definition(cr.load(folder))["covenant"]
+    terms |= {"measures": measures, "contents": [{"id": "I", "title": "Chung", "points": 10, "criteria": [criterion]}]}
+    terms.pop("scale", None)
+    rules = load_rules({"covenant": terms}, {})
+    read = cr.with_frame(rules.bloc, [{"unit": "a", "measure": "3", "value": "0.9"}])
+    assert "“Tỷ lệ đến lớp” của “a” là 0,9 %" in explain(read.warnings, names=rules.names)

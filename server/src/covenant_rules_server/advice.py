@@ -10,19 +10,26 @@ import covenant_rules as cr
 from attrs import evolve
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.wording import label, language, points, spoken, written
+from covenant_rules_server.wording import MEASURE, label, language, points, spoken, written
 
 MAX_DIAGNOSTICS = 30
 TWO_READINGS = "E160"
 QUOTED = re.compile("`([^`]*)`")
 FILE_SYNTAX = re.compile(r"--[a-z]|[a-z_]+:|[a-z_.]+\Z")  # a flag, or a key of the files
 NUMBER = r"-?\d+(?:[./]\d+)?"
+DIVISION = re.compile(r"[\d.,]+ ?/ ?[\d.,]+")
 ABOUT_FIGURES = ("W270", "W503", "W650", "W655")  # they give numbers that were read, not text that was typed
+NO_NUMBER = "E151"
+AS_TYPED = (NO_NUMBER, "E154", "E155", "E159", "E161")  # their `value` is text that could not be read
 FIGURES = ("value", "total", "meant")
+OF_MEASURES = dict.fromkeys(("E269", "W270"), ("part", "whole"))  # the others call theirs `measure`
 CHOOSE_COLUMNS = _("đặt tên cột là “TT”, “Nội dung”, “Điểm chuẩn”; hoặc ghi ở mục “Chọn bảng, cột và tệp khác”")
 USE_OWN_FORM = _("bấm “Tải biểu mẫu Excel” trên phiếu của đơn vị, chép số liệu sang rồi tải lên lại")
 EDIT_CRITERION = _("ở “Thiết lập”, bấm tên tiêu chí rồi xem lại “Cách tính điểm” và các số của nó")
 EDIT_CLASSES = _("ở “Thiết lập”, bấm “Xếp loại” rồi xem lại các mức")
+WORK_IT_OUT = _(
+    "chỉ ghi một số, không ghi phép chia; ví dụ 45 trên 50 thì ghi 90 vào ô tỷ lệ phần trăm, ghi 45 vào ô số lượng"
+)
 # Remedies for the browser, where those of the library name its command line or the keys of its files.
 REMEDIES = {
     **dict.fromkeys(("E941", "E950"), CHOOSE_COLUMNS),
@@ -99,8 +106,14 @@ def _located(diagnostic: cr.Diagnostic) -> str:
 
 def _plain(diagnostic: cr.Diagnostic, names: Mapping[str, cr.Text], *, with_remedy: bool = True) -> str:
     values = {name: _plain_value(name, text) for name, text in diagnostic.values.items()}
+    if diagnostic.code in AS_TYPED:
+        values["value"] = diagnostic.values["value"]
     if diagnostic.code in ABOUT_FIGURES:
         values |= {name: cr.Text.same(written(spoken(values[name]))) for name in FIGURES if name in values}
+    for name in OF_MEASURES.get(diagnostic.code, ("measure",)):
+        is_quoted = name in values and f"`{values[name].vi}`" in diagnostic.message("vi")
+        if is_quoted and MEASURE + values[name].vi.partition("@")[0] in names:
+            values[name] = cr.Text.same(MEASURE + values[name].vi)
     diagnostic = evolve(diagnostic, values=values)
     given = {spoken(text) for text in values.values()}
 
@@ -117,6 +130,8 @@ def _plain(diagnostic: cr.Diagnostic, names: Mapping[str, cr.Text], *, with_reme
 
 
 def _remedy(diagnostic: cr.Diagnostic, given: set[str]) -> str:
+    if diagnostic.code == NO_NUMBER and DIVISION.fullmatch(diagnostic.values["value"].vi):
+        return str(WORK_IT_OUT)
     if remedy := REMEDIES.get(diagnostic.code) or FORM_REMEDIES.get(diagnostic.code):
         return str(remedy)
     advice = diagnostic.help(language())

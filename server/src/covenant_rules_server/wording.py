@@ -19,6 +19,7 @@ UNIT_LABELS = {  # the library's labels of which a year that rates persons has i
     "các đơn vị vi phạm trong năm": _("Các đơn vị vi phạm trong năm"),
     "khi không áp dụng cho đơn vị": _("Khi không áp dụng cho đơn vị"),
 }
+MEASURE = "measure:"  # before the id of a measure, where a criterion has that id too
 
 
 def language() -> Language:

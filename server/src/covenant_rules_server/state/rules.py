@@ -12,7 +12,7 @@ from attrs import evolve, frozen
 
 from covenant_rules_server.models import Round, Sheet, Texts, Votes
 from covenant_rules_server.state.caching import MAX_YEARS, cached
-from covenant_rules_server.wording import both_languages, printed_number
+from covenant_rules_server.wording import MEASURE, both_languages, printed_number
 
 PARTS = ("covenant", "registrations", "awards", "links")
 THIS_YEAR = (".", "./", ".\\")
@@ -55,6 +55,10 @@ class Rules:
             others |= {ballot.id: ballot.title for ballot in policy.ballots}
             others |= {rule.id: rule.title for rule in policy.decisions}
             others |= {person.person: person.title for person in policy.year.people}
+        # An imported measure has the number of its criterion, so it gets a name that no criterion has.
+        others |= {
+            MEASURE + name: measure.title for name, measure in covenant.measures.items() if name in covenant.nodes
+        }
         return names | {name: title for name, title in (others | self.titles).items() if name not in covenant.nodes}
 
     @cached_property
