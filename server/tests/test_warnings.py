@@ -2,10 +2,13 @@
 
 import re
 
+import covenant_rules as cr
 import pytest
 
+from covenant_rules_server.advice import explain
 from covenant_rules_server.models import Round, Year
 from covenant_rules_server.state import results
+from covenant_rules_server.state.rules import load_rules
 from covenant_rules_server.state.snapshots import Snapshot
 
 from .people import UNITS, Bloc, account, edit
@@ -94,3 +97,26 @@ def test_points_that_jurors_give_have_no_target_and_a_refused_count_no_decimal_e
     assert re.findall(r"Chỉ tiêu[^:]*: \d+", open_sample("bloc").people["a"].get("units/a").text) == ["Chỉ tiêu: 100"]
     problem = bloc.enter("xa-a").fill("xa-a", {"trees": "nhiều"}).main.xpath(".//p[@data-problem='trees']/text()")
     assert problem == ["“nhiều” không phải là số. Chỉ ghi số, không kèm lời giải thích; không có trường hợp nào thì ghi 0."]
+
+
+@pytest.mark.slow
+def test_published_results_warn_only_of_figures_that_count(bloc):
+    bloc.enter("xa-a").fill("xa-a", {"rate": "0,9"}, then="hand-in")
+    bloc.enter("xa-b").fill("xa-b", {"rate": "0,8"}, then="hand-in")
+    bloc.enter("@appraiser").fill("xa-a", {"rate": "90"}, "ghi nhầm")
+    head = bloc.enter("@head")
+    head.approve(*UNITS)
+    told = warned(head.publish())
+    assert "Xã B" in told
+    assert "Xã A" not in told
+
+
+def test_a_figure_with_the_number_of_its_criterion_is_named_by_its_title(folder):
+    measures = {"3": {"title": "Tỷ lệ đến lớp", "unit": "percent", "low": 0, "high": 100, "decimals": 2}}
+    criterion = {"id": "3", "title": "Giáo dục", "points": 10, "rule": "core.percentage", "from": {"value": "3"}}
+    terms = cr.definition(cr.load(folder))["covenant"]
+    terms |= {"measures": measures, "contents": [{"id": "I", "title": "Chung", "points": 10, "criteria": [criterion]}]}
+    terms.pop("scale", None)
+    rules = load_rules({"covenant": terms}, {})
+    read = cr.with_frame(rules.bloc, [{"unit": "a", "measure": "3", "value": "0.9"}])
+    assert "“Tỷ lệ đến lớp” của “a” là 0,9 %" in explain(read.warnings, names=rules.names)
