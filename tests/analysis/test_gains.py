@@ -8,6 +8,7 @@ from tests.support.folders import HEAD, load_bloc
 from covenant_rules.analysis.gains import Stopped, Unproved, Wish, gains
 from covenant_rules.analysis.goals import Goal, seek
 from covenant_rules.analysis.reasons import reasons
+from covenant_rules.output.wording.advice import gains_section
 from covenant_rules.scoring.standing import score
 
 UNIT = "units: [{unit: a, title: {vi: A, en: A}}]\n"
@@ -310,3 +311,42 @@ def test_what_a_cap_takes_is_a_reason_of_its_own(tmp_path):
     bloc = load_bloc(tmp_path, sheet, UNIT, "a,final,r,94,")
     found = reasons([result.card for result in score(bloc)], "a")
     assert {r.node: r.lost for r in found.all} == {"1.1": -2, "1": F("1.5"), "": 0}
+
+
+def advice_lines(folder, sheet, reports):
+    """Return what unit a is told of its gains, in English."""
+    bloc = load_bloc(folder, sheet, UNIT, reports)
+    card = score(bloc)["a"].card
+    return [line.en for line in gains_section(gains(bloc, card), card).lines]
+
+
+def test_a_figure_that_gains_only_with_another_is_not_said_to_be_at_its_best(tmp_path):
+    """Fewer than 10 cases in all earn 5 points; of 20 and 20, either alone still earns 0."""
+    line = "award: core.banded, with: {table: {'< 10': 5, '>= 10': 0}}, from: {value: {sum: {n: 1, m: 1}}}"
+    sheet = one_criterion(line, measures={"n": COUNT, "m": COUNT})
+    told = advice_lines(tmp_path, sheet, "a,final,n,20,\na,final,m,20,")
+    assert told == ["Cases: gains nothing, as long as this figure alone changes"] * 2
+
+
+@pytest.mark.parametrize(
+    ("limits", "cap", "reason"),
+    [
+        ("{}", ", at_most: 0.5", "what exceeds the cap of “1.1. One (line 2, bonus)” does not count"),
+        ("{bonus: 0.5}", "", "bonus above the cap of criterion 1.1 does not count"),
+        ("{ceiling: 5.5}", "", "points above the ceiling of criterion 1.1 do not count"),
+    ],
+)
+def test_a_bonus_below_its_cap_is_not_said_to_be_at_it(tmp_path, limits, cap, reason):
+    """At 93.4 the bonus is 0.2; at 100 it would be 0.9, of which 0.5 count: 0.3 more."""
+    bonus = "bonus: core.stepped, with: {over: 92, first: 0.1, step: 1, each: 0.1}, from: {value: r}"
+    sheet = one_criterion(BANDS, bonus + cap, measures={"r": RATE}, limits=limits)
+    told = advice_lines(tmp_path, sheet, "a,final,r,93.4,")
+    assert told[-1] == f"Rate: gains at most 0.3 points, {reason}"
+
+
+def test_a_penalty_that_can_fall_is_not_said_to_stay_at_its_cap(tmp_path):
+    """8 cases at 0.5 are 4, capped at 0.5; with no case that 0.5 is gained."""
+    penalty = "penalty: core.per_case, with: {each: 0.5}, from: {count: n}"
+    sheet = one_criterion(BANDS, penalty, measures={"r": RATE, "n": COUNT}, limits="{penalty: 0.5}")
+    told = advice_lines(tmp_path, sheet, "a,final,r,100,\na,final,n,8,")
+    assert "Cases: gains at most 0.5 points, penalty above the cap of criterion 1.1 must be made up first" in told

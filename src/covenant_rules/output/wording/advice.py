@@ -172,8 +172,6 @@ def _stopped(stopped: Stopped, card: Scorecard) -> Text:
         where = Text.same("“{}”").filled(item_title([card.filled], stopped.node))
     if stopped.kind in CAPS:
         reason = word(f"caps.{stopped.kind}_stops").filled(where)
-    elif stopped.kind == "most" and not stopped.most:
-        reason = _say("brings_nothing")
     else:
         reason = _say(key if key in words("advice") else "stop_other", where)
     title = _named(card.filled, stopped.measure, stopped.title)
