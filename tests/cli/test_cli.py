@@ -114,6 +114,13 @@ def test_check_of_a_broken_sheet(folder, capsys):
     assert err.endswith("1 error; nothing was scored.\n")
 
 
+@pytest.mark.parametrize(("language", "closing"), [("en", "1 error."), ("vi", "1 lỗi.")])
+def test_a_command_that_never_scores_only_counts_its_errors(language, closing, capsys):
+    """A search that finds no rule does not say that nothing was scored."""
+    assert run(["rules", "zzzz", "--lang", language]) == 1
+    assert capsys.readouterr().err.splitlines()[-1] == closing
+
+
 def test_warnings_alone_are_clean(folder, capsys):
     """Warnings are shown and counted, but the exit code stays 0."""
     text = SHEET.replace("contents:\n", "scale: 25\ncontents:\n", 1)

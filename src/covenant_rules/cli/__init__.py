@@ -16,6 +16,11 @@ from io import TextIOWrapper
 
 from covenant_rules.version import engine
 
+# Nobody expects points of these commands, so their errors do not say that nothing was scored.
+_NOT_SCORING = frozenset(
+    {"completion", "form", "import", "keygen", "plugins", "rules", "schema", "sheet", "templates"}
+)
+
 
 def main() -> int:
     """Run the command line and return its exit code."""
@@ -61,8 +66,9 @@ def _tell(error: Exception, arguments: Sequence[str]) -> int:
     from covenant_rules.text.diagnostics import CovenantError, diagnostic  # noqa: PLC0415
 
     language = asked_language(arguments)
+    is_scoring = _NOT_SCORING.isdisjoint(arguments[:1])
     if isinstance(error, CovenantError):
-        show(error.diagnostics, language)
+        show(error.diagnostics, language, is_scoring=is_scoring)
         return ERRORS
     if os.environ.get("COVENANT_RULES_DEBUG"):
         raise error
@@ -72,7 +78,7 @@ def _tell(error: Exception, arguments: Sequence[str]) -> int:
         found = diagnostic("E105", character="U+0000")
     else:
         found = diagnostic("E599", error=f"{type(error).__name__}: {error}"[:300])
-    show([found], language)
+    show([found], language, is_scoring=is_scoring)
     if isinstance(error, OSError):
         _let_go_of_stdout()
     return ERRORS

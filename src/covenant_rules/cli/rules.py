@@ -55,7 +55,7 @@ def rules_command(name: str | None = None, *more: str, lang: Lang = None) -> int
     enabled = (plugin for plugin in registry.plugins if plugin.status is not PluginStatus.DISABLED)
     faults = [reason for plugin in enabled for reason in plugin.proved.reasons]
     if faults:
-        show(faults, language)
+        show(faults, language, is_scoring=False)
     return CLEAN
 
 

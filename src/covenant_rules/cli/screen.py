@@ -95,13 +95,16 @@ def _folded(line: str, width: int) -> str:
     return "\n".join([*lines, last + amount.rjust(width - len(last))]).rstrip()
 
 
-def show(found: Iterable[Diagnostic], language: Language) -> None:
-    """Write diagnostics to stderr, those of one kind together, and count all of them."""
+def show(found: Iterable[Diagnostic], language: Language, *, is_scoring: bool = True) -> None:
+    """Write diagnostics to stderr, those of one kind together, and count all of them.
+
+    After an error, a command that *is_scoring* says that nothing was scored.
+    """
     shown = list(found)
     for one in told(shown, language):
         sys.stderr.write(one + "\n\n")
     if any(not one.code.startswith("P") for one in shown) or not shown:  # plugins score nothing
-        sys.stderr.write(_closing(shown, language) + "\n")
+        sys.stderr.write(_closing(shown, language, is_scoring=is_scoring) + "\n")
 
 
 @contextmanager
@@ -115,7 +118,7 @@ def backing_up(language: Language, code: str = MOVED_ASIDE) -> Iterator[Backups]
             show(notices, language)
 
 
-def _closing(found: Sequence[Diagnostic], language: Language) -> str:
+def _closing(found: Sequence[Diagnostic], language: Language, *, is_scoring: bool) -> str:
     """Return the line that counts diagnostics."""
     if not found:
         return say("commands.none", language)
@@ -125,5 +128,7 @@ def _closing(found: Sequence[Diagnostic], language: Language) -> str:
         count = severities.count(severity)
         if count:
             parts.append(f"{count} {say(f'commands.{severity}_{min(count, 2)}', language)}")
-    stopped = say("commands.stopped", language) if Severity.ERROR in severities else ""
+    stopped = ""
+    if is_scoring and Severity.ERROR in severities:
+        stopped = say("commands.stopped", language)
     return f"{', '.join(parts)}{stopped}."
