@@ -86,7 +86,7 @@ def test_a_record_verifies(folder, said):
     assert (code, out, err) == (0, f"R.json: {stated}\n", "")
     code, out, err = said("verify", "R.json")
     assert (code, err) == (0, "")
-    assert "R.json: SAME. Recomputed 2 units, 1 rules" in out
+    assert "R.json: SAME. Recomputed 2 units, 1 rule:" in out
     assert stated in out
     code, out, _ = said("verify", "R.json", "--lang", "vi")
     assert (code, "GIỐNG. Tính lại 2 đơn vị" in out) == (0, True)

@@ -6,7 +6,7 @@ from importlib.resources import files
 
 import pytest
 
-from covenant_rules.text.language import say, word, words
+from covenant_rules.text.language import key_for_count, say, word, words
 
 FOLDER = files("covenant_rules.text").joinpath("catalogue")
 SUBJECTS = sorted(f.name.removesuffix(".toml") for f in FOLDER.iterdir() if f.name not in ("help.toml", "messages"))
@@ -42,3 +42,25 @@ def test_a_word_is_found_by_its_file_and_key():
     """The key names the file, then the entry; values fill the gaps."""
     assert word("standings.rank").vi == "Hạng"
     assert say("standings.content", "en", 3) == "C 3"
+
+
+@pytest.mark.parametrize(
+    ("key", "plural", "singular"),
+    [
+        ("commands.scored", "units", "unit"),
+        ("drafting.rows", "rows", "row"),
+        ("minutes.rounding", "decimals", "decimal"),
+        ("page.count", "units", "unit"),
+        ("papers.filling_decimals", "decimals", "decimal"),
+        ("verify.not", "errors", "error"),
+        ("verify.rules", "rules", "rule"),
+        ("verify.units", "units", "unit"),
+    ],
+)
+def test_one_thing_is_singular_in_english(key, plural, singular):
+    """The word for one differs from that for several in its English noun alone."""
+    one = word(key_for_count(key, 1))
+    several = word(key_for_count(key, 2))
+    assert plural in several.en
+    assert one.en == several.en.replace(plural, singular)
+    assert one.vi == several.vi

@@ -17,7 +17,7 @@ from covenant_rules.cli.options import Lang, Registrations
 from covenant_rules.cli.screen import CLEAN, ERRORS, language_of, show
 from covenant_rules.engine import batch
 from covenant_rules.files.loader import NO_UNITS, Files, Seen, inspect
-from covenant_rules.text.language import Text, say
+from covenant_rules.text.language import Text, key_for_count, say
 from covenant_rules.text.progress import watched_by
 
 
@@ -86,7 +86,8 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
         )  # fmt: skip
     if done.warnings:
         show(done.warnings, language)
-    told = [say("commands.scored", language, _count(done.scored), done.out)]
+    key = key_for_count("commands.scored", done.scored)
+    told = [say(key, language, _count(done.scored), done.out)]
     if done.refused:
         told.append(say("commands.refused", language, _count(done.refused), done.bad))
     sys.stderr.write(" ".join(told) + "\n")

@@ -18,7 +18,7 @@ from covenant_rules.files.loader import AWARDS, COVENANT, REGISTRATIONS, WORKBOO
 from covenant_rules.files.tabular.scoring_tables.columns import TableColumns
 from covenant_rules.output.atomic_write import create_whole, make_folder
 from covenant_rules.text.diagnostics import CovenantError, diagnostic
-from covenant_rules.text.language import Language, number_text, say
+from covenant_rules.text.language import Language, key_for_count, number_text, say
 
 FILE_EXISTS = "E942"
 BAD_OPTION = "E951"
@@ -136,7 +136,8 @@ def _summary(result: Draft, language: Language) -> Iterator[str]:
     yield say("drafting.layout", language, ", ".join(map(str, result.tables)), columns)
     counts = Counter(row.role for row in result.rows)
     roles = (say(f"drafting.role_{role}", language, counts[role]) for role in Role if counts[role])
-    yield say("drafting.rows", language, len(result.rows), "; ".join(roles))
+    rows_key = key_for_count("drafting.rows", len(result.rows))
+    yield say(rows_key, language, len(result.rows), "; ".join(roles))
     rules = Counter(row.rule for row in result.rows)
     yield say("drafting.rules", language, *(rules[state] for state in RuleState))
     if open_rows := [row for row in result.rows if row.questions]:

@@ -18,7 +18,7 @@ from covenant_rules.records.signing import PublicKey
 from covenant_rules.records.sources import NOT_COMPARED, compare_source
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Severity
-from covenant_rules.text.language import Language, Text, say, word
+from covenant_rules.text.language import Language, Text, key_for_count, say, word
 
 MAX_UNITS_SHOWN = 200  # more than the communes of any province
 SWAPPED = frozenset({"E474", "E475", "E478", "E481"})  # other inputs, results, signer or signature
@@ -105,11 +105,15 @@ class Verdicts:
         record = self.record
         reproduction = self.reproduction
         if self.problems or record is None or reproduction is None:
-            yield say("verify.not", language, self.name, len(self.problems))
+            key = key_for_count("verify.not", len(self.problems))
+            yield say(key, language, self.name, len(self.problems))
         else:
             key = "verify.corrected" if reproduction.corrections else "verify.same"
             unit_count = len(record.parts["results"]["units"])
-            yield say(key, language, self.name, unit_count, len(record.parts["rules"]))
+            rule_count = len(record.parts["rules"])
+            units = say(key_for_count("verify.units", unit_count), language, unit_count)
+            rules = say(key_for_count("verify.rules", rule_count), language, rule_count)
+            yield say(key, language, self.name, units, rules)
         if record is None:
             yield say("verify.not_intact", language)
             return

@@ -204,6 +204,13 @@ def word(key: str) -> Text:
     return words(subject)[name]
 
 
+def key_for_count(key: str, count: int) -> str:
+    """Return the key of a word about *count* things; its singular stands under `KEY_one`."""
+    if count == 1:
+        return f"{key}_one"
+    return key
+
+
 def say(key: str, language: Language, *values: object, **named: object) -> str:
     """Return the word that *key* names in *language*, its gaps filled."""
     return word(key).said(language, *values, **named)

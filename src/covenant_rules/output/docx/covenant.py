@@ -27,7 +27,7 @@ from covenant_rules.scoring.statement.titles import (
     wording_text,
 )
 from covenant_rules.scoring.statement.worth import figure_texts, line_text, titled_figures
-from covenant_rules.text.language import Text, say
+from covenant_rules.text.language import Text, key_for_count, say
 
 # The heading of the paper already says what it is.
 _KIND = re.compile(r"^(giao ước thi đua|emulation covenant( of)?)[ ,:]+", re.IGNORECASE)
@@ -89,7 +89,7 @@ def write_covenant(year: Year) -> bytes:
             for period in covenant.periods
         ),
         rounding=year.say(
-            "rounding",
+            key_for_count("rounding", covenant.rounding.decimals),
             say(f"ledger.{covenant.rounding.mode}", language),
             covenant.rounding.decimals,
             _rounded_levels(year),

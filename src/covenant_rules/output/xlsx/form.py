@@ -42,7 +42,7 @@ from covenant_rules.output.xlsx.form_tasks import write_task_sheet
 from covenant_rules.output.xlsx.writer import Book, as_number, fit, page, text
 from covenant_rules.scoring.standing import choose_stage
 from covenant_rules.text.diagnostics import column_letters
-from covenant_rules.text.language import Language, exact_text, say
+from covenant_rules.text.language import Language, exact_text, key_for_count, say
 from covenant_rules.text.stages import stage_name
 
 if TYPE_CHECKING:
@@ -384,7 +384,7 @@ def _limits(quantity: Quantity, language: Language) -> str:
         return words
     parts = [f"{words} {quantity.name.in_(language)}"]
     if quantity.decimals is not None:
-        key = "decimals" if quantity.decimals else "whole"
+        key = key_for_count("decimals", quantity.decimals) if quantity.decimals else "whole"
         parts.append(say(f"papers.filling_{key}", language, quantity.decimals))
     if quantity.step is not None:
         step = quantity.format(quantity.step, language)
