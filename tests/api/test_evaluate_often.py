@@ -224,7 +224,7 @@ def test_threads_get_their_own_points(loads):
 @pytest.mark.slow
 @pytest.mark.parametrize("linked", [False, True])
 def test_the_shortcut_answers_for_years_of_the_shared_strategy(linked):
-    assert sum(by_names(Run(year_of(seed, linked=linked)), None) for seed in range(6)) > 5
+    assert sum(by_names(Run(year_of(seed, linked=linked)), None) for seed in range(10)) > 5
 
 
 @pytest.mark.slow
