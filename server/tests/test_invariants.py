@@ -32,7 +32,7 @@ from hypothesis.stateful import (
     run_state_machine_as_test,
 )
 
-from covenant_rules_server.models import Evidence, Figure, Publication, Year
+from covenant_rules_server.models import Evidence, Figure, Publication, Signature, Year
 from covenant_rules_server.services import accounts
 from covenant_rules_server.services.acts import Actor
 from covenant_rules_server.state import results
@@ -228,6 +228,11 @@ class Office(RuleBasedStateMachine):
             head.submit(page)
         self.known.clear()
         self.closed.clear()
+        # A form that no longer fits the covenant is sent back, and begins anew.
+        for period, unit in list(self.approved):
+            last_step = Signature.objects.filter(round=self.rounds[period], unit=unit).last()
+            if last_step.kind == Signature.Kind.SEND_BACK:
+                del self.approved[period, unit]
 
     @rule(who=st.sampled_from([*UNITS, "appraiser", "assessor", "head"]))
     def somebody_does_the_next_thing(self, who):
