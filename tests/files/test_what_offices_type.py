@@ -398,4 +398,5 @@ def test_per_cents_as_small_as_their_thresholds_are_no_fractions(folder, rule, c
     cells = [(unit, "final", "share", value) for unit, value in zip("abc", shares, strict=True)]
     assert [code for code, _ in warned(folder, cells) if code in ("W503", "W504")] == codes
     covenant = load(folder, registry=CORE).covenant
-    assert [one.code for one in cr.batch(covenant, folder / "reports.csv", folder / "out.csv").warnings] == codes
+    scored = cr.batch(covenant, folder / "reports.csv", folder / "out.csv")
+    assert [warning.code for warning in scored.warnings] == codes

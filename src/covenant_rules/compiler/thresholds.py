@@ -59,8 +59,10 @@ def held_as_fractions(
     """
     others = sorted(set(large)) if small else []
     least = others[0] if others else Fraction(100)
-    usual = least if others else min(least, threshold)
-    cells = [one for one in small if one[0] * FAR < usual]
+    usual = least
+    if not others:
+        usual = min(least, threshold)
+    cells = [(value, unit, at) for value, unit, at in small if value * FAR < usual]
     meant = max((value * 100 for value, _, _ in cells), default=Fraction(0))
     most = min(100 if high is None else high, 2 * others[-1] if others else 100)
     if cells and least / 2 <= meant <= most:

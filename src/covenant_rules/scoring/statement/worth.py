@@ -489,7 +489,9 @@ class _Teller:
             return self.value(low, quantity)
         with_low, with_high, is_day = band.with_low, band.with_high, quantity.unit is Unit.DATE
         if quantity.grain == 1:
-            low, with_low = (low if low is None or with_low else Fraction(floor(low) + 1)), True
+            if low is not None and not with_low:
+                low = Fraction(floor(low) + 1)
+            with_low = True
             if is_day:
                 high, with_high = (high if high is None or with_high else high - 1), True
         if low is not None and limits.low is not None and low <= limits.low:
@@ -502,9 +504,7 @@ class _Teller:
         if low is not None and high is not None:
             if low == high:
                 return ends[0]
-            return self.say(
-                f"{'from' if with_low else 'above'}_{'to' if with_high else 'below'}", *ends
-            )
+            return self.span(Band(low, high, with_low=with_low, with_high=with_high), quantity)
         if is_day:
             return self.say("to_day" if low is None else "from_day", *ends)
         least = "from" if with_low else "above"
@@ -513,18 +513,19 @@ class _Teller:
     def pieces(self, found: Worth) -> list[str]:
         """Return what is told of each piece, the best first; a cap is told with what it caps."""
         told = self.in_short(found) or self.band_by_band(found)
-        first, last = found.pieces[0], found.pieces[-1]
-        return told[::-1] if last.points > first.points else told
+        if found.pieces[-1].points > found.pieces[0].points:
+            told.reverse()
+        return told
 
     def band_by_band(self, found: Worth) -> list[str]:
         """Return each piece with its own band; nothing if a slope has no end."""
         told = []
         for piece in with_whole_ends(found):
-            band = self.band(piece.band, found.quantity)
             low = piece.band.low
             high = piece.band.high
             if not piece.slope:
                 if piece.points or self.effect is Effect.AWARD:
+                    band = self.band(piece.band, found.quantity)
                     told.append(self.say("of", band, self.amount(piece.points)))
             elif low is None or high is None:
                 return []
