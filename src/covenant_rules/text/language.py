@@ -204,7 +204,7 @@ def word(key: str) -> Text:
     return words(subject)[name]
 
 
-def key_for_count(key: str, count: int) -> str:
+def key_for_count(key: str, count: int | Fraction) -> str:
     """Return the key of a word about *count* things; its singular stands under `KEY_one`."""
     if count == 1:
         return f"{key}_one"

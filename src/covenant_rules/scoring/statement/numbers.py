@@ -8,8 +8,16 @@ from fractions import Fraction
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import BARE, IN_WORDS, Quantity, Unit
 from covenant_rules.formula.rounding import RoundingMode, round_exact
+from covenant_rules.formula.table import Band
 from covenant_rules.model.terms import Rounding
-from covenant_rules.text.language import Language, decimal_places, number_text, say, words
+from covenant_rules.text.language import (
+    Language,
+    decimal_places,
+    key_for_count,
+    number_text,
+    say,
+    words,
+)
 
 MIN_DECIMALS = 2
 MAX_DECIMALS = 15
@@ -84,16 +92,51 @@ def format_figure(value: Fraction, quantity: Quantity, language: Language) -> st
     if quantity.unit in IN_WORDS and value.denominator == 1:
         return quantity.format(value, language)
     number = format_number(value, language)
-    if quantity.unit is Unit.PERCENT:
-        return say("sentences.percent", language, number)
-    if quantity.unit is Unit.PERCENTAGE_POINT:
-        return say_count("sentences.percentage_points", language, number)
     if quantity.unit in (*BARE, Unit.COUNT):
         return number
-    unit = quantity.name.in_(language)
-    if value == 1 and unit in ("points", "days"):
-        unit = unit.removesuffix("s")
-    return f"{number} {unit}"
+    return say(key_for_count(f"amounts.{quantity.unit}", value), language, number)
+
+
+def format_band(band: Band, quantity: Quantity, language: Language) -> str:
+    """Return a band in words, or "" if it has no limit. Levels and answers are listed by name.
+
+    >>> format_band(Band(Fraction(65), Fraction(80), with_high=False), Quantity("points"), "vi")
+    'từ 65 đến dưới 80 điểm'
+    """
+    if not band.limits:
+        return ""
+    if quantity.names or quantity.unit is Unit.YES_NO:
+        answers = map(Fraction, range(len(quantity.names) or 2))
+        names = [quantity.format(answer, language) for answer in answers if band.holds(answer)]
+        return say("amounts.or", language).join(names)
+    if (
+        quantity.unit is Unit.COUNT
+        and quantity.grain == 1
+        and band == Band(Fraction(0), with_low=False)
+    ):
+        band = Band(Fraction(1))
+    if band.low is None or band.high is None:
+        key = _open_band_key(band)
+        if quantity.unit is Unit.DATE:
+            key += "_day"
+        return say(f"amounts.{key}", language, format_figure(band.limits[0], quantity, language))
+    high = format_figure(band.high, quantity, language)
+    if band.low == band.high:
+        return high
+    low = format_number(band.low, language)
+    if quantity.unit in (Unit.PERCENT, Unit.DATE):
+        low = format_figure(band.low, quantity, language)
+    start = "from" if band.with_low else "above"
+    end = "to" if band.with_high else "below"
+    if quantity.unit is Unit.DATE:
+        end += "_day"
+    return say(f"amounts.{start}_{end}", language, low, high)
+
+
+def _open_band_key(band: Band) -> str:
+    if band.low is not None:
+        return "from" if band.with_low else "above"
+    return "to" if band.with_high else "below"
 
 
 def format_share(part: Fraction, whole: Fraction, language: Language) -> str:
