@@ -374,6 +374,12 @@ _AGGREGATE: Mapping[str, Callable[[list[Interval]], Interval | Ranks]] = FrozenD
 MERGES, AGGREGATES = tuple(_MERGE), tuple(_AGGREGATE)
 
 
+def aggregate_with(aggregate: str, own: Interval, others: Iterable[Interval]) -> Interval:
+    """Return an aggregate for a unit that has the value *own*, and takes part beside the *others*."""
+    of_all = _AGGREGATE[aggregate]([own, *others])
+    return of_all if isinstance(of_all, Interval) else of_all(own)
+
+
 def known_values(
     _covenant: Covenant, symbols: Sequence[Symbol], evidence: UnitEvidence
 ) -> dict[str, Interval]:

@@ -18,7 +18,6 @@ from covenant_rules.analysis.proofs.sums import replaced
 from covenant_rules.compiled.bloc import FACTS
 from covenant_rules.compiled.covenant import Covenant, Line, measures_behind
 from covenant_rules.compiled.switches import Role, at_period, in_period, role_of
-from covenant_rules.files.reports.computed_values import checks_of
 from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import SWITCH, Quantity
 from covenant_rules.formula.ranges import holds, ranges
@@ -27,6 +26,7 @@ from covenant_rules.formula.tree import Constant, Node, Op, Symbol, symbols
 from covenant_rules.model.caps import Parts
 from covenant_rules.model.terms import Unknown
 from covenant_rules.scoring.evidence import ON
+from covenant_rules.scoring.value_checks import checks_of
 from covenant_rules.scoring.whole import Whole, whole
 from covenant_rules.text.memo import once_per_value
 

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.files.reports.computed_values import checks_of
 from covenant_rules.formula import rationals, tree
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.tree import Node, Op, Symbol
 from covenant_rules.scoring.evaluation import Shortcut
 from covenant_rules.scoring.evidence import UnitEvidence
+from covenant_rules.scoring.value_checks import checks_of
 from covenant_rules.text.memo import once_per_value
 
 

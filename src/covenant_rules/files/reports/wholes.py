@@ -9,10 +9,8 @@ from covenant_rules.compiled.switches import at_period, role_of
 from covenant_rules.files.reports.locating import Locate, locate_any
 from covenant_rules.formula.tree import symbols
 from covenant_rules.scoring.evidence import UnitEvidence, excess_of, value_of
+from covenant_rules.scoring.value_checks import PART_DOUBTED, PART_REFUSED
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
-
-PART_REFUSED = "E269"
-PART_DOUBTED = "W270"
 
 
 def explain_excess(

@@ -1,0 +1,116 @@
+"""The limits that values computed from a report must keep to; the reader of reports and the advice share them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from attrs import frozen
+
+from covenant_rules.compiled.covenant import Covenant, PartOf, Source
+from covenant_rules.compiled.switches import Role, in_period, role_of
+from covenant_rules.formula import rationals, tree
+from covenant_rules.formula.labels import inside_figures
+from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.formula.rationals import Pair
+from covenant_rules.formula.tree import Apply, Node, Op, Symbol, arrange
+from covenant_rules.scoring.evaluation import Formulas
+from covenant_rules.scoring.evidence import NOT_POSITIVE, excess_of
+from covenant_rules.text.memo import once_per_value
+
+OFF_STEP = "E158"
+PART_REFUSED = "E269"
+PART_DOUBTED = "W270"
+LINE_OUT_OF_RANGE = "E521"
+NO_JUROR = "E643"
+OUT_OF_RANGE = "W650"
+PART_OF_NOTHING = "W651"
+WHOLE_PERCENT = 100
+
+
+@frozen
+class ValueCheck:
+    """A computed value that must keep to limits and a step, or else gets the diagnostic *code*."""
+
+    code: str
+    name: str
+    node: Node
+    quantity: Quantity
+    low: Pair | None
+    high: Pair | None
+    step: Pair | None
+    pair: PartOf | None = None
+    period: str | None = None
+
+    def refuses(self, number: Pair) -> bool:
+        """Say whether *number* is outside the limits or off the step."""
+        top, bottom = number
+        if self.low and top * self.low[1] < self.low[0] * bottom:
+            return True
+        if self.high and top * self.high[1] > self.high[0] * bottom:
+            return True
+        return self.step is not None and rationals.divide((number, self.step))[1] != 1
+
+
+@once_per_value
+def checks_of(covenant: Covenant) -> tuple[Sequence[ValueCheck], Formulas]:
+    """Return what is to be checked in every period; a value that several lines use is checked once."""
+    sources: dict[Source, tuple[str, str]] = {}
+    for line in covenant.lines:
+        for source in line.sources.values():
+            sources.setdefault(source, (LINE_OUT_OF_RANGE, line.id))
+    for name, computed in covenant.computed.items():
+        sources.setdefault(computed.source, (OUT_OF_RANGE, name))
+    for source, (_, name) in list(sources.items()):
+        for ratio in source.ratios:
+            sources.setdefault(ratio, (OUT_OF_RANGE, name))
+    checks = []
+    parts_of_nothing = set()  # an award and its bonus differ only in what they make of a whole of 0
+    for source, (range_code, name) in sources.items():
+        for code, node, quantity in _conditions(source, range_code):
+            if code == PART_OF_NOTHING and source.is_capped:
+                if node in parts_of_nothing:
+                    continue
+                parts_of_nothing.add(node)
+            bounds = (quantity.low, quantity.high, quantity.step)
+            low, high, step = (None if end is None else end.as_integer_ratio() for end in bounds)
+            checks += [
+                ValueCheck(code, name, in_period(node, period), quantity, low, high, step)
+                for period in covenant.period_ids
+            ]
+    checks += _checks_of_parts(covenant)
+    return checks, Formulas(check.node for check in checks)
+
+
+def _checks_of_parts(covenant: Covenant) -> Iterator[ValueCheck]:
+    for pair in covenant.parts:
+        code = PART_REFUSED if pair.is_binding else PART_DOUBTED
+        for period in covenant.period_ids:
+            excess = excess_of(pair, covenant, period)
+            yield ValueCheck(
+                code, pair.part, excess, NOT_POSITIVE, None, rationals.ZERO, None, pair, period
+            )
+
+
+def _conditions(source: Source, range_code: str) -> Iterator[tuple[str, Node, Quantity]]:
+    """Yield the values within *source* that can be impossible, each with the values that it may take."""
+    quantity = source.quantity
+    if isinstance(source.node, Symbol):  # its own cell was held against its limits
+        if quantity.step is not None:
+            yield OFF_STEP, source.node, quantity.within(None, None)
+        return
+    if not source.is_capped:
+        yield range_code, source.node, quantity
+    is_share = quantity.high is not None and quantity.high <= WHOLE_PERCENT
+    of_rules = inside_figures([source.node])  # what a rule divides need not be a part
+    for node in arrange([source.node]):
+        if not isinstance(node, Apply):
+            continue
+        if node.op is Op.RATIO and is_share and node not in of_rules:
+            part, whole, _ = node.args
+            yield PART_OF_NOTHING, tree.when(whole, tree.ZERO, part), NOT_POSITIVE
+        elif node.op is Op.ANY and all(map(_is_presence, node.args)):
+            yield NO_JUROR, node, Quantity(Unit.NUMBER, low=1)
+
+
+def _is_presence(node: Node) -> bool:
+    return isinstance(node, Symbol) and role_of(node.name)[0] is Role.PRESENT
