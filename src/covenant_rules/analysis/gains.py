@@ -1,51 +1,46 @@
-"""What would gain a point: the smallest change of one reported figure that brings more points.
+"""What would gain a point: the nearest change of one reported figure that brings more points.
 
-Whatever is claimed is exact: the change, made in the report, gains just that, and no smaller change of
-the same figure gains as much as was asked for. So nothing is claimed of a figure unless the total is
-proved to move one way with it; then bisection over the values that a report may give finds the change.
+Every gain has been scored. That it is the smallest, or that a figure brings no more, is claimed only where the
+total is proved to move one way with the figure, or where every value of it was tried.
 """
 
 from __future__ import annotations
 
-from collections import ChainMap, defaultdict
-from collections.abc import Callable, Iterator, Mapping, MutableMapping, Sequence
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
 from fractions import Fraction
-from functools import cached_property
-from math import floor, lcm
+from functools import partial
 from typing import TYPE_CHECKING
 
-from attrs import evolve, field, frozen
+from attrs import evolve, frozen
 
-from covenant_rules.compiled.bloc import Bloc, Registration, Report, fill
-from covenant_rules.compiled.covenant import Effect, measures_behind
-from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiled.bloc import Bloc, Report
+from covenant_rules.compiled.covenant import Effect
+from covenant_rules.compiler.thresholds import held_as_fractions
+from covenant_rules.files.reports.outliers import find_outliers
 from covenant_rules.formula import rationals
-from covenant_rules.formula.direction import Direction, direction
+from covenant_rules.formula.direction import Direction, directions
+from covenant_rules.formula.quantity import Unit
+from covenant_rules.formula.ranges import ranges
 from covenant_rules.formula.rationals import Pair
-from covenant_rules.formula.tree import (
-    Apply,
-    Calculation,
-    Constant,
-    Node,
-    Symbol,
-    arrange,
-    put_in,
-    substitute,
-    symbols,
-)
+from covenant_rules.formula.tree import Node, symbols
 from covenant_rules.model.caps import CAPS
-from covenant_rules.scoring.compiled import Compiled, compile_covenant
-from covenant_rules.scoring.evidence import BlocEvidence, known_values, reported_sources
-from covenant_rules.scoring.whole import SHEET, Step, step_symbols
+from covenant_rules.scoring.bench import Bench, Frame
+from covenant_rules.scoring.compiled import compile_covenant
+from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.levers import Holds, Lever
+from covenant_rules.scoring.whole import SHEET, Step
+from covenant_rules.text.diagnostics import Span
 from covenant_rules.text.memo import once_per_value
 
 if TYPE_CHECKING:
-    from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Line, Source
+    from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Line
     from covenant_rules.formula.quantity import Quantity
     from covenant_rules.scoring.scorecard import Scorecard
     from covenant_rules.text.language import Text
 
+MOST_VALUES = 128  # of a figure without a proved direction, for each of them to be tried
 MOST = "most"
 _TAKE = {"cap", "gate", *CAPS}  # steps that may take a part of a gain
 
@@ -69,14 +64,16 @@ class Unproved(StrEnum):
     STATED = "stated"  # points that the report states rest on it too
     GRAIN = "grain"  # its values have no smallest step or no limits
     MISSING = "missing"  # other evidence, on which the total depends, is missing
+    GIVEN = "given"  # it is a plan, a target, a whole or the like, which the unit does not choose
 
 
 @frozen
 class Gain:
-    """The smallest change of one measure that fulfils a wish, and what it gains exactly.
+    """The nearest change found of one measure that fulfils a wish, and what it gains exactly.
 
     Attributes:
         exact: by how much the total before rounding rises; *printed*: the total as the sheet rounds it.
+        is_smallest: whether it is known that no smaller change of the measure would do.
     """
 
     wish: Wish
@@ -87,6 +84,7 @@ class Gain:
     after: Fraction
     exact: Fraction
     printed: Fraction
+    is_smallest: bool = True
 
 
 @frozen
@@ -128,119 +126,193 @@ class Gains:
 
 def gains(bloc: Bloc, card: Scorecard) -> Gains:
     """Return what each measure could bring the unit of *card*, all other evidence unchanged."""
-    return gains_at(Benches(bloc, card.stage), card)
-
-
-def gains_at(benches: Benches, card: Scorecard) -> Gains:
-    """Return the same, what the units of a bloc share being at hand."""
     if card.unrounded.exact is None or card.total.exact is None:
         return Gains(card.unit, card.stage, None)
-    unit = benches.of(card.unit)
-    found: list[Gain | Stopped] = []
+    bench = bench_of(bloc, card.stage, card.unit)
+    answers: list[Gain | Stopped] = []
     unproved: dict[str, tuple[Text, Unproved]] = {}
-    for measure in unit.measures:
-        lever = unit.lever(measure)
-        if isinstance(lever, Unproved):
-            unproved[measure] = (unit.title(measure), lever)
-        elif lever is not None:
-            found += _answers(unit, lever)
+    for measure in bench.measures:
+        doubt = _why_untried(bench, measure)
+        own: list[Gain | Stopped] = []
+        if doubt is None:
+            remaining = _formulas_of(bench, measure)
+            if remaining is None:
+                continue
+            lever = Lever(bench, measure)
+            doubt = _why_unproved(lever, remaining)
+            own = list(_answers(lever, is_proved=doubt is None))
+        if doubt is not None and not own:
+            unproved[measure] = (title_of(bench, measure), doubt)
+        answers += own
     return Gains(
         card.unit,
         card.stage,
         card.total.exact,
-        tuple(one for one in found if isinstance(one, Gain)),
-        tuple(one for one in found if isinstance(one, Stopped)),
+        tuple(one for one in answers if isinstance(one, Gain)),
+        tuple(one for one in answers if isinstance(one, Stopped)),
         unproved,
     )
 
 
-@frozen
-class Lever:
-    """A measure that may be moved, and what depends on it, as formulas of this measure alone.
-
-    Attributes:
-        step: the smallest change that a report can make, towards more points.
-        reach: how many such steps the limits of the measure and of its sources leave.
-        roots: the total before rounding, as the sheet rounds it, and what else was asked for; none
-            falls as the lever moves.
-    """
-
-    measure: str
-    title: Text
-    quantity: Quantity
-    value: Fraction
-    step: Fraction
-    reach: int
-    roots: tuple[Node, ...] = field(repr=False)
-
-    def value_after(self, steps: int) -> Fraction:
-        """Return the value of the measure after some steps."""
-        return self.value + steps * self.step
-
-    def after(self, steps: int) -> tuple[Fraction, ...]:
-        """Return the exact values of the roots after some steps."""
-        return self._calculation({self.measure: self.value_after(steps)})
-
-    def first(self, holds: Callable[[Sequence[Fraction]], bool]) -> int | None:
-        """Return the fewest steps after which *holds* is true of the roots, or None where none are.
-
-        *holds* must not become false again as the roots rise.
-        """
-        if self.reach == 0 or not holds(self.after(self.reach)):
-            return None
-        return 1 + _count_first(self.reach - 1, lambda steps: not holds(self.after(steps)))
-
-    @cached_property
-    def _calculation(self) -> Calculation:
-        return Calculation.of(self.roots)
+def bench_of(bloc: Bloc, stage: str, unit: str, *, with_ties: bool = False) -> Bench:
+    """Return the bench of a unit; its roots are the exact total, the printed one, and perhaps the tie-breakers."""
+    evidence = evidence_of(bloc, stage).of(unit)
+    frame = _frame_of(evidence.covenant, frozenset(evidence.report.stated), with_ties)
+    return Bench.of(frame, evidence)
 
 
-def _answers(unit: Bench, lever: Lever) -> Iterator[Gain | Stopped]:
-    """Yield the smallest change for any more points and for one more, or one for both."""
-    now, about = lever.after(0), (lever.measure, lever.title, lever.quantity, lever.value)
-    most = lever.after(lever.reach)[0] - now[0]
-    found: dict[int, Wish] = {}
+@once_per_value
+def _frame_of(covenant: Covenant, stated: frozenset[str], with_ties: bool) -> Frame:  # noqa: FBT001  (a key of the cache)
+    compiled = compile_covenant(covenant, stated)
+    formula = compiled.formula
+    roots = [formula.sheet.points, formula.total, *(formula.ties if with_ties else ())]
+    steps = [step.points for way in formula.steps.values() for step in way]
+    return Frame(compiled, list(covenant.lines), roots, steps)
+
+
+def title_of(bench: Bench, measure: str) -> Text:
+    """Return what the covenant calls a measure, of whatever period."""
+    return bench.frame.covenant.measures[measure.partition("@")[0]].title
+
+
+def _why_untried(bench: Bench, measure: str) -> Unproved | None:
+    if bench.is_given(measure):
+        return Unproved.GIVEN
+    if bench.moves_others(measure):
+        return Unproved.COMPARED
+    if bench.is_stated(measure):
+        return Unproved.STATED
+    return None
+
+
+def _formulas_of(bench: Bench, measure: str) -> list[Node] | None:
+    """Return the total and the checked values as formulas of one measure; None where no point depends on it."""
+    calculation = bench.frame.calculation
+    dependents = bench.frame.dependents(measure)
+    numbers = list(bench.numbers)
+    numbers[dependents.place] = None
+    for place, *_ in (*dependents.aggregates, *dependents.calculation.steps):
+        numbers[place] = None
+    dependents.calculation.run(numbers, has_gaps=True)
+    places = [bench.frame.roots[0], *(place for place, _ in dependents.checks)]
+    if numbers[places[0]] is not None:
+        return None
+    places = [place for place in places if numbers[place] is None]
+    remaining = calculation.remaining(places, numbers)
+    return [remaining[place] for place in places]
+
+
+def _why_unproved(lever: Lever, formulas: Sequence[Node]) -> Unproved | None:
+    """Return why the search may miss a value of *lever*, or None where it cannot."""
+    doubt = None
+    if lever.dependents.aggregates:
+        doubt = Unproved.COMPARED
+    elif {symbol.name for symbol in symbols(formulas[0])} != {lever.measure}:
+        return Unproved.MISSING
+    elif not lever.has_limits or lever.dependents.has_stepped_sums:
+        doubt = Unproved.GRAIN
+    else:
+        moves = directions(ranges(formulas))
+        if any(moves[one].get(lever.measure) is Direction.UNKNOWN for one in formulas):
+            doubt = Unproved.DIRECTION
+    if doubt is not None and not lever.try_every_value(MOST_VALUES):
+        return doubt
+    now = lever.bench.points or Fraction(0)
+    if max(lever.most(advisable=False) or now, now) > max(lever.most() or now, now):
+        return Unproved.GIVEN
+    return None
+
+
+def _answers(lever: Lever, *, is_proved: bool) -> Iterator[Gain | Stopped]:
+    """Yield the nearest change for any more points and for one more, or one for both."""
+    bench = lever.bench
+    now, printed_now = (Fraction(*bench.numbers[place] or ()) for place in bench.frame.roots)
+    about = (lever.measure, title_of(bench, lever.measure), lever.quantity, lever.value)
+    wishes: dict[Fraction, Wish] = {}
     for wish in Wish:
-        steps = lever.first(lambda values, wish=wish: wish.is_met(values[0] - now[0]))  # type: ignore[misc]
-        if steps is None:
-            yield Stopped(*about, most, *_what_stops(unit, lever), wish)
+        value = first_undoubted(lever, partial(_is_met, wish, now))
+        if value is None:
+            most = lever.most()
+            most = now if most is None else max(most, now)
+            if is_proved and not wish.is_met(most - now):
+                yield Stopped(*about, most - now, *_what_stops(lever), wish)
             break
-        found[steps] = wish
-    for steps, wish in found.items():
-        exact, printed = (a - b for a, b in zip(lever.after(steps), now, strict=True))
-        yield Gain(wish, *about, lever.value_after(steps), exact, printed)
+        wishes[value] = wish
+    for value, wish in wishes.items():
+        exact, printed = lever.after(value)
+        is_smallest = is_proved and value == lever.first(partial(_is_met, wish, now))
+        yield Gain(wish, *about, value, exact - now, printed - printed_now, is_smallest)
 
 
-def _count_first(most: int, holds: Callable[[int], bool]) -> int:
-    """Return how many of 1..*most* hold, where those that do come first."""
-    low, high = 0, most
-    while low < high:
-        middle = (low + high + 1) // 2
-        low, high = (middle, high) if holds(middle) else (low, middle - 1)
-    return low
+def _is_met(wish: Wish, now: Fraction, roots: Sequence[Fraction]) -> bool:
+    return wish.is_met(roots[0] - now)
 
 
-def _what_stops(unit: Bench, lever: Lever) -> tuple[str, str]:
+def first_undoubted(lever: Lever, holds: Holds) -> Fraction | None:
+    """Return the nearest value that *holds* wants, and that the reader of reports would not take for a slip."""
+    value = lever.first(holds)
+    if value is not None and _is_doubted(lever, value):
+        value = lever.first(holds, above=Fraction(1))
+    return value
+
+
+def _is_doubted(lever: Lever, value: Fraction) -> bool:
+    """Say whether a per cent up to 1 would look like a fraction among those of the other units."""
+    if lever.quantity.unit is not Unit.PERCENT or not 0 < value <= 1:
+        return False
+    evidence = lever.bench.evidence
+    if value == 1:
+        bloc = with_figures(evidence.bloc, evidence.report, {lever.measure: value})
+        before, after = (list(find_outliers(one, lambda *_: None)) for one in (evidence.bloc, bloc))
+        return len(after) > len(before)
+    if 0 < lever.value < 1:
+        return False
+    others = (one for one in evidence.every.reports.values() if one is not evidence.report)
+    large = [one.values[lever.measure] for one in others if one.values.get(lever.measure, 0) > 1]
+    small = [(value, evidence.report.unit, Span(""))]
+    return any(held_as_fractions(lever.measure, lever.quantity.high, small, large))
+
+
+def with_figures(bloc: Bloc, report: Report, values: Mapping[str, Fraction]) -> Bloc:
+    """Return *bloc* with other *values* in one of its reports."""
+    changed = evolve(report, values={**report.values, **values})
+    return evolve(bloc, reports=tuple(changed if one is report else one for one in bloc.reports))
+
+
+def _what_stops(lever: Lever) -> tuple[str, str]:
     """Return the step that takes the gain when the lever is moved as far as it goes, and where it is.
 
     The step has the name that it has in the ledger, or `MOST` where nothing is taken.
     """
-    steps = unit.compiled.formula.steps
-    moved = unit.numbers_with(lever.measure, lever.value_after(lever.reach))
+    bench = lever.bench
+    steps = bench.frame.compiled.formula.steps
     first: tuple[str, str] | None = None
-    for content, criterion, line in unit.frame.lines[lever.measure.partition("@")[0]]:
-        if line.effect is Effect.VETO:
-            continue
-        for way in (("line", line.id), ("node", criterion.id), ("node", content.id), SHEET):
-            sign = -1 if way[0] == "line" and line.effect is Effect.PENALTY else 1
-            places = [unit.frame.places[step.points] for step in steps[way]]
-            changes = [sign * change for change in _changes(places, unit.numbers, moved)]
-            kind = _taken(changes, steps[way])
-            if kind is not None:
-                first = first or (kind, way[1])
-            if not changes or changes[-1] <= 0:
-                break
+    lines = _lines_by_measure(bench.frame.covenant)[lever.measure.partition("@")[0]]
+    for value in lever.ends_that_lose_nothing():
+        moved = bench.moved(lever.measure, value).numbers
+        for content, criterion, line in lines:
+            for way in (("line", line.id), ("node", criterion.id), ("node", content.id), SHEET):
+                sign = -1 if way[0] == "line" and line.effect is Effect.PENALTY else 1
+                places = [bench.frame.places[step.points] for step in steps[way]]
+                changes = [sign * change for change in _changes(places, bench.numbers, moved)]
+                kind = _taken(changes, steps[way])
+                if kind is not None:
+                    first = first or (kind, way[1])
+                if not changes or changes[-1] <= 0:
+                    break
     return first or (MOST, "")
+
+
+@once_per_value
+def _lines_by_measure(covenant: Covenant) -> Mapping[str, list[tuple[Content, Criterion, Line]]]:
+    """Return for each measure the lines that give or take points by it, with what they stand in."""
+    lines = defaultdict(list)
+    for content in covenant.contents:
+        for criterion in content.criteria:
+            for line in criterion.lines:
+                for measure in () if line.effect is Effect.VETO else line.measures:
+                    lines[measure].append((content, criterion, line))
+    return lines
 
 
 def _taken(changes: Sequence[Fraction], way: Sequence[Step]) -> str | None:
@@ -261,255 +333,3 @@ def _changes(
         if now is None or then is None:
             return
         yield Fraction(*rationals.subtract((then, now)))
-
-
-class Benches:
-    """The benches of a bloc at one stage; what its units have in common is worked out once for all."""
-
-    def __init__(self, bloc: Bloc, stage: str) -> None:
-        self.bloc, self.evidence = bloc, BlocEvidence(bloc, stage)
-        self.merged = {unit for one in bloc.registrations for unit in one.merged_from}
-
-    def of(self, unit: str) -> Bench:
-        """Return the bench of a registered unit."""
-        evidence = self.evidence.of(unit)
-        registration, report = evidence.registration, evidence.report
-        frame = _frame_of(evidence.covenant, frozenset(report.stated))
-        known = known_values(frame.compiled.covenant, frame.symbols, evidence)
-        exact = {name: one.exact for name, one in known.items() if one.exact is not None}
-        return Bench(self, registration, report, frame, exact)
-
-    @cached_property
-    def compared(self) -> set[str]:
-        """The measures of which some unit's sheet takes an aggregate over the bloc."""
-        sheets = {id(s): s for s in (fill(self.bloc.covenant, r) for r in self.bloc.registrations)}
-        every = symbols(*(line.formula for sheet in sheets.values() for line in sheet.lines))
-        roles = [role_of(symbol.name) for symbol in every]
-        names = {key[1] for role, key in roles if role is Role.BLOC}
-        return {measure for name in names for measure in measures_behind(name, self.bloc.covenant)}
-
-
-@frozen(eq=False)
-class _Frame:
-    """A sheet as a formula, and what of it holds whatever a unit reported."""
-
-    compiled: Compiled
-
-    @cached_property
-    def symbols(self) -> tuple[Symbol, ...]:
-        """All symbols of the sheet and of its steps."""
-        return tuple(dict.fromkeys((*self.compiled.symbols, *step_symbols(self.compiled.formula))))
-
-    @cached_property
-    def lines(self) -> Mapping[str, Sequence[tuple[Content, Criterion, Line]]]:
-        """For each measure the lines that need it, with what they stand in."""
-        found: dict[str, list[tuple[Content, Criterion, Line]]] = defaultdict(list)
-        for content in self.compiled.covenant.contents:
-            for criterion in content.criteria:
-                for line in criterion.lines:
-                    for measure in line.measures:
-                        found[measure].append((content, criterion, line))
-        return found
-
-    @cached_property
-    def order(self) -> tuple[Node, ...]:
-        """The nodes of the totals and the tie-breakers in working order."""
-        formula = self.compiled.formula
-        return arrange((formula.sheet.points, formula.total, *formula.ties))
-
-    @cached_property
-    def above(self) -> Mapping[str, Sequence[Node]]:
-        """Those of them that depend on each symbol, that symbol first, in working order."""
-        return _nodes_above(self.order)
-
-    @cached_property
-    def calculation(self) -> Calculation:
-        """The calculation of the points after every step of an account."""
-        ways = self.compiled.formula.steps.values()
-        return Calculation.of([step.points for steps in ways for step in steps])
-
-    @cached_property
-    def places(self) -> Mapping[Node, int]:
-        """The place of each node in `calculation`."""
-        return {node: place for place, node in enumerate(self.calculation.nodes)}
-
-    @cached_property
-    def recalculations(self) -> Mapping[str, Calculation]:
-        """For each symbol, `calculation` with only that symbol and the steps that depend on it."""
-        steps = {step[0]: step for step in self.calculation.steps}
-        parts = {}
-        for name, nodes in _nodes_above(self.calculation.nodes).items():
-            places = [self.places[node] for node in nodes]
-            parts[name] = evolve(
-                self.calculation,
-                symbols=[(place, name) for place in places if place not in steps],
-                steps=[steps[place] for place in places if place in steps],
-            )
-        return parts
-
-    @cached_property
-    def sources(self) -> Sequence[tuple[Source, set[str]]]:
-        """The sources that reports are checked against, each with the names of its measures."""
-        sources = reported_sources(self.compiled.covenant)
-        return [(source, {symbol.name for symbol in symbols(source.node)}) for source in sources]
-
-
-@once_per_value
-def _frame_of(covenant: Covenant, stated: frozenset[str]) -> _Frame:
-    return _Frame(compile_covenant(covenant, stated))
-
-
-def _nodes_above(order: Sequence[Node]) -> Mapping[str, Sequence[Node]]:
-    above: dict[str, list[Node]] = {}
-    under: dict[Node, set[str]] = {}
-    for node in order:
-        under[node] = {node.name} if isinstance(node, Symbol) else set()
-        if isinstance(node, Apply):
-            under[node].update(*(under[arg] for arg in node.args))
-        for name in under[node]:
-            above.setdefault(name, []).append(node)
-    return above
-
-
-@frozen(eq=False)
-class Bench:
-    """One unit at one stage, its evidence ready to be moved figure by figure; *known* is what is exact."""
-
-    benches: Benches
-    registration: Registration
-    report: Report
-    frame: _Frame
-    known: Mapping[str, Fraction]
-
-    @property
-    def compiled(self) -> Compiled:
-        """The sheet of the unit as a formula."""
-        return self.frame.compiled
-
-    @property
-    def measures(self) -> list[str]:
-        """The measures that the unit reported and nobody rejected, in the order of the sheet."""
-        reported = self.report.values.keys() - self.report.invalid.keys()
-        return [symbol.name for symbol in self.compiled.symbols if symbol.name in reported]
-
-    def title(self, measure: str) -> Text:
-        """Return what the sheet calls a measure, of whatever period."""
-        return self.compiled.covenant.measures[measure.partition("@")[0]].title
-
-    def lever(self, measure: str, more: Sequence[Node] = ()) -> Lever | Unproved | None:
-        """Return the lever of a measure, or why nothing can be proved; None where no point depends on it.
-
-        What is asked for beside the totals, *more*, is proved to move the same way.
-        """
-        bare = measure.partition("@")[0]
-        quantity = self.compiled.covenant.measures[bare].quantity
-        alone, formula = self.alone(measure), self.compiled.formula
-        roots = tuple(alone[root] for root in (formula.sheet.points, formula.total, *more))
-        if measure not in {symbol.name for symbol in symbols(roots[0])}:
-            return None
-        if {symbol.name for symbol in symbols(*roots)} != {measure}:
-            return Unproved.MISSING
-        # Another unit counts what this one reported, or is compared with it.
-        if self.registration.unit in self.benches.merged or bare in self.benches.compared:
-            return Unproved.COMPARED
-        if any(
-            {content.id, node.id} & {*self.report.stated}
-            for content, node, _ in self.frame.lines[bare]
-        ):
-            return Unproved.STATED
-        # The rounded total never moves against the exact one.
-        proved = (roots[0], *roots[2:])
-        first, *others = (direction(root, measure, {measure: quantity.range}) for root in proved)
-        if first is Direction.STEADY:
-            return None
-        if first is Direction.UNKNOWN or {*others} - {first, Direction.STEADY}:
-            return Unproved.DIRECTION
-        way = Fraction(1 if first is Direction.RISING else -1)
-        value = self.report.values[measure]
-        return self._within_limits(
-            Lever(measure, self.title(measure), quantity, value, way, 0, roots)
-        )
-
-    # What one measure moves
-
-    @cached_property
-    def _fixed(self) -> MutableMapping[Node, Node]:
-        """What every node of the formula is with all that is known in place."""
-        done: dict[Node, Node] = {}
-        put_in(self.frame.order, self.known, done)
-        return done
-
-    def alone(self, measure: str) -> Mapping[Node, Node]:
-        """Return what each node of the formula is with all that is known in place except *measure*."""
-        done = ChainMap[Node, Node]({}, self._fixed)
-        put_in(self.frame.above.get(measure, ()), {}, done)
-        return done
-
-    @cached_property
-    def numbers(self) -> Sequence[Pair | None]:
-        """The numbers of the frame's calculation; None where evidence is missing."""
-        calculation = self.frame.calculation
-        numbers = list(calculation.start)
-        for place, name in calculation.symbols:
-            if name in self.known:
-                numbers[place] = self.known[name].as_integer_ratio()
-        calculation.run(numbers, has_gaps=True)
-        return numbers
-
-    def numbers_with(self, measure: str, value: Fraction) -> Sequence[Pair | None]:
-        """Return `numbers` as they are with another *value* of *measure*."""
-        calculation = self.frame.recalculations[measure]
-        numbers = list(self.numbers)
-        for place, _ in calculation.symbols:
-            numbers[place] = value.as_integer_ratio()
-        for place, *_ in calculation.steps:
-            numbers[place] = None
-        calculation.run(numbers, has_gaps=True)
-        return numbers
-
-    # What a report may say of it
-
-    def _within_limits(self, lever: Lever) -> Lever | Unproved:
-        """Return *lever* with its grain, and with the steps that no check of a report refuses."""
-        sources = self._sources[lever.measure]
-        direct = [s.quantity for s in sources if isinstance(s.node, Symbol)]
-        grain = _common_grain([lever.quantity, *direct])
-        low, high = lever.quantity.low, lever.quantity.high
-        if grain is None or low is None or high is None or (lever.value / grain).denominator != 1:
-            return Unproved.GRAIN
-        if any(s.quantity.grain is not None for s in sources if not isinstance(s.node, Symbol)):
-            return Unproved.GRAIN
-        limits = {lever.measure: lever.quantity.range}
-        if Direction.UNKNOWN in {direction(s.node, lever.measure, limits) for s in sources}:
-            return Unproved.DIRECTION
-        lever = evolve(lever, step=lever.step * grain)
-        trial = evolve(lever, roots=tuple(source.node for source in sources))
-
-        def allowed(steps: int) -> bool:
-            pairs = zip(sources, trial.after(steps), strict=True)
-            return all(source.quantity.range.contains(value) for source, value in pairs)
-
-        end = high if lever.step > 0 else low
-        most = floor((end - lever.value) / lever.step)
-        return evolve(lever, reach=_count_first(most, allowed))
-
-    @cached_property
-    def _sources(self) -> Mapping[str, Sequence[Source]]:
-        """For each measure the sources that a report with another value of it is checked against."""
-        values = self.report.values
-        found: dict[str, list[Source]] = defaultdict(list)
-        for source, names in self.frame.sources:
-            for measure in names if values.keys() >= names else ():
-                given = {name: Constant(values[name]) for name in names - {measure}}
-                found[measure].append(evolve(source, node=substitute(source.node, given)))
-        return found
-
-
-def _common_grain(quantities: Sequence[Quantity]) -> Fraction | None:
-    """Return the distance between values that all of *quantities* allow, or None where there is none."""
-    grains = {Fraction(1, 10**q.decimals) for q in quantities if q.decimals is not None}
-    grains |= {q.step for q in quantities if q.step is not None}
-    if not grains:
-        return None
-    common = lcm(*(grain.denominator for grain in grains))
-    return Fraction(lcm(*(int(grain * common) for grain in grains)), common)

@@ -1,21 +1,26 @@
 """Goal seek: the cheapest changes of evidence by which a unit reaches a rank, a total or a class.
 
-Bisection finds the smallest change; the bloc is scored anew with it, and for a class the policy concluded.
+The search for advice finds each change. Where classes or the points of other units depend on it, the bloc is scored anew.
 """
 
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import cached_property
 from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
-from covenant_rules.analysis.gains import Benches, Lever
+from covenant_rules.analysis.gains import bench_of, first_undoubted, title_of, with_figures
+from covenant_rules.compiled.bloc import Bloc, fill
+from covenant_rules.compiled.covenant import measures_behind
 from covenant_rules.formula.interval import Interval
 from covenant_rules.model.terms import Method
+from covenant_rules.scoring.bench import Bench, aggregated_measures
+from covenant_rules.scoring.levers import Lever, levers_of
+from covenant_rules.scoring.requirements import requirement_of
 from covenant_rules.scoring.standing import Position, Result, Standings, rank, ranked, score
 
 if TYPE_CHECKING:
@@ -67,7 +72,7 @@ class Seeking:
         open: the goal cannot be judged: evidence is missing, or the unit has no rank.
         held_back: the points reach the class, but a floor, a condition, a veto or its quota does not
             let the unit have it; more points alone do not help.
-        ways: for each single measure that suffices its smallest change, the cheapest first.
+        ways: for each single measure that suffices its nearest change, the cheapest first.
         combined: where none suffices, a few changes together, not claimed to be the cheapest.
     """
 
@@ -85,15 +90,24 @@ def seek(standings: Standings, unit: str, goal: Goal) -> Seeking:
     policy, own = standings.bloc.awards, standings[unit]
     known = () if policy is None or goal.class_id is None else policy.classes
     last = [str(one.id) for one in known].index(goal.class_id) if goal.class_id else 0
-    seeker = _Seeker(unit, goal, standings, known[: last + 1])
     found = Seeking(unit, goal)
     if own.card.total.exact is None or (goal.rank is not None and own.position.rank is None):
         return evolve(found, open=True)
+    bench = bench_of(standings.bloc, standings.stage, unit, with_ties=goal.rank is not None)
+    seeker = _Seeker(unit, goal, standings, bench, _compared(standings.bloc), known[: last + 1])
     if seeker.met(own.card):
         given = seeker.given
         return evolve(found, reached=given, held_back=not given)
     ways = seeker.singles()
     return evolve(found, ways=ways, combined=None if ways else seeker.together())
+
+
+def _compared(bloc: Bloc) -> set[str]:
+    """Return the measures of which some unit's covenant takes an aggregate over the bloc."""
+    filled = (fill(bloc.covenant, registration) for registration in bloc.registrations)
+    covenants = {id(covenant): covenant for covenant in filled}.values()
+    names = aggregated_measures(line.formula for covenant in covenants for line in covenant.lines)
+    return {measure for name in names for measure in measures_behind(name, bloc.covenant)}
 
 
 @frozen(eq=False)
@@ -103,6 +117,8 @@ class _Seeker:
     unit: str
     goal: Goal
     standings: Standings
+    bench: Bench
+    compared: set[str]  # the measures that move the points of other units too
     classes: Sequence[ClassRule] = ()  # the class that is sought and the better ones
     made: tuple[EvidenceChange, ...] = ()
 
@@ -150,26 +166,37 @@ class _Seeker:
 
         return conclude(self.standings).classes[self.unit] in {one.id for one in self.classes}
 
+    @cached_property
     def levers(self) -> list[Lever]:
-        """Return what may still be moved; for a rank the tie-breakers too are proved to move one way."""
-        bench = Benches(self.standings.bloc, self.standings.stage).of(self.unit)
-        ties = () if self.goal.rank is None else bench.compiled.formula.ties
-        left = [name for name in bench.measures if name not in {one.measure for one in self.made}]
-        return [one for name in left if isinstance(one := bench.lever(name, ties), Lever)]
+        """The measures that may still be moved."""
+        return [one for one in levers_of(self.bench) if one.measure not in self.bench.changes]
 
     def singles(self) -> tuple[Way, ...]:
-        """Return for each measure the smallest change that, after those made, reaches the goal."""
-        found = []
-        for lever in self.levers():
-            steps = lever.first(lambda values: self.met(self._card(values)))
-            then = None if steps is None else self.after(lever, steps)
-            if then is not None and then.given:
-                card, place = then.standings[self.unit].card, then.standings[self.unit].position
-                cost = sum((change.cost for change in then.made), Fraction(0))
-                found.append(
-                    Way(then.made, card.unrounded.exact, card.total.exact, place.rank, cost)
-                )
-        return tuple(sorted(found, key=lambda way: way.cost))
+        """Return for each measure the nearest change that, after those made, reaches the goal."""
+        ways = []
+        for lever in self.levers:
+            value = first_undoubted(lever, lambda roots: self.met(self._card(roots)))
+            way = None if value is None else self.after({lever.measure: value}).way()
+            if way is None and self._is_compared(lever.measure):
+                # A better result lowers the points of others too, which the search above leaves as they are.
+                value = _best_value(lever)
+                way = None if value is None else self.after({lever.measure: value}).way()
+            if way is not None:
+                ways.append(way)
+        return tuple(sorted(ways, key=lambda way: way.cost))
+
+    def way(self) -> Way | None:
+        """Return the changes made, if they reach the goal."""
+        own = self.standings[self.unit]
+        if not (self.met(own.card) and self.given):
+            return None
+        cost = sum((change.cost for change in self.made), Fraction(0))
+        return Way(
+            self.made, own.card.unrounded.exact, own.card.total.exact, own.position.rank, cost
+        )
+
+    def _is_compared(self, measure: str) -> bool:
+        return measure.partition("@")[0] in self.compared
 
     def _card(self, values: Sequence[Fraction]) -> Scorecard:
         """Return the card of the unit with other totals, and other tie-breakers where they matter."""
@@ -177,33 +204,84 @@ class _Seeker:
         unrounded, total, *ties = map(Interval.point, values)
         return evolve(own, unrounded=unrounded, total=total, ties=tuple(ties) or own.ties)
 
-    def after(self, lever: Lever, steps: int) -> _Seeker:
-        """Return the search from the standings that one more change brings about."""
-        bloc, stage, value = self.standings.bloc, self.standings.stage, lever.value_after(steps)
-        quantity, named = lever.quantity, (lever.measure, lever.title, lever.quantity, lever.value)
-        width = (quantity.high or Fraction(0)) - (quantity.low or Fraction(0))
-        change = EvidenceChange(*named, value, abs(value - lever.value) / width)
-        own = bloc.at(stage)[self.unit]
-        moved = evolve(own, values={**own.values, lever.measure: value})
-        reports = tuple(moved if report is own else report for report in bloc.reports)
-        bloc = evolve(bloc, reports=reports)
-        if self.classes:  # they look at more than totals
+    def after(self, values: Mapping[str, Fraction]) -> _Seeker:
+        """Return the search from the standings that further changes bring about."""
+        stage = self.standings.stage
+        bloc = with_figures(self.standings.bloc, self.standings.bloc.at(stage)[self.unit], values)
+        bench = self.bench
+        for measure, value in values.items():
+            bench = bench.moved(measure, value)
+        roots = [
+            Fraction(*number) for place in bench.frame.roots if (number := bench.numbers[place])
+        ]
+        is_known = len(roots) == len(bench.frame.roots)
+        if self.classes or not is_known or any(map(self._is_compared, values)):
             standings = score(bloc, stage=stage)
         else:
-            card = self._card(lever.after(steps))
+            card = self._card(roots)
             new = Result(card, Position(self.unit, self._place(card)), bloc)
             results = tuple(new if one.unit == self.unit else one for one in self.standings)
             standings = evolve(self.standings, bloc=bloc, results=results)
-        return evolve(self, standings=standings, made=(*self.made, change))
+        made = [self._change(measure, value) for measure, value in values.items()]
+        return evolve(self, standings=standings, bench=bench, made=(*self.made, *made))
+
+    def _change(self, measure: str, after: Fraction) -> EvidenceChange:
+        quantity = self.bench.frame.quantity(measure)
+        before = self.bench.evidence.report.values[measure]
+        low = quantity.range.low
+        high = quantity.range.high
+        width = abs(before) + abs(after) if low is None or high is None else high - low
+        cost = abs(after - before) / width
+        return EvidenceChange(measure, title_of(self.bench, measure), quantity, before, after, cost)
 
     def together(self) -> Way | None:
-        """Return a way of several changes, each but the last all that its measure brings."""
-        levers = [one for one in self.levers() if one.after(one.reach)[0] > one.after(0)[0]]
-        if not levers or len(self.made) == MOST_CHANGES - 1:
+        """Return a way of several changes, each but the last all that its measure or its checklist brings."""
+        moves = [move for move in self._moves() if len(self.made) + len(move) <= MOST_CHANGES]
+        if not moves:
             return None
-        most, lever = max(
-            ((one.after(one.reach)[0], one) for one in levers), key=lambda end: end[0]
-        )
-        then = self.after(lever, lever.first(lambda values: values[0] >= most) or lever.reach)
+        then = self.after(max(moves, key=self._points_after))
+        way = then.way()
+        if way is not None or len(then.made) == MOST_CHANGES:
+            return way
         ways = then.singles()
         return ways[0] if ways else then.together()
+
+    def _moves(self) -> Iterator[Mapping[str, Fraction]]:
+        """Yield the best change of each measure, and the changes that earn more only together."""
+        for lever in self.levers:
+            value = _best_value(lever)
+            if value is not None:
+                yield {lever.measure: value}
+        free = {lever.measure for lever in self.levers}
+        now = self.bench.points or 0
+        for values in self._checklists():
+            if values.keys() <= free and self._points_after(values) > now:
+                yield values
+
+    def _checklists(self) -> Iterator[Mapping[str, Fraction]]:
+        evidence = self.bench.evidence
+        for criterion in evidence.covenant.criteria:
+            requirement = requirement_of(criterion, evidence)
+            if requirement is not None and len(requirement.values) > 1:
+                yield requirement.values
+
+    def _points_after(self, values: Mapping[str, Fraction]) -> Fraction:
+        """Return the exact total after further changes, or as it is where they are not accepted."""
+        bench = self.bench
+        for measure, value in values.items():
+            bench = bench.moved(measure, value)
+        if bench.points is None or not bench.is_accepted:
+            bench = self.bench
+        return bench.points or Fraction(0)
+
+
+def _best_value(lever: Lever) -> Fraction | None:
+    """Return the nearest value that brings the most that was found; None where that is nothing, or has no end."""
+    most = lever.most()
+    now = lever.bench.points
+    if most is None or now is None or most <= now:
+        return None
+    value = first_undoubted(lever, lambda roots: roots[0] >= most)
+    if value is not None and not lever.has_limits and lever.is_at_far_end(value):
+        return None
+    return value

@@ -9,7 +9,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import reduce
-from itertools import pairwise
+from itertools import chain, pairwise
 from operator import add
 from typing import TYPE_CHECKING
 
@@ -107,17 +107,28 @@ class UnitReview:
         """Return for each step the changes that count for *row*."""
         return tuple(tuple(one for one in step if _counts(one, row)) for step in self.steps)
 
-    def moved(self, change: EntryChange, step: int) -> Points:
-        """Return by how much the criteria, or else contents, of a change moved in its step.
-
-        Changes that count for the same criterion share what moved there.
-        """
+    def moved(self, changes: Sequence[EntryChange], step: int) -> Points:
+        """Return by how much the criteria, or else contents, that *changes* count for moved in their step."""
         for kind in (CRITERION, CONTENT):
-            rows = (row for row in self.rows if row.kind == kind and _counts(change, row))
+            rows = [row for row in self.rows if row.kind == kind]
+            rows = [row for row in rows if any(_counts(change, row) for change in changes)]
             known = [delta for row in rows if (delta := row.deltas[step]) is not None]
             if known:
                 return reduce(add, known)
         return None
+
+    def groups(self, step: int) -> list[list[EntryChange]]:
+        """Return the changes of a step, those together that share a criterion: its points cannot be split among them."""
+        criteria = {row.node for row in self.rows if row.kind == CRITERION}
+        changes = self.steps[step]
+        groups: list[list[EntryChange]] = []
+        for change in changes:
+            own = criteria.intersection(change.nodes)
+            sharing = [one for one in groups if any(own.intersection(it.nodes) for it in one)]
+            groups = [group for group in groups if group not in sharing]
+            groups.append([*chain(*sharing), change])
+        ordered = (sorted(group, key=changes.index) for group in groups)
+        return sorted(ordered, key=lambda group: changes.index(group[0]))
 
 
 def _counts(change: EntryChange, row: NodeReview) -> bool:

@@ -169,9 +169,19 @@ def _read_as(op: Op, given: Sequence[_Known]) -> Quantity:
     match op:
         case Op.MINIMUM | Op.MAXIMUM | Op.WHEN | Op.LABEL if named:
             return named[-1]
+        case Op.ADD if any(map(_is_negated_day, given)):
+            return ANY
         case Op.ADD | Op.SUBTRACT if len(named) == 1:
             return named[0] if op is Op.ADD or named[0] is given[0].quantity else ANY
     return ANY
+
+
+def _is_negated_day(known: _Known) -> bool:
+    """Say whether *known* is a day times −1, as which a weighted sum takes one day from another."""
+    if not isinstance(known.node, Apply) or known.node.op is not Op.MULTIPLY:
+        return False
+    factor, day = known.given
+    return factor.value == -1 and day.quantity.unit is Unit.DATE
 
 
 def _truth(value: Fraction, language: Language) -> str:
@@ -197,6 +207,8 @@ def _part(known: _Known, language: Language) -> str:
     """Return an argument in words: a condition as true or false, else as its quantity is read."""
     if isinstance(known.node, Apply) and known.node.op in CONDITIONS:
         return _truth(known.value, language)
+    if _is_negated_day(known):
+        return f"-{known.given[1].said(language)}"
     return known.said(language).removeprefix("≈ ")
 
 
@@ -209,6 +221,8 @@ def _worked(known: _Known, language: Language) -> str:
         given = [
             one if one.quantity.unit in IN_WORDS else one._replace(quantity=kind) for one in given
         ]
+    if node.op is Op.ADD:
+        given = sorted(given, key=_is_negated_day)
     parts = [_part(one, language) for one in given]
     result = known.said(language)
     if node.op is Op.WHEN:

@@ -3,25 +3,25 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from fractions import Fraction
+from functools import partial
 from typing import Any, get_args
 
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.compiled.covenant import Covenant, Effect, Line
+from covenant_rules.compiled.covenant import Covenant, Line
 from covenant_rules.engine import score
 from covenant_rules.files.loader import load
 from covenant_rules.files.reports.form_layout import pages
-from covenant_rules.formula.quantity import IN_WORDS
+from covenant_rules.formula.quantity import IN_WORDS, unmistakable_text
 from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol, arrange, substitute
 from covenant_rules.rules.ready import Kind, Ready
 from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.requirements import Requirement, requirement_of
 from covenant_rules.scoring.statement.computed_figures import applications_in
 from covenant_rules.scoring.statement.indicators import band_limits
-from covenant_rules.scoring.statement.needs import missed_outcomes, untold_shortfalls
-from covenant_rules.scoring.statement.shared_ways import is_against_leader
 from covenant_rules.testing.subject import Subject, registry_with
-from covenant_rules.testing.worked_cases import COVENANT, UNIT, points_of, row_of
+from covenant_rules.testing.worked_cases import COVENANT, UNIT, Case, points_of, row_of
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Language, exact_text
 
@@ -32,19 +32,53 @@ _NUMBER = re.compile(r"\d+(?:[.,]\d+)*(?:/\d+)?")
 
 
 def told(subject: Subject, ready: Ready) -> Iterator[str]:
-    """Check that the account of each worked case under its standard points says what was missed."""
+    """Check that the account of each worked case under its standard points says what was missed, and truly."""
     for number, bloc in _worked_blocs(subject, ready):
         (criterion,) = bloc.covenant.criteria
-        awards = [line for line in criterion.lines if line.effect is Effect.AWARD]
         card = score(bloc)[UNIT].card
-        points = card.total.exact
-        if points is None or points >= criterion.points or all(map(is_against_leader, awards)):
+        points = card.criteria[criterion.id].points.exact
+        if points is None or points >= criterion.points:
             continue
-        evidence = evidence_of(bloc, card.stage).of(UNIT)
-        shortfalls = list(untold_shortfalls(criterion, evidence, None))
-        has_terms = any(line.rule.terms for line in _applied(bloc.covenant))
-        if not (shortfalls or has_terms or missed_outcomes(criterion, evidence, None)):
+        requirement = requirement_of(criterion, evidence_of(bloc, card.stage).of(UNIT))
+        if requirement is not None:
+            if not _is_borne_out(
+                requirement,
+                points,
+                bloc,
+                partial(_load_case, subject, ready, ready.cases[number - 1]),
+            ):
+                yield f"case {number} does not earn more with the figures that its account asks for"
+        elif _needs_terms(bloc.covenant):
             yield f"the account of case {number} does not say what was missed; give its rule `terms`"
+
+
+def _needs_terms(covenant: Covenant) -> bool:
+    """Say whether only `terms` can tell what was missed; the account of a core rule shows its working."""
+    lines = _applied(covenant)
+    if any(line.rule.terms for line in lines):
+        return False
+    return not all(line.rule.id.startswith("core.") for line in lines)
+
+
+def _is_borne_out(
+    requirement: Requirement,
+    before: Fraction,
+    bloc: Bloc,
+    reload: Callable[[Mapping[str, str]], Bloc],
+) -> bool:
+    """Say whether the advised figures load without a new warning, and earn what was promised and more than *before*."""
+    typed = {}
+    for name, value in requirement.values.items():
+        quantity = bloc.covenant.measures[name].quantity
+        is_word = quantity.unit in IN_WORDS
+        typed[name] = quantity.format(value, "en") if is_word else unmistakable_text(value)
+    try:
+        advised = reload(typed)
+    except CovenantError:
+        return False
+    (earned,) = score(advised)[UNIT].card.criteria.values()
+    is_quiet = {one.code for one in advised.warnings} <= {one.code for one in bloc.warnings}
+    return is_quiet and earned.points.exact == requirement.points > before
 
 
 def stated(subject: Subject, ready: Ready) -> Iterator[str]:
@@ -67,20 +101,25 @@ def _worked_blocs(subject: Subject, ready: Ready) -> Iterator[tuple[int, Bloc]]:
     """Yield a bloc of one unit for each worked case of a criterion; K16 names those that do not load."""
     if ready.kind is not Kind.CRITERION:
         return
-    registry = registry_with(subject.name)
     for number, case in enumerate(ready.cases, start=1):
-        points = points_of(ready, case)
-        criterion: dict[str, Any] = {"id": "1.1", "points": points, "use": ready.id}
-        if case.get("with"):
-            criterion["with"] = case["with"]
-        content = {"id": "1", "title": "1", "points": points, "criteria": [criterion]}
-        covenant = {**COVENANT, "contents": [content]}
         try:
-            bloc = load(covenant, registry=registry, reports=[row_of(ready, case)])
+            bloc = _load_case(subject, ready, case, {})
         except CovenantError:
             continue
         if bloc.registrations:
             yield number, bloc
+
+
+def _load_case(subject: Subject, ready: Ready, case: Case, changes: Mapping[str, str]) -> Bloc:
+    points = points_of(ready, case)
+    criterion: dict[str, Any] = {"id": "1.1", "points": points, "use": ready.id}
+    if case.get("with"):
+        criterion["with"] = case["with"]
+    content = {"id": "1", "title": "1", "points": points, "criteria": [criterion]}
+    row = {**row_of(ready, case), **changes}
+    return load(
+        {**COVENANT, "contents": [content]}, registry=registry_with(subject.name), reports=[row]
+    )
 
 
 def _applied(covenant: Covenant) -> list[Line]:

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 def gains_data(found: Gains) -> dict[str, Any]:
     """Return what each measure would bring."""
-    names = {"exact": "gains", "printed": "gains_rounded"}
+    names = {"exact": "gains", "printed": "gains_rounded", "is_smallest": "smallest"}
     by = {"by": "exact"}  # gains are held against the total before rounding
     return {
         "total": plain(found.printed),

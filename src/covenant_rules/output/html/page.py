@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
-from covenant_rules.analysis.gains import Benches, gains_at
+from covenant_rules.analysis.gains import gains
 from covenant_rules.analysis.reasons import Peers
 from covenant_rules.analysis.review import Review, review
 from covenant_rules.awards.conclude import conclude
@@ -43,6 +43,7 @@ from covenant_rules.text.language import Language, Text, word
 
 if TYPE_CHECKING:
     from covenant_rules.analysis.goals import Seeking
+    from covenant_rules.compiled.bloc import Bloc
     from covenant_rules.compiled.covenant import Content, Covenant
     from covenant_rules.scoring.standing import Result, Standings
 
@@ -80,13 +81,13 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
     for one in sorted(found.verdicts if found else (), key=lambda one: ORDER.index(one.state)):
         decided[one.who].append(one)
     reports, peers = bloc.at(standings.stage), Peers(result.card for result in standings)
-    accounts, benches = Accounts(bloc, standings.stage), Benches(bloc, standings.stage)
+    accounts = Accounts(bloc, standings.stage)
     lines_of_unit = sum(1 for _ in standings.covenant.lines) * len(standings.covenant.period_ids)
     with_gains = scope.unit is not None or len(standings) * lines_of_unit <= MOST_TRIED
 
     def unit(result: Result) -> dict[str, object]:
         card, ledger = result.card, accounts.of(result.card)
-        told, no_gains = advice(benches if with_gains else None, peers, card)
+        told, no_gains = advice(bloc if with_gains else None, peers, card)
         return {
             "card": card,
             "position": result.position,
@@ -206,27 +207,29 @@ def lines(found: Review) -> Mapping[str, tuple[Fraction, ...]]:
 
 
 def advice(
-    benches: Benches | None, peers: Peers, card: Scorecard
+    bloc: Bloc | None, peers: Peers, card: Scorecard
 ) -> tuple[list[Section], Section | None]:
-    """Return where a unit lost points and what would gain some; and what gains none.
+    """Return where a unit lost points and what would gain some; and the other figures.
 
-    Without *benches* the page of the unit alone says what gains points.
+    Without *bloc* the page of the unit alone says what gains points.
     """
     told: list[Section] = []
     if (
         card.unrounded.exact is not None and card.total.exact is not None
     ):  # else evidence is missing
         told += reasons_sections(peers.reasons(card.unit), peers.cards)
-    if benches is None:
+    if bloc is None:
         apart = word("page.gains_apart").filled(card.unit)
         return [*told, Section(word("advice.gains"), (apart,))], None
-    found = gains_at(benches, card)
+    found = gains(bloc, card)
+    limited = tuple(one for one in found.stopped if one.most)
     if found.gains:
-        told.append(gains_section(evolve(found, stopped=(), unproved={}), card))
-    if not found.stopped and not found.unproved:
+        told.append(gains_section(evolve(found, stopped=limited, unproved={}), card))
+    idle = tuple(one for one in found.stopped if not one.most)
+    if not idle and not found.unproved:
         return told, None
-    none = gains_section(evolve(found, gains=()), card)
-    return told, evolve(none, heading=word("page.no_gains"))
+    others = gains_section(evolve(found, gains=(), stopped=idle), card)
+    return told, evolve(others, heading=word("page.other_figures"))
 
 
 def remarks(card: Scorecard, covenant: Covenant) -> Iterator[Text]:

@@ -4,15 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
+from functools import partial
 from typing import TYPE_CHECKING
 
 from attrs import frozen
 
-from covenant_rules.formula.quantity import BARE, Quantity, Unit
+from covenant_rules.formula.quantity import IN_WORDS, POINTS, Quantity, Unit
 from covenant_rules.model.caps import CAPS
 from covenant_rules.output.wording.missing import missing
 from covenant_rules.output.wording.standings import node_names
-from covenant_rules.scoring.statement.numbers import as_decimal, format_points
+from covenant_rules.scoring.statement.musts import format_difference
+from covenant_rules.scoring.statement.numbers import format_figure, format_points
+from covenant_rules.scoring.statement.phrases import lower_first
 from covenant_rules.scoring.statement.titles import item_title, printed_number, with_period
 from covenant_rules.text.language import Language, Text, decimal_places, word, words
 
@@ -83,7 +86,7 @@ def _way(covenant: Covenant, way: Way) -> Text:
         for one in way.changes
     ]
     place = "" if way.rank is None else _say("then_rank", way.rank)
-    return _say("way", Text.joined("; ", moves), way.total, place, 100 * way.cost)
+    return _say("way", Text.joined("; ", moves), way.total, place)
 
 
 def reasons_sections(found: Reasons, cards: Mapping[str, Scorecard]) -> tuple[Section, Section]:
@@ -111,11 +114,12 @@ def _names(units: Sequence[str], cards: Mapping[str, Scorecard]) -> Text:
 
 
 def _say(key: str, *values: object) -> Text:
-    """Return a word filled with *values*; of the first number English has a singular."""
-    numbers = [as_decimal(value) for value in values if isinstance(value, Fraction)]
     shown = (_number(value) if isinstance(value, Fraction) else value for value in values)
-    points = "point" if numbers[:1] == [1] else "points"
-    return word(f"advice.{key}").filled(*shown, points=points)
+    return word(f"advice.{key}").filled(*shown)
+
+
+def _points(value: Fraction) -> Text:
+    return Text.each(partial(format_figure, value, POINTS))
 
 
 def _number(value: Fraction) -> Text:
@@ -133,32 +137,29 @@ def _named(covenant: Covenant, measure: str, title: Text) -> Text:
 
 def _gain(covenant: Covenant, gain: Gain, now: Fraction) -> Text:
     """Return what is to be done for any more points, or for one more, and what it brings."""
-    gained = _say("gained_about" if decimal_places(gain.exact) is None else "gained", gain.exact)
+    gained = _say(
+        "gained_about" if decimal_places(gain.exact) is None else "gained", _points(gain.exact)
+    )
     title = _named(covenant, gain.measure, gain.title)
     return _say(
         "gain",
         _say(f"wish_{gain.wish}"),
-        Text.each(lambda at: _lower(title.in_(at))),
+        Text.each(lambda at: lower_first(title.in_(at))),
         _move(gain.quantity, gain.before, gain.after),
         gained,
         _say("total" if gain.printed else "same_total", now, now + gain.printed),
     )
 
 
-def _lower(title: str) -> str:
-    """Return *title* as it stands within a sentence; an abbreviation keeps its capitals."""
-    return title[:1].lower() + title[1:] if title[1:2].islower() else title
-
-
 def _move(quantity: Quantity, before: Fraction, after: Fraction) -> Text:
     """Return by how much a figure would have to change."""
-    unit, by = quantity.unit, abs(after - before)
-    ends = [Text.each(lambda at, end=end: quantity.format(end, at)) for end in (before, after)]  # type: ignore[misc]
-    if unit in (Unit.YES_NO, Unit.LEVEL, Unit.DATE):
+    ends = [Text.each(partial(format_figure, end, quantity)) for end in (before, after)]
+    if quantity.unit is Unit.DATE:
+        return _say("move_day", *ends)
+    if quantity.unit in IN_WORDS:
         return _say("move_other", *ends)
-    named = "" if unit in BARE else Text.same(" {}").filled(quantity.name)
-    shown = _say("percentage_points", by) if unit is Unit.PERCENT else by
-    return _say("move_up" if after > before else "move_down", *ends, named, shown)
+    difference = Text.each(partial(format_difference, before, after, quantity))
+    return _say("move_up" if after > before else "move_down", *ends, difference)
 
 
 def _stopped(stopped: Stopped, card: Scorecard) -> Text:
@@ -176,7 +177,7 @@ def _stopped(stopped: Stopped, card: Scorecard) -> Text:
         reason = _say(key if key in words("advice") else "stop_other", where)
     title = _named(card.filled, stopped.measure, stopped.title)
     return (
-        _say("most", title, stopped.most, reason)
+        _say("most", title, _points(stopped.most), reason)
         if stopped.most
         else _say("no_gain", title, reason)
     )
@@ -187,4 +188,6 @@ def _reason(key: str, reason: Reason, points: Fraction | None, *more: object) ->
     title = reason.title if reason.node else _say("sheet")
     if printed_number(reason.node):
         title = Text.same("{} {}").filled(reason.node, title)
-    return _say("own_rules" if reason.own_rules else key, title, points or Fraction(0), *more)
+    return _say(
+        "own_rules" if reason.own_rules else key, title, _points(points or Fraction(0)), *more
+    )

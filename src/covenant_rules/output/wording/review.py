@@ -90,12 +90,18 @@ class Speaker:
                 yield _say("no_report", name)
             if vetoes:
                 yield _say("veto", line_titles(covenant, vetoes), name)
-        for step, changes in enumerate(unit.steps):
+        for step in range(len(unit.steps)):
             if None in unit.statuses[step : step + 2]:
                 continue
-            told = [
-                (self._change(covenant, change), unit.moved(change, step)) for change in changes
-            ]
+            told: list[tuple[Text, Points]] = []
+            for group in unit.groups(step):
+                *first, last = (self._change(covenant, change) for change in group)
+                told += [(text, None) for text in first]
+                by = unit.moved(group, step)
+                if first and by is not None:
+                    told.append((_say("together", last, len(group), self.delta(by)), None))
+                else:
+                    told.append((last, by))
             for row in unit.rows:
                 unexplained = row.kind == CRITERION and not unit.reasons(row)[step]
                 if unexplained and moved(row.deltas[step]):

@@ -68,12 +68,14 @@ class Sentences:
                 yield say(wording, self.language, title, figure.origin.in_(self.language))
 
     def needs(self, criterion: Criterion) -> Iterator[str]:
-        """Yield what the unit missed, if it has less than the standard points and the results do not say why."""
-        from covenant_rules.scoring.statement.needs import needs_text  # noqa: PLC0415  (commands start sooner)
+        """Yield what the unit must report for more points, if it has less than the standard points."""
+        from covenant_rules.scoring.statement.musts import must_sentence  # noqa: PLC0415  (commands start sooner)
 
         points = self.card.criteria[criterion.id].points.exact
         if self.evidence is not None and points is not None and points < criterion.points:
-            yield from needs_text(criterion, self.evidence, self.language)
+            sentence = must_sentence(criterion, self.evidence, self.language)
+            if sentence is not None:
+                yield sentence
 
     def by_period(self, criterion: Criterion) -> Iterator[str]:
         """Yield the results of each period that counts; neighbours with the same results share a line."""

@@ -1,0 +1,164 @@
+"""Figures that a unit is given and does not achieve: plans, targets, wholes and those of the period before.
+
+Changing one of them may well earn points, but is no advice.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+
+from attrs import frozen
+
+from covenant_rules.compiled.covenant import Covenant, Effect, Line
+from covenant_rules.compiled.switches import role_of
+from covenant_rules.formula import tree
+from covenant_rules.formula.quantity import IN_WORDS, Unit
+from covenant_rules.formula.tree import CONDITIONS, Apply, Node, Op, arrange, symbols
+from covenant_rules.scoring.statement.computed_figures import applications_in
+from covenant_rules.text.memo import once_per_value
+
+GIVEN_NAMES = ("target", "goal", "plan", "planned", "ceiling", "before")
+_QUOTIENTS = (Op.DIVIDE, Op.RATIO)
+_COMPARISONS = (Op.AT_LEAST, Op.MORE, Op.EQUAL)
+
+
+@frozen
+class Restrictions:
+    """How the measures of some lines may be advised to change.
+
+    Attributes:
+        fixed: those that may not change at all.
+        never_lower, never_higher: those that may change in one direction only.
+        merits: for a whole of one line that is a result of others, the points of those; they must rise with it.
+    """
+
+    fixed: frozenset[str]
+    never_lower: frozenset[str]
+    never_higher: frozenset[str]
+    merits: Mapping[str, Node]
+
+
+def restrictions_of(lines: Sequence[Line], covenant: Covenant) -> Restrictions:
+    """Return the restrictions on advice about the measures of *lines*."""
+    wholes: set[str] = set()
+    inner_wholes: set[str] = set()
+    days: set[str] = set()
+    results: dict[str, list[Node]] = defaultdict(list)
+    for line in lines:
+        pairs = list(_parts_and_wholes(line, covenant))
+        # A whole that is itself a part, as those who passed are of those tested, is still an achievement.
+        inner = {whole for _, whole in pairs} & {part for part, _ in pairs}
+        outer = ({whole for _, whole in pairs} | _divisors(line)) - inner
+        wholes |= outer
+        inner_wholes |= inner
+        days |= _compared_days(line)
+        for measure in set(line.measures) - outer:
+            if line.effect is Effect.PENALTY:
+                results[measure].append(tree.subtract(tree.ZERO, line.formula))
+            elif line.effect is not Effect.VETO:
+                results[measure].append(line.formula)
+    return Restrictions(
+        fixed=_standards(covenant) | (wholes - results.keys()),
+        never_lower=frozenset(inner_wholes),
+        never_higher=frozenset(days),
+        merits={measure: tree.add(*results[measure]) for measure in wholes & results.keys()},
+    )
+
+
+@once_per_value
+def _standards(covenant: Covenant) -> frozenset[str]:
+    """Return the measures that say what a unit is held against, in any line of the covenant."""
+    standards: set[str] = set()
+    lines = list(covenant.lines)
+    for line in (*lines, *applications_in(lines, covenant)):
+        settings = _measures(*(node for node in line.bound.values() if isinstance(node, Node)))
+        # A target such as "the result of the year, less 5 %" does not make the result a target.
+        standards |= settings - _measures(*(source.node for source in line.sources.values()))
+        standards.update(_named_as_given(line))
+        standards.update(_kinds_of_unit(line))
+    return frozenset(standards)
+
+
+def _named_as_given(line: Line) -> Iterator[str]:
+    """Yield the measures that the rule or the covenant calls a plan, a target or a figure of before."""
+    others = [source.node for name, source in line.sources.items() if not _is_given_name(name)]
+    for name, source in line.sources.items():
+        if others and _is_given_name(name):
+            yield from _measures(source.node) - _measures(*others)
+    figures = [symbol for symbol in symbols(line.formula) if symbol.name in line.measures]
+    result_units = {one.quantity.unit for one in figures if not _is_given_name(one.name)}
+    for symbol in figures:
+        if _is_given_name(symbol.name) and symbol.quantity.unit in result_units - {Unit.YES_NO}:
+            yield symbol.name
+
+
+def _is_given_name(name: str) -> bool:
+    return name.replace(".", "_").rpartition("_")[2] in GIVEN_NAMES
+
+
+def _kinds_of_unit(line: Line) -> Iterator[str]:
+    """Yield the answers that choose a threshold, such as "is a mountain commune"."""
+    for node in arrange([line.formula]):
+        match node:
+            case Apply(op, (one, other, *_)) if op in (*_COMPARISONS, Op.SUBTRACT, Op.STEPS):
+                for result, threshold in ((one, other), (other, one)):
+                    if _has_amounts(result) and not _has_amounts(threshold) and op in _COMPARISONS:
+                        yield from _measures(threshold)
+                if op not in _COMPARISONS and _has_amounts(one) and not _has_amounts(other):
+                    yield from _measures(other)
+            case Apply(Op.WHEN, (choice, Apply(first) as then, Apply(second) as otherwise)):
+                is_choice_of_tests = first in CONDITIONS and second in CONDITIONS
+                if (
+                    is_choice_of_tests
+                    and _has_amounts(then, otherwise)
+                    and not _has_amounts(choice)
+                ):
+                    yield from _measures(choice)
+
+
+def _has_amounts(*nodes: Node) -> bool:
+    units = {symbol.quantity.unit for symbol in symbols(*nodes)}
+    return Unit.DATE in units or not units.issubset(IN_WORDS)
+
+
+def _divisors(line: Line) -> set[str]:
+    """Return the measures by which a line divides other figures, and which are not among those."""
+    above: set[str] = set()
+    below: set[str] = set()
+    for node in arrange([line.formula]):
+        if isinstance(node, Apply) and node.op in _QUOTIENTS and _measures(node.args[0]):
+            divisors = _measures(node.args[1])
+            dividends = _measures(node.args[0])
+            if len(divisors) == 1 and dividends - divisors:
+                below |= divisors
+            elif divisors:
+                above |= dividends
+                below |= divisors - dividends
+    return below - above
+
+
+def _parts_and_wholes(line: Line, covenant: Covenant) -> Iterator[tuple[str, str]]:
+    """Yield the declared parts that a line holds against their wholes."""
+    pairs = [pair for pair in covenant.parts if {pair.part, pair.whole} <= set(line.measures)]
+    if not pairs:
+        return
+    for node in arrange([line.formula]):
+        if not isinstance(node, Apply) or node.op not in (*_COMPARISONS, *_QUOTIENTS):
+            continue
+        first = _measures(node.args[0])
+        second = _measures(node.args[1])
+        for pair in pairs:
+            sides = ((first, second), (second, first))
+            if any(pair.part in one and pair.whole in other - one for one, other in sides):
+                yield pair.part, pair.whole
+
+
+def _compared_days(line: Line) -> set[str]:
+    """Return the dates of a line that has several; the one that is better when later is the deadline."""
+    days = {one.name for one in symbols(line.formula) if one.quantity.unit is Unit.DATE}
+    return days if len(days) > 1 else set()
+
+
+def _measures(*nodes: Node) -> set[str]:
+    return {symbol.name for symbol in symbols(*nodes) if role_of(symbol.name)[0] is None}

@@ -1,0 +1,156 @@
+"""What a unit must report for more points in one criterion: the search for advice, within that criterion."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from fractions import Fraction
+from functools import cached_property
+from operator import itemgetter
+
+from attrs import frozen
+
+from covenant_rules.compiled.covenant import Covenant, Criterion
+from covenant_rules.formula import tree
+from covenant_rules.formula.quantity import Unit
+from covenant_rules.formula.tree import symbols
+from covenant_rules.scoring.bench import Bench, Frame
+from covenant_rules.scoring.compiled import Compiled, compile_covenant
+from covenant_rules.scoring.evaluation import Evaluation, Formulas
+from covenant_rules.scoring.evidence import UnitEvidence
+from covenant_rules.scoring.levers import Lever, gain_together, levers_of
+from covenant_rules.text.memo import once_per_value
+
+JUDGEMENT = "core.graded"
+# Each value that is tried takes an aggregate anew, and every unit has an account.
+MOST_COMPARED = 200
+
+
+@frozen
+class Requirement:
+    """The *values* of measures that together give a criterion more *points*, in one period or in the year."""
+
+    values: Mapping[str, Fraction]
+    points: Fraction
+    period: str | None
+
+
+def requirement_of(criterion: Criterion, evidence: UnitEvidence) -> Requirement | None:
+    """Return what gives *criterion* its standard points, or else the most that was found; None for nothing definite.
+
+    Of several periods it is about the worst.
+    """
+    search = _searches(evidence.covenant, frozenset(evidence.report.stated))[criterion.id]
+    periods = search.short_periods(evidence)
+    if not periods:
+        return None
+    bench = Bench.of(search.frame(periods[0]), evidence)
+    levers = [lever for lever in levers_of(bench) if search.may_move(lever)]
+    moved = _best_change(bench, levers, criterion.points)
+    if moved is None and len(levers) > 1:
+        moved = gain_together(bench, levers)
+    if moved is None or moved.points is None or not _gains_overall(bench, moved):
+        return None
+    values = {name: moved.changes[name] for name in bench.measures if name in moved.changes}
+    return Requirement(values, moved.points, periods[0])
+
+
+def _best_change(bench: Bench, levers: Sequence[Lever], standard: Fraction) -> Bench | None:
+    """Return the bench after the one change that comes nearest to the *standard*."""
+    now = bench.points
+    changes = []
+    for lever in levers:
+        most = lever.most()
+        if most is None or now is None or most <= now:
+            continue
+        aim = min(most, standard)
+        value = lever.first(lambda roots: roots[0] >= aim)  # noqa: B023  (called at once)
+        if value is not None and not lever.is_at_far_end(value):
+            # Where a number and an answer would both do, the answer may be a fact about the unit.
+            is_answer = lever.quantity.unit is Unit.YES_NO
+            changes.append(((-aim, is_answer, abs(value - lever.value)), lever.measure, value))
+    if not changes:
+        return None
+    _, measure, value = min(changes, key=itemgetter(0))
+    return bench.moved(measure, value)
+
+
+def _gains_overall(bench: Bench, moved: Bench) -> bool:
+    """Say whether the criterion gains more than others lose that rest on the same figures."""
+    place = bench.frame.calculation.results[len(bench.frame.roots)]
+    before = bench.numbers[place]
+    after = moved.numbers[place]
+    return before is None or after is None or Fraction(*after) > Fraction(*before)
+
+
+class _CriterionSearch:
+    """What the search within one criterion needs, shared by all units that signed the covenant."""
+
+    def __init__(self, compiled: Compiled, criterion: Criterion) -> None:
+        self._compiled = compiled
+        self._criterion = criterion
+        self._periods = compiled.formula.periods
+        self._frames: dict[str | None, Frame] = {}
+
+    def may_move(self, lever: Lever) -> bool:
+        """Say whether the account may name the figure of *lever*."""
+        if lever.measure.partition("@")[0] in self._judged:
+            return False
+        units = lever.bench.evidence.bloc.registrations
+        return not lever.dependents.aggregates or len(units) <= MOST_COMPARED
+
+    def short_periods(self, evidence: UnitEvidence) -> list[str | None]:
+        """Return the periods in which the unit's figures give less than the standard, the worst first."""
+        if self._measures <= self._judged:
+            return []
+        derived = evidence.participation.derived
+        periods = [one for one in self._periods if self._criterion in derived.get(one, ())]
+        if len(self._periods) == 1:
+            return periods
+        numbers = Evaluation(self._points, evidence).numbers(slice(None))
+        known = zip(self._periods, numbers, strict=True)
+        points = {period: Fraction(*number) for period, number in known if number}
+        short = [one for one in periods if one in points and points[one] < self._criterion.points]
+        return sorted(short, key=points.__getitem__)
+
+    def frame(self, period: str | None) -> Frame:
+        """Return the frame of the criterion's points in *period*."""
+        if period not in self._frames:
+            nodes = self._periods[period].nodes
+            points = nodes[self._criterion.id].points
+            with_sharing = tree.add(points, *(nodes[other].points for other in self._sharing))
+            # The search stops wherever a comparison turns, so it stops where the standard is reached.
+            is_full = tree.at_least(points, tree.constant(self._criterion.points))
+            lines = list(self._criterion.lines)
+            self._frames[period] = Frame(self._compiled, lines, [points], [with_sharing, is_full])
+        return self._frames[period]
+
+    @cached_property
+    def _points(self) -> Formulas:
+        return Formulas(one.nodes[self._criterion.id].points for one in self._periods.values())
+
+    @cached_property
+    def _measures(self) -> set[str]:
+        return {key[-1] for line in self._criterion.lines for _, key in line.roles}
+
+    @cached_property
+    def _sharing(self) -> list[str]:
+        """The other criteria that rest on one of its measures."""
+        return [
+            other.id
+            for other in self._compiled.covenant.criteria
+            if other is not self._criterion
+            if any(self._measures.intersection(line.measures) for line in other.lines)
+        ]
+
+    @cached_property
+    def _judged(self) -> set[str]:
+        """The measures that are somebody's judgement; "must reach the full points" would tell nothing."""
+        lines = (line for line in self._criterion.lines if line.rule.id == JUDGEMENT)
+        marks = {symbol.name for symbol in symbols(*(line.formula for line in lines))}
+        return marks | self._compiled.covenant.jurors.keys()
+
+
+@once_per_value
+def _searches(covenant: Covenant, stated: frozenset[str]) -> Mapping[str, _CriterionSearch]:
+    compiled = compile_covenant(covenant, stated)
+    return {one.id: _CriterionSearch(compiled, one) for one in compiled.covenant.criteria}

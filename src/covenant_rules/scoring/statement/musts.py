@@ -1,0 +1,64 @@
+"""The sentence of an account that tells a unit what it must report for more points."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+
+from covenant_rules.compiled.covenant import Criterion
+from covenant_rules.formula.quantity import IN_WORDS, POINTS, Quantity, Unit
+from covenant_rules.scoring.evidence import UnitEvidence
+from covenant_rules.scoring.requirements import requirement_of
+from covenant_rules.scoring.statement.numbers import format_figure, rounded_beside
+from covenant_rules.scoring.statement.phrases import figure_title, lower_first
+from covenant_rules.text.language import Language, say
+
+# The unit in which two figures differ, where it is not their own.
+_DIFFERENCES = {Unit.PERCENT: Unit.PERCENTAGE_POINT, Unit.DATE: Unit.DAY}
+
+
+def must_sentence(criterion: Criterion, evidence: UnitEvidence, language: Language) -> str | None:
+    """Return which figures would give *criterion* how many points, or None where none were found."""
+    requirement = requirement_of(criterion, evidence)
+    if requirement is None:
+        return None
+    clauses = "; ".join(
+        _clause(name, needed, evidence, language) for name, needed in requirement.values.items()
+    )
+    points = rounded_beside(requirement.points, criterion.points, Fraction(0))
+    if points == criterion.points == 0:
+        text = say("needs.for_no_loss", language, clauses)
+    else:
+        key = "needs.for_points" if len(requirement.values) == 1 else "needs.for_points_together"
+        text = say(key, language, format_figure(points, POINTS, language), clauses)
+    for period in evidence.covenant.periods:
+        if period.id == requirement.period:
+            return f"{period.title.in_(language)}: {lower_first(text)}"
+    return text
+
+
+def format_difference(
+    first: Fraction, second: Fraction, quantity: Quantity, language: Language
+) -> str:
+    """Return how far two figures lie apart: rates by percentage points, dates by days."""
+    unit = _DIFFERENCES.get(quantity.unit, quantity.unit)
+    return format_figure(abs(first - second), Quantity(unit), language)
+
+
+def _clause(name: str, needed: Fraction, evidence: UnitEvidence, language: Language) -> str:
+    measure = name.partition("@")[0]
+    quantity = evidence.covenant.measures[measure].quantity
+    value = evidence.report.values[name]
+    title = figure_title(evidence.covenant, measure, language)
+    wanted = format_figure(needed, quantity, language)
+    now = format_figure(value, quantity, language)
+    if quantity.unit is Unit.DATE:
+        key = "needs.later" if needed > value else "needs.earlier"
+        return say(key, language, title, wanted, now)
+    if quantity.unit in IN_WORDS:
+        return say("needs.answer", language, title, wanted)
+    if needed == quantity.low == 0:
+        return say("needs.none", language, title, wanted, now)
+    key = "needs.more" if needed > value else "needs.less"
+    return say(
+        key, language, title, wanted, now, format_difference(needed, value, quantity, language)
+    )
