@@ -189,11 +189,7 @@ def _formulas_of(bench: Bench, measure: str) -> list[Node] | None:
     """Return the total and the checked values as formulas of one measure; None where no point depends on it."""
     calculation = bench.frame.calculation
     dependents = bench.frame.dependents(measure)
-    numbers = list(bench.numbers)
-    numbers[dependents.place] = None
-    for place, *_ in (*dependents.aggregates, *dependents.calculation.steps):
-        numbers[place] = None
-    dependents.calculation.run(numbers, has_gaps=True)
+    numbers = bench.without([measure])
     places = [bench.frame.roots[0], *(place for place, _ in dependents.checks)]
     if numbers[places[0]] is not None:
         return None
@@ -269,7 +265,7 @@ def _is_doubted(lever: Lever, value: Fraction) -> bool:
         return False
     others = (one for one in evidence.every.reports.values() if one is not evidence.report)
     large = [one.values[lever.measure] for one in others if one.values.get(lever.measure, 0) > 1]
-    small = [(value, evidence.report.unit, Span(""))]
+    small = [(value, evidence.report.unit, Span("", 1, 1))]
     return any(held_as_fractions(lever.measure, lever.quantity.high, small, large))
 
 

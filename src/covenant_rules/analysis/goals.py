@@ -1,6 +1,6 @@
 """Goal seek: the cheapest changes of evidence by which a unit reaches a rank, a total or a class.
 
-The search for advice finds each change. Where classes or the points of other units depend on it, the bloc is scored anew.
+The search for advice finds each change. Where classes or other units depend on it, the bloc is scored anew.
 """
 
 from __future__ import annotations

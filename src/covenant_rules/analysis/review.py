@@ -9,7 +9,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import reduce
-from itertools import chain, pairwise
+from itertools import pairwise
 from operator import add
 from typing import TYPE_CHECKING
 
@@ -107,28 +107,33 @@ class UnitReview:
         """Return for each step the changes that count for *row*."""
         return tuple(tuple(one for one in step if _counts(one, row)) for step in self.steps)
 
-    def moved(self, changes: Sequence[EntryChange], step: int) -> Points:
-        """Return by how much the criteria, or else contents, that *changes* count for moved in their step."""
+    def moved(self, change: EntryChange, step: int, *others: EntryChange) -> Points:
+        """Return by how much the criteria, or else contents, of a change and any *others* moved in their step.
+
+        Changes that count for the same criterion share what moved there.
+        """
         for kind in (CRITERION, CONTENT):
             rows = [row for row in self.rows if row.kind == kind]
-            rows = [row for row in rows if any(_counts(change, row) for change in changes)]
+            rows = [row for row in rows if any(_counts(one, row) for one in (change, *others))]
             known = [delta for row in rows if (delta := row.deltas[step]) is not None]
             if known:
                 return reduce(add, known)
         return None
 
     def groups(self, step: int) -> list[list[EntryChange]]:
-        """Return the changes of a step, those together that share a criterion: its points cannot be split among them."""
+        """Return the changes of a step, grouped where they share a criterion, whose points cannot be split."""
         criteria = {row.node for row in self.rows if row.kind == CRITERION}
         changes = self.steps[step]
-        groups: list[list[EntryChange]] = []
-        for change in changes:
-            own = criteria.intersection(change.nodes)
-            sharing = [one for one in groups if any(own.intersection(it.nodes) for it in one)]
-            groups = [group for group in groups if group not in sharing]
-            groups.append([*chain(*sharing), change])
-        ordered = (sorted(group, key=changes.index) for group in groups)
-        return sorted(ordered, key=lambda group: changes.index(group[0]))
+        groups: list[tuple[list[int], set[str]]] = []
+        for number, change in enumerate(changes):
+            numbers = [number]
+            shared = criteria.intersection(change.nodes)
+            for earlier, nodes in [group for group in groups if group[1] & shared]:
+                groups.remove((earlier, nodes))
+                numbers += earlier
+                shared |= nodes
+            groups.append((sorted(numbers), shared))
+        return [[changes[number] for number in numbers] for numbers, _ in sorted(groups)]
 
 
 def _counts(change: EntryChange, row: NodeReview) -> bool:

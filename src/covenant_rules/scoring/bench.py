@@ -19,7 +19,8 @@ from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import Role, in_period, role_of
 from covenant_rules.formula import rationals
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import Quantity
+from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.formula.ranges import range_of_operator
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import CONDITIONS, Apply, Calculation, Node, Op, Symbol, symbols
@@ -40,6 +41,7 @@ Numbers = list[Pair | None]
 # The place of a node, and the place or the number at which the formula turns or jumps when the node passes it.
 Turn = tuple[int, int | Pair]
 
+_DECIDING = (Op.AT_LEAST, Op.MORE, Op.EQUAL, Op.TABLE)
 _COMPARING = (Op.AT_LEAST, Op.MORE, Op.EQUAL, Op.MINIMUM, Op.MAXIMUM)
 
 
@@ -50,6 +52,7 @@ class Dependents:
     Attributes:
         calculation: the steps that must be computed again.
         aggregates: the place, the kind and the measure of each aggregate of the bloc.
+        conditions: the places of the comparisons and tables, and of the measure itself if it is an answer.
         grain: the distance between the values that a report may give, or None for any value.
         merit: the place of the points that must rise, if the measure is also a whole.
     """
@@ -59,6 +62,7 @@ class Dependents:
     aggregates: Sequence[tuple[int, str, str]]
     checks: Sequence[tuple[int, ValueCheck]]
     turns: Sequence[Turn]
+    conditions: Sequence[int]
     quantity: Quantity
     grain: Fraction | None
     merit: int | None
@@ -134,12 +138,17 @@ class Frame:
         for place, check in checks:
             turns += [(place, limit) for limit in (check.low, check.high) if limit]
         steps = [check.quantity.step for place, check in checks if place == own]
+        nodes = self.calculation.nodes
+        conditions = [place for place in places if getattr(nodes[place], "op", None) in _DECIDING]
+        if quantity.unit is Unit.YES_NO:
+            conditions.append(own)
         return Dependents(
             place=own,
             calculation=evolve(self.calculation, steps=[self._steps[place] for place in places]),
             aggregates=aggregates,
             checks=checks,
             turns=list(dict.fromkeys(turns)),
+            conditions=conditions,
             quantity=quantity,
             grain=_common_grain(quantity, steps),
             merit=self.places[self._merits[name]] if name in self._merits else None,
@@ -251,17 +260,19 @@ class Bench:
     @property
     def is_accepted(self) -> bool:
         """Whether the changed report fails no check that the real one passed."""
-        return all(self.passes(self.frame.dependents(name), self.numbers) for name in self.changes)
+        changed = map(self.frame.dependents, self.changes)
+        return not any(self.refusals(dependents, self.numbers) for dependents in changed)
 
-    def passes(self, dependents: Dependents, numbers: Numbers) -> bool:
-        """Say whether *numbers* fail no check of one measure that the real report passed."""
+    def refusals(self, dependents: Dependents, numbers: Numbers) -> int:
+        """Return how many checks of one measure *numbers* fail that the real report passed."""
+        count = 0
         for place, check in dependents.checks:
             number = numbers[place]
             if number is not None and check.refuses(number):
                 before = self.reported[place]
                 if before is None or not check.refuses(before) or _is_worse(number, before, check):
-                    return False
-        return True
+                    count += 1
+        return count
 
     def is_given(self, name: str) -> bool:
         """Say whether a measure is a plan, a whole or the like, which the unit does not choose."""
@@ -291,6 +302,39 @@ class Bench:
         numbers = list(self.numbers)
         self.recompute(numbers, name, value.as_integer_ratio())
         return evolve(self, numbers=numbers, changes={**self.changes, name: value})
+
+    def without(self, names: Iterable[str]) -> Numbers:
+        """Return `numbers` with None for some measures, and for all that cannot be known without them."""
+        numbers = list(self.numbers)
+        every = [self.frame.dependents(name) for name in names]
+        for dependents in every:
+            numbers[dependents.place] = None
+            for place, *_ in (*dependents.aggregates, *dependents.calculation.steps):
+                numbers[place] = None
+        calculation = every[0].calculation if len(every) == 1 else self.frame.calculation
+        calculation.run(numbers, has_gaps=True)
+        return numbers
+
+    def may_exceed(self, points: Fraction, names: Iterable[str]) -> bool:
+        """Say whether the range of the points reaches above *points* when some measures are left open."""
+        numbers = self.without(names)
+        calculation = self.frame.calculation
+        ranges: dict[int, Interval] = {}
+
+        def range_at(place: int) -> Interval:
+            number = numbers[place]
+            return ranges[place] if number is None else Interval.point(Fraction(*number))
+
+        for place, arguments in calculation.open_under(self.frame.roots[:1], numbers):
+            node = calculation.nodes[place]
+            if isinstance(node, Symbol):
+                ranges[place] = node.quantity.range
+            elif isinstance(node, Apply) and len(arguments) == len(node.args):
+                ranges[place] = range_of_operator(node, [range_at(one) for one in arguments])
+            else:  # a choice that is made
+                ranges[place] = range_at(arguments[0])
+        most = range_at(self.frame.roots[0]).high
+        return most is None or most > points
 
     def recompute(self, numbers: Numbers, name: str, value: Pair) -> None:
         """Put another *value* of a measure into a copy of `numbers`, and all that follows from it."""

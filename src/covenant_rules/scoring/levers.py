@@ -13,9 +13,7 @@ from itertools import pairwise
 from math import ceil, floor, gcd
 from typing import NamedTuple
 
-from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import IN_WORDS, Unit
-from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.scoring.bench import Bench
 
@@ -23,17 +21,19 @@ FINEST = Fraction(1, 100)  # the grain of a figure that may have any decimals
 FAR = 10**6  # times its own size is how far a figure without a limit is moved
 LARGEST_AIM = 100  # a limit up to this, such as 100 % or 12 months, is one that a unit can reach
 INTERPOLATIONS = 3  # find the edge of a straight line; any other edge is bisected
-MOST_BOUNDS = 200  # that the search for several changes together works out
+MOST_BOUNDS = 80  # that the search for several changes together works out
 
 Holds = Callable[[Sequence[Fraction]], bool]
 
 
 class _Trial(NamedTuple):
-    """The roots at one value, or None where a report with it is refused, and the distance to each turn."""
+    """The roots at one value, or None where a report with it is refused; its turns and conditions."""
 
     roots: tuple[Fraction, ...] | None
     is_advisable: bool
     distances: Sequence[float]
+    conditions: Sequence[Pair | None]
+    refusals: int
 
 
 class Lever:
@@ -74,9 +74,7 @@ class Lever:
                 return False
             return trial.is_advisable and trial.roots is not None and holds(trial.roots)
 
-        upwards = [self._below, *(stop for stop in self._stops if stop > self._below)]
-        downwards = [self._above, *(stop for stop in reversed(self._stops) if stop < self._above)]
-        positions = [_first_along(way, is_enough) for way in (upwards, downwards)]
+        positions = [_first_along(way, is_enough) for way in self._ways()]
         values = [position * self._grain for position in positions if position is not None]
         return min(values, key=lambda value: abs(value - self.value), default=None)
 
@@ -117,10 +115,24 @@ class Lever:
         return True
 
     def edges(self) -> list[Fraction]:
-        """Return the values at which the search stops, the nearest first."""
-        values = [stop * self._grain for stop in self._stops if self._trial(stop).is_advisable]
-        values = [one for one in values if one != self.value and not self.is_at_far_end(one)]
-        return sorted(values, key=lambda value: abs(value - self.value))
+        """Return the first value beyond each edge at which a condition changes or a check is met, the nearest first."""
+        positions = []
+        for way in self._ways():
+            trials = [self._trial(stop) for stop in way]
+            positions += [
+                stop
+                for stop, (before, trial) in zip(way[1:], pairwise(trials), strict=True)
+                if trial.is_advisable
+                if trial.conditions != before.conditions or trial.refusals < before.refusals
+            ]
+        positions.sort(key=lambda position: abs(position - self._below))
+        return [position * self._grain for position in positions]
+
+    def _ways(self) -> tuple[list[int], list[int]]:
+        """Return the stops upwards and downwards, each from the reported value."""
+        upwards = [self._below, *(stop for stop in self._stops if stop > self._below)]
+        downwards = [self._above, *(stop for stop in reversed(self._stops) if stop < self._above)]
+        return upwards, downwards
 
     @cached_property
     def _stops(self) -> list[int]:
@@ -130,7 +142,8 @@ class Lever:
         # Inner comparisons come first, and cut an outer one into stretches on which it mostly runs one way.
         for turn in range(len(self.dependents.turns)):
             for low, high in pairwise(sorted(stops)):
-                stops.update(self._edges_between(turn, low, high))
+                if high - low > 1:
+                    stops.update(self._edges_between(turn, low, high))
         return sorted(stops)
 
     def _edges_between(self, turn: int, low: int, end: int) -> Iterator[int]:
@@ -174,14 +187,16 @@ class Lever:
             for place, other in self.dependents.turns
         ]
         known = [number for place in bench.frame.roots if (number := numbers[place])]
+        refusals = bench.refusals(self.dependents, numbers)
         roots = None
-        if len(known) == len(bench.frame.roots) and bench.passes(self.dependents, numbers):
+        if len(known) == len(bench.frame.roots) and not refusals:
             roots = tuple([Fraction(*number) for number in known])
         is_advisable = self._may_rise if position > self._below else self._may_fall
         merit = self.dependents.merit
         if merit is not None and _distance(numbers[merit], bench.numbers[merit]) <= 0:
             is_advisable = False
-        return _Trial(roots, is_advisable, distances)
+        conditions = [numbers[place] for place in self.dependents.conditions]
+        return _Trial(roots, is_advisable, distances, conditions, refusals)
 
 
 def levers_of(bench: Bench) -> Iterator[Lever]:
@@ -228,38 +243,32 @@ def gain_together(bench: Bench, levers: Sequence[Lever]) -> Bench | None:
     measures left open, still reaches above the points as they are.
     """
     now = bench.points
-    calculation = bench.frame.calculation
-    root = calculation.nodes[bench.frame.roots[0]]
-    bounds = 0
-
-    def may_gain(trial: Bench, remaining: Sequence[str]) -> bool:
-        nonlocal bounds
-        bounds += 1
-        known = {
-            name: Interval.point(Fraction(*number))
-            for place, name in calculation.symbols
-            if name not in remaining and (number := trial.numbers[place])
-        }
-        most = range_of(root, known).high
-        return most is None or now is None or most > now
+    if now is None:
+        return None
+    as_reported = {lever.measure: lever for lever in levers}
+    budget = MOST_BOUNDS
 
     def search(trial: Bench, remaining: Sequence[str]) -> Bench | None:
-        if not remaining:
-            points = trial.points
-            is_gain = now is not None and points is not None and points > now
-            return trial if is_gain and trial.is_accepted else None
-        if bounds >= MOST_BOUNDS or not may_gain(trial, remaining):
+        nonlocal budget
+        if trial.points is not None and trial.points > now and trial.is_accepted:
+            return trial
+        if not remaining or budget <= 0:
+            return None
+        budget -= 1
+        if not trial.may_exceed(now, remaining):
             return None
         name, *others = remaining
         result = search(trial, others)
         if result is not None:
             return result
-        for value in Lever(trial, name).edges():
-            result = search(trial.moved(name, value), others)
-            if result is not None:
-                return result
-        return None
+        lever = Lever(trial, name) if trial.changes else as_reported[name]
+        results = (search(trial.moved(name, value), others) for value in lever.edges())
+        return next(filter(None, results), None)
 
-    # What comes first is kept if at all possible: an answer may be a fact about the unit, and results come before wholes.
-    ordered = sorted(reversed(levers), key=lambda lever: lever.quantity.unit is not Unit.YES_NO)
-    return search(bench, [lever.measure for lever in ordered])
+    # What comes first is kept if possible: answers, which may be facts about the unit, then the later figures.
+    answers = [lever.measure for lever in levers if lever.quantity.unit is Unit.YES_NO]
+    amounts = [lever.measure for lever in reversed(levers) if lever.measure not in answers]
+    # A part comes before its wholes, which may have to follow it.
+    parts = [pair.part for pair in bench.frame.covenant.parts]
+    amounts.sort(key=lambda name: -parts.count(name.partition("@")[0]))
+    return search(bench, [*answers, *amounts])

@@ -41,12 +41,8 @@ def told(subject: Subject, ready: Ready) -> Iterator[str]:
             continue
         requirement = requirement_of(criterion, evidence_of(bloc, card.stage).of(UNIT))
         if requirement is not None:
-            if not _is_borne_out(
-                requirement,
-                points,
-                bloc,
-                partial(_load_case, subject, ready, ready.cases[number - 1]),
-            ):
+            reload = partial(_load_case, subject, ready, ready.cases[number - 1])
+            if not _is_borne_out(requirement, points, bloc, reload):
                 yield f"case {number} does not earn more with the figures that its account asks for"
         elif _needs_terms(bloc.covenant):
             yield f"the account of case {number} does not say what was missed; give its rule `terms`"

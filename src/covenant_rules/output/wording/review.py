@@ -97,7 +97,7 @@ class Speaker:
             for group in unit.groups(step):
                 *first, last = (self._change(covenant, change) for change in group)
                 told += [(text, None) for text in first]
-                by = unit.moved(group, step)
+                by = unit.moved(group[0], step, *group[1:])
                 if first and by is not None:
                     told.append((_say("together", last, len(group), self.delta(by)), None))
                 else:
