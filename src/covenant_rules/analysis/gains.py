@@ -176,6 +176,8 @@ def title_of(bench: Bench, measure: str) -> Text:
 
 
 def _why_untried(bench: Bench, measure: str) -> Unproved | None:
+    if not bench.is_known:
+        return Unproved.MISSING
     if bench.is_given(measure):
         return Unproved.GIVEN
     if bench.moves_others(measure):
@@ -211,25 +213,23 @@ def _why_unproved(lever: Lever, formulas: Sequence[Node]) -> Unproved | None:
         moves = directions(ranges(formulas))
         if any(moves[one].get(lever.measure) is Direction.UNKNOWN for one in formulas):
             doubt = Unproved.DIRECTION
-    if doubt is not None and not lever.try_every_value(MOST_VALUES):
-        return doubt
-    now = lever.bench.points or Fraction(0)
-    if max(lever.most(advisable=False) or now, now) > max(lever.most() or now, now):
+    if doubt is not None and lever.try_every_value(MOST_VALUES):
+        doubt = None
+    if lever.most(advisable=False) > lever.most():
         return Unproved.GIVEN
-    return None
+    return doubt
 
 
 def _answers(lever: Lever, *, is_proved: bool) -> Iterator[Gain | Stopped]:
     """Yield the nearest change for any more points and for one more, or one for both."""
     bench = lever.bench
-    now, printed_now = (Fraction(*bench.numbers[place] or ()) for place in bench.frame.roots)
+    now, printed_now = bench.roots
     about = (lever.measure, title_of(bench, lever.measure), lever.quantity, lever.value)
     wishes: dict[Fraction, Wish] = {}
     for wish in Wish:
         value = first_undoubted(lever, partial(_is_met, wish, now))
         if value is None:
             most = lever.most()
-            most = now if most is None else max(most, now)
             if is_proved and not wish.is_met(most - now):
                 yield Stopped(*about, most - now, *_what_stops(lever), wish)
             break

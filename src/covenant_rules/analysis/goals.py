@@ -211,14 +211,10 @@ class _Seeker:
         bench = self.bench
         for measure, value in values.items():
             bench = bench.moved(measure, value)
-        roots = [
-            Fraction(*number) for place in bench.frame.roots if (number := bench.numbers[place])
-        ]
-        is_known = len(roots) == len(bench.frame.roots)
-        if self.classes or not is_known or any(map(self._is_compared, values)):
+        if self.classes or not bench.is_known or any(map(self._is_compared, values)):
             standings = score(bloc, stage=stage)
         else:
-            card = self._card(roots)
+            card = self._card(bench.roots)
             new = Result(card, Position(self.unit, self._place(card)), bloc)
             results = tuple(new if one.unit == self.unit else one for one in self.standings)
             standings = evolve(self.standings, bloc=bloc, results=results)
@@ -253,9 +249,10 @@ class _Seeker:
             if value is not None:
                 yield {lever.measure: value}
         free = {lever.measure for lever in self.levers}
-        now = self.bench.points or 0
+        if not free:
+            return
         for values in self._checklists():
-            if values.keys() <= free and self._points_after(values) > now:
+            if values.keys() <= free and self._points_after(values) > self.bench.points:
                 yield values
 
     def _checklists(self) -> Iterator[Mapping[str, Fraction]]:
@@ -270,16 +267,13 @@ class _Seeker:
         bench = self.bench
         for measure, value in values.items():
             bench = bench.moved(measure, value)
-        if bench.points is None or not bench.is_accepted:
-            bench = self.bench
-        return bench.points or Fraction(0)
+        return bench.points if bench.is_accepted else self.bench.points
 
 
 def _best_value(lever: Lever) -> Fraction | None:
     """Return the nearest value that brings the most that was found; None where that is nothing, or has no end."""
     most = lever.most()
-    now = lever.bench.points
-    if most is None or now is None or most <= now:
+    if most <= lever.bench.points:
         return None
     value = first_undoubted(lever, lambda roots: roots[0] >= most)
     if value is not None and not lever.has_limits and lever.is_at_far_end(value):

@@ -252,27 +252,38 @@ class Bench:
         ]
 
     @property
-    def points(self) -> Fraction | None:
-        """The value of the first root, or None while evidence is missing."""
+    def is_known(self) -> bool:
+        """Whether every root has a value; none is searched for while evidence is missing."""
+        return all(self.numbers[place] for place in self.frame.roots)
+
+    @property
+    def roots(self) -> list[Fraction]:
+        """The values of the roots, which must be known."""
+        return [Fraction(*number) for place in self.frame.roots if (number := self.numbers[place])]
+
+    @cached_property
+    def points(self) -> Fraction:
+        """The value of the first root, which must be known."""
         number = self.numbers[self.frame.roots[0]]
-        return None if number is None else Fraction(*number)
+        assert number is not None
+        return Fraction(*number)
 
     @property
     def is_accepted(self) -> bool:
-        """Whether the changed report fails no check that the real one passed."""
+        """Whether the changed report has known roots, and fails no check that the real one passed."""
         changed = map(self.frame.dependents, self.changes)
-        return not any(self.refusals(dependents, self.numbers) for dependents in changed)
+        return self.is_known and not any(self.refusals(one, self.numbers) for one in changed)
 
-    def refusals(self, dependents: Dependents, numbers: Numbers) -> int:
-        """Return how many checks of one measure *numbers* fail that the real report passed."""
-        count = 0
+    def refusals(self, dependents: Dependents, numbers: Numbers) -> set[int]:
+        """Return the places of the checks of one measure that *numbers* fail and the real report passed."""
+        places = set()
         for place, check in dependents.checks:
             number = numbers[place]
             if number is not None and check.refuses(number):
                 before = self.reported[place]
                 if before is None or not check.refuses(before) or _is_worse(number, before, check):
-                    count += 1
-        return count
+                    places.add(place)
+        return places
 
     def is_given(self, name: str) -> bool:
         """Say whether a measure is a plan, a whole or the like, which the unit does not choose."""

@@ -41,6 +41,7 @@ class Restrictions:
 
 def restrictions_of(lines: Sequence[Line], covenant: Covenant) -> Restrictions:
     """Return the restrictions on advice about the measures of *lines*."""
+    standards = _standards(covenant)
     wholes: set[str] = set()
     inner_wholes: set[str] = set()
     days: set[str] = set()
@@ -49,7 +50,7 @@ def restrictions_of(lines: Sequence[Line], covenant: Covenant) -> Restrictions:
         pairs = list(_parts_and_wholes(line, covenant))
         # A whole that is itself a part, as those who passed are of those tested, is still an achievement.
         inner = {whole for _, whole in pairs} & {part for part, _ in pairs}
-        outer = ({whole for _, whole in pairs} | _divisors(line)) - inner
+        outer = ({whole for _, whole in pairs} | _divisors(line, standards)) - inner
         wholes |= outer
         inner_wholes |= inner
         days |= _compared_days(line)
@@ -59,7 +60,7 @@ def restrictions_of(lines: Sequence[Line], covenant: Covenant) -> Restrictions:
             elif line.effect is not Effect.VETO:
                 results[measure].append(line.formula)
     return Restrictions(
-        fixed=_standards(covenant) | (wholes - results.keys()),
+        fixed=standards | (wholes - results.keys()),
         never_lower=frozenset(inner_wholes),
         never_higher=frozenset(days),
         merits={measure: tree.add(*results[measure]) for measure in wholes & results.keys()},
@@ -102,11 +103,10 @@ def _kinds_of_unit(line: Line) -> Iterator[str]:
     for node in arrange([line.formula]):
         match node:
             case Apply(op, (one, other, *_)) if op in (*_COMPARISONS, Op.SUBTRACT, Op.STEPS):
-                for result, threshold in ((one, other), (other, one)):
-                    if _has_amounts(result) and not _has_amounts(threshold) and op in _COMPARISONS:
-                        yield from _measures(threshold)
-                if op not in _COMPARISONS and _has_amounts(one) and not _has_amounts(other):
+                if _has_amounts(one) and not _has_amounts(other):
                     yield from _measures(other)
+                elif _has_amounts(other) and not _has_amounts(one) and op in _COMPARISONS:
+                    yield from _measures(one)
             case Apply(Op.WHEN, (choice, Apply(first) as then, Apply(second) as otherwise)):
                 is_choice_of_tests = first in CONDITIONS and second in CONDITIONS
                 if (
@@ -122,20 +122,15 @@ def _has_amounts(*nodes: Node) -> bool:
     return Unit.DATE in units or not units.issubset(IN_WORDS)
 
 
-def _divisors(line: Line) -> set[str]:
-    """Return the measures by which a line divides other figures, and which are not among those."""
-    above: set[str] = set()
-    below: set[str] = set()
+def _divisors(line: Line, standards: frozenset[str]) -> set[str]:
+    """Return the measures by which a line divides a result. `late` in `on_time / (on_time + late)` is none."""
+    wholes: set[str] = set()
     for node in arrange([line.formula]):
-        if isinstance(node, Apply) and node.op in _QUOTIENTS and _measures(node.args[0]):
+        if isinstance(node, Apply) and node.op in _QUOTIENTS:
             divisors = _measures(node.args[1])
-            dividends = _measures(node.args[0])
-            if len(divisors) == 1 and dividends - divisors:
-                below |= divisors
-            elif divisors:
-                above |= dividends
-                below |= divisors - dividends
-    return below - above
+            if _measures(node.args[0]) - divisors - standards:
+                wholes |= divisors
+    return wholes
 
 
 def _parts_and_wholes(line: Line, covenant: Covenant) -> Iterator[tuple[str, str]]:

@@ -33,7 +33,7 @@ class _Trial(NamedTuple):
     is_advisable: bool
     distances: Sequence[float]
     conditions: Sequence[Pair | None]
-    refusals: int
+    refusals: set[int]
 
 
 class Lever:
@@ -78,17 +78,17 @@ class Lever:
         values = [position * self._grain for position in positions if position is not None]
         return min(values, key=lambda value: abs(value - self.value), default=None)
 
-    def most(self, *, advisable: bool = True) -> Fraction | None:
-        """Return the most points found at any value that a report may give, or only at an *advisable* one."""
+    def most(self, *, advisable: bool = True) -> Fraction:
+        """Return the most points found, the present ones included, at *advisable* values or at any."""
         trials = map(self._trial, self._stops)
-        return max(
-            (one.roots[0] for one in trials if one.roots and (one.is_advisable or not advisable)),
-            default=None,
-        )
+        found = [
+            one.roots[0] for one in trials if one.roots and (one.is_advisable or not advisable)
+        ]
+        return max([self.bench.points, *found])
 
     def ends_that_lose_nothing(self) -> list[Fraction]:
         """Return the lowest and the highest value that a report may give without losing points."""
-        now = self.bench.points or 0
+        now = self.bench.points
         trials = {stop: self._trial(stop).roots for stop in self._stops}
         stops = [stop for stop, roots in trials.items() if roots and roots[0] >= now]
         ends = {stop * self._grain for stop in (*stops[:1], *stops[-1:])}
@@ -123,7 +123,7 @@ class Lever:
                 stop
                 for stop, (before, trial) in zip(way[1:], pairwise(trials), strict=True)
                 if trial.is_advisable
-                if trial.conditions != before.conditions or trial.refusals < before.refusals
+                if trial.conditions != before.conditions or before.refusals - trial.refusals
             ]
         positions.sort(key=lambda position: abs(position - self._below))
         return [position * self._grain for position in positions]
@@ -202,7 +202,9 @@ class Lever:
 def levers_of(bench: Bench) -> Iterator[Lever]:
     """Yield a lever for each measure that the unit may be advised to change."""
     for name in bench.measures:
-        if not (bench.is_given(name) or bench.is_stated(name) or bench.moves_others(name)):
+        if bench.is_known and not (
+            bench.is_given(name) or bench.is_stated(name) or bench.moves_others(name)
+        ):
             yield Lever(bench, name)
 
 
@@ -243,14 +245,12 @@ def gain_together(bench: Bench, levers: Sequence[Lever]) -> Bench | None:
     measures left open, still reaches above the points as they are.
     """
     now = bench.points
-    if now is None:
-        return None
     as_reported = {lever.measure: lever for lever in levers}
     budget = MOST_BOUNDS
 
     def search(trial: Bench, remaining: Sequence[str]) -> Bench | None:
         nonlocal budget
-        if trial.points is not None and trial.points > now and trial.is_accepted:
+        if trial.is_accepted and trial.points > now:
             return trial
         if not remaining or budget <= 0:
             return None

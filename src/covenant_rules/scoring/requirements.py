@@ -48,7 +48,7 @@ def requirement_of(criterion: Criterion, evidence: UnitEvidence) -> Requirement 
     moved = _best_change(bench, levers, criterion.points)
     if moved is None and len(levers) > 1:
         moved = gain_together(bench, levers)
-    if moved is None or moved.points is None or not _gains_overall(bench, moved):
+    if moved is None or not _gains_overall(bench, moved):
         return None
     values = {name: moved.changes[name] for name in bench.measures if name in moved.changes}
     return Requirement(values, moved.points, periods[0])
@@ -56,11 +56,10 @@ def requirement_of(criterion: Criterion, evidence: UnitEvidence) -> Requirement 
 
 def _best_change(bench: Bench, levers: Sequence[Lever], standard: Fraction) -> Bench | None:
     """Return the bench after the one change that comes nearest to the *standard*."""
-    now = bench.points
     changes = []
     for lever in levers:
         most = lever.most()
-        if most is None or now is None or most <= now:
+        if most <= bench.points:
             continue
         aim = min(most, standard)
         value = lever.first(lambda roots: roots[0] >= aim)  # noqa: B023  (called at once)

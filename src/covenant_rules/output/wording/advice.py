@@ -14,7 +14,12 @@ from covenant_rules.model.caps import CAPS
 from covenant_rules.output.wording.missing import missing
 from covenant_rules.output.wording.standings import node_names
 from covenant_rules.scoring.statement.musts import format_difference
-from covenant_rules.scoring.statement.numbers import format_figure, format_points
+from covenant_rules.scoring.statement.numbers import (
+    as_decimal,
+    format_figure,
+    format_number,
+    format_points,
+)
 from covenant_rules.scoring.statement.phrases import lower_first
 from covenant_rules.scoring.statement.titles import item_title, printed_number, with_period
 from covenant_rules.text.language import Language, Text, decimal_places, word, words
@@ -119,7 +124,7 @@ def _say(key: str, *values: object) -> Text:
 
 
 def _points(value: Fraction) -> Text:
-    return Text.each(partial(format_figure, value, POINTS))
+    return Text.each(partial(format_figure, as_decimal(value), POINTS))
 
 
 def _number(value: Fraction) -> Text:
@@ -158,7 +163,11 @@ def _move(quantity: Quantity, before: Fraction, after: Fraction) -> Text:
         return _say("move_day", *ends)
     if quantity.unit in IN_WORDS:
         return _say("move_other", *ends)
-    difference = Text.each(partial(format_difference, before, after, quantity))
+    if quantity.unit is Unit.PERCENT:
+        difference = Text.each(partial(format_difference, before, after, quantity))
+    else:  # the unit is said once
+        ends[0] = Text.each(partial(format_number, before))
+        difference = Text.each(partial(format_number, abs(after - before)))
     return _say("move_up" if after > before else "move_down", *ends, difference)
 
 

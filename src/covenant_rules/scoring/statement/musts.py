@@ -12,9 +12,6 @@ from covenant_rules.scoring.statement.numbers import format_figure, rounded_besi
 from covenant_rules.scoring.statement.phrases import figure_title, lower_first
 from covenant_rules.text.language import Language, say
 
-# The unit in which two figures differ, where it is not their own.
-_DIFFERENCES = {Unit.PERCENT: Unit.PERCENTAGE_POINT, Unit.DATE: Unit.DAY}
-
 
 def must_sentence(criterion: Criterion, evidence: UnitEvidence, language: Language) -> str | None:
     """Return which figures would give *criterion* how many points, or None where none were found."""
@@ -39,8 +36,8 @@ def must_sentence(criterion: Criterion, evidence: UnitEvidence, language: Langua
 def format_difference(
     first: Fraction, second: Fraction, quantity: Quantity, language: Language
 ) -> str:
-    """Return how far two figures lie apart: rates by percentage points, dates by days."""
-    unit = _DIFFERENCES.get(quantity.unit, quantity.unit)
+    """Return how far two figures lie apart; rates differ by percentage points."""
+    unit = Unit.PERCENTAGE_POINT if quantity.unit is Unit.PERCENT else quantity.unit
     return format_figure(abs(first - second), Quantity(unit), language)
 
 
