@@ -169,27 +169,78 @@ def test_the_step_of_a_judgement_is_kept(answer):
     assert (found[Wish.POINT].most, found[Wish.POINT].value) == (F("0.5"), F("4.5"))
 
 
-def test_what_is_not_proved_is_not_claimed(tmp_path):
-    """Bands that rise and fall again prove nothing, so nothing is claimed of their measure."""
-    bands = 'award: core.banded, with: {table: {">= 90": 2, "80 ..< 90": 4, "< 80": 3}}, from: {value: r}'
-    bloc = load_bloc(tmp_path, one_criterion(bands, measures={"r": RATE}), UNIT, "a,final,r,79,")
-    found = gains(bloc, score(bloc)["a"].card)
-    assert (found.gains, found.stopped) == ((), ())
-    assert {key: why for key, (_, why) in found.unproved.items()} == {"r": Unproved.DIRECTION}
+HUMP = 'award: core.banded, with: {table: {">= 90": 2, "80 ..< 90": 4, "< 80": 3}}, from: {value: r}'
 
 
-def test_what_moves_the_points_of_others_is_not_claimed(tmp_path):
-    """A bonus for more than the bloc's mean moves with the reports of all, so nothing is claimed of it."""
+def gains_of(tmp_path, sheet, reports, units=UNIT):
+    bloc = load_bloc(tmp_path, sheet, units, reports)
+    return gains(bloc, score(bloc)["a"].card)
+
+
+@pytest.mark.parametrize(("before", "after", "gained"), [(79, 80, 1), (95, F("89.9"), 2)])
+def test_without_a_direction_a_gain_is_claimed_but_not_as_the_smallest(tmp_path, before, after, gained):
+    found = gains_of(tmp_path, one_criterion(HUMP, measures={"r": RATE}), f"a,final,r,{before},")
+    assert [(one.after, one.exact, one.is_smallest) for one in found.gains] == [(after, gained, False)]
+    assert (found.stopped, found.unproved) == ((), {})
+
+
+def test_that_nothing_gains_is_claimed_only_where_every_value_was_tried(tmp_path):
+    """In the best band, 1,001 values of a rate are too many to try, and 101 of a count are not."""
+    rate = gains_of(tmp_path, one_criterion(HUMP, measures={"r": RATE}), "a,final,r,85,")
+    count = gains_of(tmp_path, one_criterion(HUMP, measures={"r": COUNT}), "a,final,r,85,")
+    assert (rate.stopped, rate.unproved["r"][1]) == ((), Unproved.DIRECTION)
+    assert ([one.most for one in count.stopped], count.unproved) == ([0], {})
+
+
+def test_a_gain_counts_what_the_figure_does_to_the_mean_of_the_bloc(tmp_path):
+    """Beside 5, the mean passes 5 when a has 6: 0.2 for two more cases, and the bonus of 1."""
     line = "award: core.per_case, with: {each: 0.1}, from: {count: n}"
     mean = "bonus: core.banded, with: {table: {'> 5': 1, '<= 5': 0}}, from: {value: {bloc: mean, of: n}}"
-    bloc = load_bloc(
-        tmp_path,
-        one_criterion(line, mean, measures={"n": COUNT}),
-        UNITS,
-        "a,final,n,4,\nb,final,n,5,",
-    )
+    sheet = one_criterion(line, mean, measures={"n": COUNT})
+    found = gains_of(tmp_path, sheet, "a,final,n,4,\nb,final,n,5,", UNITS)
+    assert [(one.after, one.exact) for one in found.gains] == [(5, F("0.1")), (6, F("1.2"))]
+
+
+def test_zero_tolerance_asks_for_none(answer):
+    sheet = one_criterion("award: core.none_allowed, from: {count: n}", measures={"n": COUNT})
+    found = answer(sheet, "a,final,n,2,", "n")[Wish.POINT]
+    assert (found.after, found.exact) == (0, 5)
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "award: core.achievement, with: {target: {from: m}}, from: {actual: n}",
+        "award: core.percentage, from: {value: {ratio: {of: n, to: m, if_zero: 100}, low: 0, high: 100}}",
+    ],
+)
+def test_neither_gains_nor_goals_lower_a_plan_or_a_whole(tmp_path, line):
+    bloc = load_bloc(tmp_path, one_criterion(line, measures={"n": COUNT, "m": COUNT}), UNIT, "a,final,n,10,\na,final,m,20,")
     found = gains(bloc, score(bloc)["a"].card)
-    assert {key: why for key, (_, why) in found.unproved.items()} == {"n": Unproved.COMPARED}
+    ways = seek(score(bloc), "a", Goal(total=F(5))).ways
+    assert ({one.measure for one in found.gains}, found.unproved["m"][1]) == ({"n"}, Unproved.GIVEN)
+    assert [(change.measure, change.after) for way in ways for change in way.changes] == [("n", 20)]
+
+
+def test_no_per_cent_is_advised_that_would_be_taken_for_a_fraction(tmp_path):
+    """Beside 90 and 95, a report of 0.1 or of 1 gets a warning that 10 or 100 % may be meant."""
+    units = "units: [" + ", ".join(f"{{unit: {name}, title: {name}}}" for name in "abc") + "]\n"
+    sheet = one_criterion("award: core.percentage, from: {value: r}", measures={"r": RATE})
+    others = "\nb,final,r,90,\nc,final,r,95,"
+    for gain in gains_of(tmp_path, sheet, "a,final,r,0," + others, units).gains:
+        advised = load_bloc(tmp_path, sheet, units, f"a,final,r,{float(gain.after)},{others}")
+        assert not {"W504", "W655"} & {warning.code for warning in advised.warnings}
+    steep = one_criterion("award: core.banded, with: {table: {'>= 0.8': 5, '< 0.8': 0}}, from: {value: r}", measures={"r": RATE})
+    (gain,) = gains_of(tmp_path, steep, "a,final,r,0," + others, units).gains
+    assert (gain.after, gain.is_smallest) == (F("1.1"), False)
+
+
+def test_a_goal_is_reached_by_a_whole_checklist(tmp_path):
+    """Only no case of either kind earns the 5 points."""
+    line = "award: core.none_allowed, from: {count: {sum: {n: 1, m: 1}}}"
+    bloc = load_bloc(tmp_path, one_criterion(line, measures={"n": COUNT, "m": COUNT}), UNIT, "a,final,n,2,\na,final,m,3,")
+    way = seek(score(bloc), "a", Goal(total=F(5))).combined
+    assert ({change.measure: change.after for change in way.changes}, way.total) == ({"n": 0, "m": 0}, 5)
 
 
 def test_while_evidence_is_missing_nothing_is_claimed(tmp_path):

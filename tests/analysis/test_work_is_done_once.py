@@ -65,11 +65,11 @@ def test_a_scenario_counts_a_target_that_falls_below_its_floor():
 def test_gains_prepare_a_covenant_once_for_all_units():
     bloc = cr.load(covenant(), reports=[{"unit": name, "a": 60, "b": 100} for name in ("x", "y", "z")])
 
-    with patch.object(gains, "reported_sources", wraps=gains.reported_sources) as sources:
+    with patch.object(gains, "Frame", wraps=gains.Frame) as frames:
         points = [[gain.after for gain in gains.gains(bloc, result.card).gains] for result in cr.score(bloc)]
 
     assert points == [[Fraction("60.1"), 62]] * 3
-    assert sources.call_count == 1
+    assert frames.call_count == 1
 
 
 @pytest.mark.slow
@@ -79,7 +79,7 @@ def test_the_limit_of_a_page_counts_periods(limit, units_tried):
     figures = {f"{measure}@{period.id}": 50 for measure in ("a", "b") for period in periods}
     standings = cr.score(cr.load(covenant(periods=periods), reports=[{"unit": name, **figures} for name in ("x", "y")]))
 
-    with patch.object(page, "MOST_TRIED", limit), patch.object(page, "gains_at", wraps=page.gains_at) as gains_at:
+    with patch.object(page, "MOST_TRIED", limit), patch.object(page, "gains", wraps=page.gains) as searches:
         cr.render(standings, "html")
 
-    assert gains_at.call_count == units_tried
+    assert searches.call_count == units_tried

@@ -1,6 +1,7 @@
 """Whoever loses points is told what was missed, and a form states the thresholds."""
 
 import random
+import re
 from datetime import date
 from fractions import Fraction
 from typing import Annotated
@@ -9,10 +10,10 @@ import pytest
 from tests.support.one_criterion import covenant_of, points, scored
 
 import covenant_rules as cr
-from covenant_rules.formula.tree import Symbol
 from covenant_rules.plugin import Citation, Number, Points, Quantity, Sector
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.scoring.statement.needs import missed_outcomes, untold_shortfalls
+from covenant_rules.scoring.requirements import Requirement, requirement_of
+from covenant_rules.scoring.statement.rows import statement
 from covenant_rules.testing import told_checks
 from covenant_rules.testing.subject import subject
 
@@ -49,16 +50,106 @@ def test_all_that_the_next_class_needs_is_named():
     assert "people of excellent fitness must" not in text
 
 
-def test_a_total_is_held_against_its_threshold():
+def test_a_total_that_lacks_one_point_is_made_up_by_one_mark():
     text = account("communes.legal_access", {**MARKS, "heads_punished": 0}, "vi", **MAXIMA)
 
-    assert "tổng số phải đạt 80 điểm, hiện là 79 điểm, còn thiếu 1 điểm" in text
+    assert "phải đạt 9 điểm, hiện là 8 điểm, còn thiếu 1 điểm" in text
 
 
-def test_two_figures_that_are_compared_are_both_named():
-    assert "traffic accidents (10) must be below accidents in the year before (10)" in account(
-        "communes.traffic", TRAFFIC
-    )
+def test_the_year_before_is_never_to_be_changed():
+    text = account("communes.traffic", TRAFFIC)
+
+    assert "For 10 points: traffic accidents must be at most 9, and is 10, which is 1 over." in text
+
+
+def test_a_whole_follows_its_part():
+    figures = {"communes": 20, **{f"communes_lower_secondary_{level}": 19 for level in (1, 2, 3)}}
+
+    text = account("districts.lower_secondary_education", figures, target="mức độ 3")
+
+    assert "For 10 points, all of these:" in text
+    assert text.count("must reach 20, and is 19") == 3
+
+
+def measure(title, unit="count", **keys):
+    return {"title": title, "unit": unit, **({"low": 0, "high": 1000} if unit == "count" else {}), **keys}
+
+
+def musts(criterion, measures, figures, others=(), language="en", **keys):
+    """Return the advice in the account of a unit whose covenant has one criterion."""
+    covenant = covenant_of({"title": "One", **criterion}, measures=measures, **keys)
+    units = {"a": figures, **{f"other-{number}": one for number, one in enumerate(others)}}
+    rows = statement(scored(covenant, units)["a"].ledger, language)
+    return [text for row in rows for text in row.sentences if re.search("must|phải", text)]
+
+
+def achievement(target):
+    return {"rule": "core.achievement", "with": {"target": target}, "from": {"actual": "done"}}
+
+
+def test_a_plan_is_not_lowered_though_that_would_be_the_only_way():
+    """At most 50 can be done, which is half of the plan: 5 of 10 points."""
+    measures = {"done": measure("Done", high=50), "aim": measure("Aim")}
+
+    told = musts(achievement({"from": "aim"}), measures, {"done": 20, "aim": 100})
+
+    assert told == ["For 5 points: done must reach 50, and is 20, which is 30 short."]
+
+
+@pytest.mark.parametrize(("aggregate", "needed"), [("maximum", 90), ("mean", 70), ("median", 50)])
+def test_the_unit_counts_in_the_aggregate_that_it_must_reach(aggregate, needed):
+    """Beside 50 and 90, a unit is at the mean of the three from 70 on, and is their median from 50 on."""
+    criterion = achievement({"from": {"bloc": aggregate, "of": "done"}})
+
+    (told,) = musts(criterion, {"done": measure("Done")}, {"done": 10}, [{"done": 50}, {"done": 90}])
+
+    assert told.startswith(f"For 10 points: done must reach {needed},")
+
+
+def test_a_late_day_is_to_be_earlier_and_the_deadline_stays():
+    measures = {"sent": measure("Day sent", "date"), "due": measure("Deadline", "date")}
+    days = {"sum": {"sent": 1, "due": -1}}
+    lines = [{"award": "core.full"}, {"penalty": "core.per_day", "with": {"each": 1}, "from": {"days": days}}]
+    figures = {"sent": "2026-12-12", "due": "2026-12-10"}
+    measures = {name: {**one, "low": "2026-01-01", "high": "2026-12-31"} for name, one in measures.items()}
+
+    told = musts({"lines": lines}, measures, figures)
+
+    assert told == ["For 10 points: day sent must be 2026-12-10 or earlier, and is 2026-12-12."]
+
+
+def test_points_given_by_judgement_get_no_advice():
+    covenant = covenant_of({"title": "One", "graded": 0.5})
+    (name,) = cr.load(covenant).covenant.measures
+
+    assert "must" not in scored(covenant, {"a": {name: 6}})["a"].ledger.text("en")
+
+
+def test_of_several_periods_the_worst_is_named():
+    periods = [{"id": name, "title": name.upper(), "weight": 1} for name in ("q1", "q2", "q3")]
+    figures = {"done@q1": 70, "done@q2": 40, "done@q3": 80}
+
+    told = musts(achievement(80), {"done": measure("Done")}, figures, periods=periods)
+
+    assert told == ["Q2: for 10 points: done must reach 80, and is 40, which is 40 short."]
+
+
+def test_nothing_is_asked_for_that_brings_a_veto():
+    """From 61 on the veto strikes, so 60 of 80 is the most: 7.5 points."""
+    veto = {"veto": "core.banded", "with": {"table": {"> 60": 1, "<= 60": 0}}, "from": {"value": "done"}}
+    award = {"award": "core.achievement", "with": {"target": 80}, "from": {"actual": "done"}}
+
+    told = musts({"lines": [award, veto]}, {"done": measure("Done")}, {"done": 40})
+
+    assert told == ["For 7.5 points: done must reach 60, and is 40, which is 20 short."]
+
+
+def test_nothing_is_asked_for_that_costs_more_in_another_criterion():
+    """40 more would bring 5 points here, and cost 8 there."""
+    other = {"title": "Two", "rule": "core.declining", "with": {"each": 0.2}, "from": {"count": "done"}}
+    covenant = covenant_of({"title": "One", **achievement(40), "points": 5}, other, measures={"done": measure("Done")})
+
+    assert "must" not in scored(covenant, {"a": {"done": 0}})["a"].ledger.text("en")
 
 
 def test_the_part_is_asked_for_and_not_a_smaller_whole():
@@ -80,12 +171,6 @@ def test_nobody_is_told_to_be_another_kind_of_unit():
 
     assert "must reach 51,000" in text
     assert "must be no" not in text
-
-
-def test_a_target_that_the_results_name_is_not_said_twice():
-    assert "For more" not in account(
-        "police.clearance", {"solved_cases": 74, "offences": 100}, target=75
-    )
 
 
 def test_steps_say_their_direction_and_unit():
@@ -168,19 +253,32 @@ def test_the_kit_finds_an_account_without_a_reason(monkeypatch):
     registry = library()
     ready = registry.ready("library.standard")
     monkeypatch.setattr(told_checks, "registry_with", lambda _: registry)
-    monkeypatch.setattr(told_checks, "untold_shortfalls", lambda *_: [])
-    monkeypatch.setattr(told_checks, "missed_outcomes", lambda *_: [])
+    assert not list(told_checks.told(subject("core"), ready))
+    monkeypatch.setattr(told_checks, "requirement_of", lambda *_: None)
 
     assert "does not say what was missed" in next(told_checks.told(subject("core"), ready))
+
+
+@pytest.mark.parametrize(("returned", "is_true"), [(93, True), (92, False), (1001, False)])
+def test_the_kit_follows_the_advice_of_an_account(returned, is_true, monkeypatch):
+    registry = library()
+    advice = Requirement({"library.returned": Fraction(returned), "library.lost": Fraction(3)}, Fraction(10), None)
+    monkeypatch.setattr(told_checks, "registry_with", lambda _: registry)
+    monkeypatch.setattr(told_checks, "requirement_of", lambda *_: advice)
+
+    failures = list(told_checks.told(subject("core"), registry.ready("library.standard")))
+
+    assert failures == ([] if is_true else ["case 1 does not earn more with the figures that its account asks for"])
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "sector", ["police", "courts", "military", "oversight", "districts", "communes"]
 )
-def test_on_other_figures_a_loser_has_a_reason_and_the_advice_is_true(sector):
-    """Worked cases are shaken. Whoever then lacks points is told why, and doing as told earns more."""
+def test_on_other_figures_the_advice_is_true(sector):
+    """Worked cases are shaken. Nine in ten who then lack points get advice, and doing as told earns more."""
     chance = random.Random(sector)
+    has_advice = []
     for ready in cr.Registry.discover().ready_criteria:
         case = chance.choice(ready.cases)
         if not ready.id.startswith(sector) or not case.get("figures"):
@@ -210,24 +308,18 @@ def test_on_other_figures_a_loser_has_a_reason_and_the_advice_is_true(sector):
             ):
                 continue
             evidence = evidence_of(bloc, bloc.reports[0].stage).of(unit)
-            shortfalls = list(untold_shortfalls(criterion, evidence, None))
-            missed = missed_outcomes(criterion, evidence, None)
-            assert shortfalls or missed, (ready.id, row)
-            is_all = not any(outcome.indicator.quantity.names == () for outcome in missed)
-            if (
-                is_all
-                and shortfalls
-                and all(isinstance(one.figure, Symbol) and not one.is_strict for one in shortfalls)
-            ):
-                advised[unit] = row | {
-                    one.figure.name: typed(one.needed, one.quantity) for one in shortfalls
-                }
+            requirement = requirement_of(criterion, evidence)
+            has_advice.append(requirement is not None)
+            if requirement is not None:
+                values = requirement.values.items()
+                advised[unit] = row | {name: typed(value, measures[name].quantity) for name, value in values}
         after = points(scored(covenant, advised)) if advised else {}
         assert [
             (ready.id, figures[unit], advised[unit])
             for unit in advised
             if after[unit] <= before[unit]
         ] == []
+    assert sum(has_advice) >= 0.9 * len(has_advice) > 0
 
 
 def typed(value, quantity):

@@ -89,7 +89,7 @@ def test_a_claimed_gain_is_gained_and_by_no_smaller_change():
             assert after.unrounded.exact - card.unrounded.exact == gain.exact
             assert after.total.exact - card.total.exact == gain.printed
             assert gain.wish.is_met(after.unrounded.exact - card.unrounded.exact)
-            values = smaller(bloc, card.unit, gain.measure, gain.before, gain.after)
+            values = smaller(bloc, card.unit, gain.measure, gain.before, gain.after) if gain.is_smallest else []
             for value in [*values[:3], *values[-1:]]:
                 less = again(gain.measure, value).unrounded.exact - card.unrounded.exact
                 assert not gain.wish.is_met(less)

@@ -115,7 +115,7 @@ class Lever:
         return True
 
     def edges(self) -> list[Fraction]:
-        """Return the first value beyond each edge at which a condition changes or a check is met, the nearest first."""
+        """Return the values beyond each edge that changes a condition or meets a check, nearest first; then the ends."""
         positions = []
         for way in self._ways():
             trials = [self._trial(stop) for stop in way]
@@ -126,7 +126,14 @@ class Lever:
                 if trial.conditions != before.conditions or before.refusals - trial.refusals
             ]
         positions.sort(key=lambda position: abs(position - self._below))
-        return [position * self._grain for position in positions]
+        # In a sum that must be small or large, no single term passes an edge.
+        positions += [
+            end
+            for end in (self._lowest, self._highest)
+            if end not in positions and self._trial(end).is_advisable
+        ]
+        values = (position * self._grain for position in positions)
+        return [value for value in values if value != self.value and not self.is_at_far_end(value)]
 
     def _ways(self) -> tuple[list[int], list[int]]:
         """Return the stops upwards and downwards, each from the reported value."""

@@ -47,6 +47,7 @@ def requirement_of(criterion: Criterion, evidence: UnitEvidence) -> Requirement 
     levers = [lever for lever in levers_of(bench) if search.may_move(lever)]
     moved = _best_change(bench, levers, criterion.points)
     if moved is None and len(levers) > 1:
+        levers.sort(key=search.position_of)
         moved = gain_together(bench, levers)
     if moved is None or not _gains_overall(bench, moved):
         return None
@@ -96,6 +97,15 @@ class _CriterionSearch:
             return False
         units = lever.bench.evidence.bloc.registrations
         return not lever.dependents.aggregates or len(units) <= MOST_COMPARED
+
+    def position_of(self, lever: Lever) -> int:
+        """Return where a figure stands in the evidence of the lines; rules name a result before its base."""
+        sources = (
+            source.node for line in self._criterion.lines for source in line.sources.values()
+        )
+        names = [symbol.name for symbol in symbols(*sources)]
+        measure = lever.measure.partition("@")[0]
+        return names.index(measure) if measure in names else len(names)
 
     def short_periods(self, evidence: UnitEvidence) -> list[str | None]:
         """Return the periods in which the unit's figures give less than the standard, the worst first."""
