@@ -201,6 +201,14 @@ def test_a_gain_counts_what_the_figure_does_to_the_mean_of_the_bloc(tmp_path):
     assert [(one.after, one.exact) for one in found.gains] == [(5, F("0.1")), (6, F("1.2"))]
 
 
+def test_a_measure_of_one_value_need_not_be_reported(answer):
+    """50 on a base of 100 are 2.5 of 5 points; 70 are one point more."""
+    base = COUNT.replace("low: 0", "low: 100")
+    line = "award: core.achievement, with: {target: {from: base}}, from: {actual: n}"
+    found = answer(one_criterion(line, measures={"n": COUNT, "base": base}), "a,final,n,50,", "n")
+    assert found[Wish.POINT].after == 70
+
+
 def test_zero_tolerance_asks_for_none(answer):
     sheet = one_criterion("award: core.none_allowed, from: {count: n}", measures={"n": COUNT})
     found = answer(sheet, "a,final,n,2,", "n")[Wish.POINT]

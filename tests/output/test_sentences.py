@@ -46,7 +46,7 @@ def ledger(line, figures, registry=None):
 def sentence(account, language="en"):
     lines = [line.strip() for line in account.text(language, "1.1").splitlines()]
     return next(
-        line for line in reversed(lines) if not line.startswith(("For more points", "Để được thêm"))
+        line for line in reversed(lines) if not re.search(r" must | phải (đạt|là) .*hiện là|^Để ", line)
     )
 
 

@@ -37,18 +37,11 @@ def bloc_of(rule):
     )
 
 
-@pytest.mark.parametrize(
-    ("rule", "advice"),
-    [
-        ("forest.within", "13 %"),
-        ("forest.burnt", "For the most that this gives: rate must be at most 13 %"),
-    ],
-)
-def test_a_value_is_called_needed_only_if_nothing_short_of_it_earns_more(rule, advice):
+@pytest.mark.parametrize("rule", ["forest.within", "forest.burnt"])
+def test_the_value_that_earns_the_standard_points_is_named(rule):
     account = cr.evaluate(bloc_of(rule), {"x": 17, "y": "high"}).text("en")
 
-    assert advice in account
-    assert ("For the most" in account) == (rule == "forest.burnt")
+    assert "For 10 points: rate must be at most 13 %" in account
 
 
 def test_a_factor_of_a_rule_is_not_tried_as_a_level():

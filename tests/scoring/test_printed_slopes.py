@@ -83,5 +83,5 @@ def test_advice_leads_to_the_nearest_figure_with_the_most_points():
     too_few = cr.evaluate(bloc, {"x": 3}).text("en")
     too_many = cr.evaluate(bloc, {"x": 25}).text("en")
 
-    assert "For the most that this gives: cases must reach 18" in too_few
-    assert "For the most that this gives: cases must be at most 20" in too_many
+    assert " points: cases must reach 18" in too_few
+    assert " points: cases must be at most 20" in too_many

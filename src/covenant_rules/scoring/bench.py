@@ -238,6 +238,14 @@ class Bench:
     def of(cls, frame: Frame, evidence: UnitEvidence) -> Bench:
         """Return the bench of a unit as it reported."""
         numbers, _ = frame.formulas.compute(evidence)
+        if None in numbers:
+            # Nobody need report a measure that has only one value, such as the base of an index.
+            for place, _name in frame.calculation.symbols:
+                symbol = frame.calculation.nodes[place]
+                only = symbol.quantity.range.exact if isinstance(symbol, Symbol) else None
+                if numbers[place] is None and only is not None:
+                    numbers[place] = only.as_integer_ratio()
+            frame.calculation.run(numbers, has_gaps=True)
         return cls(frame, evidence, numbers, numbers, {})
 
     @property
@@ -360,7 +368,8 @@ class Bench:
                         aggregate, value_of(measure, own), self._others(measure)
                     ).exact
                     numbers[place] = None if exact is None else exact.as_integer_ratio()
-        has_gaps = self._has_gaps
+        # An aggregate may come to depend on a unit that has not reported.
+        has_gaps = self._has_gaps or bool(dependents.aggregates)
         if has_gaps:
             for place, *_ in dependents.calculation.steps:
                 numbers[place] = None
