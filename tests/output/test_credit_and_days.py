@@ -26,7 +26,7 @@ def test_a_part_and_its_whole_are_credited_together():
 
     notes = [note.en.rpartition("] ")[2] for note in speaker.notes(speaker.found.units[0])]
 
-    assert sorted(notes) == ["cases: 3 → 2 (+1)", "part: 40 → 70", "whole: 80 → 70 (these 2 changes together: +5)"]
+    assert sorted(notes) == ["cases: 3 → 2 (+1.00)", "part: 40 → 70", "whole: 80 → 70 (these 2 changes together: +5.00)"]
 
 
 def test_a_delay_is_one_day_less_another():

@@ -115,7 +115,7 @@ class Lever:
         return True
 
     def edges(self) -> list[Fraction]:
-        """Return the values beyond each edge that changes a condition or meets a check, nearest first; then the ends."""
+        """Return the values, nearest first, at which a condition changes or a check is met; then the ends."""
         positions = []
         for way in self._ways():
             trials = [self._trial(stop) for stop in way]
