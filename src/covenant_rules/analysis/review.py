@@ -107,17 +107,33 @@ class UnitReview:
         """Return for each step the changes that count for *row*."""
         return tuple(tuple(one for one in step if _counts(one, row)) for step in self.steps)
 
-    def moved(self, change: EntryChange, step: int) -> Points:
-        """Return by how much the criteria, or else contents, of a change moved in its step.
+    def moved(self, change: EntryChange, step: int, *others: EntryChange) -> Points:
+        """Return by how much the criteria, or else contents, of a change and any *others* moved in their step.
 
         Changes that count for the same criterion share what moved there.
         """
         for kind in (CRITERION, CONTENT):
-            rows = (row for row in self.rows if row.kind == kind and _counts(change, row))
+            rows = [row for row in self.rows if row.kind == kind]
+            rows = [row for row in rows if any(_counts(one, row) for one in (change, *others))]
             known = [delta for row in rows if (delta := row.deltas[step]) is not None]
             if known:
                 return reduce(add, known)
         return None
+
+    def groups(self, step: int) -> list[list[EntryChange]]:
+        """Return the changes of a step, grouped where they share a criterion, whose points cannot be split."""
+        criteria = {row.node for row in self.rows if row.kind == CRITERION}
+        changes = self.steps[step]
+        groups: list[tuple[list[int], set[str]]] = []
+        for number, change in enumerate(changes):
+            numbers = [number]
+            shared = criteria.intersection(change.nodes)
+            for earlier, nodes in [group for group in groups if group[1] & shared]:
+                groups.remove((earlier, nodes))
+                numbers += earlier
+                shared |= nodes
+            groups.append((sorted(numbers), shared))
+        return [[changes[number] for number in numbers] for numbers, _ in sorted(groups)]
 
 
 def _counts(change: EntryChange, row: NodeReview) -> bool:
