@@ -91,6 +91,20 @@ class Ranking:
 
 
 @frozen
+class Making:
+    """How a source is made of others, for its words: the formula of a median no longer shows that it is one.
+
+    Attributes:
+        kind: the key that the covenant wrote, such as `ratio`; `days` for a sum of dates, `jury_KEY` for jurors.
+        numbers: the weights of a sum, or what a ratio counts as where its whole is zero.
+    """
+
+    kind: str
+    parts: tuple[Source, ...]
+    numbers: tuple[Fraction, ...] = ()
+
+
+@frozen
 class Source(AddedFields):
     """Where a line takes one piece of evidence from: a node over measures, and its allowed values.
 
@@ -102,6 +116,7 @@ class Source(AddedFields):
     quantity: Quantity
     ratios: tuple[Source, ...] = field(default=(), eq=False, repr=False)
     is_capped: bool = field(default=False, repr=False, kw_only=True)
+    making: Making | None = field(default=None, eq=False, repr=False, kw_only=True)
 
     @property
     def clamped(self) -> Node:

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from attrs import evolve
 
-from covenant_rules.compiled.covenant import Computed, Source
+from covenant_rules.compiled.covenant import Computed, Making, Source
 from covenant_rules.compiler.covenant.bloc_figures import of_measure, of_unnamed
 from covenant_rules.compiler.covenant.figures import by_rule, in_working_order
 from covenant_rules.compiler.covenant.juries import VERDICTS, jury_source
@@ -114,18 +114,20 @@ def declare_tasks(lists: Mapping[str, TaskList], scope: LineScope) -> None:
             said, sum_of = title.filled(one.title, word(f"files.tasks_{part}")), f"{name}.{part}"
             wholes = tuple(f"{name}.{whole}" for whole in WHOLES_OF_TASKS.get(part, ()))
             scope.measures[sum_of] = Measure(sum_of, said, SUM_OF_TASKS, part_of=wholes)
-        whole = Symbol(f"{name}.assigned", SUM_OF_TASKS)
+        whole = Source(Symbol(f"{name}.assigned", SUM_OF_TASKS), SUM_OF_TASKS)
         for share, part in SHARES.items():
             said = title.filled(one.title, word(f"files.tasks_{share}"))
-            given = _share(Symbol(f"{name}.{part}", SUM_OF_TASKS), whole, one.none_assigned)
-            found = Source(given, Quantity(Unit.PERCENT, 0, MOST_PERCENT, decimals=None))
+            given = Source(Symbol(f"{name}.{part}", SUM_OF_TASKS), SUM_OF_TASKS)
+            quantity = Quantity(Unit.PERCENT, 0, MOST_PERCENT, decimals=None)
+            found = _share(given, whole, one.none_assigned, quantity)
             scope.computed[f"{name}.{share}"] = Computed(f"{name}.{share}", said, found)
 
 
-def _share(part: Node, whole: Node, if_zero: Fraction) -> Node:
+def _share(part: Source, whole: Source, if_zero: Fraction, quantity: Quantity) -> Source:
     """Return *part* of *whole* in per cent."""
-    share = tree.ratio(part, whole, tree.constant(if_zero / 100))
-    return tree.multiply(tree.constant(100), share)
+    share = tree.ratio(part.node, whole.node, tree.constant(if_zero / 100))
+    making = Making("ratio", (part, whole), (if_zero,))
+    return Source(tree.multiply(tree.constant(100), share), quantity, making=making)
 
 
 def _quantity(shape: shapes.Measure, unit: Unit, path: PathKey, problems: Problems) -> Quantity:
@@ -188,7 +190,8 @@ def _jury(verdict: str, items: Sequence[Plain], path: PathKey, scope: LineScope)
             marks.append(mark)
     if len(marks) < len(items) or not _alike(marks, path, scope):
         return None
-    return jury_source(verdict, marks, scope.jurors)
+    making = Making(f"jury_{verdict}", tuple(marks))
+    return evolve(jury_source(verdict, marks, scope.jurors), making=making)
 
 
 def _depth(root: Node) -> int:
@@ -262,7 +265,8 @@ def _one_of(
         return None
     node, like = choose(*(part.node for part in parts)), parts[0].quantity
     limits = range_of(node)
-    return Source(node, evolve(like, low=limits.low, high=limits.high, step=None))
+    quantity = evolve(like, low=limits.low, high=limits.high, step=None)
+    return Source(node, quantity, making=Making(str(path[-1]), tuple(parts)))
 
 
 def _count(items: Sequence[Plain], path: PathKey, scope: LineScope) -> Source | None:
@@ -276,9 +280,9 @@ def _count(items: Sequence[Plain], path: PathKey, scope: LineScope) -> Source | 
             return None
     if len(found) < len(parts):
         return None
-    return Source(
-        tree.add(*(part.node for part in found)), Quantity(Unit.COUNT, low=0, high=len(found))
-    )
+    node = tree.add(*(part.node for part in found))
+    quantity = Quantity(Unit.COUNT, low=0, high=len(found))
+    return Source(node, quantity, making=Making("count", tuple(found)))
 
 
 def _middle(
@@ -307,9 +311,8 @@ def _middle(
             nodes = rest
     mean = tree.apply(Op.DIVIDE, tree.add(*nodes), tree.constant(len(nodes)))
     limits, like = range_of(mean), parts[0].quantity
-    return Source(
-        mean, Quantity(like.unit, limits.low, limits.high, decimals=None, names=like.names)
-    )
+    quantity = Quantity(like.unit, limits.low, limits.high, decimals=None, names=like.names)
+    return Source(mean, quantity, making=Making(str(path[-1]), tuple(parts)))
 
 
 def _added(
@@ -324,16 +327,18 @@ def _added(
         return None
     node = tree.add(*(tree.multiply(tree.constant(f), part.node) for part, f in found))
     limits, like = range_of(node), found[0][0].quantity
-    weight = sum(factor for _, factor in found)
+    terms, weights = zip(*found, strict=True)
+    weight = sum(weights)
     if like.unit is Unit.DATE and weight == 0:  # days from one date to a later one, else none
         node = tree.maximum(node, tree.constant(0))
         whole = all(factor.denominator == 1 for _, factor in found)
-        return Source(node, Quantity(Unit.DAY, 0, limits.high, decimals=0 if whole else None))
+        days = Quantity(Unit.DAY, 0, limits.high, decimals=0 if whole else None)
+        return Source(node, days, making=Making("days", terms, weights))
     if like.unit is Unit.DATE and weight != 1:
         scope.problems.add("E257", path)
         return None
     quantity = Quantity(like.unit, limits.low, limits.high, decimals=None, names=like.names)
-    return Source(node, quantity)
+    return Source(node, quantity, making=Making(str(path[-1]), terms, weights))
 
 
 def _alike(parts: Sequence[Source], path: PathKey, scope: LineScope) -> bool:
@@ -366,8 +371,8 @@ def _ratio(value: Any, path: PathKey, scope: LineScope) -> Source | None:
     is_capped = "capped" in value and problems.amount(
         _text(value["capped"]), SWITCH, (*path, "capped")
     )
-    share = _share(part.node, whole.node, if_zero)
-    scope.ratios.append(Source(share, quantity, is_capped=bool(is_capped)))
+    share = _share(part, whole, if_zero, quantity)
+    scope.ratios.append(evolve(share, is_capped=bool(is_capped)))
     return scope.ratios[-1]
 
 
