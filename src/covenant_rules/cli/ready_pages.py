@@ -7,7 +7,6 @@ from datetime import date
 from fractions import Fraction
 
 from covenant_rules import model
-from covenant_rules.compiled.bloc import Registration
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiler.documents.in_memory import written
 from covenant_rules.compiler.lone_criterion import covenant_around
@@ -17,7 +16,7 @@ from covenant_rules.rules import indicators
 from covenant_rules.rules.ready import Kind, Ready, day_text, indicator_of, is_shared_way, scored_by
 from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.standing import last_day
-from covenant_rules.scoring.statement.worth import figure_texts, line_text, titled_figures
+from covenant_rules.scoring.statement.methods import Method
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Language, Text, exact_text, say, word
 
@@ -54,11 +53,7 @@ def form_lines(ready: Ready, registry: Registry, language: Language) -> Iterator
     example = {"points": points, **({"with": case["with"]} if case.get("with") else {})}
     yield "  " + say("ready.on_the_form", language, _flow(example))
     (criterion,) = covenant.criteria
-    titled = titled_figures(covenant)
-    nobody = Registration("unit", ready.title)
-    for line in criterion.lines:
-        yield f"    {line_text(line, criterion, nobody, titled, language)}"
-    yield from (f"    {text}" for text in figure_texts(criterion, covenant, language))
+    yield from (f"    {text}" for text in Method(criterion, covenant, language).texts())
     if covenant.measures:
         yield "  " + say("ready.figures", language)
     for measure in covenant.measures.values():

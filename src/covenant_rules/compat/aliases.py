@@ -68,7 +68,7 @@ ALIASES: Mapping[str, tuple[str, ...]] = {
     "sheet.policy": ("model.policy",),
     "sheet.roster": ("compiled.roster",),
     "sheet.switches": ("compiled.switches",),
-    "sheet.worth": ("scoring.statement.worth",),
+    "sheet.worth": ("scoring.statement.methods",),
 }
 
 

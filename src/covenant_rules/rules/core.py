@@ -91,14 +91,7 @@ def reduction(actual: Whatever, /, *, target: PositiveLikeActual, points: Points
     return points * clamp((2 * target - actual) / target, 0, 1)
 
 
-@core.rule(
-    vi="Thang điểm từ thấp nhất đến tốt nhất",
-    en="Scaled from worst to best",
-    wording={
-        "vi": "kết quả: {actual}, trên thang từ {worst} đến {best}",
-        "en": "result: {actual}, on a scale from {worst} to {best}",
-    },
-)
+@core.rule(vi="Thang điểm từ thấp nhất đến tốt nhất", en="Scaled from worst to best")
 def scaled(actual: Whatever, /, *, worst: LikeActual, best: LikeActual, points: Points) -> Points:
     """Give nothing at *worst*, the standard at *best*, in proportion between; either may be the higher."""
     return points * clamp(ratio(actual - worst, best - worst, if_zero=0), 0, 1)
@@ -210,15 +203,7 @@ def stepped(
     return when(value > over, first + steps(value, over, step) * each, 0)
 
 
-@core.rule(
-    vi="Điểm sàn, cộng thêm theo từng mức",
-    en="A base, and more for each step",
-    wording={
-        "vi": "{value}, so với mức {threshold} (được {base}, mỗi {step} cao hơn mức thêm {each}, tối đa {most})",
-        "en": "{value}, against a threshold of {threshold} "
-        "({base}, and {each} for each {step} above it, at most {most})",
-    },
-)
+@core.rule(vi="Điểm sàn, cộng thêm theo từng mức", en="A base, and more for each step")
 def base_and_steps(  # noqa: PLR0913  (the five figures of such a clause, and how it counts)
     value: Whatever,
     /,

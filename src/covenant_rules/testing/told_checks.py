@@ -14,12 +14,12 @@ from covenant_rules.engine import score
 from covenant_rules.files.loader import load
 from covenant_rules.files.reports.form_layout import pages
 from covenant_rules.formula.quantity import IN_WORDS, unmistakable_text
+from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol, arrange, substitute
 from covenant_rules.rules.ready import Kind, Ready
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.requirements import Requirement, requirement_of
 from covenant_rules.scoring.statement.computed_figures import applications_in
-from covenant_rules.scoring.statement.indicators import band_limits
 from covenant_rules.testing.subject import Subject, registry_with
 from covenant_rules.testing.worked_cases import COVENANT, UNIT, Case, points_of, row_of
 from covenant_rules.text.diagnostics import CovenantError
@@ -141,13 +141,19 @@ def _unnamed_thresholds(line: Line, numbers: set[Fraction]) -> set[Fraction]:
     as_written = _compared_numbers(formula, {} if is_in_words else settings)
     worked_out = _compared_numbers(substitute(formula, settings), {})
     if not is_in_words:
-        as_written.update(band_limits(line))
-        worked_out.update(band_limits(line))
+        as_written.update(_band_limits(line.formula))
+        worked_out.update(_band_limits(line.formula))
     unnamed = (
         {one for one in thresholds if numbers.isdisjoint((abs(one), 100 * abs(one)))}
         for thresholds in (as_written, worked_out)
     )
     return min((some.difference(_PLAIN) for some in unnamed), key=len)
+
+
+def _band_limits(formula: Node) -> set[Fraction]:
+    tables = (node.data for node in arrange([formula]) if isinstance(node, Apply))
+    rows = (row for table in tables if isinstance(table, Table) for row in table.rows)
+    return {limit for row in rows for band in row.bands for limit in band.limits}
 
 
 def _compared_numbers(formula: Node, settings: Mapping[str, Constant]) -> set[Fraction]:

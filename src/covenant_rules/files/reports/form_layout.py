@@ -25,16 +25,12 @@ from covenant_rules.compiled.covenant import (
 from covenant_rules.compiled.switches import Role, at_period, in_period, role_of
 from covenant_rules.files.tabular.cells import AGREED, SELF_SCORE
 from covenant_rules.files.tabular.task_lists import SUMS
-from covenant_rules.formula.quantity import BARE, STATED_POINTS, Quantity, Unit
+from covenant_rules.formula.quantity import STATED_POINTS, Quantity, Unit
 from covenant_rules.formula.tree import Node, Symbol, symbols
 from covenant_rules.model.terms import ALWAYS
+from covenant_rules.scoring.statement.methods import Method, stands_alone
+from covenant_rules.scoring.statement.numbers import format_figure
 from covenant_rules.scoring.statement.titles import wording_text
-from covenant_rules.scoring.statement.worth import (
-    figure_texts,
-    limits_text,
-    line_text,
-    titled_figures,
-)
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import ReportError
 from covenant_rules.text.language import Language, Text, number_text, say, word
@@ -47,6 +43,8 @@ PRINTED = 5  # the first of them are printed on every row, the rest are filled i
 HOW, SCORED = COLUMNS.index("how"), COLUMNS.index(SELF_SCORE)
 SAYS = "#"
 YES = "có"
+# The rule of each line that is told beside its measure, and the rest of a criterion's method.
+RuleTexts = tuple[Mapping[str, str], Sequence[str]]
 
 
 class Kind(StrEnum):
@@ -192,7 +190,7 @@ def pages(
         more: by unit, further keys that have to find a row, such as those that a report already has.
     """
     known, deciding = reporters(bloc), _deciding(bloc)
-    line_texts: dict[object, str] = {}
+    rule_texts: dict[object, RuleTexts] = {}
     forms = [
         _Unit(
             fill(bloc.covenant, known[one]),
@@ -202,7 +200,7 @@ def pages(
             more.get(one, ()),
             deciding,
             _linked(bloc, one),
-            line_texts,
+            rule_texts,
         )
         for one in units
     ]
@@ -308,7 +306,7 @@ class _Unit:
     more: Sequence[str]
     deciding: Sequence[str]
     linked: Mapping[str, Text]
-    line_texts: dict[object, str]  # shared by the units of one form
+    rule_texts: dict[object, RuleTexts]  # shared by the units of one form
     asked: dict[str, str] = field(factory=dict)  # measure, with its period: who asks for it
 
     def content(self, place: int) -> list[Row]:
@@ -343,14 +341,10 @@ class _Unit:
         return self._row(f"{SAYS}{node.id}", kind, node.id, node.title, points, target, how)
 
     def _criterion(self, criterion: Criterion) -> Iterator[Row]:
-        alone = {line.id: _only(line) for line in criterion.lines}
-        shared = [line for line in criterion.lines if alone[line.id] is None]
-        how = [
-            *wording_text(criterion, self.language),
-            self._how(shared, criterion),
-            *figure_texts(criterion, self.sheet, self.language),
-            *limits_text(criterion, self.language),
-        ]
+        alone = {line.id: _only(line) for line in criterion.lines if stands_alone(line, criterion)}
+        shared = [line for line in criterion.lines if alone.get(line.id) is None]
+        line_texts, other_texts = self._rule_texts(criterion, shared)
+        how = [*wording_text(criterion, self.language), *other_texts]
         told = "\n".join(filter(None, how))
         yield self._node(criterion, Kind.CRITERION, self._targets(shared), told)
         if not criterion.items and criterion.slot is not None:
@@ -360,29 +354,25 @@ class _Unit:
             m for line in criterion.lines for m in _measures(line, self.sheet)
         ):
             if measure in self.sheet.measures:
-                lines = [line for line in criterion.lines if alone[line.id] == measure]
-                how_here = self._how(lines, criterion)
+                lines = [line for line in criterion.lines if alone.get(line.id) == measure]
+                how_here = "\n".join(line_texts[line.id] for line in lines)
                 how_above = say("papers.how_above", self.language, criterion.id)
                 for period in self.sheet.period_ids:
                     key, targets = at_period(measure, period), self._targets(lines)
                     row = self._measure(key, criterion.id, targets, how_here or how_above)
                     yield evolve(row, shared=not how_here)
 
-    def _how(self, lines: Iterable[Line], criterion: Criterion) -> str:
-        """Return how *lines* are scored."""
-        return "\n".join(self._line_text(line, criterion) for line in lines)
-
-    def _line_text(self, line: Line, criterion: Criterion) -> str:
-        """Word a line once for all units that signed it with the same targets."""
-        targets = self.registration.targets
-        signed = [targets.get((key[0], key[1])) for role, key in line.roles if role is Role.TARGET]
-        alike = (id(criterion), line.id, *signed)
-        if alike not in self.line_texts:
-            measures = titled_figures(self.sheet)
-            self.line_texts[alike] = line_text(
-                line, criterion, self.registration, measures, self.language
-            )
-        return self.line_texts[alike]
+    def _rule_texts(self, criterion: Criterion, shared: Sequence[Line]) -> RuleTexts:
+        """Word a criterion once for all units that signed it with the same targets."""
+        ids = {line.id for line in criterion.lines}
+        targets = {key: value for key, value in self.registration.targets.items() if key[0] in ids}
+        alike = (id(criterion), *targets.items())
+        if alike not in self.rule_texts:
+            method = Method(criterion, self.sheet, self.language, targets)
+            alone = [line for line in criterion.lines if line not in shared]
+            line_texts = {line.id: method.line_text(line) for line in alone}
+            self.rule_texts[alike] = (line_texts, [*method.texts(without=alone), *method.limits()])
+        return self.rule_texts[alike]
 
     def _measure(self, key: str, criterion: str, target: str, how: str) -> Row:
         title, quantity = self._title(key), self.sheet.measures[key.partition("@")[0]].quantity
@@ -414,8 +404,7 @@ class _Unit:
                 if value is not None:
                     like = line.sources.get(parameter.like or "")
                     quantity = parameter.quantity if like is None else like.quantity
-                    unit = "" if quantity.unit in BARE else f" {quantity.name.in_(self.language)}"
-                    found[quantity.format(value, self.language) + unit] = None
+                    found[format_figure(value, quantity, self.language)] = None
         return "; ".join(found)
 
     def others(self) -> list[Row]:

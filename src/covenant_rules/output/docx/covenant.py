@@ -9,24 +9,17 @@ from fractions import Fraction
 from covenant_rules.compiled.bloc import Registration
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect
 from covenant_rules.compiled.switches import Role
-from covenant_rules.formula.labels import inside_figures
-from covenant_rules.model.terms import NO_MAXIMUM, Combine
+from covenant_rules.model.terms import Combine
 from covenant_rules.output.docx.tables import Row, number_width, table
 from covenant_rules.output.docx.terms import agreed_terms
 from covenant_rules.output.docx.year import Year
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.statement.indicators import Basis
+from covenant_rules.scoring.statement.methods import Method
 from covenant_rules.scoring.statement.numbers import format_figure, format_points
 from covenant_rules.scoring.statement.outcomes import outcomes_of
-from covenant_rules.scoring.statement.phrases import GRADED, upper_first
-from covenant_rules.scoring.statement.titles import (
-    bare_title,
-    content_number,
-    printed_number,
-    states_points,
-    wording_text,
-)
-from covenant_rules.scoring.statement.worth import figure_texts, line_text, titled_figures
+from covenant_rules.scoring.statement.phrases import upper_first
+from covenant_rules.scoring.statement.titles import content_number, printed_number, wording_text
 from covenant_rules.text.language import Text, key_for_count, say
 
 # The heading of the paper already says what it is.
@@ -149,33 +142,12 @@ def _rounded_levels(year: Year) -> str:
     return ", ".join(map(year.say, dict.fromkeys(levels)))
 
 
-def _method(year: Year, criterion: Criterion, registration: Registration) -> str:
-    measures = year.standings.covenant.measures
-    titled = titled_figures(year.standings.covenant)
-    lines: list[str] = []
-    for line in criterion.lines:
-        if line.effect is Effect.BONUS and criterion.limits.bonus == 0:
-            continue
-        text = line_text(line, criterion, registration, titled, year.language)
-        # The words of a line over one figure do not name it: on a form they stand beside it.
-        measure = measures.get(line.measures[0]) if len(line.measures) == 1 else None
-        is_computed = bool(inside_figures([line.formula]))
-        if measure is not None and measure.title != criterion.title and not is_computed:
-            title = bare_title(measure.title.in_(year.language))
-            if states_points(title):
-                text = f"{title} ({text})"
-            elif title not in text:
-                text = f"{title}: {text}"
-        is_standard = line.effect is Effect.AWARD and line.points == criterion.points
-        if line.rule.id == GRADED and line.points == NO_MAXIMUM and not is_standard:
-            text = f"{text}; {say(f'reading.entered_{line.effect}', year.language)}"
-        elif line.rule.id == GRADED and line.points and not is_standard:
-            key = "graded_penalty" if line.effect is Effect.PENALTY else "graded_at_most"
-            text = year.say(key, text, format_points(line.points, year.language))
-        lines.append(upper_first(text))
-    lines += figure_texts(criterion, year.standings.covenant, year.language)
-    method = "\n".join(f"- {line}" if len(lines) > 1 else line for line in lines)
-    return re.sub(r"(?<=\d) %", "%" if year.language == "vi" else "\N{NO-BREAK SPACE}%", method)
+def _method(
+    year: Year, criterion: Criterion, covenant: Covenant, registration: Registration
+) -> str:
+    is_barred = criterion.limits.bonus == 0
+    idle = [line for line in criterion.lines if is_barred and line.effect is Effect.BONUS]
+    return Method(criterion, covenant, year.language, registration.targets).listed(without=idle)
 
 
 def _is_registered(criterion: Criterion) -> bool:
@@ -211,7 +183,7 @@ def _criterion_rows(year: Year) -> Iterator[Row]:
             method = (
                 year.say("as_registered")
                 if _is_registered(criterion)
-                else _method(year, criterion, anybody)
+                else _method(year, criterion, year.standings.covenant, anybody)
             )
             if criterion.wording and method:
                 method = f"{say('rule_review.applied', language)}\n{method}"
@@ -234,9 +206,9 @@ def _target_rows(year: Year, evidence: UnitEvidence) -> Iterator[Row]:
             if outcome.reference is None
             else format_figure(outcome.reference, outcome.indicator.quantity, year.language)
             for outcome in outcomes_of(criterion, evidence, evidence.covenant.period_ids[0])
-            if outcome.indicator.basis in (Basis.TARGET, Basis.THRESHOLD)
+            if outcome.indicator.basis is Basis.TARGET
         ]
-        method = _method(year, criterion, evidence.registration) or say(
+        method = _method(year, criterion, evidence.covenant, evidence.registration) or say(
             "papers.unfilled", year.language
         )
         yield Row(

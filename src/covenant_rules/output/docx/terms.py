@@ -61,7 +61,7 @@ def _condition(year: Year, policy: Policy, condition: Condition) -> str:
             return say(f"awards.asks_{condition.what}", year.language, *limits.values())
         # "Rank 3 or less" would be read as third or worse.
         if limits and (condition.what == "points" or len(limits) > 1):
-            span = say(f"worth.{'_'.join(limits)}", year.language, *limits.values())
+            span = say(f"amounts.{'_'.join(limits)}", year.language, *limits.values())
             return say(f"awards.asks_{condition.what}", year.language, span)
     return year.grounds.titled(condition_phrase(policy, condition)).in_(year.language)
 

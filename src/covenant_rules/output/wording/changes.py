@@ -103,7 +103,7 @@ class ChangeWording:
             return Text.each(lambda language: format_figure(value, quantity, language))
 
         ends = [figure(end) for end in sorted({min(assumption.values), max(assumption.values)})]
-        values = word("worth.from_to").filled(*ends) if len(ends) > 1 else ends[0]
+        values = word("amounts.from_to").filled(*ends) if len(ends) > 1 else ends[0]
         return Text.same("{}, {}: {}").filled(where, what, values)
 
     def _covenants(self, unit: str) -> Iterator[Covenant]:

@@ -13,10 +13,10 @@ from covenant_rules.output.wording.bloc_sums import BlocSums
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.scoring.statement.indicators import Basis
+from covenant_rules.scoring.statement.line_clauses import GRADED
 from covenant_rules.scoring.statement.numbers import MINUS, format_points, printed_points
 from covenant_rules.scoring.statement.outcomes import Outcome, outcomes_of
-from covenant_rules.scoring.statement.phrases import GRADED, Phrases
+from covenant_rules.scoring.statement.phrases import Phrases
 from covenant_rules.scoring.statement.rows import applies
 from covenant_rules.scoring.statement.titles import bare_title, measure_title, states_points
 from covenant_rules.text.language import Language, say
@@ -274,7 +274,7 @@ def _goals(outcomes: Sequence[Outcome]) -> list[Outcome]:
     """Return what must be met for the standard points; only without that, the target of a bonus counts."""
     goals = [outcome for outcome in outcomes if outcome.has_goal]
     required = [goal for goal in goals if goal.line.effect in (Effect.AWARD, Effect.PENALTY)]
-    return required or [goal for goal in goals if goal.indicator.basis is not Basis.THRESHOLD]
+    return required or goals
 
 
 def _reads_as_rules(covenant: Covenant, criterion: Criterion) -> bool:

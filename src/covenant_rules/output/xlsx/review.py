@@ -9,7 +9,6 @@ from typing import Any
 from attrs import frozen
 from xlsxwriter.format import Format
 
-from covenant_rules.compiled.bloc import Registration
 from covenant_rules.compiled.covenant import Covenant, Criterion
 from covenant_rules.compiler.documents.in_memory import written
 from covenant_rules.compiler.documents.problems import Problems
@@ -23,11 +22,11 @@ from covenant_rules.files.covenant_xlsx import review as layout
 from covenant_rules.files.loader import read_sheet
 from covenant_rules.output.xlsx.writer import FONT, FORMATS, MAX_HEIGHT, Book, page, text
 from covenant_rules.rules.registry import Registry
+from covenant_rules.scoring.statement.methods import Method
 from covenant_rules.scoring.statement.phrases import upper_first
 from covenant_rules.scoring.statement.titles import printed_number
-from covenant_rules.scoring.statement.worth import figure_texts, limits_text, line_text
 from covenant_rules.text.diagnostics import Severity, SpecError
-from covenant_rules.text.language import Language, Text, number_text, say
+from covenant_rules.text.language import Language, number_text, say
 
 _WIDTHS = {
     layout.NUMBER: 6,
@@ -131,11 +130,9 @@ def _as_on_forms(criterion: Criterion, covenant: Covenant, language: Language) -
     yield say("rule_review.not_typed", language)
     if criterion.slot is not None:
         yield say("rule_review.registered", language)
-    anybody = Registration("", Text.same(""))
-    for line in criterion.lines:
-        yield line_text(line, criterion, anybody, covenant.measures, language)
-    yield from figure_texts(criterion, covenant, language)
-    yield from limits_text(criterion, language)
+    method = Method(criterion, covenant, language)
+    yield from method.texts()
+    yield from method.limits()
     asked = dict.fromkeys(name for line in criterion.lines for name in line.measures)
     titles = [
         covenant.measures[name].title.in_(language) for name in asked if name in covenant.measures

@@ -1,46 +1,30 @@
-"""What a line measures and what it is held against, read from the formula of its rule.
+"""What a line measures, and the target, plan or earlier figure that it is held against.
 
-A setting is a target only where the formula compares evidence with it, so a plugin needs no wording of its own.
+These are the parameters with the documented names. What a rule does with them is said by its clauses.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from enum import StrEnum
 from fractions import Fraction
 
 from attrs import field, frozen
 
-from covenant_rules.compiled.covenant import Effect, Line
+from covenant_rules.compiled.covenant import Effect, Line, Source
 from covenant_rules.formula import tree
-from covenant_rules.formula.quantity import ANY, IN_WORDS, Quantity, Unit
-from covenant_rules.formula.tree import (
-    ONE,
-    ZERO,
-    Apply,
-    Constant,
-    Node,
-    Op,
-    Symbol,
-    arrange,
-    symbols,
-)
-from covenant_rules.rules.indicators import TOWARDS_TARGET
-from covenant_rules.scoring.statement.shared_ways import is_against_leader
-from covenant_rules.scoring.statement.thresholds import (
-    Threshold,
-    conditions_of_reaching,
-    proved_direction,
-    thresholds_in,
-)
+from covenant_rules.formula.conditions import HUNDRED, PERCENT
+from covenant_rules.formula.direction import direction
+from covenant_rules.formula.quantity import ANY, Quantity, Unit
+from covenant_rules.formula.ranges import range_of
+from covenant_rules.formula.tree import ZERO, Apply, Constant, Node, Op, Symbol, arrange, symbols
+from covenant_rules.rules.indicators import LEADER_RULE, TOWARDS_TARGET
 
 TARGET_NAMES = ("target", "goal", "plan", "ceiling")
 PLAN_NAMES = ("plan", "planned")
 BEFORE = "before"
 INDEX_BASES = (100, 1000, 10_000)
 MIN_PACE = Fraction(1, 12)
-PERCENT = Quantity(Unit.PERCENT, decimals=None)
-HUNDRED = tree.constant(100)
 _COMPARISONS = (Op.AT_LEAST, Op.MORE)
 _QUOTIENTS = (Op.DIVIDE, Op.RATIO)
 _OPPOSING = (*_COMPARISONS, *_QUOTIENTS, Op.SUBTRACT, Op.STEPS)
@@ -50,7 +34,6 @@ class Basis(StrEnum):
     """What a result is held against."""
 
     TARGET = "target"
-    THRESHOLD = "threshold"
     PLAN = "plan"
     BEFORE = "before"
 
@@ -63,8 +46,8 @@ class Indicator:
         direction: 1 where more is better, -1 where less is, 0 where the formula does not show it.
         strict: whether a result equal to the reference misses it.
         relative: whether the rule counts an excess in per cent of the reference.
-        reached: for a threshold or a quotient in a branch of the rule, the condition of that branch.
         counted: the result as the rule counts it, where that is held to limits.
+        has_zero: whether a share has a value where its whole is zero.
     """
 
     result: Node
@@ -74,8 +57,8 @@ class Indicator:
     direction: int = 0
     strict: bool = False
     relative: bool = False
-    reached: Node | None = None
     counted: Node | None = field(default=None, eq=False)
+    has_zero: bool = True
 
     @property
     def share(self) -> tuple[Symbol, Symbol] | None:
@@ -106,27 +89,28 @@ class Indicator:
         return is_pair and isinstance(base, Symbol) and base.quantity.range.exact in INDEX_BASES
 
 
-def indicators_of(line: Line) -> tuple[Indicator, ...]:
-    """Return the indicators of *line*; each piece of its evidence is in at least one."""
+def indicators_of(line: Line, figures: Iterable[Source]) -> tuple[Indicator, ...]:
+    """Return the indicators of *line*, whose clauses have *figures*; each piece of its evidence is in one."""
     has_only_terms = line.rule.terms is not None and line.rule.wording is None
-    if has_only_terms or is_against_leader(line):  # their figures are listed, and words follow
+    if has_only_terms or line.rule.id == LEADER_RULE:  # their figures are listed, and words follow
         return tuple(Indicator(source.node, source.quantity) for source in line.sources.values())
     reader = _Reader(line)
-    indicators = [*reader.pairs(), *reader.targets(), *reader.thresholds()]
-    indicators += reader.shares()
-    indicators += reader.prohibitions()
-    indicators += reader.sums()
+    indicators = [*reader.pairs(), *reader.targets()]
+    told = {symbol for name in reader.covered for symbol in symbols(line.sources[name].node)}
+    for figure in figures:
+        is_own_share = figure.making is not None and figure not in line.sources.values()
+        if figure.making is not None and is_own_share and not told.issuperset(symbols(figure.node)):
+            has_zero = bool(figure.making.numbers)
+            indicators.append(
+                Indicator(figure.node, PERCENT, counted=figure.clamped, has_zero=has_zero)
+            )
+            reader.covered.update(
+                name for name in line.sources if line.sources[name] in figure.making.parts
+            )
     for name, source in line.sources.items():
         if name not in reader.covered:
             indicators.append(Indicator(source.node, source.quantity))
     return tuple(dict.fromkeys(indicators))
-
-
-def band_limits(line: Line) -> tuple[Fraction, ...]:
-    """Return the ends of the bands of *line*, which a rounded result must not seem to cross."""
-    tables = [node.data for node in arrange([line.formula]) if isinstance(node, Apply)]
-    rows = [row for table in tables for row in getattr(table, "rows", ())]
-    return tuple({limit for row in rows for band in row.bands for limit in band.limits})
 
 
 def is_sum(node: Node) -> bool:
@@ -152,9 +136,6 @@ class _Reader:
         self.directions = _directions(formula, self.sign)
         self.symbols = {symbol.name: symbol for symbol in symbols(formula)}
         self.covered: set[str] = set()
-        settings = {name: node for name, node in line.bound.items() if isinstance(node, Node)}
-        self.bound = settings | self.evidence
-        self.conditions: Mapping[Node, Node] = {}
 
     def pairs(self) -> Iterator[Indicator]:
         """Yield figures that stand beside their plan, or beside the same figure of the period before."""
@@ -171,88 +152,41 @@ class _Reader:
             if result.quantity.unit is reference.quantity.unit:
                 self.covered |= {name, others[0]}
                 basis = Basis.PLAN if name in PLAN_NAMES else Basis.BEFORE
-                direction = self.directions[self.symbols[others[0]]]
-                yield Indicator(result.node, result.quantity, basis, reference.node, direction)
+                better = self.directions[self.symbols[others[0]]]
+                yield Indicator(result.node, result.quantity, basis, reference.node, better)
 
     def targets(self) -> Iterator[Indicator]:
-        """Yield results that the formula holds against a setting."""
+        """Yield results that the formula holds against a target."""
         for parameter in self.line.rule.settings:
             reference = self.line.bound.get(parameter.name)
             setting = self.symbols.get(parameter.name)
-            if setting is None or not isinstance(reference, Node):
+            if (
+                parameter.name not in TARGET_NAMES
+                or setting is None
+                or not isinstance(reference, Node)
+            ):
                 continue
-            is_target = parameter.name in TARGET_NAMES
-            for result, operation in self._held_against(setting, is_target=is_target).items():
+            for result, operation in self._held_against(setting).items():
                 plain = _unclamped(result)
                 if _is_weighted(plain) and not _divides(plain):
                     continue  # twice a mark is no result that anybody has
-                direction = self._direction(result)
+                better = self._direction(result)
                 quantity = parameter.quantity
                 if isinstance(plain, Symbol):
                     quantity = self.line.sources[plain.name].quantity
                 # `result > limit` is missed at the limit if more is better, and kept there if less is.
-                is_wanted = (operation.args[0] == result) == (direction > 0)
+                is_wanted = (operation.args[0] == result) == (better > 0)
                 divides = any(n.op in _QUOTIENTS and n.args[1] == setting for n in self.operations)
                 yield Indicator(
                     self._over_measures(plain),
                     quantity,
-                    Basis.TARGET if is_target else Basis.THRESHOLD,
+                    Basis.TARGET,
                     reference,
-                    direction,
+                    better,
                     strict=operation.op is (Op.MORE if is_wanted else Op.AT_LEAST),
                     relative=divides and self.line.effect is Effect.BONUS,
                     counted=tree.substitute(result, self.counted),
                 )
-
-    def thresholds(self) -> Iterator[Indicator]:
-        """Yield results that the formula holds against numbers of its own."""
-        for threshold in thresholds_in(self.formula, self.evidence):
-            result, limit, quantity = self._as_read(threshold)
-            direction = self._direction(threshold.result)
-            is_equality = threshold.comparison.op is Op.EQUAL
-            is_guard = limit == ZERO and (is_equality or (direction >= 0 and quantity.low == 0))
-            is_choice = quantity.unit is Unit.YES_NO or (is_equality and quantity.unit in IN_WORDS)
-            if is_guard or is_choice or _asks_a_table(threshold.comparison):
-                continue
-            is_wanted = (threshold.comparison.args[0] == threshold.result) == (direction > 0)
-            yield Indicator(
-                self._over_measures(result),
-                quantity,
-                Basis.THRESHOLD,
-                tree.substitute(limit, self.bound),
-                direction,
-                strict=threshold.comparison.op is (Op.MORE if is_wanted else Op.AT_LEAST),
-                reached=self._reached(threshold.comparison),
-            )
-
-    def _as_read(self, threshold: Threshold) -> tuple[Node, Node, Quantity]:
-        """Return result, limit and quantity as people read them: a quotient of like figures in per cent."""
-        result = _unclamped(threshold.result)
-        quantities = [self.line.sources[symbol.name].quantity for symbol in symbols(result)]
-        if len({quantity.unit for quantity in quantities}) > 1:
-            return result, threshold.limit, ANY
-        match result:
-            case Symbol():
-                return result, threshold.limit, quantities[0]
-            case Apply(Op.ADD | Op.SUBTRACT) if quantities[0].unit not in IN_WORDS:
-                return result, threshold.limit, quantities[0].within(None, None)
-            case Apply(Op.MULTIPLY, (factor, Apply(op))) if op in _QUOTIENTS and factor == HUNDRED:
-                return result, threshold.limit, PERCENT
-            case Apply(Op.MULTIPLY, (Apply(op) as share, factor)) if op in _QUOTIENTS:
-                if factor == HUNDRED:
-                    return tree.multiply(HUNDRED, share), threshold.limit, PERCENT
-            case Apply(op, (part, whole, *_)) if op in _QUOTIENTS and self._is_evidence(whole):
-                if (bare := _without_hundred(result)) is not None:
-                    return tree.multiply(HUNDRED, bare), threshold.limit, PERCENT
-                if not _is_weighted(part):
-                    limit = tree.multiply(HUNDRED, threshold.limit)
-                    return tree.multiply(HUNDRED, result), limit, PERCENT
-        return result, threshold.limit, ANY
-
-    def _reached(self, node: Node) -> Node:
-        self.conditions = self.conditions or conditions_of_reaching(self.formula)
-        condition = self.conditions[node]
-        return ONE if _asks_a_table(condition) else tree.substitute(condition, self.bound)
 
     def _direction(self, result: Node) -> int:
         """Return whether more of *result* is better, by the form of the rule or else by the numbers of the line."""
@@ -261,69 +195,30 @@ class _Reader:
         if self.line.rule.id == TOWARDS_TARGET:
             return 1 if self.line.bound["better"] == "higher" else -1
         over_measures = tree.substitute(result, self.evidence)
-        return self.sign * proved_direction(self.line.formula, over_measures)
+        limits = range_of(over_measures)
+        symbol = Symbol("#result", ANY.within(limits.low, limits.high))
+        formula = tree.rewrite(
+            self.line.formula, lambda node: symbol if node == over_measures else node
+        )
+        return self.sign * (direction(formula, symbol.name).value or 0)
 
-    def _held_against(self, setting: Symbol, *, is_target: bool) -> dict[Node, Apply]:
-        references: list[Node] = [setting]
-        if (
-            is_target
-        ):  # `(2 * target - actual) / target` is the usual form of "the lower the better"
-            references.append(Apply(Op.MULTIPLY, (tree.constant(2), setting)))
+    def _held_against(self, setting: Symbol) -> dict[Node, Apply]:
+        # `(2 * target - actual) / target` is the usual form of "the lower the better".
+        references = [setting, Apply(Op.MULTIPLY, (tree.constant(2), setting))]
         results: dict[Node, Apply] = {}
         for operation in self.operations:
-            if operation.op not in (_OPPOSING if is_target else _COMPARISONS):
+            if operation.op not in _OPPOSING:
                 continue
             for result, other in (operation.args[:2], operation.args[1::-1]):
                 if other in references and self._is_evidence(result):
                     results.setdefault(result, operation)
         # In `points * actual / target` the evidence stands in a product.
-        for operation in self.operations if is_target and not results else ():
+        for operation in self.operations if not results else ():
             match operation:
                 case Apply(Op.DIVIDE, (Apply(Op.MULTIPLY, (Symbol("points"), result)), divisor)):
                     if divisor == setting and self._is_evidence(result):
                         results[result] = operation
         return results
-
-    def shares(self) -> Iterator[Indicator]:
-        """Yield the shares of one figure in another that no target covers."""
-        for operation in self.operations:
-            if operation.op not in _QUOTIENTS or not self._is_evidence(operation):
-                continue
-            names = {symbol.name for symbol in symbols(operation)}
-            units = {self.line.sources[name].quantity.unit for name in names}
-            is_share = len(units) == 1 and all(map(self._is_evidence, operation.args[:2]))
-            quotient = _without_hundred(operation) or operation
-            if is_share and not names <= self.covered and not _is_weighted(quotient.args[0]):
-                share = tree.multiply(HUNDRED, self._over_measures(quotient))
-                reached = self._reached(operation) if operation.args[2:] == (ZERO,) else None
-                yield Indicator(
-                    share, PERCENT, direction=self.directions[operation], reached=reached
-                )
-
-    def prohibitions(self) -> Iterator[Indicator]:
-        """Yield the count of an award that is lost with the first case."""
-        match self.formula:
-            case Apply(
-                Op.WHEN, (Apply(Op.EQUAL, (Symbol() as count, limit)), Symbol("points"), rest)
-            ):
-                is_award = self.line.effect is Effect.AWARD
-                if is_award and limit == rest == ZERO and self._is_evidence(count):
-                    quantity = self.line.sources[count.name].quantity
-                    if quantity.unit is Unit.COUNT:
-                        yield Indicator(
-                            self._over_measures(count), quantity, Basis.THRESHOLD, ZERO, -1
-                        )
-
-    def sums(self) -> Iterator[Indicator]:
-        """Yield the sums of like figures that nothing else covers, the outermost first."""
-        for operation in reversed(self.operations):
-            if not is_sum(operation) or not self._is_evidence(operation):
-                continue
-            names = [symbol.name for symbol in symbols(operation)]
-            quantities = [self.line.sources[name].quantity for name in names]
-            units = {quantity.unit for quantity in quantities}
-            if self.covered.isdisjoint(names) and units in ({Unit.COUNT}, {Unit.MONEY}):
-                yield Indicator(self._over_measures(operation), quantities[0])
 
     def _is_evidence(self, node: Node) -> bool:
         names = {symbol.name for symbol in symbols(node)}
@@ -332,15 +227,6 @@ class _Reader:
     def _over_measures(self, node: Node) -> Node:
         self.covered |= {symbol.name for symbol in symbols(node)}
         return tree.substitute(node, self.evidence)
-
-
-def _without_hundred(quotient: Node) -> Apply | None:
-    """Return `a / b` for `100 * a / b`, which Python reads as `(100 * a) / b`."""
-    match quotient:
-        case Apply(op, (Apply(Op.MULTIPLY, factors), whole, *rest)) if HUNDRED in factors:
-            if rest in ([], [ZERO]):
-                return Apply(op, (factors[1 - factors.index(HUNDRED)], whole, *rest))
-    return None
 
 
 def _is_weighted(part: Node) -> bool:
@@ -357,12 +243,6 @@ def _divides(root: Node) -> bool:
     return any(isinstance(node, Apply) and node.op in _QUOTIENTS for node in arrange([root]))
 
 
-def _asks_a_table(root: Node) -> bool:
-    """Say whether *root* depends on a table of the covenant, which the rule's formula only names."""
-    nodes = arrange([root])
-    return any(isinstance(n, Apply) and n.op is Op.TABLE and isinstance(n.data, str) for n in nodes)
-
-
 def _unclamped(node: Node) -> Node:
     match node:
         case Apply(Op.MINIMUM | Op.MAXIMUM, (inner, Constant())) | Apply(Op.LABEL, (inner,)):
@@ -370,9 +250,9 @@ def _unclamped(node: Node) -> Node:
     return node
 
 
-def _directions(formula: Node, direction: int) -> Mapping[Node, int]:
+def _directions(formula: Node, sign: int) -> Mapping[Node, int]:
     """Return for each node whether more of it is better (1), worse (-1), or may be either (0)."""
-    directions = {formula: direction}
+    directions = {formula: sign}
     for node in reversed(arrange([formula])):
         if not isinstance(node, Apply):
             continue

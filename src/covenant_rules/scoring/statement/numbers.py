@@ -10,14 +10,7 @@ from covenant_rules.formula.quantity import BARE, IN_WORDS, Quantity, Unit
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.formula.table import Band
 from covenant_rules.model.terms import Rounding
-from covenant_rules.text.language import (
-    Language,
-    decimal_places,
-    key_for_count,
-    number_text,
-    say,
-    words,
-)
+from covenant_rules.text.language import Language, decimal_places, key_for_count, number_text, say
 
 MIN_DECIMALS = 2
 MAX_DECIMALS = 15
@@ -68,30 +61,28 @@ def rounded_beside(value: Fraction, *limits: Fraction) -> Fraction:
     return rounded
 
 
-def format_number(value: Fraction, language: Language) -> str:
-    """Return a figure with its thousands grouped.
+def format_number(value: Fraction, language: Language, *, exactly: bool = False) -> str:
+    """Return a figure with its thousands grouped; one that no decimal writes is rounded, or *exactly* a fraction.
 
-    >>> format_number(Fraction("20802.5"), "vi")
-    '20.802,5'
+    >>> format_number(Fraction("20802.5"), "vi"), format_number(Fraction(10, 3), "vi", exactly=True)
+    ('20.802,5', '10/3')
     """
+    if exactly and decimal_places(value) is None:
+        return "/".join(
+            format_number(Fraction(part), language) for part in value.as_integer_ratio()
+        )
     whole, point, decimals = number_text(as_decimal(abs(value)), "en").partition(".")
     text = f"{MINUS if value < 0 else ''}{int(whole):,}{point}{decimals}"
     return text.translate(str.maketrans(",.", ".,")) if language == "vi" else text
 
 
-def say_count(key: str, language: Language, number: str) -> str:
-    """Return a word about so many things; one that has a singular has it under `KEY_one`."""
-    subject, _, name = key.partition(".")
-    if number == "1" and f"{name}_one" in words(subject):
-        key += "_one"
-    return say(key, language, number)
-
-
-def format_figure(value: Fraction, quantity: Quantity, language: Language) -> str:
+def format_figure(
+    value: Fraction, quantity: Quantity, language: Language, *, exactly: bool = False
+) -> str:
     """Return a figure with its unit; what a count counts is left to its title."""
     if quantity.unit in IN_WORDS and value.denominator == 1:
         return quantity.format(value, language)
-    number = format_number(value, language)
+    number = format_number(value, language, exactly=exactly)
     if quantity.unit in (*BARE, Unit.COUNT):
         return number
     return say(key_for_count(f"amounts.{quantity.unit}", value), language, number)
@@ -105,32 +96,45 @@ def format_band(band: Band, quantity: Quantity, language: Language) -> str:
     """
     if not band.limits:
         return ""
-    if quantity.names or quantity.unit is Unit.YES_NO:
+    if is_named(quantity):
         answers = map(Fraction, range(len(quantity.names) or 2))
         names = [quantity.format(answer, language) for answer in answers if band.holds(answer)]
         return say("amounts.or", language).join(names)
-    if (
-        quantity.unit is Unit.COUNT
-        and quantity.grain == 1
-        and band == Band(Fraction(0), with_low=False)
-    ):
-        band = Band(Fraction(1))
+    band = _as_offices_write(band, quantity)
+    ends = [format_figure(end, quantity, language, exactly=True) for end in band.limits]
+    day = "_day" if quantity.unit is Unit.DATE else ""
     if band.low is None or band.high is None:
-        key = _open_band_key(band)
-        if quantity.unit is Unit.DATE:
-            key += "_day"
-        return say(f"amounts.{key}", language, format_figure(band.limits[0], quantity, language))
-    high = format_figure(band.high, quantity, language)
+        return say(f"amounts.{_open_band_key(band)}{day}", language, *ends)
     if band.low == band.high:
-        return high
-    low = format_number(band.low, language)
-    if quantity.unit in (Unit.PERCENT, Unit.DATE):
-        low = format_figure(band.low, quantity, language)
+        return ends[0]
+    if quantity.unit not in (Unit.PERCENT, *IN_WORDS):
+        ends[0] = format_number(band.low, language, exactly=True)
     start = "from" if band.with_low else "above"
     end = "to" if band.with_high else "below"
-    if quantity.unit is Unit.DATE:
-        end += "_day"
-    return say(f"amounts.{start}_{end}", language, low, high)
+    return say(f"amounts.{start}_{end}{day}", language, *ends)
+
+
+def is_named(quantity: Quantity) -> bool:
+    """Return whether every value of *quantity* has a name; a mean of levels has values between them."""
+    has_names = bool(quantity.names) or quantity.unit is Unit.YES_NO
+    return has_names and quantity.grain == 1
+
+
+def _as_offices_write(band: Band, quantity: Quantity) -> Band:
+    """Return "100 %" for "100 % or more" where there is no more, and "1 or more" for "more than 0" of a count."""
+    if quantity.unit in (Unit.POINTS, *IN_WORDS):
+        return band
+    if band == Band(low=quantity.high) or band == Band(high=quantity.low):
+        return Band(band.limits[0], band.limits[0])
+    if quantity.grain == 1 and band == Band(Fraction(0), with_low=False):
+        return Band(Fraction(1))
+    if (
+        quantity.grain == 1
+        and quantity.low == 0
+        and band == Band(high=Fraction(1), with_high=False)
+    ):
+        return Band(quantity.low, quantity.low)
+    return band
 
 
 def _open_band_key(band: Band) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 from fractions import Fraction
 
 from attrs import evolve, frozen
@@ -12,18 +12,16 @@ from covenant_rules.compiled.switches import Role, in_period, role_of
 from covenant_rules.formula.tree import Apply, Calculation, Constant, Node, Op, Symbol, symbols
 from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.scoring.statement.computed_figures import applications_in
-from covenant_rules.scoring.statement.indicators import Basis, Indicator, band_limits, indicators_of
+from covenant_rules.scoring.statement.indicators import Basis, Indicator, indicators_of
+from covenant_rules.scoring.statement.line_clauses import clause_in
 from covenant_rules.text.memo import once_per_value
-
-# By the id of a line, its indicators and the ends of its bands.
-Readings = Mapping[str, tuple[tuple[Indicator, ...], tuple[Fraction, ...]]]
 
 
 @frozen
 class Outcome:
     """An indicator of *line* for one unit; a value is None while it is not known.
 
-    *figures* are what the result is made of, and *limits* the ends of the bands of its line.
+    *figures* are what the result is made of, and *limits* the numbers that its rule compares figures with.
     """
 
     line: Line
@@ -51,7 +49,7 @@ class Outcome:
 
 def outcomes_of(criterion: Criterion, evidence: UnitEvidence, period: str | None) -> list[Outcome]:
     """Return the outcomes of the lines in force, each once: an award and its bonus mostly share one."""
-    return _outcomes(criterion.lines, _read_lines(evidence.covenant), evidence, period)
+    return _outcomes(criterion.lines, evidence, period)
 
 
 def outcomes_behind(
@@ -61,21 +59,19 @@ def outcomes_behind(
     covenant = evidence.covenant
     if not covenant.computed:
         return []
-    return _outcomes(applications_in(lines, covenant), _read_figures(covenant), evidence, period)
+    return _outcomes(applications_in(lines, covenant), evidence, period)
 
 
-def _outcomes(
-    lines: Iterable[Line], readings: Readings, evidence: UnitEvidence, period: str | None
-) -> list[Outcome]:
+def _outcomes(lines: Iterable[Line], evidence: UnitEvidence, period: str | None) -> list[Outcome]:
     outcomes: dict[object, Outcome] = {}
     # Awards come first, since theirs is the target that a shared outcome keeps.
     for line in sorted(lines, key=lambda line: line.effect is not Effect.AWARD):
         if not evidence.participation.in_force(line.valid):
             continue
-        indicators, limits = readings[line.id]
-        for indicator in _on_the_path(indicators, evidence, period):
+        indicators, limits = reading_of(evidence.covenant, line)
+        for indicator in indicators:
             reference = value_at(indicator.reference, evidence, period)
-            basis = Basis.TARGET if indicator.basis is Basis.THRESHOLD else indicator.basis
+            basis = indicator.basis
             key = (indicator.share or _whatever_of_nothing(indicator.result), basis, reference)
             earlier = outcomes.get(key)
             if earlier is not None:
@@ -99,11 +95,12 @@ def _outcomes(
     compared = {
         outcome.indicator.result for outcome in outcomes.values() if outcome.indicator.basis
     }
+    # A figure is told once, yet rounded beside the limits of all lines that use it.
+    limits = tuple(limit for outcome in outcomes.values() for limit in outcome.limits)
     return [
-        outcome
+        evolve(outcome, limits=limits)
         for outcome in outcomes.values()
-        if outcome.indicator.basis or outcome.limits or outcome.indicator.result not in compared
-        if not _is_overtaken(outcome, outcomes.values())
+        if outcome.indicator.basis or outcome.indicator.result not in compared
     ]
 
 
@@ -113,37 +110,6 @@ def _whatever_of_nothing(result: Node) -> object:
         case Apply(Op.MULTIPLY, (factor, Apply(Op.RATIO, (part, whole, _)))):
             return factor, part, whole
     return result
-
-
-def _on_the_path(
-    indicators: Iterable[Indicator], evidence: UnitEvidence, period: str | None
-) -> Iterator[Indicator]:
-    """Yield *indicators*; of one in a branch that the unit did not take, only the figures."""
-    passed_over: list[Node] = []
-    told: set[Symbol] = set()
-    for indicator in indicators:
-        if value_at(indicator.reached, evidence, period) == 0:
-            passed_over.append(indicator.result)
-        else:
-            told.update(symbols(indicator.result))
-            yield indicator
-    for symbol in symbols(*passed_over):
-        if symbol not in told and role_of(symbol.name)[0] in (None, Role.BLOC):
-            yield Indicator(symbol, symbol.quantity)
-
-
-def _is_overtaken(outcome: Outcome, outcomes: Iterable[Outcome]) -> bool:
-    """Say whether another threshold of the rule lies nearer to the result, on the same side."""
-    if outcome.indicator.reached is None or outcome.result is None or outcome.reference is None:
-        return False
-    low, high = sorted((outcome.result, outcome.reference))
-    return any(
-        other.line is outcome.line
-        and other.indicator.result == outcome.indicator.result
-        and other.reference is not None
-        and low < other.reference < high
-        for other in outcomes
-    )
 
 
 def value_at(node: Node | None, evidence: UnitEvidence, period: str | None) -> Fraction | None:
@@ -174,12 +140,20 @@ def _calculation(_covenant: Covenant, node: Node, period: str | None) -> Calcula
     return Calculation.of([in_period(node, period)])
 
 
-@once_per_value
-def _read_figures(covenant: Covenant) -> Readings:
-    lines = filter(None, (figure.application for figure in covenant.computed.values()))
-    return {line.id: (indicators_of(line), band_limits(line)) for line in lines}
+def reading_of(
+    covenant: Covenant, line: Line
+) -> tuple[tuple[Indicator, ...], tuple[Fraction, ...]]:
+    """Return the indicators of *line*, and the limits of its clauses."""
+    readings = _readings(covenant)
+    key = (line.id, line.formula)
+    if key not in readings:
+        rule = clause_in(covenant, line)
+        readings[key] = (indicators_of(line, rule.figures.values()), rule.limits)
+    return readings[key]
 
 
 @once_per_value
-def _read_lines(covenant: Covenant) -> Readings:
-    return {line.id: (indicators_of(line), band_limits(line)) for line in covenant.lines}
+def _readings(
+    _covenant: Covenant,
+) -> dict[tuple[str, Node], tuple[tuple[Indicator, ...], tuple[Fraction, ...]]]:
+    return {}

@@ -4,25 +4,25 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from fractions import Fraction
-from functools import partial
 
 from attrs import frozen
 
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line, Source
 from covenant_rules.compiled.switches import Role, at_period, role_of
+from covenant_rules.formula.conditions import HUNDRED, PERCENT
 from covenant_rules.formula.labels import figure_at
 from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit
-from covenant_rules.formula.table import Table
-from covenant_rules.formula.tree import Apply, Node, Symbol, arrange
+from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.scoring.evidence import UnitEvidence
-from covenant_rules.scoring.statement.indicators import HUNDRED, PERCENT, Basis, is_sum
+from covenant_rules.scoring.statement.figure_names import bloc_name
+from covenant_rules.scoring.statement.indicators import Basis, is_sum
+from covenant_rules.scoring.statement.line_clauses import GRADED
 from covenant_rules.scoring.statement.numbers import (
     as_decimal,
     format_figure,
     format_number,
     format_share,
     rounded_beside,
-    say_count,
 )
 from covenant_rules.scoring.statement.outcomes import (
     Outcome,
@@ -30,13 +30,9 @@ from covenant_rules.scoring.statement.outcomes import (
     outcomes_of,
     value_at,
 )
-from covenant_rules.scoring.statement.shared_ways import bloc_name, is_against_leader, leader_text
-from covenant_rules.scoring.statement.thresholds import gap_around
 from covenant_rules.scoring.statement.titles import bare_title, measure_title, states_points
-from covenant_rules.text.language import Language, say, word
+from covenant_rules.text.language import Language, key_for_count, say
 
-GRADED = "core.graded"
-BASE_AND_STEPS = "core.base_and_steps"
 RELATIVE = "which is "  # a second one would seem to be about the target before it
 
 
@@ -59,7 +55,7 @@ def figure_title(covenant: Covenant, name: str, language: Language) -> str:
     role, key = role_of(name)
     title = lower_first(bare_title(measure_title(covenant, key[-1]).in_(language)))
     if role is Role.BLOC:
-        return say("sentences.of_units", language, say(f"ledger.{key[0]}", language), title)
+        return say("clauses.bloc_in", language, say(f"clauses.bloc_{key[0]}", language), title)
     return title
 
 
@@ -76,12 +72,12 @@ def format_gap(
     if quantity.unit is Unit.DATE:
         return format_figure(gap, Quantity(Unit.DAY), language)
     if quantity.unit in IN_WORDS:
-        return say_count("sentences.levels", language, format_number(gap, language))
+        return say(key_for_count("sentences.levels", gap), language, format_number(gap, language))
     text = format_figure(gap, quantity, language)
     if quantity.unit is Unit.PERCENT:
         if reference == HUNDRED.value:  # both readings are the same
             return text
-        text = say_count("sentences.percentage_points", language, format_number(gap, language))
+        text = format_figure(gap, Quantity(Unit.PERCENTAGE_POINT), language)
         if not relative:
             return text
     return f"{text} ({format_share(gap, reference, language)})" if reference > 0 else text
@@ -164,17 +160,6 @@ def _is_one_index(outcomes: Sequence[Outcome]) -> bool:
     return all(
         indicator.is_index and (indicator.basis is Basis.BEFORE or indicator.direction > 0)
         for indicator in indicators
-    )
-
-
-def _wording_names_threshold(outcome: Outcome) -> bool:
-    """Say whether the rule's own wording already states the threshold."""
-    wording = outcome.line.rule.wording
-    if wording is None or outcome.indicator.basis is not Basis.THRESHOLD:
-        return False
-    return any(
-        value == outcome.indicator.reference and f"{{{name}}}" in wording.vi
-        for name, value in outcome.line.bound.items()
     )
 
 
@@ -325,11 +310,8 @@ class Phrases:
 
     def _goal(self, outcome: Outcome, reference: Fraction) -> str:
         figure = format_figure(reference, outcome.indicator.quantity, self.language)
-        name = str(outcome.indicator.basis)
-        if outcome.indicator.basis is Basis.THRESHOLD and outcome.line.effect is Effect.BONUS:
-            name = "bonus_threshold"
         of_bloc = bloc_name(outcome.indicator.reference, self.language)
-        return self._say("goal", of_bloc or self._say(name), figure)
+        return self._say("goal", of_bloc or self._say(str(outcome.indicator.basis)), figure)
 
     def _lead(
         self,
@@ -350,7 +332,7 @@ class Phrases:
             if title == lower_first(bare_title(criterion.title.in_(self.language))):
                 title = self._say("result")
             if indicator.quantity.unit is Unit.COUNT and states_points(title):
-                figure = say_count("sentences.cases", self.language, figure)
+                figure = say(key_for_count("sentences.cases", result), self.language, figure)
             is_repeated = sum(line.rule is outcome.line.rule for line in criterion.lines) > 1
             if own_wording and is_repeated and len(outcome.line.sources) == 1:
                 return f"{title}: {own_wording}"
@@ -367,6 +349,8 @@ class Phrases:
                     counts = f"{title}: {counts}"
                 elif not _needs_no_title(outcome):
                     counts = f"{computed or self._title(indicator.share[0])}: {counts}"
+                if not whole and not indicator.has_zero:
+                    return own_wording or counts
                 key = "reaches" if indicator.direction > 0 else "equals"
                 is_plain = whole != 0 and HUNDRED.value * part / whole == outcome.result
                 return self._say(key if is_plain else "counts_as", own_wording or counts, figure)
@@ -392,8 +376,6 @@ class Phrases:
             node = line.bound.get(setting.name)
             if isinstance(node, Node):
                 like = line.sources.get(setting.like or "", setting)
-                if line.rule.id == BASE_AND_STEPS and setting.name == "step":
-                    like = line.sources["value"]
                 sources[setting.name] = Source(node, like.quantity)
         figures = {}
         for name, source in sources.items():
@@ -401,54 +383,12 @@ class Phrases:
             if value is None:
                 return ""
             figures[name] = format_figure(value, source.quantity, self.language)
-        if line.bound.get("better") == "lower" and line.rule.id == BASE_AND_STEPS:
-            return word("needs.steps_downwards").in_(self.language).format_map(figures)
         return line.rule.wording.in_(self.language).format_map(figures)
-
-    def _band(self, outcome: Outcome) -> str:
-        """Return the band that holds the result, where the line is a table of bands or looks the result up in one."""
-        lookups = (
-            node
-            for node in arrange([outcome.line.formula])
-            if isinstance(node, Apply) and isinstance(node.data, Table)
-        )
-        own = (node for node in lookups if node.args == (outcome.indicator.result,))
-        formula = next(own, outcome.line.formula)
-        quantity = outcome.indicator.quantity
-        if not isinstance(formula, Apply) or not isinstance(formula.data, Table):
-            return ""
-        looked_up = [value_at(column, self.evidence, self.period) for column in formula.args]
-        if outcome.result is None or looked_up != [outcome.result] or quantity.unit in IN_WORDS:
-            return ""
-        row = formula.data.find([outcome.result])
-        if row is not None:
-            band = row.bands[0]
-        elif formula.data in outcome.line.bound.values():
-            return ""  # the covenant shows this table
-        else:
-            band = gap_around(formula.data, outcome.result)
-        if band.low == band.high:
-            return ""
-        ends = {
-            "from" if band.with_low else "above": band.low,
-            "to" if band.with_high else "below": band.high,
-        }
-        limits = {
-            key: format_figure(end, quantity, self.language)
-            for key, end in ends.items()
-            if end is not None
-        }
-        return self._say(
-            "in_band", say(f"worth.{'_'.join(limits)}", self.language, *limits.values())
-        )
 
     def _comparison(self, outcome: Outcome, result: Fraction) -> str:
         indicator = outcome.indicator
-        if is_against_leader(outcome.line):
-            value_of = partial(value_at, evidence=self.evidence, period=self.period)
-            return leader_text(outcome.line, value_of, self.language)
         if indicator.basis is None:
-            return self._band(outcome)
+            return ""
         if outcome.reference is None:
             name = bloc_name(indicator.reference, self.language) or self._say(indicator.basis)
             return self._say("no_reference", name)
@@ -473,10 +413,6 @@ class Phrases:
                 self.language,
                 is_index=indicator.is_index,
             )
-        if _wording_names_threshold(outcome) and self._own_wording(outcome.line):
-            return ""
-        if indicator.quantity.unit is Unit.COUNT and reference == 0 and indicator.direction < 0:
-            return self._say("none_missed" if outcome.verdict == -1 else "none_met")
         goal = self._goal(outcome, reference)
         if outcome.result == outcome.reference:
             return self._say({0: "met", -1: "not_passed", None: "level"}[outcome.verdict], goal)

@@ -121,6 +121,9 @@ def _content_rows(
         for entry in chapter.entries
         if not parts or entry.kind in ("not_applicable", "stated_in_period")
     ]
+    is_stated = not parts and bool(remarks)
+    if shortfall := sentences.short_of_standard(content):
+        remarks.append(upper_first(shortfall) + ".")
     yield StatementRow(
         RowKind.CONTENT,
         content.id,
@@ -130,7 +133,7 @@ def _content_rows(
         sentences=tuple(remarks),
         source=chapter.account.source,
     )
-    if not parts and (remarks or card.contents[content.id].points.exact != 0):
+    if is_stated or (not parts and card.contents[content.id].points.exact != 0):
         return
     for headings, criterion in content.outline():
         part = parts.get(criterion.id)
@@ -157,6 +160,7 @@ def _content_rows(
             depth=1 + len(criterion.headings),
             sentences=(
                 sentences.of(criterion, entries),
+                *sentences.workings(criterion),
                 *sentences.by_period(criterion),
                 *sentences.needs(criterion),
                 # On one line, or the office's text could pass for rows of the account.

@@ -26,11 +26,12 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.model.caps import CAPS
 from covenant_rules.model.terms import Combine
 from covenant_rules.scoring.evidence import UnitEvidence
-from covenant_rules.scoring.statement.numbers import format_points, printed_points, say_count
+from covenant_rules.scoring.statement.line_workings import workings_of
+from covenant_rules.scoring.statement.numbers import format_points, printed_points, rounded_beside
 from covenant_rules.scoring.statement.phrases import Phrases, figure_title, upper_first
 from covenant_rules.scoring.statement.sums import ROUNDING, balance, step_title
 from covenant_rules.scoring.statement.titles import line_title
-from covenant_rules.text.language import Language, say
+from covenant_rules.text.language import Language, key_for_count, say
 
 if TYPE_CHECKING:
     from covenant_rules.scoring.ledger import Entry
@@ -51,10 +52,27 @@ class Sentences:
     def of(self, criterion: Criterion, entries: Sequence[Entry]) -> str:
         """Return the sentence of *criterion*, whose ledger has *entries*."""
         clauses = [self._results(criterion, entries), *self._points(criterion, entries)]
+        clauses.append(self.short_of_standard(criterion))
         if any(line.id in self.card.vetoes for line in criterion.lines):
             clauses.append(self._say("veto"))
         clauses += dict.fromkeys(self._origins(criterion))
         return upper_first("; ".join(filter(None, clauses))) + "."
+
+    def short_of_standard(self, node: Content | Criterion) -> str:
+        """Return the unrounded points of *node* if they are printed as its standard, and miss it."""
+        points = self.card.score(node.id).points
+        printed = printed_points(points, self.card.filled.rounding).exact
+        if points.exact is None or not points.exact < node.points == printed:
+            return ""
+        unrounded = format_points(rounded_beside(points.exact, node.points), self.language)
+        return say("clauses.before_rounding", self.language, unrounded)
+
+    def workings(self, criterion: Criterion) -> Iterator[str]:
+        """Yield how the rules of *criterion* gave its points, if the year is scored as one."""
+        if self.evidence is not None and criterion in self.evidence.participation.derived.get(
+            None, ()
+        ):
+            yield from workings_of(criterion, self.evidence, None, self.language)
 
     def _origins(self, criterion: Criterion) -> Iterator[str]:
         """Yield where each figure of *criterion* came from that another year gives."""
@@ -93,7 +111,9 @@ class Sentences:
                 return say("ledger.step_not_applicable", self.language)
             if criterion not in participation.derived[period]:
                 return say("ledger.step_stated", self.language)
-            return Phrases(evidence, period, self.language).of(criterion, brief=True)
+            text = Phrases(evidence, period, self.language).of(criterion, brief=True)
+            workings = workings_of(criterion, evidence, period, self.language)
+            return " ".join([f"{text}.", *workings]).removesuffix(".")
 
         lines = []
         for text, periods in groupby(self.card.filled.periods, lambda period: results(period.id)):
@@ -125,6 +145,13 @@ class Sentences:
     def _format(self, points: Interval) -> str:
         return format_points(printed_points(points, self.card.filled.rounding), self.language)
 
+    def _amount(self, effect: Effect, points: Interval) -> str:
+        key = f"sentences.{effect}"
+        printed = printed_points(points, self.card.filled.rounding).exact
+        if effect is Effect.AWARD and printed is not None:
+            key = key_for_count(key, printed)
+        return say(key, self.language, self._format(points))
+
     def _results(self, criterion: Criterion, entries: Sequence[Entry]) -> str:
         if self.evidence is None:
             facts = dict.fromkeys(fact for entry in entries for fact in entry.facts)
@@ -149,7 +176,7 @@ class Sentences:
             return
         if len(own) == len(entries):
             if total.exact or self.card.criteria[criterion.id].applies:
-                yield say_count("sentences.award", self.language, self._format(total))
+                yield self._amount(Effect.AWARD, total)
             return
         steps = {entry.kind: entry.points for entry in own}
         terms = list(self._terms(criterion, entries, steps))
@@ -194,8 +221,7 @@ class Sentences:
                 continue
             is_first = False
             points = printed_points(points, self.card.filled.rounding)
-            amount = self._format(-points if effect is Effect.PENALTY else points)
-            text = say_count(f"sentences.{effect}", self.language, amount)
+            text = self._amount(effect, -points if effect is Effect.PENALTY else points)
             yield points, f"{text} ({'; '.join(dict.fromkeys(remarks))})" if remarks else text
 
     def _remark(self, entry: Entry, criterion: Criterion) -> str:
