@@ -12,7 +12,7 @@ from covenant_rules.compiled.bloc import fill
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.tree import Constant, evaluate, substitute, symbols
 from covenant_rules.formula.worth import worth
-from covenant_rules.scoring.statement.worth import limits_text, line_text
+from covenant_rules.scoring.statement.methods import Method
 
 SPECS = Path(__file__).parents[2] / "specs"
 
@@ -30,52 +30,58 @@ def told(tmp_path, line, unit="percent, low: 0, high: 100, decimals: 1", effect=
     bloc = load_bloc(tmp_path, sheet, "units: [{unit: a, title: {vi: A, en: A}}]")
     (criterion,) = bloc.covenant.criteria
     (line,) = criterion.lines
-    (unit,) = bloc.registrations
-    return [line_text(line, criterion, unit, bloc.covenant.measures, at) for at in ("vi", "en")]
+    return [Method(criterion, bloc.covenant, at).line_text(line) for at in ("vi", "en")]
 
 
 COUNT = "count, low: 0, high: 50"
 SAID = {  # the line, its measure and effect, and what a person would say of it
     "core.banded, with: {table: {'>= 95': 10, '80 ..< 95': 6, '< 80': 0}}, from: {value: x}": (
-        {}, "từ 95 % trở lên: 10 điểm; từ 80 % đến dưới 95 %: 6 điểm; dưới 80 %: 0 điểm",
+        {}, "từ 95% trở lên: 10 điểm; từ 80% đến dưới 95%: 6 điểm; dưới 80%: 0 điểm",
         "95 % or more: 10 points; 80 % to less than 95 %: 6 points; less than 80 %: 0 points",
+    ),
+    "core.banded, with: {table: {'0': 10, '1 .. 2': 5, otherwise: 0}}, from: {value: x}": (
+        {"unit": COUNT}, "bằng 0: 10 điểm; từ 1 đến 2: 5 điểm; trên 2: 0 điểm",
+        "exactly 0: 10 points; 1 to 2: 5 points; more than 2: 0 points",
     ),
     "core.per_case, at_most: 2, with: {each: 0.5}, from: {count: x}": (
         {"unit": COUNT, "effect": "penalty"},
-        "mỗi trường hợp trừ 0,5 điểm, nhiều nhất 2 điểm", "cases: minus 0.5 points each, at most 2 points",
+        "mỗi trường hợp trừ 0,5 điểm, tối đa 2 điểm", "minus 0.5 points for each case, at most 2 points",
     ),
     "core.proportional, with: {target: 95, exceed: stop}, from: {actual: x}": (
-        {}, "từ 95 % trở lên: 10 điểm, thấp hơn thì theo tỷ lệ", "95 % or more: 10 points, below that in proportion",
+        {}, "từ 95% trở lên: 10 điểm; dưới 95%: điểm = 10 × kết quả / 95%",
+        "95 % or more: 10 points; less than 95 %: points = 10 × the result / 95 %",
     ),
-    "core.percentage, from: {value: x}": (
-        {}, "100 %: 10 điểm, thấp hơn thì theo tỷ lệ", "100 %: 10 points, below that in proportion",
-    ),
+    "core.percentage, from: {value: x}": ({}, "điểm = 10 × kết quả / 100%", "points = 10 × the result / 100 %"),
     "core.none_allowed, from: {count: x}": (
-        {"unit": COUNT}, "0 trường hợp: 10 điểm; từ 1 trường hợp trở lên: 0 điểm", "0 cases: 10 points; 1 case or more: 0 points",
+        {"unit": COUNT}, "bằng 0: 10 điểm; từ 1 trở lên: 0 điểm", "exactly 0: 10 points; 1 or more: 0 points",
     ),
     "core.declining, with: {each: 2}, from: {count: x}": (
-        {"unit": COUNT}, "10 điểm, mỗi trường hợp bớt 2 điểm, ít nhất 0 điểm", "10 points, cases: 2 points fewer for each, at least 0 points",
+        {"unit": COUNT}, "10 điểm, mỗi trường hợp trừ 2 điểm, thấp nhất 0 điểm",
+        "10 points, minus 2 points for each case, at least 0 points",
     ),
     "core.yes_no, with: {yes: 0, no: 1.5}, from: {met: x}": (
         {"unit": "yes_no", "effect": "penalty"}, "không: trừ 1,5 điểm", "no: minus 1.5 points",
     ),
     "core.exceed_points, with: {target: 80, per: 5, each: 1, better: higher, steps_of: part}, from: {actual: x}": (
-        {"effect": "bonus"}, "mỗi 1 % vượt 80 % cộng 0,2 điểm", "1 % above 80 %: plus 0.2 points each",
+        {"effect": "bonus"}, "trên 80% thì cứ thêm 5 điểm phần trăm cộng 1 điểm, phần lẻ tính theo tỷ lệ",
+        "plus 1 point for each 5 percentage points above 80 %, a part of a step counting in proportion",
     ),
-    "core.exceed_points, with: {target: 20, per: 3, each: 1, better: lower, steps_of: part}, from: {actual: x}": (
-        {"effect": "bonus"}, "mỗi 3 % dưới 20 % cộng 1 điểm", "3 % below 20 %: plus 1 point each",
+    "core.exceed_relative, with: {target: 20, per: 3, each: 1, better: lower, steps_of: whole}, from: {actual: x}": (
+        {"effect": "bonus"}, "dưới 20% thì cứ giảm 3% của mức đó cộng 1 điểm, phần lẻ không tính",
+        "plus 1 point for each 3 % of that mark below 20 %, a part of a step counting for nothing",
     ),
     "core.graded, with: {step: 0.5}, from: {given: x}": (
         {"unit": "points, low: 0, high: 10, decimals: 1"}, "tính theo điểm được chấm", "the points that were given",
     ),
-    "core.stepped, with: {over: 80, first: 0, step: 0.5, each: 1}, from: {value: x}": (
-        {"effect": "bonus"}, "mỗi 0,5 % vượt 80 % cộng 1 điểm (phần lẻ không tính)",
-        "0.5 % above 80 %: plus 1 point each (parts of it do not count)",
+    "core.target_met, with: {target: 1500000000, better: higher}, from: {actual: x}": (  # its title gives the unit
+        {"unit": "money, low: 0, high: 9000000000"}, "từ 1.500.000.000 trở lên: 10 điểm; dưới 1.500.000.000: 0 điểm",
+        "1,500,000,000 or more: 10 points; less than 1,500,000,000: 0 points",
     ),
-    "core.proportional, with: {target: 6000, exceed: stop}, from: {actual: x}": (  # its title says whether these are millions
-        {"unit": "money, low: 0, high: 99999"}, "từ 6000 trở lên: 10 điểm, thấp hơn thì theo tỷ lệ", "6000 or more: 10 points, below that in proportion",
+    "core.if_any, valid: {from: 2026-07-01}, with: {lose: 2}, from: {count: x}": (
+        {"unit": COUNT, "effect": "penalty"}, "từ 1 trở lên: trừ 2 điểm, áp dụng từ ngày 01/07/2026 trở đi",
+        "1 or more: minus 2 points, in force on 2026-07-01 or later",
     ),
-    "core.full": ({}, "có sẵn 10 điểm", "10 points to begin with"),
+    "core.full": ({}, "điểm chuẩn 10", "the standard of 10"),
 }  # fmt: skip
 
 
@@ -89,23 +95,23 @@ def test_a_line_is_told_as_people_say_it(tmp_path, line):
 @pytest.mark.slow
 def test_limits_are_told_as_people_say_them():
     """The sheet of Tiền Giang takes at most 1.5 points in a1, and nets what d2 gives and takes within 7."""
-    criteria = cr.load(SPECS / "tien-giang/moi-truong/mau").covenant.criteria
-    found = {one.id: [*limits_text(one, "vi")] for one in criteria}
-    assert found["a1"] == ["trừ nhiều nhất 1,5 điểm"]
-    assert found["d2"] == ["thưởng và trừ bù nhau, cao nhất 7 điểm", "thưởng và trừ bù nhau, thấp nhất -7 điểm"]
+    covenant = cr.load(SPECS / "tien-giang/moi-truong/mau").covenant
+    found = {one.id: [*Method(one, covenant, "vi").limits()] for one in covenant.criteria}
+    assert found["a1"] == ["trừ tối đa 1,5 điểm"]
+    assert found["d2"] == ["thưởng và trừ bù nhau, cao nhất 7 điểm", "thưởng và trừ bù nhau, thấp nhất −7 điểm"]
 
 
-def test_conditions_are_told_as_people_say_them():
-    """All tasks are done, a share is held to a limit, and a growth is called one: no formula stands on a form."""
+def test_a_plugins_rule_is_told_by_its_branches_and_its_shares():
+    """All tasks are done and few are late; growth is a share of the year before, and no formula nests."""
     year = cr.load(SPECS / "an-giang/cap-xa/2026-illustration")
     rows = [row for page in cr.questions(year, "an-bien") for row in page.rows]
     assert next(row.how for row in rows if row.number == "1.1") == (
-        "Số nhiệm vụ đã hoàn thành ≥ Số nhiệm vụ được giao và "
-        "Số nhiệm vụ chậm tiến độ / Số nhiệm vụ được giao từ 20 % trở xuống: 16 điểm; còn lại: 0 điểm"
+        "“Số nhiệm vụ đã hoàn thành” bằng hoặc cao hơn “Số nhiệm vụ được giao” và "
+        "(tỷ lệ “Số nhiệm vụ chậm tiến độ” trên “Số nhiệm vụ được giao” không quá 20% hoặc "
+        "“Số nhiệm vụ chậm tiến độ” bằng 0): 16 điểm; trường hợp khác: 0 điểm"
     )
-    assert next(row.how for row in rows if row.number == "1.6").startswith(
-        "mức tăng của Thu ngân sách (triệu đồng) so với "
-        "Thu ngân sách 6 tháng đầu năm trước (triệu đồng) + Thu ngân sách 6 tháng cuối năm trước (triệu đồng): mỗi 1 % cộng 0,1 điểm"
+    assert next(row.how for row in rows if row.number == "1.6").splitlines()[0].endswith(
+        "trên 0%: điểm cộng = số phần trăm / 10; mọi trường hợp tối đa 5 điểm; cả phần này chỉ tính khi đạt đủ điểm chuẩn"
     )
 
 

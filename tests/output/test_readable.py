@@ -40,7 +40,7 @@ def paper(bloc, name="bao-cao-tong-ket.docx", **options):
         ([FULL, per_case("n_late", 1, at_most=3), per_case("n_lost", 2)], {"n_late": 7, "n_lost": 1},
          "Late reports: 7; lost files: 1; earns 100 points, a penalty of 5 (“late reports” alone at most 3); 95 in all."),
         ([{"award": "core.none_allowed", "from": {"count": "n_lost"}}], {"n_lost": 2},
-         "Lost files: 2, where none is allowed; earns 0 points."),
+         "Lost files: 2; earns 0 points."),
         ([{"award": "districts.universal_primary", "from": {"reached": "n_done", "communes": "n_due"}}], {"n_done": 38, "n_due": 39},
          "38 of 39 communes meet the standard (all must); earns 0 points."),
         ([AGAINST_PLAN], {"n_done": 2, "n_due": 200},
@@ -98,7 +98,7 @@ def test_the_covenant_says_where_a_bonus_starts():
     }
     files = cr.papers(cr.score(small_year([FULL, bonus], [{"n_done": 1}])))
     method = word_tables(files["giao-uoc.docx"])[-1][-1][-1]
-    assert "mỗi 7 trường hợp vượt 700 trường hợp cộng 1 điểm, nhiều nhất 5 điểm" in method
+    assert "trên 700 thì cứ thêm 1% của mức đó cộng 1 điểm, phần lẻ tính theo tỷ lệ, tối đa 5 điểm" in method
 
 
 def test_why_a_unit_is_not_classified_is_shown_by_title():
@@ -221,15 +221,15 @@ def test_a_target_of_bonus_and_penalty_alone_is_still_a_target():
     assert "2/3 units met the target, and 1 of them exceeded it." in paper(bloc)
     assert "Work: done: 210" in paper(bloc, "to-trinh.docx")
     covenant = paper(bloc, "giao-uoc.docx")
-    assert "4 cases above 200 cases: plus 1 point each" in covenant
-    assert "2 cases below 200 cases: minus 1 point each" in covenant
+    assert "plus 1 point for each 2 % of that mark above 200, a part of a step counting for nothing" in covenant
+    assert "Minus 1 point for each 2 below 200, a part of a step counting for nothing" in covenant
 
 
 def test_the_threshold_of_a_bonus_is_no_missed_target():
     settings = {"over": 92, "first": 1, "step": 1, "each": 1}
     bonus = {"bonus": "core.stepped", "with": settings, "from": {"value": "n_done"}, "at_most": 5}
     text = paper(small_year([FULL, bonus], [{"n_done": 80}]))
-    assert "short of the bonus threshold of 92" in text
+    assert "done: 80" in text
     assert "target" not in text
 
 

@@ -44,10 +44,10 @@ def ledger(line, figures, registry=None):
 
 
 def sentence(account, language="en"):
+    """Return the results and the points of the criterion, and their working; advice has tests of its own."""
     lines = [line.strip() for line in account.text(language, "1.1").splitlines()]
-    return next(
-        line for line in reversed(lines) if not re.search(r" must | phải (đạt|là) .*hiện là|^Để ", line)
-    )
+    start = next(place for place, line in enumerate(lines) if line.startswith("1.1")) + 1
+    return " ".join(line for line in lines[start:] if not re.search(r" must |^Để ", line))
 
 
 def target(actual, value, better="higher"):
@@ -74,15 +74,15 @@ def target(actual, value, better="higher"):
         (target("sent", "2026-11-15", "lower"), {"sent": "2026-11-18"},
          "Sent: 2026-11-18, which is 3 days after the target of 2026-11-15 and misses it; earns 0 points."),
         ({"award": "core.reduction", "with": {"target": 15}, "from": {"actual": "wait"}}, {"wait": 20},
-         "Wait: 20 min, which is 5 min (33.33 %) above the target of 15 min and misses it; earns 6.67 points."),
+         "Wait: 20 min, which is 5 min (33.33 %) above the target of 15 min and misses it; earns 6.67 points. Working: more than 15 min: 10 × (2 − 20 / 15) ≈ 6.67."),
         ({"award": "core.banded", "with": {"table": {">= 90": 10, "< 90": 4}}, "from": {"value": SHARE}}, {"done": 89_999, "due": 100_000},
-         "Done out of due: 89,999/100,000, or 89.999 %, in the band of less than 90 %; earns 4 points."),
+         "Done out of due: 89,999/100,000, or 89.999 %; earns 4 points. Working: less than 90 %: 4 points."),
         ({"award": "core.stepped", "with": {"over": 5, "first": 1, "step": 1, "each": 1}, "at_most": 10, "from": {"value": "done"}}, {"done": 5},
-         "Done: 5, only equal to the threshold of 5, which is not enough; earns 0 points."),
+         "Done: 5; earns 0 points. Working: 5 or less: 0 points."),
         ({"award": "core.per_case", "with": {"each": 3}, "at_most": 10, "from": {"count": "done"}}, {"done": 4},
-         "Done: 4; earns 10 points (at most 10)."),
+         "Done: 4; earns 10 points (at most 10). Working: 4 × 3 = 12, at most 10 points."),
         ({"award": "core.scaled", "with": {"worst": 20, "best": 60}, "from": {"actual": "done"}}, {"done": 30},
-         "Result: 30, on a scale from 20 to 60; earns 2.5 points."),
+         "Done: 30; earns 2.5 points. Working: more than 20 and less than 60: 10 × (30 − 20) / (60 − 20) = 2.5."),
     ],
 )  # fmt: skip
 def test_result_target_difference_and_points(line, figures, expected):
@@ -121,8 +121,8 @@ def tourism(wording=None):
         ("visitors", {"goal": 1000}, None, "Done: 1.200, vượt 200 (20%) so với chỉ tiêu 1.000; được 10 điểm."),
         ("visitors", {"goal": 1000}, {"vi": "đón {guests} khách", "en": "{guests} guests"},
          "Đón 1.200 khách, vượt 200 (20%) so với chỉ tiêu 1.000; được 10 điểm."),
-        ("complaints", {"limit": 1200}, None, "Done: 1.200, mới bằng mức quy định 1.200, chưa đạt; được 0 điểm."),
-        ("groups", {"size": 400}, None, "Done: 1.200; được 3 điểm."),
+        ("complaints", {"limit": 1200}, None, "Done: 1.200; được 0 điểm. Cách tính: từ 1.200 trở lên: 0 điểm."),
+        ("groups", {"size": 400}, None, "Done: 1.200; được 3 điểm. Cách tính: 1.200 / 400 = 3."),
     ],
 )  # fmt: skip
 def test_a_plugin_gets_a_sentence_and_no_target_is_guessed(rule, settings, wording, expected):
@@ -147,9 +147,8 @@ def test_both_ends_of_a_corridor_are_compared_with_the_result():
         "with": {"least": 50, "most": 80},
         "from": {"guests": "done"},
     }
-    assert "threshold of 50, and 20 (25 %) above the threshold of 80" in sentence(
-        ledger(line, {"done": 100}, tourism())
-    )
+    assert "Working: more than 80: 5 points." in sentence(ledger(line, {"done": 100}, tourism()))
+    assert "Working: 50 to 80: 10 points." in sentence(ledger(line, {"done": 60}, tourism()))
 
 
 def test_the_formula_of_a_plugin_says_what_it_does_to_the_points():
@@ -158,9 +157,36 @@ def test_the_formula_of_a_plugin_says_what_it_does_to_the_points():
         {"penalty": "tourism.crowding", "from": {"guests": "done", "grave": "grave"}},
     ]
     (page, *_) = cr.questions(ledger(lines, {"done": 1}, tourism()).bloc, "a")
-    assert re.search(
-        "Quá tải: trừ số điểm bằng .*nếu “Grave” là có", " ".join(row.how for row in page.rows)
+    assert (
+        "Điểm trừ = “Done” × a, tối đa 5 điểm. Trong đó: a tính như sau: “Grave” là có: 2; “Grave” là không: 1"
+        in " ".join(row.how for row in page.rows)
     )
+
+
+def test_points_that_round_to_the_standard_say_that_they_miss_it():
+    account = ledger({"award": "core.percentage", "from": {"value": SHARE}}, {"done": 9999, "due": 10_000})
+
+    assert sentence(account).endswith(
+        "earns 10 points; 9.999 before rounding, which is short of the standard. Working: 10 × 99.99 / 100 = 9.999."
+    )
+
+
+def test_a_working_has_the_decimals_that_make_it_come_out():
+    """100 × 2/3 is 66.67 to two decimals, which would give 0.03 too much at 10 points for each per cent."""
+    settings = {"target": 60, "per": 1, "each": 10, "better": "higher", "steps_of": "part"}
+    bonus = {"bonus": "core.exceed_points", "with": settings, "from": {"actual": SHARE}}
+
+    text = sentence(ledger([{"award": "core.full"}, bonus], {"done": 2, "due": 3}))
+
+    assert text.endswith("more than 60 %: (66.667 − 60) × 10 = 66.67.")
+
+
+def test_a_working_ends_on_the_step_of_its_line():
+    line = {"award": "core.percentage", "from": {"value": SHARE}, "round_to": 0.25}
+
+    text = sentence(ledger(line, {"done": 7, "due": 9}))
+
+    assert text.endswith("10 × 77.78 / 100 ≈ 7.78; rounded half up to a multiple of 0.25 points, which gives 7.75.")
 
 
 def test_a_stored_ledger_still_speaks():
@@ -177,5 +203,5 @@ def test_no_rule_form_shows_a_trace_or_a_fraction(pytestconfig):
     for bloc in map(cr.load, folders):
         for result in cr.score(bloc, stage=bloc.stages[-1]):
             assert not re.search(
-                r"\d \d+/\d|≈|điều kiện sai|: sai|@|None", result.ledger.text("vi")
+                r"\d \d+/\d|điều kiện sai|: sai|@|None", result.ledger.text("vi")
             )

@@ -112,7 +112,7 @@ def test_only_those_above_their_target_wait_for_the_leader():
     assert points(standings)["c"] == RIGHT["c"]
     assert waiting.exact is None
     assert waiting.contains(RIGHT["b"])
-    assert "the leader's result is not known yet" in standings["b"].ledger.text("en")
+    assert "the bloc's highest result in result over target in “Vận động”: not known yet" in standings["b"].ledger.text("en")
 
 
 @pytest.mark.parametrize(
@@ -120,15 +120,15 @@ def test_only_those_above_their_target_wait_for_the_leader():
     [
         (
             "b",
-            "200 % of the target of 6: 5 for meeting it; the excess is 100 % and the leader's is 400 %, which adds 5 × 100/400; earns 6.25",
+            "is more than 100 %: 5 + 5 × (12 / 6 × 100 − 100) / (500 − 100) = 6.25.",
         ),
         (
             "c",
-            "75 % of the target of 4 and 1 short of it: 5 × 75 % for the target, and nothing for an excess; earns 3.75",
+            "(4) and “Chỉ tiêu” is 1 or more: 5 × 3 / 4 = 3.75.",
         ),
         (
             "f",
-            "without a target; the highest result among such units is 8, which gives 10 × 2/8; earns 2.5",
+            "without a target in “Vận động” is 1 or more: 10 × 2 / 8 = 2.5.",
         ),
     ],
 )
@@ -141,7 +141,7 @@ def test_the_form_asks_for_the_plan_and_states_the_formula():
     rows = [row for page in cr.questions(bloc, "a", language="en") for row in page.rows]
 
     assert {"done", "plan"} <= {row.key for row in rows}
-    assert any("the highest in the bloc" in text for row in rows for text in row.texts)
+    assert any("the bloc's highest result in result over target" in text for row in rows for text in row.texts)
 
 
 @pytest.mark.slow

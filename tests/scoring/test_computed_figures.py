@@ -370,8 +370,8 @@ def test_a_form_says_how_a_figure_is_computed() -> None:
     rows = {row.key: row for page in cr.questions(bloc, "a", language="en") for row in page.rows}
 
     assert rows["#1.3"].how.splitlines() == [
-        "Size: large: 10 points; small: 3 points",
-        "“Size” follows from Pupils: 100 cases or more: large; less than 100 cases: small",
+        "Size: small: 3 points; large: 10 points",
+        "“Size” follows from “Pupils”: less than 100: small; 100 or more: large",
     ]
     assert {"size", "met", "school.reached"}.isdisjoint(rows)
 
@@ -401,7 +401,7 @@ def test_the_account_shows_each_figure_and_the_thresholds_of_its_rule() -> None:
     for words in (
         "Standard: no; level reached: mức 1",
         "pass rate: 80.81 %",
-        "threshold of 95 %",
+        "less than 95 %",
         "80/99",
     ):
         assert words in known

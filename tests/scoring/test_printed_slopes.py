@@ -1,12 +1,12 @@
 """A rule of several slopes: its form, read word for word, and its advice give what its function gives."""
 
-import re
 from fractions import Fraction
 from itertools import pairwise
 from typing import Annotated
 
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
+from tests.properties.paper_reader import Reader
 from tests.support.small_covenants import covenant, criterion
 
 import covenant_rules as cr
@@ -15,8 +15,6 @@ from covenant_rules.plugin import Number, Points, Quantity, Sector
 HIGHEST = 40
 Count = Annotated[Number, Quantity("count", low=0, high=HIGHEST)]
 CASES = {"title": "Cases", "unit": "count", "low": 0, "high": HIGHEST}
-NUMBER = r"(?:about )?([\d.]+)"
-PRINTED_DECIMALS = Fraction(1, 10**4)
 
 
 @st.composite
@@ -49,17 +47,6 @@ def bloc_of(corners):
     return cr.load(written, reports=[{"unit": "a", "x": 0}], registry=cr.Registry.of(sector))
 
 
-def read_clause(clause):
-    """Return the points that a clause of a form gives to each figure that it names."""
-    band, _, worth = clause.partition(": ")
-    limits = [int(limit) for limit in re.findall(r"\d+", band)]
-    first = 0 if band.endswith("or less") else limits[0]
-    last = HIGHEST if band.endswith("or more") else limits[-1]
-    ends = [Fraction(points) for points in re.findall(NUMBER, worth)]
-    step = (ends[-1] - ends[0]) / max(last - first, 1)
-    return [(figure, ends[0] + step * (figure - first)) for figure in range(first, last + 1)]
-
-
 PLATEAU = [(Fraction(10), 0), (Fraction(35, 2), 10), (Fraction(20), 10), (Fraction(30), 4)]
 
 
@@ -70,11 +57,9 @@ def test_a_form_gives_every_figure_its_points_once(corners):
     page, _ = cr.questions(bloc_of(corners), "a", language="en")
     (how,) = [row.how for row in page.rows if row.is_asked]
 
-    told = sorted(pair for clause in how.split("; ") for pair in read_clause(clause))
-
-    assert [figure for figure, _ in told] == list(range(HIGHEST + 1))
-    for figure, points in told:
-        assert abs(points - points_at(figure, corners)) <= PRINTED_DECIMALS, how
+    for figure in range(HIGHEST + 1):
+        reader = Reader(how.replace("“Cases”", "X0"), {"X0": Fraction(figure)}, "X0", {})
+        assert reader.points() == points_at(figure, corners), how
 
 
 def test_advice_leads_to_the_nearest_figure_with_the_most_points():

@@ -29,7 +29,7 @@ from covenant_rules.plugin import (
 )
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.statement.phrases import Phrases
-from covenant_rules.scoring.statement.worth import line_text
+from covenant_rules.scoring.statement.methods import Method
 
 Percent = Annotated[Number, Quantity("percent", low=0, high=300, decimals=1)]
 PLAN = {"x": SHARE | {"high": 300}}
@@ -65,7 +65,9 @@ def own_line(rule, **settings):
 
 
 def test_a_threshold_on_the_points_of_a_table_is_no_threshold_of_the_figure():
-    assert "37" not in account(own_line("graded_by_table", table={">= 50": 40, "< 50": 0}))
+    text = account(own_line("graded_by_table", table={">= 50": 40, "< 50": 0}))
+    assert "50 % or more: 10 points" in text
+    assert "37" not in text
     assert "100" in account(own_line("from_threshold"))
 
 
@@ -93,14 +95,13 @@ def test_a_form_names_a_row_without_points_only_for_an_award(effect, names_zero)
     rows = [
         {"when": {"a": ">= 7", "b": ">= 8"}, "points": 2},
         {"when": {"a": ">= 13", "b": "< 8"}, "points": 0},
-        {"when": {}, "points": 1},
+        {"when": {}, "points": 0},
     ]
     line = {effect: "core.decision", "with": {"rows": rows}, "from": {"a": "a", "b": "b"}}
     bloc = cr.load(covenant([criterion(2, line)], {"a": COUNT, "b": COUNT}))
     (item,) = bloc.covenant.criteria
-    unit = cr.Registration("a", cr.Text.same("A"))
 
-    text = line_text(next(item.lines), item, unit, bloc.covenant.measures, "en")
+    text = Method(item, bloc.covenant, "en").listed()
 
     assert "7" in text
     assert ("13" in text) is names_zero

@@ -1,0 +1,222 @@
+"""A reader of the English words of a rule, who computes its points from them alone.
+
+It shares nothing with the printer. Figures are called X0, X1 and so on.
+"""
+
+import math
+import re
+from datetime import date
+from fractions import Fraction
+
+from covenant_rules.formula.rounding import logarithm, root
+
+NUMBER = r"−?\d+(?:\.\d+)?(?:/\d+)?"
+UNITS = r"(?: (?:%|percentage points?|points?|days?|min|h|km²|levels?|case)(?![\w]))"
+ROUNDINGS = {
+    "rounded half up": lambda x: math.floor(abs(x) + Fraction(1, 2)) * (1 if x > 0 else -1),
+    "rounded half to even": round,
+    "cut off": math.trunc,
+    "rounded down": math.floor,
+    "rounded up": math.ceil,
+}
+DAY_WORDS = {
+    r"on (\S+) or later": r"\1 or more",
+    r"on (\S+) or earlier": r"\1 or less",
+    r"from (\d+) to (\d+)(?=[:;)]| and| or|$)": r"\1 to \2",
+    r"from (\S+) and before": r"\1 to less than",
+    r"after (\d+) and up to": r"more than \1 and up to",
+    r"after (\d+) and before": r"more than \1 and less than",
+    "not before": "at least",
+    "not after": "at most",
+}
+BANDS = [
+    (rf"more than ({NUMBER}) and up to ({NUMBER})", lambda x, a, b: a < x <= b),
+    (rf"more than ({NUMBER}) and less than ({NUMBER})", lambda x, a, b: a < x < b),
+    (rf"({NUMBER}) to less than ({NUMBER})", lambda x, a, b: a <= x < b),
+    (rf"({NUMBER}) to ({NUMBER})", lambda x, a, b: a <= x <= b),
+    (rf"({NUMBER}) or more", lambda x, a: x >= a),
+    (rf"({NUMBER}) or less", lambda x, a: x <= a),
+    (r"(?:more than|above|after) (.+)", lambda x, a: x > a),
+    (r"(?:less than|below|before) (.+)", lambda x, a: x < a),
+    (r"at least (.+)", lambda x, a: x >= a),
+    (r"at most (.+)", lambda x, a: x <= a),
+    (r"(?:exactly|equal to|on) (.+)", lambda x, a: x == a),
+]
+
+
+def plain_numbers(text):
+    """Return *text* with days as numbers, and numbers without groups and units."""
+    text = re.sub(r"\d{4}-\d\d-\d\d", lambda day: str(date.fromisoformat(day[0]).toordinal()), text)
+    text = re.sub(r"(?<=\d),(?=\d{3})", "", text)
+    text = re.sub(r"the day (.+?) days (after|before)", r"the day \1 \2", text)
+    return re.sub(rf"(?<=\d){UNITS}", "", text)
+
+
+def calculate(arithmetic, value_of=None):
+    def term(match):
+        if match[0][0].isdigit():
+            return f"Fraction('{match[0]}')"
+        return f"value_of('{match[0]}')"
+
+    source = re.sub(r"[A-Za-z]\w*|\d+(?:\.\d+)?(?:/\d+)?", term, arithmetic)
+    source = source.replace("×", "*").replace("−", "-")
+    return eval(source, {"Fraction": Fraction, "value_of": value_of})
+
+
+class Reader:
+    def __init__(self, text, figures, subject, answers):
+        """*answers* has the number of each level and answer that the text may name."""
+        text = plain_numbers(text)
+        for pattern, plain in DAY_WORDS.items():
+            text = re.sub(pattern, plain, text)
+        for answer in sorted(answers, key=len, reverse=True):
+            text = re.sub(rf"(?<![\w]){re.escape(answer)}(?![\w])", f"exactly {answers[answer]}", text)
+        text = re.sub(r"exactly \d+( or exactly \d+)+", lambda names: "among " + "|".join(re.findall(r"\d+", names[0])), text)
+        for words in ("the result", "the percentage"):
+            text = text.replace(words, subject or "nothing")
+        self.rule, *legend = text.split(". Here ")
+        if len(legend) == 1 and "is found so" not in text and "not positive" not in text:
+            legend = legend[0].split("; ")
+        self.meanings = dict(meaning.split(" ", 1) for meaning in legend)
+        self.figures = figures
+        self.subject = subject
+
+    def points(self):
+        """Return what the rule gives; a penalty is negative, and a veto that strikes is 1."""
+        return self.clause(self.rule, self.subject)
+
+    def clause(self, text, subject):
+        text, *limits = text.split("; in every case ")
+        is_ordered = text.startswith("the first case that holds applies: ")
+        cases = text.removeprefix("the first case that holds applies: ").split("; ")
+        if ": " not in cases[0]:
+            sign, size = self.amount(cases[0])
+        else:
+            pairs = [case.split(": ") for case in cases]
+            holding = [then for when, then in pairs if when != "otherwise" and self.holds(when, subject)]
+            assert is_ordered or len(holding) <= 1, "two cases hold, and nothing says which applies"
+            holding += [then for when, then in pairs if when == "otherwise"]
+            sign, size = self.amount(holding[0]) if holding else (1, 0)
+        for limit in limits:
+            if "minus" not in text or "penalty" in text or sign > 0 or self.is_penalty(text):
+                size = self.limited(size, limit)
+            else:
+                sign, size = 1, self.limited(-size, limit)
+        return sign * size
+
+    def is_penalty(self, text):
+        return self.figures.get("is penalty") and text in self.rule
+
+    def limited(self, size, limits):
+        for kind, limit in re.findall(r"at (least|most) ([^,]+)", limits):
+            size = (max if kind == "least" else min)(size, self.number(limit))
+        return size
+
+    def amount(self, text):
+        text, *limits = re.split(r", (?=at (?:least|most))", text)
+        sign, size = self.unlimited(text)
+        return sign, self.limited(size, ", ".join(limits))
+
+    def unlimited(self, text):
+        if " for each " in text:
+            return self.steps(text)
+        if text in ("vetoed", "not vetoed"):
+            return 1, Fraction(text == "vetoed")
+        sign = -1 if text.startswith(("minus", "penalty")) else 1
+        text = re.sub(r"^(plus |minus |\w+ = |equal to |exactly )", "", text)
+        return sign, self.number(text.replace("the points that were given", self.subject or ""))
+
+    def steps(self, text):
+        is_whole = text.endswith("counting for nothing")
+        is_said = ", a part of a step" in text
+        *base, each = text.partition(", a part of a step")[0].split(", ")
+        rate, step = each.split(" for each ")
+        step, side, start = re.fullmatch(r"(.+?)(?: (above|below|after|before) (.+))?", step).groups()
+        count = self.figures[self.subject]
+        if start:
+            count = max((count - self.number(start)) * (1 if side in ("above", "after") else -1), 0)
+        if step.endswith("of that mark"):
+            count = 100 * count / self.number(start)
+        count /= 1 if step in ("case", "day", "unit") else self.number(step.removesuffix(" of that mark"))
+        assert is_said or count.denominator == 1, "nothing says whether a part of a step counts"
+        sign, size = self.unlimited(base[0]) if base else (-1 if rate.startswith("minus") else 1, 0)
+        per_step = self.number(re.sub(r"^(plus|minus) | (more|less)$| of those points", "", rate))
+        if "of those points" in rate:
+            per_step *= size / 100
+        is_taken = base and (rate.startswith("minus") or rate.endswith("less"))
+        return sign, size + (math.floor(count) if is_whole else count) * per_step * (-1 if is_taken else 1)
+
+    def holds(self, text, subject):
+        protected = re.sub(r" (or (?:more|less)(?! than)|and up to)\b", lambda words: "_" + words[1].replace(" ", "_"), text)
+        protected = re.sub(rf"(more than {NUMBER}) and (less than)", r"\1_and_\2", protected)
+        for word, combine in ((" or ", any), (" and ", all)):
+            members = split_outside_brackets(protected, word)
+            if len(members) > 1:
+                answers = []
+                for member in members:
+                    if " is " in member and not is_bracketed(member):
+                        subject = member.partition(" is ")[0]
+                    answers.append(self.holds(member.replace("_", " "), subject))
+                return combine(answers)
+        if is_bracketed(text):
+            return self.holds(text[1:-1], subject)
+        if letter := re.fullmatch(r"condition (\w+) holds", text):
+            return self.holds(self.meanings[letter[1]].removeprefix("is "), None)
+        figure, _, band = text.rpartition(" is ")
+        if band.startswith("among "):
+            return str(self.number(figure or subject)) in band.removeprefix("among ").split("|")
+        for pattern, test in BANDS:
+            if limits := re.fullmatch(pattern, band):
+                try:
+                    return test(self.number(figure or subject), *map(self.number, limits.groups()))
+                except ZeroDivisionError:  # a comparison of something that does not exist does not hold
+                    return False
+        raise AssertionError(f"no reader knows “{text}”")
+
+    def number(self, text):
+        return calculate(text.removeprefix("as many points as ").removeprefix("exactly "), self.letter)
+
+    def letter(self, name):
+        if name in self.figures:
+            return self.figures[name]
+        meaning = self.meanings[name]
+        if meaning.startswith("is found so: "):
+            return self.clause(meaning.removeprefix("is found so: "), None)
+        meaning = re.sub(r"^(is|=) |, in per cent$|, counting .*|; 0 for a number that is not positive", "", meaning)
+        return self.operation(meaning)
+
+    def operation(self, text):
+        if parts := re.fullmatch(r"the (least|greatest) of (.+)", text):
+            return (min if parts[1] == "least" else max)(map(self.number, re.split(", | and ", parts[2])))
+        if parts := re.fullmatch(r"the number of whole steps of (.+) by which (.+) exceeds (.+)", text):
+            step, value, start = map(self.number, parts.groups())
+            return Fraction(max(math.floor((value - start) / step), 0))
+        if parts := re.fullmatch(r"root (\d+) of (.+), rounded to (\d+) decimal places", text):
+            return root(self.number(parts[2]), int(parts[1]), int(parts[3]))
+        if parts := re.fullmatch(r"the natural logarithm of (.+), rounded to (\d+) decimal places", text):
+            return logarithm(self.number(parts[1]), int(parts[2]))
+        if parts := re.fullmatch(r"(.+), (.+) to (?:a whole number|(-?\d+) decimal places)", text):
+            scale = Fraction(10) ** int(parts[3] or 0)
+            return ROUNDINGS[parts[2]](self.number(parts[1]) * scale) / scale
+        if parts := re.fullmatch(r"(.+) / (.+), counted as (.+) where the divisor is 0", text):
+            part, whole, if_zero = map(self.number, parts.groups())
+            return part / whole if whole else if_zero
+        if parts := re.fullmatch(r"the days from (.+) to (.+)", text):
+            return self.number(parts[2]) - self.number(parts[1])
+        if parts := re.fullmatch(r"the day (.+) (after|before) (.+)", text):
+            return self.number(parts[3]) + self.number(parts[1]) * (1 if parts[2] == "after" else -1)
+        return self.number(text)
+
+
+def split_outside_brackets(text, separator):
+    members = [""]
+    for piece in text.split(separator):
+        if members[-1].count("(") > members[-1].count(")"):
+            members[-1] += separator + piece
+        else:
+            members.append(piece)
+    return members[1:]
+
+
+def is_bracketed(text):
+    return text.startswith("(") and text.index(")") == len(text) - 1

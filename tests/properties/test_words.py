@@ -1,0 +1,262 @@
+"""What is printed of a rule is what the engine computes: its clauses, its words, its limits and its working."""
+
+import re
+from fractions import Fraction
+from random import Random
+
+import pytest
+from tests.support.small_covenants import covenant, criterion
+from tests.support.years import load_without_lints, year_of
+
+import covenant_rules as cr
+from covenant_rules.compiled.bloc import fill
+from covenant_rules.compiled.covenant import Effect
+from covenant_rules.formula.clauses import points_of
+from covenant_rules.formula.quantity import Unit
+from covenant_rules.formula.table import Table
+from covenant_rules.formula.tree import Apply, Constant, arrange, evaluate, symbols
+from covenant_rules.plugin import Sector
+from covenant_rules.rules.core_clauses import CORE_CLAUSES
+from covenant_rules.scoring.statement.clause_words import ClauseWords
+from covenant_rules.scoring.statement.line_clauses import line_clause
+from covenant_rules.scoring.statement.methods import Method
+from covenant_rules.scoring.statement.numbers import is_named, rounded_beside
+from covenant_rules.scoring.statement.workings import Working
+
+from .effort import examples
+from .paper_reader import BANDS, NUMBER, Reader, calculate, plain_numbers
+from .rule_source import HEADER, Writer, function_of
+from .test_rule_source import covenant_of
+
+REPORTS = 12  # tried for each line of a drawn covenant
+
+
+def drawn_years():
+    for seed in range(examples(400)):
+        bloc = load_without_lints(year_of(seed))
+        for registration in bloc.registrations[:2]:
+            yield fill(bloc.covenant, registration), registration.targets
+
+
+def drawn_rules():
+    for seed in range(examples(1500)):
+        writer = Writer(seed)
+        sector = Sector("own", vi="Riêng", en="Own", api=1)
+        if not writer.doubt:
+            try:
+                written = covenant_of(sector.rule(vi="Quy tắc", en="Rule")(writer.function()))
+                yield cr.load(written, registry=cr.Registry.of(sector)).covenant, {}
+            except cr.CovenantError:
+                continue
+
+
+OWN_RULES = (
+    "points if 100 * done >= 90 * due else 0",
+    "points if 100 * done > 20 * due else points / 2",
+    "0 if 20 * due > 100 * done or hard else points",
+    "points if due == 0 else points * min(done / due, 1)",
+    "points * min(ratio(100 * done, due, if_zero=100), 100) / 100",
+    "min(max(ratio(done - due, due, if_zero=0), 0) * 20, points)",
+)
+
+
+def usual_rules():
+    for body in OWN_RULES:
+        function = function_of(HEADER.replace("RESULT", "Points") + f"    return {body}\n", has_file=True)
+        sector = Sector("own", vi="Riêng", en="Own", api=1)
+        written = covenant_of(sector.rule(vi="Quy tắc", en="Rule")(function))
+        yield cr.load(written, registry=cr.Registry.of(sector)).covenant, {}
+
+
+def declared(unit, low, high, decimals=0):
+    return {"title": unit, "unit": unit, "low": low, "high": high, "decimals": decimals}
+
+
+SOURCES = {
+    "count": declared("count", 0, 30),
+    "whole": declared("count", 0, 30),
+    "plan": declared("count", 1, 30),
+    "rate": declared("percent", 0, 100, 1),
+    "change": declared("number", -20, 20),
+    "other": declared("number", -20, 20),
+    "late": declared("day", 0, 30),
+    "mark": declared("points", 0, 10, 1),
+    "met": {"title": "met", "unit": "yes_no"},
+    "level": {"title": "level", "unit": "level", "names": ["poor", "fair", "good"]},
+    "sent": {"title": "sent", "unit": "date", "low": "2026-01-01", "high": "2026-01-31"},
+}
+RATIO = {"ratio": {"of": "count", "to": "whole", "if_zero": 40}, "low": 0, "high": 120, "capped": "yes"}
+FIGURES = ["count", "rate", "change", RATIO, {"median": ["count", "whole", "plan"]}, {"sum": {"count": 1.5, "whole": -1}}]
+TARGETS = {"count": [0, 7, {"from": "whole"}, {"from": "plan"}, {"from": {"bloc": "mean", "of": "count"}}], "change": [-5, 0, 7, {"from": "other"}]}
+TABLE = {">= 20": 10, "5 .. 9": -2, "0": 4, "otherwise": 1}
+
+
+def settings_for(name, figure, dice):
+    return dice.choice({
+        "target": TARGETS.get(figure if isinstance(figure, str) else "", [7]),
+        "table": [TABLE], "levels": [{"poor": 0, "fair": 4, "good": 10}],
+        "better": ["higher", "lower"], "steps_of": ["whole", "part"], "exceed": ["stop", "continue"],
+        "worst": [2, 19], "best": [2, 12], "over": [3], "threshold": [9], "most": [8],
+    }.get(name, [1, 0.5, 3, 0]))  # fmt: skip
+
+
+def core_line(rule, dice):
+    """Return a line of *rule* with some kind of source, effect and cap; not every one loads."""
+    own = {Unit.COUNT: "count", Unit.DAY: "late", Unit.YES_NO: "met", Unit.LEVEL: "level", Unit.POINTS: "mark"}
+    sources = {p.name: own.get(p.quantity.unit) or dice.choice(FIGURES) for p in rule.evidence}
+    figure = next(iter(sources.values()), None)
+    settings = {p.name: settings_for(p.name, figure, dice) for p in rule.settings if not p.name.startswith("best_")}
+    if rule.id == "core.grid":
+        settings = {"table": {"< 7": {">= 8": 10, "< 8": 4}, "otherwise": 0}}
+    if rule.id == "core.decision":
+        sources = {"a": "count", "b": "level"}
+        rows = [({"a": ">= 7", "b": "good"}, 5), ({"a": "3 .. 20"}, 0), ({"b": "fair"}, 2), ({}, 1)]
+        settings = {"rows": [{"when": when, "points": points} for when, points in rows]}
+    if rule.id in ("core.target_met", "core.exceed_points") and dice.random() < 0.2:
+        sources = {"actual": "sent"}
+        settings["target"] = "2026-01-15"
+    effect = dice.choice(["award", "award", "bonus", "penalty", "veto"])
+    cap = {} if effect == "veto" or dice.random() < 0.5 else {"at_most": 6}
+    return {effect: rule.id, "with": settings, "from": sources, **cap}
+
+
+def core_rules():
+    registry = cr.Registry.of()
+    for name in CORE_CLAUSES:
+        loaded = 0
+        for seed in range(200):
+            line = core_line(registry[name], Random(seed))
+            try:
+                yield cr.load(covenant([criterion(10, line)], SOURCES), registry=registry).covenant, {}
+            except cr.CovenantError:
+                continue
+            loaded += 1
+            if loaded >= examples(200) // 2:
+                break
+        assert loaded, name
+
+
+@pytest.fixture(scope="module", params=[core_rules, drawn_years, usual_rules, drawn_rules])
+def covenants(request):
+    return list(request.param())
+
+
+def numbers_in(formula):
+    for node in arrange([formula]):
+        if isinstance(node, Constant):
+            yield node.value
+        elif isinstance(node, Apply) and isinstance(node.data, Table):
+            yield from (limit for row in node.data.rows for band in row.bands for limit in band.limits)
+
+
+def reports_for(line, targets):
+    """Yield values for the symbols of *line*, at and beside the numbers of its formula."""
+    dice = Random(line.id)
+    edges = [factor * number for number in numbers_in(line.formula) for factor in (1, 2)]
+    signed = {f"target:{name}:{setting}": value for (name, setting), value in targets.items()}
+    choices = {}
+    for symbol in symbols(line.formula):
+        probes = filter(symbol.quantity.range.contains, symbol.quantity.probes(edges))
+        choices[symbol.name] = [signed[symbol.name]] if symbol.name in signed else list(probes)
+    if len(choices) == 1:
+        ((name, values),) = choices.items()
+        yield from ({name: value} for value in values)
+    for _ in range(REPORTS):
+        yield {name: dice.choice(values) for name, values in choices.items()}
+
+
+def trials(covenants):
+    """Yield each line with its clauses, values of their symbols, and the points that the engine gives for these."""
+    for signed, targets in covenants:
+        for line in signed.lines:
+            rule = line_clause(line, targets)
+            for report in reports_for(line, targets):
+                nodes = [line.formula, *(source.clamped for source in rule.figures.values())]
+                points, *values = evaluate(nodes, report)
+                if line.at_most is not None:
+                    points = min(points, line.at_most)
+                yield line, rule, dict(zip(rule.figures, values, strict=True)), points
+
+
+def counted(line, points):
+    return Fraction(points > 0) if line.effect is Effect.VETO else points
+
+
+def names_of(rule):
+    return {symbol: f"X{place}" for place, symbol in enumerate(rule.figures)}
+
+
+def test_every_core_rule_states_its_clauses():
+    assert set(CORE_CLAUSES) == {rule.id for rule in cr.Registry.of().rules.values()}
+
+
+def test_the_clauses_give_the_points_of_the_line(covenants):
+    tried = 0
+    for line, rule, values, points in trials(covenants):
+        assert counted(line, points_of(rule.clause, values)) == counted(line, points), line
+        tried += 1
+    assert tried > len(covenants)
+
+
+def test_a_reader_of_the_words_alone_finds_the_points(covenants):
+    for line, rule, values, points in trials(covenants):
+        names = names_of(rule)
+        words = ClauseWords(rule, names, line.effect, "en")
+        text = words.with_letters(words.text())
+        figures = {names[symbol]: values[symbol] for symbol in names}
+        figures["is penalty"] = line.effect is Effect.PENALTY
+        answers = {
+            symbol.quantity.format(Fraction(number), "en"): number
+            for symbol in names
+            if is_named(symbol.quantity)
+            for number in range(len(symbol.quantity.names) or 2)
+        }
+
+        found = Reader(text, figures, names.get(rule.subject), answers).points()
+
+        expected = -points if line.effect is Effect.PENALTY else counted(line, points)
+        assert found == expected, (text, figures)
+        assert not re.search(r"\([^)]*\(", text), text
+
+
+def test_every_printed_limit_was_written_by_somebody(covenants):
+    """It is a cap, the standard, a setting, the end of a capped ratio, or a number in the rule's own text."""
+    for signed, targets in covenants:
+        for item in signed.criteria:
+            written = {Fraction(0), *targets.values()}
+            for line in item.lines:
+                sources = line.sources.values()
+                ends = [end for source in sources if source.is_capped for end in (source.quantity.low, source.quantity.high)]
+                tables = [table for table in line.bound.values() if isinstance(table, Table)]
+                amounts = [amount for table in tables for amount in (table.otherwise, *(row.points for row in table.rows))]
+                written.update([line.points, line.at_most, *line.settings.values(), *ends, *amounts])
+                if not line.rule.id.startswith("core."):
+                    written.update(factor * number for number in numbers_in(line.formula) for factor in (1, 100))
+            written.update(group.at_most for group in item.items)
+            text = plain_numbers(" ".join(Method(item, signed, "en", targets).texts()))
+            limits = re.findall(rf"(?:,|every case|counts as) at (?:least|most) ({NUMBER})", text)
+            assert set(map(calculate, limits)) <= written, text
+
+
+EQUATION = re.compile(rf"((?:[\d()./]|−| [×/+−] )+) ([=≈]) ({NUMBER})")
+
+
+def test_a_working_comes_out_as_printed_and_ends_in_the_points(covenants):
+    equations = 0
+    for line, rule, values, points in trials(covenants):
+        working = Working(rule, names_of(rule), values, line.effect, "en", rounded_beside)
+        text = re.sub(r"X\d+ \(([^)]+)\)", r"\1", plain_numbers(working.text()))
+        for arithmetic, sign, result in EQUATION.findall(text):
+            decimals = max(len(result.partition(".")[2]), 2)
+            error = abs(calculate(arithmetic) - calculate(result))
+            assert error == 0 if sign == "=" else 0 < error <= Fraction(1, 2 * 10**decimals), text
+            equations += 1
+        for figure, band in re.findall(rf"({NUMBER}), which is ((?:(?!:|,| and \D| and .*?, which).)+)", text):
+            for pattern, test in BANDS:
+                if limits := re.fullmatch(pattern, band):
+                    assert test(calculate(figure), *map(calculate, limits.groups())), text
+                    break
+        if line.effect is not Effect.VETO:
+            last = calculate(re.findall(NUMBER, text)[-1])
+            assert abs(abs(last) - abs(points)) <= Fraction(1, 200), text
+    assert equations
