@@ -118,7 +118,8 @@ class Solver:
         # In a context of its own, an answer does not depend on the questions before it.
         context = z3.Context()
         solver = z3.SimpleSolver(ctx=context)  # the tactics of `Solver` give up by the clock
-        solver.set(rlimit=effort, relevancy=0)
+        # With `ctrl_c`, Z3 replaces the program's handler of SIGINT. `rlimit` keeps the wait short.
+        solver.set(rlimit=effort, relevancy=0, ctrl_c=False)
         solver.set("arith.solver", arithmetic)
         solver.from_string(script.text)
         verdict = solver.check()
