@@ -26,7 +26,7 @@ from covenant_rules.scoring.ledger import explain
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.standing import score_unit
 from covenant_rules.scoring.statement.rows import RowKind, statement
-from covenant_rules.testing.covenants.trials import Trial
+from covenant_rules.testing.covenants.trials import Trial, any_of
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import exact_text
 
@@ -83,13 +83,27 @@ def better_never_scores_less(
     names = [name for name in trial.figures if name.partition("@")[0] in measures]
     if not names:
         return
-    name = data.draw(st.sampled_from(names), label="the figure that changes")
+    name = data.draw(any_of(names), label="the figure that changes")
     quantity = subject.quantities[name]
     # A fall of a few hundredths shows only between neighbours.
     value = data.draw(subject.values(name), label="its value")
     neighbour = value - (quantity.grain or FINE_GRAIN)
     other = data.draw(st.just(neighbour) | subject.values(name), label="its other value")
-    if not quantity.range.contains(other):
+    yield from _losses_at(trial, name, value, other)
+
+
+def neighbours_never_score_less(trial: Trial, measures: Collection[str]) -> Faults:
+    """The same holds between *trial* and each report that differs from it by one step in one of *measures*."""
+    for name, value in trial.figures.items():
+        if name.partition("@")[0] in measures:
+            grain = trial.subject.quantities[name].grain or FINE_GRAIN
+            yield from _losses_at(trial, name, value, value - grain)
+            yield from _losses_at(trial, name, value, value + grain)
+
+
+def _losses_at(trial: Trial, name: str, value: Fraction, other: Fraction) -> Faults:
+    subject = trial.subject
+    if not subject.quantities[name].range.contains(other):
         return
     try:
         lower, higher = (
@@ -132,7 +146,7 @@ def ranges_hold(trial: Trial, data: st.DataObject) -> Faults:
     names = [name for name in trial.figures if name.partition("@")[0] not in settled]
     if not names or not trial.card.is_classified:
         return
-    withheld = data.draw(st.sets(st.sampled_from(names), min_size=1), label="not yet reported")
+    withheld = data.draw(st.sets(any_of(names), min_size=1), label="not yet reported")
     early = subject.tried(
         {name: trial.figures[name] for name in trial.figures.keys() - withheld}
     ).card

@@ -131,6 +131,8 @@ class _Suite:
         undecided = [answer for answer in answers if answer.verdict is Verdict.UNDECIDED]
         if undecided or not self.has_solver:
             measures = {(answer.figure or "").partition("@")[0] for answer in undecided or answers}
+            for trial in extreme_trials(subjects):
+                _fail_on(laws.neighbours_never_score_less(trial, measures), trial)
             self._attack(subjects, partial(laws.better_never_scores_less, measures=measures))
         self._warn(answers)
         # A table whose best points lie in the middle calls neither end better, so nothing was asked of it.

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import cached_property
 from math import ceil, floor
-from typing import Any
+from typing import Any, TypeVar
 
 from attrs import evolve, frozen
 from hypothesis import strategies as st
@@ -30,9 +30,28 @@ from covenant_rules.text.diagnostics import CovenantError, SpecError, diagnostic
 
 NO_TARGETS = "E598"
 
+T = TypeVar("T")
 Figures = Mapping[str, Fraction]
 OPEN_END = 1000  # how far a measure without a limit is drawn
 MOST_CHANGES = 4  # to the best or the worst report
+# Hypothesis mixes the literals of all imported local modules into its whole numbers, but none under 100.
+# Wider draws would change with whatever an earlier test has imported.
+WIDEST_DRAW = 100
+
+
+@st.composite
+def whole_numbers(draw: st.DrawFn, first: int, last: int) -> int:
+    """Draw a number from *first* to *last* in narrow draws, each of which chooses a part of the range."""
+    while first < last:
+        width = (last - first) // WIDEST_DRAW + 1
+        first += width * draw(st.integers(0, (last - first) // width))
+        last = min(last, first + width - 1)
+    return first
+
+
+def any_of(options: Sequence[T]) -> st.SearchStrategy[T]:
+    """Return the strategy of one of *options*, however many they are."""
+    return whole_numbers(0, len(options) - 1).map(options.__getitem__)
 
 
 @frozen(repr=False)
@@ -78,8 +97,8 @@ class Subject:
     def values(self, name: str) -> st.SearchStrategy[Fraction]:
         """Return the strategy of one figure: any value that it may take, and often one beside a threshold."""
         grain, first, last = _steps(self.quantities[name])
-        anywhere = st.integers(first, last).map(lambda step: step * grain)
-        return anywhere | st.sampled_from(self.notable_values(name))
+        anywhere = whole_numbers(first, last).map(lambda step: step * grain)
+        return anywhere | any_of(self.notable_values(name))
 
     def notable_values(self, name: str) -> Sequence[Fraction]:
         """Return the ends of a figure, and the values at and beside its thresholds; plain ones first."""
@@ -205,11 +224,11 @@ def extreme_trials(subjects: list[Subject]) -> Iterator[Trial]:
 @st.composite
 def trials(draw: st.DrawFn, subjects: list[Subject]) -> Trial:
     """Draw a unit and a whole report that the covenant accepts: one near its worst or its best, or any."""
-    subject = subjects[draw(st.integers(0, len(subjects) - 1))]
+    subject = draw(any_of(subjects))
     names = list(subject.quantities)
     start = draw(st.sampled_from([*subject.extremes, {}]))
     if start:
-        names = draw(st.lists(st.sampled_from(names), max_size=MOST_CHANGES, unique=True))
+        names = draw(st.lists(any_of(names), max_size=MOST_CHANGES, unique=True))
     return subject.accepted({**start, **{name: draw(subject.values(name)) for name in names}})
 
 
