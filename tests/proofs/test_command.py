@@ -1,8 +1,10 @@
 """`check --prove`, and what happens where the solver is not installed."""
 
 import json
+import signal
 import subprocess
 import sys
+from pathlib import Path
 
 import pytest
 import yaml
@@ -19,6 +21,7 @@ from tests.support.small_covenants import (
 from covenant_rules.cli import run
 from covenant_rules.testing import invariants
 
+ROOT = Path(__file__).parents[2]
 MEASURES = {"x": SHARE, "n": COUNT}
 SOUND = covenant([criterion(100, percentage("x"))], {"x": SHARE})
 TOO_MANY = covenant([criterion(105, percentage("x"))], {"x": SHARE}, points=100)
@@ -37,10 +40,10 @@ def written(folder, definition):
 @pytest.mark.parametrize(
     ("definition", "language", "code", "sentence"),
     [
-        (SOUND, "en", 0, "0 refuted, 0 undecided"),
+        (SOUND, "en", 0, "Proved:\n  the total is at most 100\n"),
         (TOO_MANY, "en", 1, "these figures give 105 points, and the covenant allows 100"),
         (TOO_MANY, "vi", 1, "các số liệu này cho 105 điểm, mà giao ước chỉ cho phép 100"),
-        (GATED, "vi", 1, "từ 99,9 % thành 100 % là tốt hơn, nhưng mất 0,995 điểm ở 1.1"),
+        (GATED, "vi", 1, "từ 99,9% thành 100% là tốt hơn, nhưng mất 0,995 điểm ở 1.1"),
         (
             OUT_OF_REACH,
             "en",
@@ -86,6 +89,73 @@ def test_without_the_solver_invariants_try_the_extremes_and_say_so(monkeypatch):
         invariants(TOO_MANY)("totals_within_limits")
     with pytest.raises(AssertionError, match="more of `x` is better"):
         invariants(GATED)("better_never_scores_less")
+
+
+DRAWS = """
+import sys
+from tests.proofs.test_command import GATED
+from covenant_rules.testing import invariants
+from covenant_rules.testing.covenants import laws
+
+def note(trial):
+    print(trial)
+    return iter(())
+
+laws.accounts_add_up = note
+sys.path.append(sys.argv[1])
+invariants(GATED, examples=100)("accounts_add_up")
+print("again")
+import literals
+invariants(GATED, examples=100)("accounts_add_up")
+"""
+
+
+@pytest.mark.slow
+def test_invariants_draw_the_same_reports_whatever_has_been_imported(tmp_path):
+    """Hypothesis keeps the literals of every local module that it has seen, so this needs a process of its own."""
+    (tmp_path / "literals.py").write_text(f"NUMBERS = {list(range(-50, 1000))}", encoding="utf-8")
+
+    ended = subprocess.run(
+        [sys.executable, "-c", DRAWS, tmp_path], cwd=ROOT, check=True, capture_output=True, text=True
+    )
+
+    before, after = ended.stdout.split("again\n")
+    assert len(set(before.splitlines())) > 30
+    assert before == after
+
+
+def test_without_the_solver_a_loss_beside_an_extreme_needs_no_lucky_draw(monkeypatch):
+    monkeypatch.setitem(sys.modules, "z3", None)
+
+    with pytest.raises(AssertionError, match="more of `x` is better"):
+        invariants(GATED, examples=1)("better_never_scores_less")
+
+
+INTERRUPTED = """
+import os, signal, threading
+from tests.proofs.test_prove import EXCLUSIVE, XY, covenant, cr
+
+signal.signal(signal.SIGINT, signal.default_int_handler)  # a background job starts without it
+assert cr.prove(covenant(EXCLUSIVE, XY))
+reader, writer = os.pipe()
+threading.Timer(0.2, signal.pthread_kill, [threading.get_ident(), signal.SIGINT]).start()
+release = threading.Timer(20, os.write, [writer, b"x"])
+release.daemon = True
+release.start()
+try:
+    os.read(reader, 1)
+except KeyboardInterrupt:
+    print("interrupted" if release.is_alive() and not release.finished.wait(0.2) else "restarted")
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(not hasattr(signal, "pthread_kill"), reason="needs POSIX signals")
+def test_after_a_proof_ctrl_c_still_interrupts_a_read():
+    """A handler that Z3 has put back restarts system calls, so the read would end only when it is released."""
+    ended = subprocess.run([sys.executable, "-c", INTERRUPTED], cwd=ROOT, check=True, capture_output=True, text=True)
+
+    assert ended.stdout == "interrupted\n"
 
 
 def test_what_is_out_of_reach_only_warns_in_invariants():

@@ -156,14 +156,21 @@ def test_a_gap_between_bands_of_a_ratio_is_found_with_round_figures():
 
 
 @pytest.mark.parametrize(
-    "criteria", [EXCLUSIVE, [criterion(5, banded("x", {"40 .. 60": 5, "otherwise": 0}))]]
+    ("criteria", "sentence"),
+    [
+        (EXCLUSIVE, "Lines disagree on:\n  “Rate” (x): more gains in 1.1/1, and loses in 1.2/1"),
+        (
+            [criterion(5, banded("x", {"40 .. 60": 5, "otherwise": 0}))],
+            "neither more nor less better: “Rate” (x)",
+        ),
+    ],
 )
-def test_a_figure_that_the_rules_weigh_both_ways_is_named_and_not_refuted(criteria):
+def test_a_figure_that_the_rules_weigh_both_ways_is_named_and_not_refuted(criteria, sentence):
     proof = cr.prove(covenant(criteria, XY))
 
     assert proof
     assert proof.undirected == ("x",)
-    assert "neither more nor less better: “Rate” (x)" in proof.text("en")
+    assert sentence in proof.text("en")
 
 
 def test_a_loss_in_another_criterion_lowers_only_the_total():

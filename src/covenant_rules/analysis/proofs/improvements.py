@@ -23,14 +23,15 @@ from covenant_rules.text.progress import tracked
 
 
 @once_per_value
-def _claims_by_line(covenant: Covenant) -> dict[str, dict[str, Claim]]:
+def claims_by_line(covenant: Covenant) -> dict[str, dict[str, Claim]]:
+    """Return the claims of each line, by measure."""
     return {line.id: claims_of(line, covenant) for line in covenant.lines}
 
 
 def claims_by_figure(reports: Reports) -> dict[str, dict[str | None, list[Claim]]]:
     """Return the claims on each figure of a report: by criterion, and under None all of them."""
     participation = reports.party.evidence.participation
-    of_lines = _claims_by_line(reports.party.covenant)
+    of_lines = claims_by_line(reports.party.covenant)
     claims: dict[str, dict[str | None, list[Claim]]] = {}
     for period, criteria in participation.derived.items():
         for criterion in criteria:

@@ -9,6 +9,7 @@ from attrs import evolve
 
 from covenant_rules.analysis.proofs.allowance import allowance_of
 from covenant_rules.analysis.proofs.extremes import DOWN, UP
+from covenant_rules.analysis.proofs.open_ends import ending_limits
 from covenant_rules.analysis.proofs.replay import witnesses_of
 from covenant_rules.analysis.proofs.reports import Reports
 from covenant_rules.analysis.proofs.results import Answer, Question, Verdict, Witness
@@ -17,6 +18,7 @@ from covenant_rules.analysis.proofs.tidying import completed, rounded_off, witho
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.tree import Constant, Node, evaluate
 from covenant_rules.scoring.whole import total_of
+from covenant_rules.text.frozen import FrozenDict
 
 
 def extreme_answers(reports: Reports) -> Iterator[Answer]:
@@ -33,6 +35,7 @@ def extreme_answers(reports: Reports) -> Iterator[Answer]:
             with_marks=reports.with_marks,
             bound=extreme.bound,
             witnesses=(witness,) if witness else (),
+            ended_by=FrozenDict(ending_limits(reports, figures, sign) if is_reached else {}),
         )
 
 

@@ -2,21 +2,25 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from functools import cached_property
 
 from attrs import evolve, frozen
 
 from covenant_rules.compiled.bloc import FACTS, Bloc, Registration, Report
-from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.compiled.covenant import Covenant, Criterion
 from covenant_rules.compiled.links import LinkedValue, Links
 from covenant_rules.compiled.switches import Role
 from covenant_rules.evaluation import ANY_UNIT
+from covenant_rules.model.terms import Unknown
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
-from covenant_rules.text.language import word
+from covenant_rules.text.language import Text, word
+from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.names import name_key
 from covenant_rules.text.stages import FINAL
 
-SUPPOSED_BLOC = 5  # the units of a covenant that nobody has signed yet
+SUPPOSED_BLOC = 5  # the units around a witness where nobody has signed; no claim rests on it
 
 
 @frozen(eq=False)
@@ -26,13 +30,15 @@ class Party:
     Attributes:
         bloc: the first of them alone, without reports; what it takes from other years is settled.
         units: their ids; none where nobody has signed the covenant.
-        peers: how many other units it is compared with.
+        peers: how many other units stand around a witness.
+        most_units: the greatest size that their bloc can have; None while any unit may join it.
     """
 
     bloc: Bloc
     stage: str
     units: tuple[str, ...]
     peers: int
+    most_units: int | None
 
     @property
     def registration(self) -> Registration:
@@ -55,33 +61,75 @@ def stage_of(bloc: Bloc) -> str:
     return FINAL if FINAL in bloc.stages or not bloc.stages else bloc.stages[-1]
 
 
+def is_open_to_all(bloc: Bloc) -> bool:
+    """Say whether any unit may still join *bloc*: it has none, or only those that its reports name.
+
+    The reader registers such units with nothing but their names. A signed bloc that says no more than that
+    counts as open too, which can only leave more undecided.
+    """
+    reporting = {report.unit for report in bloc.reports}
+    return all(
+        one.unit in reporting and one == Registration(one.unit, Text.same(one.unit))
+        for one in bloc.registrations
+    )
+
+
 def parties_of(bloc: Bloc, *, with_links: bool) -> list[Party]:
     """Return the parties of *bloc*. Without links, a figure from another year is as free as a reported one."""
     is_signed = bool(bloc.registrations)
+    is_open = is_open_to_all(bloc)
     if not is_signed:
         bloc = evolve(bloc, registrations=(Registration(ANY_UNIT, word("standings.unit")),))
+    if is_open:
+        bloc = evolve(bloc, covenant=_awaiting_slots(bloc.covenant))
     if not with_links:
         bloc = evolve(bloc, links=Links())
     stage = stage_of(bloc)
     every = evidence_of(bloc, stage)
+    sizes = Counter(name_key(one.bloc or "") for one in bloc.registrations)
 
     firsts: dict[object, Party] = {}
     units: dict[object, list[str]] = {}
     for registration in bloc.registrations:
         members = every.members[every.bloc_of(registration)]
         peers = (len(members) if is_signed else SUPPOSED_BLOC) - 1
+        most_units = None if is_open else _most_units(registration, sizes)
         blank = UnitEvidence(every, registration, Report(registration.unit, stage))
         linked = settled_links(blank)
         for signed in _with_posts(blank):
-            key = _likeness(UnitEvidence(every, signed, blank.report), linked, peers)
+            key = _likeness(UnitEvidence(every, signed, blank.report), linked, (peers, most_units))
             if key not in firsts:
                 links = Links(figures={signed.unit: linked} if linked else {})
                 alone = Bloc(bloc.covenant, (signed,), links=links)
-                firsts[key] = Party(alone, stage, (), peers)
+                firsts[key] = Party(alone, stage, (), peers, most_units)
             units.setdefault(key, []).append(signed.unit)
     return [
         evolve(party, units=tuple(units[key]) if is_signed else ()) for key, party in firsts.items()
     ]
+
+
+@once_per_value
+def _awaiting_slots(covenant: Covenant) -> Covenant:
+    """Return *covenant* with no slot forfeited, since whoever signs it may still fill each."""
+
+    def awaited(criterion: Criterion) -> Criterion:
+        if criterion.slot is None:
+            return criterion
+        return evolve(criterion, slot=evolve(criterion.slot, unfilled=Unknown.PENDING))
+
+    if all(one.slot is None or one.slot.unfilled is Unknown.PENDING for one in covenant.criteria):
+        return covenant
+    contents = (
+        evolve(one, criteria=tuple(map(awaited, one.criteria))) for one in covenant.contents
+    )
+    return evolve(covenant, contents=tuple(contents))
+
+
+def _most_units(registration: Registration, sizes: Counter[str]) -> int:
+    """Return the greatest size of a unit's bloc; a unit that registered none may name any in its report."""
+    if not registration.bloc:
+        return sizes.total()
+    return sizes[name_key(registration.bloc)] + sizes[""]
 
 
 def settled_links(evidence: UnitEvidence) -> dict[str, LinkedValue]:
@@ -100,7 +148,7 @@ def _with_posts(evidence: UnitEvidence) -> Iterator[Registration]:
         yield evolve(evidence.registration, posts=posts)
 
 
-def _likeness(evidence: UnitEvidence, linked: Mapping[str, LinkedValue], peers: int) -> object:
+def _likeness(evidence: UnitEvidence, linked: Mapping[str, LinkedValue], size: object) -> object:
     """Return all about a registration that can change its points."""
     covenant = evidence.covenant
     roles = {role for line in covenant.lines for role in line.roles}
@@ -115,5 +163,5 @@ def _likeness(evidence: UnitEvidence, linked: Mapping[str, LinkedValue], peers: 
         tuple(evidence.of_measure(fact) for fact in facts),
         frozenset((name, figure.value) for name, figure in linked.items()),
         unit if unit in covenant.jurors.values() else None,
-        peers if any(role is Role.BLOC for role, _ in roles) else None,
+        size if any(role is Role.BLOC for role, _ in roles) else None,
     )

@@ -84,7 +84,7 @@ class Proof:
         return Interval(least(lows or [None]), greatest(highs or [None]))
 
     def text(self, language: Language = "vi") -> str:
-        """Return the totals, all that is refuted or undecided, and what was assumed, in plain sentences."""
+        """Return the totals, what is refuted, undecided and proved, and what was assumed, in plain sentences."""
         return proof_text(self._bloc, self.answers, self.undirected, self.supposed).in_(language)
 
     def to_dict(self) -> dict[str, Any]:

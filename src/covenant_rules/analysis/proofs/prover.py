@@ -17,6 +17,7 @@ from covenant_rules.analysis.proofs.results import Answer, Question, Verdict
 from covenant_rules.analysis.proofs.solver import Solver
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.formula.interval import Interval
+from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.progress import tracked
 
 
@@ -118,7 +119,42 @@ class Prover:
                 key = _likeness(answer)
                 firsts.setdefault(key, answer)
                 units.setdefault(key, {}).update(dict.fromkeys(party.units))
-        return [evolve(answer, units=tuple(units[key])) for key, answer in firsts.items()]
+        answers = [evolve(answer, units=tuple(units[key])) for key, answer in firsts.items()]
+        return _without_outdone(answers)
+
+
+def _without_outdone(answers: list[Answer]) -> list[Answer]:
+    """Return *answers* without those that another party denies for the same units, such as those of another post."""
+    rivals: dict[object, list[Answer]] = {}
+    for answer in answers:
+        rivals.setdefault(_claim(answer), []).append(answer)
+    return [
+        answer
+        for answer in answers
+        if not any(_outdoes(rival, answer) for rival in rivals[_claim(answer)])
+    ]
+
+
+def _claim(answer: Answer) -> object:
+    measure = None if answer.figure is None else answer.figure.partition("@")[0]
+    return answer.question, answer.subject, measure, answer.better, answer.limit, answer.units
+
+
+def _outdoes(rival: Answer, answer: Answer) -> bool:
+    """Say whether *rival* finds that *answer* promises too much of every report."""
+    if rival.with_marks and not answer.with_marks:
+        return False
+    if answer.question in (Question.FULL_POINTS, Question.CLASS):
+        return False
+    if answer.question not in (Question.LEAST, Question.GREATEST):
+        return answer.verdict is Verdict.PROVED and rival.verdict is not Verdict.PROVED
+    if answer.bound is None:
+        return False
+    if rival.bound is None:
+        return True
+    if answer.question is Question.LEAST:
+        return rival.bound < answer.bound
+    return rival.bound > answer.bound
 
 
 def _likeness(answer: Answer) -> object:
@@ -131,4 +167,4 @@ def _likeness(answer: Answer) -> object:
         shown = tuple(witness.points for witness in answer.witnesses)
     elif answer.subject is None:
         shown = answer.witnesses
-    return evolve(answer, figure=measure, witnesses=()), shown
+    return evolve(answer, figure=measure, witnesses=(), ended_by=FrozenDict()), shown

@@ -90,7 +90,7 @@ class Reports:
     def allows_marks(self) -> bool:
         """Whether a mark could change the total."""
         roles = (role_of(symbol.name) for symbol in symbols(self.formula.total))
-        return any(
+        return bool(self._compared) or any(
             role in (Role.WAIVED, Role.ABSENT) or (role is Role.APPLIES and _is_of_node(key[0]))
             for role, key in roles
         )
@@ -192,13 +192,39 @@ class Reports:
             return
         for measure in line.measures:
             name = at_period(measure, period or None)
-            users = self._users[name] if name in self.figures else []
-            if not users or any(role is Role.BLOC for one in users for role, _ in one.roles):
-                continue
-            if all(one.when_missing is Unknown.ZERO for one in users):
-                yield self._mark(Mark.MISSING, name)
-            elif all((one.when_invalid or one.when_missing) is Unknown.ZERO for one in users):
-                yield self._mark(Mark.INVALID, name)
+            for kind, lines in self._forfeits(name).items():
+                if line.id in lines:
+                    yield self._mark(kind, name)
+
+    def _forfeits(self, figure: str) -> dict[Mark, set[str]]:
+        """Return the lines that give and take nothing if *figure* is missing, and if it is rejected.
+
+        Its other lines wait for it. They keep the figure free, since an exemption or a cap can still settle the total.
+        """
+        users = self._users.get(figure, [])
+        missing = {line.id for line in users if line.when_missing is Unknown.ZERO}
+        rejected = {line.id for line in users if _when_rejected(line) is Unknown.ZERO}
+        if figure in self.party.evidence.linked:
+            return {Mark.INVALID: rejected}
+        if figure not in self.figures:
+            return {}
+        if rejected == missing and figure not in self._compared:
+            return {Mark.MISSING: missing}  # a second mark would change nothing
+        return {Mark.MISSING: missing, Mark.INVALID: rejected}
+
+    @cached_property
+    def _compared(self) -> set[str]:
+        """The figures whose rejection can take the unit out of an aggregate over the bloc."""
+        covenant = self.party.covenant
+        compared = set()
+        for figure in (*self.figures, *self.party.evidence.linked):
+            measure = figure.partition("@")[0]
+            for line in self._users.get(figure, []):
+                aggregated = (key[-1] for role, key in line.roles if role is Role.BLOC)
+                is_behind = any(measure in measures_behind(one, covenant) for one in aggregated)
+                if is_behind and _when_rejected(line) is not Unknown.PENDING:
+                    compared.add(figure)
+        return compared
 
     def _is_reported(self, node: Node) -> bool:
         """Say whether a complete report has all figures of *node*; a check of others is never made."""
@@ -245,23 +271,44 @@ class Reports:
     def _bounds_of_aggregates(self) -> Iterator[Node]:
         """Yield what follows for the bloc from the unit being in it, and note the unit's own share."""
         for name in list(self.aggregates):
-            _, (kind, measure) = role_of(name)
-            aggregate = self._open[name]
-            if kind.startswith("rank"):
-                yield tree.at_least(tree.constant(self.party.peers + 1), aggregate)
-            own = self._own_share(measure)
-            self.aggregates[name] = own
-            if own is None:
+            _, (kind, figure) = role_of(name)
+            self.aggregates[name] = self._own_share(figure)
+            rejections = self._rejections(figure)
+            bound = self._bound_of_aggregate(name, kind)
+            if bound is None:
                 continue
-            least = ranges([own])[own].low
-            is_never_negative = least is not None and least >= 0
-            if kind == "maximum" or (kind == "sum" and is_never_negative):
-                yield tree.at_least(aggregate, own)
-            elif kind == "minimum":
-                yield tree.at_least(own, aggregate)
-            elif kind == "mean" and is_never_negative:
-                units = tree.constant(self.party.peers + 1)
-                yield tree.at_least(tree.multiply(units, aggregate), own)
+            if kind.startswith("rank") and self.party.most_units != 1:
+                yield bound  # a rejected unit stands last, which is second only if it is alone
+            else:
+                yield tree.any_of(bound, *rejections)
+
+    def _bound_of_aggregate(self, name: str, kind: str) -> Node | None:
+        """Return the condition that an aggregate keeps while the unit counts in it."""
+        aggregate = self._open[name]
+        own = self.aggregates[name]
+        most_units = self.party.most_units
+        if kind.startswith("rank") and most_units is not None:
+            return tree.at_least(tree.constant(most_units), aggregate)
+        if own is None:
+            return None
+        least = aggregate.quantity.range.low
+        is_never_negative = least is not None and least >= 0
+        if kind == "maximum" or (kind == "sum" and is_never_negative):
+            return tree.at_least(aggregate, own)
+        if kind == "minimum":
+            return tree.at_least(own, aggregate)
+        if kind == "mean" and is_never_negative and most_units is not None:
+            return tree.at_least(tree.multiply(tree.constant(most_units), aggregate), own)
+        return None
+
+    def _rejections(self, figure: str) -> list[Node]:
+        """Return the marks with which the unit does not count in the aggregates of *figure*."""
+        if not self.with_marks:
+            return []
+        measure, _, period = figure.partition("@")
+        behind = measures_behind(measure, self.party.covenant)
+        names = (at_period(one, period or None) for one in behind)
+        return [self._mark(Mark.INVALID, name) for name in names if name in self._compared]
 
     def _own_share(self, figure: str) -> Node | None:
         covenant = self.party.covenant
@@ -274,6 +321,10 @@ class Reports:
             return None
         is_compared = any(role_of(symbol.name)[0] is Role.BLOC for symbol in symbols(node))
         return self.fixed(node) if self._is_reported(node) and not is_compared else None
+
+
+def _when_rejected(line: Line) -> Unknown:
+    return line.when_invalid or line.when_missing
 
 
 def _is_of_node(mark: str) -> bool:

@@ -11,6 +11,7 @@ from typing import TypeAlias
 from attrs import field, frozen
 
 from covenant_rules.rules.rule import Better
+from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.frozen import FrozenDict
 
 Reported: TypeAlias = Fraction | bool | date | str
@@ -56,7 +57,7 @@ class Witness:
 
 
 @frozen(kw_only=True)
-class Answer:
+class Answer(AddedFields):
     """The verdict on one question.
 
     Attributes:
@@ -68,6 +69,7 @@ class Answer:
         with_marks: whether reports with exemptions, waivers and missing figures are meant too.
         bound: a proved limit to the points, for an extreme and for what is out of reach.
         witnesses: the report that shows it; where doing better loses, the worse report and then the better one.
+        ended_by: for a proved extreme, the figures with a limit beyond which the total would go on, and that limit.
     """
 
     question: Question
@@ -81,3 +83,4 @@ class Answer:
     with_marks: bool = False
     bound: Fraction | None = None
     witnesses: tuple[Witness, ...] = ()
+    ended_by: Mapping[str, Fraction] = field(factory=FrozenDict, hash=False)

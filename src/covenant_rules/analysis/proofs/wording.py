@@ -6,63 +6,49 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import partial
 
+from covenant_rules.analysis.proofs.phrases import (
+    INDENT,
+    MOST_NAMED,
+    figure_title,
+    listed,
+    number,
+    phrase,
+    points,
+)
 from covenant_rules.analysis.proofs.results import Answer, Question, Reported, Verdict, Witness
+from covenant_rules.analysis.proofs.summary import directions, proved_claims, reports_meant
 from covenant_rules.compiled.bloc import Bloc, every_measure, fill
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import Role, role_of
-from covenant_rules.formula.quantity import BARE, Unit
-from covenant_rules.text.language import Text, spoken_text, word
+from covenant_rules.formula.tree import symbols
+from covenant_rules.scoring.statement.numbers import format_figure
+from covenant_rules.text.language import Text, key_for_count
 
-MOST_NAMED = 6
 EXTREMES = (Question.LEAST, Question.GREATEST)
-INDENT = "  "
-
-
-def _word(key: str, **values: object) -> Text:
-    text = word(f"proofs.{key}")
-    return Text.each(
-        lambda language: text.in_(language).format(
-            **{k: v.in_(language) if isinstance(v, Text) else v for k, v in values.items()}
-        )
-    )
-
-
-def _number(value: Fraction | None) -> Text:
-    return Text.same("…") if value is None else Text.each(partial(spoken_text, value))
-
-
-def _listed(names: Sequence[Text]) -> Text:
-    shown = Text.joined(", ", names[:MOST_NAMED])
-    if len(names) <= MOST_NAMED:
-        return shown
-    return _word("and_more", names=shown, count=len(names) - MOST_NAMED)
 
 
 def proof_text(
     bloc: Bloc, answers: Sequence[Answer], undirected: Sequence[str], supposed: Sequence[str]
 ) -> Text:
-    """Return the totals, what is refuted or undecided, the counts, and what was not asked."""
+    """Return the totals, what is refuted or undecided, what is proved, and how the covenant was understood."""
     covenant = bloc.covenant
     totals = [answer_text(answer, bloc) for answer in _telling_extremes(answers)]
-    paragraphs = [Text.joined("\n", [covenant.title, *totals])]
     shown = findings(answers)
-    paragraphs += [answer_text(answer, bloc) for answer in shown]
+    refuted = sum(answer.verdict is Verdict.REFUTED for answer in answers)
+    repeated = refuted - sum(answer.verdict is Verdict.REFUTED for answer in shown)
 
-    counts = {
-        str(verdict): sum(answer.verdict is verdict for answer in answers) for verdict in Verdict
-    }
-    closing = [_word("counts", **counts)]
-    repeated = counts[Verdict.REFUTED] - sum(one.verdict is Verdict.REFUTED for one in shown)
+    paragraphs = [[covenant.title, *totals], *([answer_text(answer, bloc)] for answer in shown)]
     if repeated:
-        closing.append(_word("repeated", count=repeated))
-    if undirected:
-        titles = [_figure_title(name, covenant) for name in undirected]
-        closing.append(_word("undirected", figures=_listed(titles)))
+        paragraphs.append([phrase("repeated", count=repeated)])
+    paragraphs.append(list(proved_claims(answers, bloc)))
+    paragraphs.append(list(directions(answers, undirected, bloc)))
+    scope = list(reports_meant(answers, bloc))
     if supposed:
         titles = list(dict.fromkeys(_supposed_title(name, covenant) for name in supposed))
-        closing.append(_word("supposed", names=_listed(titles)))
-    return Text.joined("\n\n", [*paragraphs, Text.joined("\n", closing)])
+        scope.append(phrase("supposed", names=listed(titles)))
+    paragraphs.append(scope)
+    return Text.joined("\n\n", (Text.joined("\n", lines) for lines in paragraphs if lines))
 
 
 def _telling_extremes(answers: Sequence[Answer]) -> Iterator[Answer]:
@@ -108,13 +94,18 @@ def answer_text(answer: Answer, bloc: Bloc) -> Text:
         covenant = fill(covenant, registrations[answer.units[0]])
     sentence = _sentence(answer, covenant, bloc)
     if answer.with_marks:
-        sentence = _word("with_marks", sentence=sentence)
+        sentence = phrase("with_marks", sentence=sentence)
     if 0 < len(answer.units) < len(registrations):
-        units = _listed([registrations[unit].title for unit in answer.units])
-        sentence = _word("for_units", sentence=sentence, units=units)
+        units = listed([registrations[unit].title for unit in answer.units])
+        sentence = phrase("for_units", sentence=sentence, units=units)
     if answer.question in EXTREMES:
-        return _word("sentence", sentence=sentence)
-    lines = [_word(str(answer.verdict), sentence=sentence)]
+        lines = [phrase("sentence", sentence=sentence)]
+        if answer.ended_by:
+            limits = [_figure_line(*limit, covenant) for limit in answer.ended_by.items()]
+            lines.append(phrase(key_for_count("ended_by", len(limits))))
+            lines += [Text.joined("", [Text.same(INDENT), limit]) for limit in limits]
+        return Text.joined(f"\n{INDENT}", lines)
+    lines = [phrase(str(answer.verdict), sentence=sentence)]
     if answer.verdict is Verdict.REFUTED and answer.witnesses:
         lines += _report_lines(answer.witnesses[0], covenant, answer.figure)
     return Text.joined(f"\n{INDENT}", lines)
@@ -127,44 +118,44 @@ def _sentence(answer: Answer, covenant: Covenant, bloc: Bloc) -> Text:
         return _improvement(answer, covenant)
     if answer.question in (Question.FULL_POINTS, Question.CLASS):
         return _reach(answer, covenant, bloc)
-    limit = _number(answer.limit)
+    limit = number(answer.limit)
     if answer.verdict is not Verdict.REFUTED:
-        return _word(str(answer.question), limit=limit)
-    who = _word("the_covenant" if answer.is_stated else "the_caller")
-    points = _number(answer.witnesses[0].points)
-    return _word(f"not_{answer.question}", points=points, limit=limit, who=who)
+        return phrase(str(answer.question), limit=limit)
+    who = phrase("the_covenant" if answer.is_stated else "the_caller")
+    reached = points(answer.witnesses[0].points)
+    return phrase(f"not_{answer.question}", points=reached, limit=limit, who=who)
 
 
 def _extreme(answer: Answer) -> Text:
-    name = _word(str(answer.question))
+    name = phrase(str(answer.question))
     if answer.verdict is Verdict.PROVED:
-        return _word("extreme", name=name, points=_number(answer.bound))
-    parts = [_word("extreme_undecided", name=name)]
+        return phrase("extreme", name=name, points=number(answer.bound))
+    parts = [phrase("extreme_undecided", name=name)]
     if answer.witnesses:
-        parts.append(_word("extreme_found", points=_number(answer.witnesses[0].points)))
+        parts.append(phrase("extreme_found", points=number(answer.witnesses[0].points)))
     if answer.bound is None:
-        parts.append(_word("extreme_unlimited"))
+        parts.append(phrase("extreme_unlimited"))
     else:
-        parts.append(_word("extreme_bound", points=_number(answer.bound)))
+        parts.append(phrase("extreme_bound", points=number(answer.bound)))
     return Text.joined("; ", parts)
 
 
 def _improvement(answer: Answer, covenant: Covenant) -> Text:
     assert answer.figure is not None
-    figure = _figure_title(answer.figure, covenant)
-    part = _word("the_total") if answer.subject is None else _node_title(answer.subject, covenant)
+    figure = figure_title(answer.figure, covenant)
+    part = phrase("the_total") if answer.subject is None else _node_title(answer.subject, covenant)
     if answer.verdict is not Verdict.REFUTED:
-        return _word(f"better_{answer.better}", figure=figure, part=part)
+        return phrase(f"better_{answer.better}", figure=figure, part=part)
     worse, better = answer.witnesses
-    return _word(
+    return phrase(
         "not_better",
         figure=figure,
         part=part,
         worse=_value(answer.figure, worse.figures[answer.figure], covenant),
         better=_value(answer.figure, better.figures[answer.figure], covenant),
-        loss=_number(worse.points - better.points),
-        before=_number(worse.points),
-        after=_number(better.points),
+        loss=points(worse.points - better.points),
+        before=number(worse.points),
+        after=number(better.points),
     )
 
 
@@ -176,10 +167,11 @@ def _reach(answer: Answer, covenant: Covenant, bloc: Bloc) -> Text:
     else:
         part = _node_title(answer.subject, covenant)
     negation = "not_" if answer.verdict is Verdict.REFUTED else ""
-    sentence = _word(f"{negation}{answer.question}", part=part, limit=_number(answer.limit))
+    standard = None if answer.limit is None else points(answer.limit)
+    sentence = phrase(f"{negation}{answer.question}", part=part, limit=standard)
     if answer.bound is None:
         return sentence
-    return _word("at_best", sentence=sentence, points=_number(answer.bound))
+    return phrase("at_best", sentence=sentence, points=number(answer.bound))
 
 
 def _report_lines(witness: Witness, covenant: Covenant, changing: str | None) -> Iterator[Text]:
@@ -188,16 +180,17 @@ def _report_lines(witness: Witness, covenant: Covenant, changing: str | None) ->
     yield from _figure_lines(figures, covenant)
     for mark in witness.marks:
         kind, _, subject = mark.partition(":")
-        yield _word(f"mark_{kind}", subject=_subject_title(subject, covenant))
+        yield phrase(f"mark_{kind}", subject=_subject_title(subject, covenant))
     for name, value in witness.supposed.items():
-        yield _word("if", name=_supposed_title(name, covenant, in_full=True), value=_number(value))
+        title = _supposed_title(name, covenant, in_full=True)
+        yield phrase("if", name=title, value=_supposed_value(name, value, covenant))
     if witness.others:
         differing = {
             name: value
             for name, value in witness.others.items()
             if witness.figures.get(name) != value
         }
-        yield _word("others" if differing else "others_alike")
+        yield phrase("others" if differing else "others_alike")
         for name, reported in differing.items():
             yield Text.joined("", [Text.same(INDENT), _figure_line(name, reported, covenant)])
 
@@ -209,44 +202,43 @@ def _figure_lines(figures: Mapping[str, Reported], covenant: Covenant) -> Iterab
         if name not in left_out:
             yield _figure_line(name, value, covenant)
     if left_out:
-        yield _word("all_zero" if len(left_out) == len(figures) else "others_zero")
+        yield phrase("all_zero" if len(left_out) == len(figures) else "others_zero")
 
 
 def _figure_line(name: str, value: Reported, covenant: Covenant) -> Text:
-    return Text.joined(": ", [_figure_title(name, covenant), _value(name, value, covenant)])
+    return Text.joined(": ", [figure_title(name, covenant), _value(name, value, covenant)])
 
 
 def _value(name: str, value: Reported, covenant: Covenant) -> Text:
     quantity = covenant.measures[name.partition("@")[0]].quantity
-    text = quantity.text(quantity.accept(value))
-    if quantity.unit in (*BARE, Unit.COUNT, Unit.POINTS):
-        return text
-    return Text.joined(" ", [text, quantity.name])
+    return Text.each(partial(format_figure, quantity.accept(value), quantity))
 
 
-def _figure_title(name: str, covenant: Covenant) -> Text:
-    measure = covenant.measures[name.partition("@")[0]]
-    return _word("named", title=measure.title, id=name)
+def _supposed_value(name: str, value: Fraction, covenant: Covenant) -> Text:
+    for symbol in symbols(*(line.formula for line in covenant.lines)):
+        if symbol.name == name:
+            return Text.each(partial(format_figure, value, symbol.quantity))
+    return number(value)  # the points of a slot
 
 
 def _node_title(node: str, covenant: Covenant) -> Text:
-    return _word("node", id=node, title=covenant.nodes[node].title)
+    return phrase("node", id=node, title=covenant.nodes[node].title)
 
 
 def _subject_title(subject: str, covenant: Covenant) -> Text:
     """Return the title of a figure, a criterion or a line, perhaps in one period."""
     name = subject.partition("@")[0]
     titled = {**{line.id: line for line in covenant.lines}, **covenant.nodes, **covenant.measures}
-    return _word("named", title=titled[name].title, id=subject)
+    return phrase("named", title=titled[name].title, id=subject)
 
 
 def _supposed_title(name: str, covenant: Covenant, *, in_full: bool = False) -> Text:
     role, key = role_of(name)
     if role is Role.TARGET:
-        return _word("target", line=key[0], setting=key[1])
+        return phrase("target", line=key[0], setting=key[1])
     if role is Role.SLOT:
-        return _word(f"slot_{key[1]}" if in_full else "slot", id=key[0])
+        return phrase(f"slot_{key[1]}" if in_full else "slot", id=key[0])
     if role is Role.ABSENT:
-        return _word("undated", id=key[0])
+        return phrase("undated", id=key[0])
     fact = every_measure(covenant).get(name.partition("@")[0])
     return Text.same(name) if fact is None else fact.title

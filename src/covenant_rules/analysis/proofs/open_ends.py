@@ -1,0 +1,67 @@
+"""The limits of figures that end a total where no cap does."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+
+from covenant_rules.analysis.proofs.reports import Reports
+from covenant_rules.analysis.proofs.solver import Figures
+from covenant_rules.compiled.covenant import Effect, Line
+from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.formula.ranges import range_of
+from covenant_rules.text.diagnostics import CovenantError
+
+
+def ending_limits(reports: Reports, extreme: Figures, sign: int) -> dict[str, Fraction]:
+    """Return the limit of each figure beyond which the total would pass that of the *extreme* report."""
+    lines = (line for line in reports.party.covenant.lines if _may_run_on(line))
+    measures = {measure for line in lines for measure in line.measures}
+    values = {**reports.space.plain, **extreme}
+    limits = {}
+    for name, symbol in reports.figures.items():
+        if name.partition("@")[0] not in measures:
+            continue
+        for limit, beyond in _steps_beyond(symbol.quantity).items():
+            if _goes_farther(reports, values, name, limit, beyond, sign):
+                limits[name] = limit
+    return limits
+
+
+def _may_run_on(line: Line) -> bool:
+    """Say whether the standard points are no end to *line*."""
+    if line.effect is not Effect.AWARD or line.bound.get("exceed") == "continue":
+        return True
+    return not range_of(line.formula).within(Interval(Fraction(0), line.points))
+
+
+def _steps_beyond(quantity: Quantity) -> dict[Fraction, Fraction]:
+    """Return a value far beyond each limit that the covenant's author chose; 0 and a list of answers end by nature."""
+    low = quantity.range.low
+    high = quantity.range.high
+    if quantity.unit in (Unit.YES_NO, Unit.LEVEL):
+        return {}
+    # One step would not do, since a line may count only every tenth case.
+    width = max(abs(low or 0), abs(high or 0))
+    steps = {}
+    if low:
+        steps[low] = low - width if low < 0 or quantity.unit is Unit.DATE else Fraction(0)
+    if high:
+        steps[high] = high + width
+    return steps
+
+
+def _goes_farther(
+    reports: Reports, values: Figures, name: str, limit: Fraction, beyond: Fraction, sign: int
+) -> bool:
+    space = reports.space
+    total = reports.fixed(reports.formula.total)
+    widened = {**values, name: beyond}
+    try:
+        if not space.allows(widened, [name]):
+            # A part can pass its limit only together with a whole that stands there too.
+            widened |= {other: beyond for other in space.tied_to([name]) if values[other] == limit}
+        is_farther = sign * space.value(total, widened) > sign * space.value(total, values)
+        return is_farther and space.allows(widened, [name])
+    except (CovenantError, ArithmeticError, ValueError):
+        return False  # a table, a quotient or a root has no value out there

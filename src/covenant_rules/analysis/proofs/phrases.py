@@ -1,0 +1,53 @@
+"""The words, numbers and titles from which the sentences of a proof are made."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from fractions import Fraction
+from functools import partial
+
+from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.scoring.statement.numbers import format_number
+from covenant_rules.text.language import Text, decimal_places, key_for_count, spoken_text, word
+
+MOST_NAMED = 6
+INDENT = "  "
+
+
+def phrase(key: str, **values: object) -> Text:
+    """Return an entry of the catalogue of proofs with its gaps filled."""
+    text = word(f"proofs.{key}")
+    return Text.each(
+        lambda language: text.in_(language).format(
+            **{k: v.in_(language) if isinstance(v, Text) else v for k, v in values.items()}
+        )
+    )
+
+
+def number(value: Fraction | None) -> Text:
+    """Return a number without its unit."""
+    if value is None:
+        return Text.same("…")
+    if decimal_places(value) is None:
+        # Two decimals could make a loss of a third look like none.
+        return Text.each(partial(spoken_text, value))
+    return Text.each(partial(format_number, value))
+
+
+def points(value: Fraction) -> Text:
+    """Return a number with "point" or "points"."""
+    return word(key_for_count("amounts.points", value)).filled(number(value))
+
+
+def listed(names: Sequence[Text]) -> Text:
+    """Return the first few *names*, and how many more there are."""
+    shown = Text.joined(", ", names[:MOST_NAMED])
+    if len(names) <= MOST_NAMED:
+        return shown
+    return phrase("and_more", names=shown, count=len(names) - MOST_NAMED)
+
+
+def figure_title(name: str, covenant: Covenant) -> Text:
+    """Return the title and the id of a figure, perhaps in one period."""
+    measure = covenant.measures[name.partition("@")[0]]
+    return phrase("named", title=measure.title, id=name)
