@@ -42,7 +42,7 @@ def _steps_beyond(quantity: Quantity) -> dict[Fraction, Fraction]:
     if quantity.unit in (Unit.YES_NO, Unit.LEVEL):
         return {}
     # One step would not do, since a line may count only every tenth case.
-    width = max(abs(low or 0), abs(high or 0))
+    width = max(abs(low or Fraction(0)), abs(high or Fraction(0)))
     steps = {}
     if low:
         steps[low] = low - width if low < 0 or quantity.unit is Unit.DATE else Fraction(0)

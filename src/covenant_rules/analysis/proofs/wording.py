@@ -211,7 +211,8 @@ def _figure_line(name: str, value: Reported, covenant: Covenant) -> Text:
 
 def _value(name: str, value: Reported, covenant: Covenant) -> Text:
     quantity = covenant.measures[name.partition("@")[0]].quantity
-    return Text.each(partial(format_figure, quantity.accept(value), quantity))
+    exact = value if isinstance(value, Fraction) else quantity.accept(value)
+    return Text.each(partial(format_figure, exact, quantity))
 
 
 def _supposed_value(name: str, value: Fraction, covenant: Covenant) -> Text:
