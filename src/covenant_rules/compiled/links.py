@@ -16,6 +16,7 @@ from covenant_rules.text.stages import stage_key
 
 if TYPE_CHECKING:
     from covenant_rules.compiled.bloc import Bloc
+    from covenant_rules.model import links as shapes
     from covenant_rules.text.diagnostics import Diagnostic
 
 # The `Standings` of a source, which this package only carries. A protocol would hide their other members from
@@ -114,6 +115,8 @@ class Links(AddedFields):
         barred: the units that a source bars from awards here too.
         counterparts: by source, then by unit: the units there whose results are its own.
         standings: the sources themselves, which a year recomputed from its record lacks.
+        shape: the links as they are written, for the covenant to sign.
+        vetoing: the sources whose bars from awards hold here too.
     """
 
     extracts: Mapping[str, Extract] = field(factory=FrozenDict, hash=False)
@@ -127,6 +130,8 @@ class Links(AddedFields):
     counterparts: Mapping[str, Mapping[str, tuple[str, ...]]] = field(
         factory=FrozenDict, eq=False, repr=False
     )
+    shape: shapes.Links | None = field(default=None, eq=False, repr=False)
+    vetoing: tuple[str, ...] = field(default=(), eq=False, repr=False)
 
     @property
     def illustrative(self) -> bool:

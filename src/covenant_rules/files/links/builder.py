@@ -103,10 +103,12 @@ def apply_links(
 def link_awards(bloc: Bloc, shape: shapes.Links, problems: Problems) -> Bloc:
     """Return *bloc* with the vetoes and the earlier awards of its sources, which need its policy."""
     links = bloc.links
-    shape = with_unit_ids(without_own_part(shape), links.extracts)
-    shape = with_own_ids(shape, bloc, links.extracts)
+    whole_shape = with_own_ids(with_unit_ids(shape, links.extracts), bloc, links.extracts)
+    shape = without_own_part(whole_shape)
     tables = successions(bloc.registrations, shape, links.extracts)
-    links = evolve(links, barred=FrozenDict(Vetoes(bloc, shape, tables, problems).carried()))
+    vetoes = Vetoes(bloc, shape, tables, problems)
+    vetoing = tuple(filter(vetoes.carries, links.extracts))
+    links = evolve(links, barred=FrozenDict(vetoes.carried()), shape=whole_shape, vetoing=vetoing)
     if links.earlier is not None:
         links = evolve(links, earlier=History(bloc, shape, tables, problems).awards())
     check_groups(bloc, problems)

@@ -84,7 +84,7 @@ class Vetoes:
         barred: dict[str, LinkedValue] = {}
         for source, extract in self.bloc.links.extracts.items():
             bars = dict(self._bars_in(source))
-            if self._carries(source):
+            if self.carries(source):
                 for unit, bar in bars.items():
                     if unit not in barred or bar.value == YES:
                         origin = word("links.barred_in").filled(extract.label, bar.origin)
@@ -101,7 +101,8 @@ class Vetoes:
             if len(names) == 1 and names[0] in barred and match.get(unit) != ALL_UNITS:
                 yield unit, barred[names[0]]
 
-    def _carries(self, source: str) -> bool:
+    def carries(self, source: str) -> bool:
+        """Say whether a unit that *source* bars is barred here too."""
         stated = self.shape.sources[source].vetoes
         if stated is not None:
             return stated
