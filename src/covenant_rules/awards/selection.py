@@ -46,7 +46,8 @@ def select(candidates: Sequence[Candidate], low: int, high: int, ties: Ties) -> 
     best = {candidate.who: _sortable(candidate.key.high, inf) for candidate in candidates}
     lows = sorted(worst[candidate.who] for candidate in candidates if candidate.sure)
     highs = sorted(best.values())
-    order = sorted(best, key=best.__getitem__, reverse=True)
+    sure = [candidate.who for candidate in candidates if candidate.sure]
+    order = sorted(sure, key=worst.__getitem__, reverse=True)
     is_settled = low == high and len(lows) == len(candidates) and worst == best
     placed = []
     for candidate in candidates:
@@ -65,7 +66,12 @@ def select(candidates: Sequence[Candidate], low: int, high: int, ties: Ties) -> 
         else:
             state = State.OPEN
             reason = "order_open"
-        placed.append(Placed(who, state, partial(_explain, reason, who, order, rivals, high)))
+        # A reason names those who are tied, or else as many of those surely ahead as fill the places.
+        named = range(min(ahead, high))
+        if reason.startswith("equal"):
+            named = range(ahead, rivals + 1)
+        explain = partial(_explain, reason, who, order, named, high)
+        placed.append(Placed(who, state, explain))
     return tuple(placed)
 
 
@@ -78,9 +84,10 @@ def _sortable(end: Fraction | None, unbounded: float) -> tuple[float, Fraction |
 
 
 def _explain(
-    reason: str, who: str, order: Sequence[str], rivals: int, places: int
+    reason: str, who: str, order: Sequence[str], named: range, places: int
 ) -> tuple[Phrase, Phrase]:
-    names = [name for name in order[: min(rivals, MOST_NAMED) + 1] if name != who]
+    names = [order[place] for place in named[: MOST_NAMED + 1] if order[place] != who]
+    rivals = len(named) - 1 if reason.startswith("equal") else len(named)
     others: Part = Subjects(tuple(names[:MOST_NAMED]))
     if rivals > MOST_NAMED:
         others = phrase("others", others, rivals - MOST_NAMED)
