@@ -127,7 +127,7 @@ def test_what_a_place_without_a_quota_says() -> None:
     found = concluded({"a": 99, "z": (None, "38")}, awards(award("at_most: none", when='[{points: ">= 50"}]')))
     had, waits = (found.verdict("co", unit).reasons[-1] for unit in ("a", "z"))
 
-    assert (had.says.vi, had.says.en) == ("đủ điều kiện, không có hạn mức", "meets the conditions; there is no quota")
+    assert (had.says.vi, had.says.en) == ("đủ điều kiện, không giới hạn số lượng", "meets the conditions; there is no quota")
     assert had.change is None
     assert (waits.says.vi, waits.says.en) == ("điều kiện chưa xác định hết", "the conditions are not all decided")
     assert (waits.change.vi, waits.change.en) == ("cần đủ số liệu", "all evidence is needed")

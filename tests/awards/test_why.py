@@ -68,14 +68,14 @@ def for_b(when: str) -> list[str]:
 
 ASKED = {
     # the place for this award; for the commendation, from which a withdrew, b is the first
-    "{rank: 1}": "refused: hạng = 1 | rank = 1 [rank 2]",
-    '{rank: ">= 2"}': "given: hạng ≥ 2 | rank ≥ 2 [rank 2]",
-    "{not: {rank: 1}}": "given: không hạng = 1 | not: rank = 1 [rank 2]",
-    "{not: {rank: 2}}": "refused: không hạng = 2 | not: rank = 2 [rank 2]",
-    '{points: ">= 90"}': "refused: tổng điểm ≥ 90 | total ≥ 90 [total 85 (rounded)]",
-    '{points: {of: "1", is: ">= 60"}}': "refused: điểm mục 1 ≥ 60 | points of 1 ≥ 60 [points of 1: 51]",
-    '{percent: {of: "2", is: ">= 90"}}': "refused: điểm mục 2 ≥ 90 % | points of 2 ≥ 90 % [points of 2: 85 %]",
-    '{weakest: {of: contents, is: ">= 90"}}': "refused: nội dung thấp nhất ≥ 90 % | weakest content ≥ 90 % [weakest content (A): 85 %]",
+    "{rank: 1}": "refused: hạng 1 | rank 1 [rank 2]",
+    '{rank: ">= 2"}': "given: hạng 2 hoặc thấp hơn | rank 2 or worse [rank 2]",
+    "{not: {rank: 1}}": "given: không thuộc trường hợp (hạng 1) | not (rank 1) [rank 2]",
+    "{not: {rank: 2}}": "refused: không thuộc trường hợp (hạng 2) | not (rank 2) [rank 2]",
+    '{points: ">= 90"}': "refused: tổng điểm từ 90 điểm trở lên | total 90 points or more [total 85 (rounded)]",
+    '{points: {of: "1", is: ">= 60"}}': "refused: điểm mục 1 từ 60 điểm trở lên | points of 1 60 points or more [points of 1: 51]",
+    '{percent: {of: "2", is: ">= 90"}}': "refused: điểm mục 2 đạt từ 90% trở lên so với điểm chuẩn | points of 2 at 90 % or more of the standard [points of 2: 85 %]",
+    '{weakest: {of: contents, is: ">= 90"}}': "refused: mỗi nội dung đạt từ 90% trở lên so với điểm chuẩn | every content at 90 % or more of its standard points [weakest content (A): 85 %]",
     "{registered: co}": "refused: đăng ký “Cờ” | registered for “Flag” []",
     "{registered: bang}": "given: đăng ký “Bằng khen” | registered for “Commendation” [registered: Commendation]",
     "{not: {registered: bang}}": "refused: không đăng ký “Bằng khen” | not: registered for “Commendation” [registered: Commendation]",
@@ -94,15 +94,15 @@ ASKED = {
     # of a class every one that the unit has is told, also where another one is asked for
     "{class: tot}": "refused: xếp loại “Tốt” | class “Good” [class: Fair]",
     "{not: {award: bang}}": "refused: không được “Bằng khen” | not: has “Commendation” [has: Commendation]",
-    "{passed: bau}": "refused: được bầu chọn ở “Suy tôn (> 50 %)” | passed “Vote (> 50 %)” [Vote: 4 of 9 votes]",
+    "{passed: bau}": "refused: được bầu chọn ở “Suy tôn (trên 50%)” | passed “Vote (more than 50 %)” [Vote: 4 of 9 votes]",
     "{not: {passed: lai}}": (
-        "refused: không được bầu chọn ở “Bầu lại (> 50 %)” | not: passed “Second vote (> 50 %)” [Second vote: stated as passed]"
+        "refused: không được bầu chọn ở “Bầu lại (trên 50%)” | not: passed “Second vote (more than 50 %)” [Second vote: stated as passed]"
     ),
     "{not: {passed: [lai, hai]}}": (
-        "refused: không được bầu chọn ở “Bầu lại (> 50 %)” hoặc “Lần hai (> 50 %)”"
-        " | not: passed “Second vote (> 50 %)” or “Third vote (> 50 %)” [Second vote: stated as passed; Third vote: 9 of 9 votes]"
+        "refused: không được bầu chọn ở “Bầu lại (trên 50%)” hoặc “Lần hai (trên 50%)”"
+        " | not: passed “Second vote (more than 50 %)” or “Third vote (more than 50 %)” [Second vote: stated as passed; Third vote: 9 of 9 votes]"
     ),
-    "{passed: cho}": "open: được bầu chọn ở “Chờ (> 50 %)” | passed “Waiting (> 50 %)” [no result yet: Waiting]",
+    "{passed: cho}": "open: được bầu chọn ở “Chờ (trên 50%)” | passed “Waiting (more than 50 %)” [no result yet: Waiting]",
     "{reported: nam}": "refused: nộp đúng hạn “Báo cáo năm” | “Annual report” in time [received on 2026-11-16, due 2026-11-15]",
     "{reported: khac}": "refused: nộp đúng hạn “Báo cáo khác” | “Other report” in time [not received (due 2026-12-01)]",
     "{not: {reported: [quy, nam, khac]}}": (
@@ -115,26 +115,26 @@ ASKED = {
     "{holds: manh}": "refused: “Vững mạnh” | “Strong” [violation x; rank 2; total 85 (rounded)]",
     "{veto: any}": "refused: bị loại trừ | any veto []",
     '{any: [{points: ">= 90"}, {rank: 1}]}': (
-        "refused: tổng điểm ≥ 90 hoặc hạng = 1 | total ≥ 90 or rank = 1 [total 85 (rounded); rank 2]"
+        "refused: tổng điểm từ 90 điểm trở lên hoặc hạng 1 | total 90 points or more or rank 1 [total 85 (rounded); rank 2]"
     ),
     '{all: [{points: ">= 90"}, {not: {violation: y}}]}': (
-        "refused: tổng điểm ≥ 90 và không có vi phạm “y” | total ≥ 90 and not: a violation of kind “y”"
+        "refused: tổng điểm từ 90 điểm trở lên và (không có vi phạm “y”) | total 90 points or more and (not: a violation of kind “y”)"
         " [total 85 (rounded); violation y (biên bản 3)]"
     ),
     # each fact once
     '{any: [{points: ">= 90"}, {points: "< 50"}]}': (
-        "refused: tổng điểm ≥ 90 hoặc tổng điểm < 50 | total ≥ 90 or total < 50 [total 85 (rounded)]"
+        "refused: tổng điểm từ 90 điểm trở lên hoặc tổng điểm dưới 50 điểm | total 90 points or more or total less than 50 points [total 85 (rounded)]"
     ),
     # what holds is told from what it rests on
     '{all: [{points: ">= 80"}, {group: h}, {passed: lai}, {passed: hai}, {earlier: {award: bang, running: 1}}, {registered: bang}]}': (
-        "given: tổng điểm ≥ 80 và thuộc nhóm “h” và được bầu chọn ở “Bầu lại (> 50 %)” và được bầu chọn ở “Lần hai (> 50 %)” và đạt Bằng khen 1 năm liền trước"
-        " và đăng ký “Bằng khen” | total ≥ 80 and of group “h” and passed “Second vote (> 50 %)”"
-        " and passed “Third vote (> 50 %)” and Commendation in each of the last 1 years and registered for “Commendation” [total 85 (rounded); of group h; Second vote: stated as passed;"
+        "given: tổng điểm từ 80 điểm trở lên và thuộc nhóm “h” và được bầu chọn ở “Bầu lại (trên 50%)” và được bầu chọn ở “Lần hai (trên 50%)” và đạt Bằng khen 1 năm liền trước"
+        " và đăng ký “Bằng khen” | total 80 points or more and of group “h” and passed “Second vote (more than 50 %)”"
+        " and passed “Third vote (more than 50 %)” and Commendation in each of the last 1 years and registered for “Commendation” [total 85 (rounded); of group h; Second vote: stated as passed;"
         " Third vote: 9 of 9 votes; Commendation in 2025; registered: Commendation]"
     ),
     '{any: [{all: [{rank: 2}, {group: h}]}, {all: [{group: h}, {points: ">= 80"}]}]}': (
-        "given: hạng = 2 và thuộc nhóm “h” hoặc thuộc nhóm “h” và tổng điểm ≥ 80"
-        " | rank = 2 and of group “h” or of group “h” and total ≥ 80 [rank 2; of group h; total 85 (rounded)]"
+        "given: (hạng 2 và thuộc nhóm “h”) hoặc (thuộc nhóm “h” và tổng điểm từ 80 điểm trở lên)"
+        " | (rank 2 and of group “h”) or (of group “h” and total 80 points or more) [rank 2; of group h; total 85 (rounded)]"
     ),
 }
 
@@ -148,7 +148,7 @@ def test_what_a_condition_looks_at(when: str) -> None:
     words, _, facts = rest.rpartition(" [")
     vi, _, en = words.partition(" | ")
     change = "" if state == "given" else f" > cần: {vi} | needed: {en}"
-    free = "đủ điều kiện, không có hạn mức | meets the conditions; there is no quota"
+    free = "đủ điều kiện, không giới hạn số lượng | meets the conditions; there is no quota"
     open_ = "điều kiện chưa xác định hết | the conditions are not all decided > cần đủ số liệu | all evidence is needed"
     last = {"given": [f"given: {free} []"], "open": [f"open: {open_} []"], "refused": []}[state]
     assert for_b(when) == [state, f"{state}: {words}{change} [{facts}", *last]
@@ -159,8 +159,8 @@ def test_the_place_for_this_award_is_what_is_told() -> None:
     text = POLICY.replace("CONDITION", "{not: {rank: 1}}").replace("from: bang", "from: co")
     found = concluded({"a": 95, "b": 85, "c": 80}, text)
     moved = "rank 2, moved up to 1 for the award"
-    assert told(found, "co", "b") == ["refused", f"refused: {needed('không hạng = 1 | not: rank = 1')} [{moved}]"]
-    assert told(found, "bang", "b")[1] == "given: hạng ≤ 2 | rank ≤ 2 [rank 2]"
+    assert told(found, "co", "b") == ["refused", f"refused: {needed('không thuộc trường hợp (hạng 1) | not (rank 1)')} [{moved}]"]
+    assert told(found, "bang", "b")[1] == "given: hạng từ 1 đến 2 | rank 1 to 2 [rank 2]"
 
 
 VETOES = """
@@ -211,8 +211,8 @@ classes:
 vetoed: none
 """
     found = concluded({"a": 95, "b": 90}, text)
-    band = "given: tổng điểm ≥ 80 | total ≥ 80 [total 90 (rounded)]"
-    assert told(found, "tot", "b") == ["refused", band, f"refused: {needed('hạng = 1 | rank = 1')} [rank 2]"]
+    band = "given: tổng điểm từ 80 điểm trở lên | total 80 points or more [total 90 (rounded)]"
+    assert told(found, "tot", "b") == ["refused", band, f"refused: {needed('hạng 1 | rank 1')} [rank 2]"]
     assert told(found, "kha", "b") == ["given", f"given: {BELOW} [total 90 (rounded)]"]
 
 
@@ -239,9 +239,14 @@ facts:
 NO_CHANGE = "không thể đổi khi điều này còn đúng | nothing, while this stands"
 NOT_X = "không có vi phạm “x” | not: a violation of kind “x”"
 NO_AWARD = "không được khen thưởng | not: any award"
-FIRST = "phải đứng trong 1 vị trí đầu của những đơn vị đủ điều kiện | be among the first 1 of those who meet the conditions"
-MEETS = "given: đủ điều kiện, không có hạn mức | meets the conditions; there is no quota []"
-FLOOR = "tiêu chí thấp nhất ≥ 50 % | weakest criterion ≥ 50 %"
+FIRST = "phải đứng trong 1 vị trí đầu của số đủ điều kiện | be among the first 1 of those who meet the conditions"
+MEETS = "given: đủ điều kiện, không giới hạn số lượng | meets the conditions; there is no quota []"
+FLOOR = "mỗi tiêu chí đạt từ 50% trở lên so với điểm chuẩn | every criterion at 50 % or more of its standard points"
+ABOVE = "refused: tổng điểm thuộc loại cao hơn | the total belongs to a higher class [total 95 (rounded)]"
+MOVED_DOWN = (
+    "đủ điểm nhưng không được loại trên, nên xét ở loại này"
+    " | has the points of a higher class and missed it, so is considered for this one"
+)
 BELOW = "được xếp xuống mức này | is put into this class"
 
 
@@ -260,15 +265,15 @@ def classes(units: dict[str, Points], who: str, **disciplined: int) -> dict[str,
 
 
 def test_why_a_unit_is_in_its_class_and_not_in_others() -> None:
-    """A unit whose points lie in the band and that meets the conditions is in; of the other classes the band is
-    what is missed, and nothing else is looked at."""
+    """A unit whose points lie in the band and that meets the conditions is in; of the lower classes it is told
+    that its total is higher, and nothing else is looked at."""
     assert classes({"a": 95}, "a") == {
         "tot": [
-            "given", "given: tổng điểm ≥ 90 | total ≥ 90 [total 95 (rounded)]", f"given: {NOT_X} []", f"given: {NO_AWARD} []",
-            "given: trong hạn mức 1 | within the quota of 1 []",
+            "given", "given: tổng điểm từ 90 điểm trở lên | total 90 points or more [total 95 (rounded)]", f"given: {NOT_X} []", f"given: {NO_AWARD} []",
+            "given: trong số lượng tối đa (01 suất) | within the quota of 1 []",
         ],
-        "kha": ["refused", "refused: tổng điểm 60 ≤ … < 90 | total 60 ≤ … < 90 > tổng điểm 60 ≤ … < 90 | total 60 ≤ … < 90 [total 95 (rounded)]"],
-        "yeu": ["refused", "refused: tổng điểm < 60 | total < 60 > tổng điểm < 60 | total < 60 [total 95 (rounded)]"],
+        "kha": ["refused", ABOVE],
+        "yeu": ["refused", ABOVE],
     }  # fmt: skip
 
 
@@ -276,14 +281,14 @@ def test_why_a_unit_falls_to_the_next_class() -> None:
     """A unit with the points but a violation is considered for the next class, and there meets what it asks for."""
     assert classes({"b": 95}, "b") == {
         "tot": [
-            "refused", "given: tổng điểm ≥ 90 | total ≥ 90 [total 95 (rounded)]", f"refused: {needed(NOT_X)} [violation x]",
+            "refused", "given: tổng điểm từ 90 điểm trở lên | total 90 points or more [total 95 (rounded)]", f"refused: {needed(NOT_X)} [violation x]",
             f"given: {NO_AWARD} []",
         ],
         "kha": [
-            "given", "given: tổng điểm 60 ≤ … < 90 | total 60 ≤ … < 90 [total 95 (rounded)]",
+            "given", f"given: {MOVED_DOWN} [total 95 (rounded)]",
             f"given: {FLOOR} [weakest criterion (1, 2): 95 %]", MEETS,
         ],
-        "yeu": ["refused", "refused: tổng điểm < 60 | total < 60 > tổng điểm < 60 | total < 60 [total 95 (rounded)]"],
+        "yeu": ["refused", ABOVE],
     }  # fmt: skip
 
 
@@ -291,8 +296,8 @@ def test_why_the_quota_of_a_class_sends_a_unit_down() -> None:
     """Of two for one place the second has one more reason, the quota, and what would change it."""
     found = classes({"a": 95, "c": 92}, "c")
     assert found["tot"] == [
-        "refused", "given: tổng điểm ≥ 90 | total ≥ 90 [total 92 (rounded)]", f"given: {NOT_X} []", f"given: {NO_AWARD} []",
-        f"refused: hết hạn mức 1: đứng trước là a | the quota of 1 is used up: ahead are a > {FIRST} []",
+        "refused", "given: tổng điểm từ 90 điểm trở lên | total 90 points or more [total 92 (rounded)]", f"given: {NOT_X} []", f"given: {NO_AWARD} []",
+        f"refused: đã đủ số lượng (01 đơn vị): đứng trước là a | the quota of 1 is used up: ahead are a > {FIRST} [total 92 (rounded)]",
     ]  # fmt: skip
     assert found["kha"][0] == "given"
 
@@ -301,9 +306,9 @@ def test_why_a_unit_is_put_into_a_class() -> None:
     """A unit that misses a floor is put into the class that is named, whatever that asks for; an award that it has
     keeps another one from the class that asks for none."""
     assert classes({"c": (60, 19)}, "c") == {  # 19 of 40 is 47.5 %
-        "tot": ["refused", "refused: tổng điểm ≥ 90 | total ≥ 90 > tổng điểm ≥ 90 | total ≥ 90 [total 79 (rounded)]"],
+        "tot": ["refused", "refused: tổng điểm từ 90 điểm trở lên | total 90 points or more > tổng điểm từ 90 điểm trở lên | total 90 points or more [total 79 (rounded)]"],
         "kha": [
-            "refused", "given: tổng điểm 60 ≤ … < 90 | total 60 ≤ … < 90 [total 79 (rounded)]",
+            "refused", "given: tổng điểm từ 60 đến dưới 90 điểm | total 60 to less than 90 points [total 79 (rounded)]",
             f"refused: {needed(FLOOR)} [weakest criterion (2): 47.5 %]",
         ],
         "yeu": ["given", f"given: {BELOW} [total 79 (rounded)]"],
@@ -315,7 +320,7 @@ def test_why_a_veto_puts_a_unit_into_a_class() -> None:
     """A veto is why a unit is in the class of the vetoed, and why it is in no other; it is told with what strikes."""
     found = classes({"a": 95, "e": 92}, "e")
     struck = "không bị loại trừ | no veto strikes"
-    band = "refused: tổng điểm ≥ 90 | total ≥ 90 > tổng điểm ≥ 90 | total ≥ 90 [total 92 (rounded)]"
+    band = "given: tổng điểm từ 90 điểm trở lên | total 90 points or more [total 92 (rounded)]"
     assert found["tot"] == ["refused", f"refused: {struck} > {struck} [violation z]", band]
     assert found["yeu"] == ["given", "given: bị loại trừ | a veto strikes [violation z]", f"given: {BELOW} [total 92 (rounded)]"]
     assert classes({"a": 95}, "a", a=1)["yeu"][1] == "given: bị loại trừ | a veto strikes [vetoed: Disciplined]"
@@ -335,15 +340,15 @@ def test_why_a_class_is_open() -> None:
     may = f"open: {veto} > {veto} [a veto is not decided: Disciplined]"
     total = "[total 40–100 (rounded)]"
     assert told(found, "tot", "a") == [
-        "open", may, f"open: tổng điểm ≥ 90 | total ≥ 90 > tổng điểm ≥ 90 | total ≥ 90 {total}", f"given: {NOT_X} []",
+        "open", may, f"open: tổng điểm từ 90 điểm trở lên | total 90 points or more > tổng điểm từ 90 điểm trở lên | total 90 points or more {total}", f"given: {NOT_X} []",
         f"given: {NO_AWARD} []",
         (
-            "open: hạn mức 1, thứ tự chưa xác định | a quota of 1, and the order is not decided"
-            " > cần đủ số liệu của các đơn vị khác | the others' evidence is needed []"
+            "open: tối đa 01 suất, thứ tự chưa xác định | a quota of 1, and the order is not decided"
+            " > cần đủ số liệu của các đơn vị khác | the others' evidence is needed [total 40–100 (rounded)]"
         ),
     ]  # fmt: skip
     assert told(found, "kha", "a")[:4] == [
-        "open", may, f"open: tổng điểm 60 ≤ … < 90 | total 60 ≤ … < 90 > tổng điểm 60 ≤ … < 90 | total 60 ≤ … < 90 {total}",
+        "open", may, f"open: tổng điểm từ 60 đến dưới 90 điểm | total 60 to less than 90 points > tổng điểm từ 60 đến dưới 90 điểm | total 60 to less than 90 points {total}",
         f"open: {needed(FLOOR)} [weakest criterion (1): 0–100 %]",
     ]  # fmt: skip
     assert told(found, "yeu", "a")[:2] == ["open", may]
@@ -389,7 +394,7 @@ def test_why_a_person_has_an_award() -> None:
     for this award; a withdrawal from one award and a disqualification from all bar it, and nothing changes them."""
     found = concluded({"a": 95, "b": 85}, PEOPLE.replace("withdrawn: [{unit: a, from: co, because: nhường}, ", "withdrawn: ["))
     leads = "không giữ chức vụ lãnh đạo, quản lý | not: holds a leading post"
-    first, flag = "đơn vị: hạng = 1 | the unit: rank = 1", "đơn vị: được “Cờ” hoặc được “Cờ” | the unit: has “Flag” or has “Flag”"
+    first, flag = "đơn vị: hạng 1 | the unit: rank 1", "đơn vị: (được “Cờ” hoặc được “Cờ”) | the unit: (has “Flag” or has “Flag”)"
     proposed = "given: được đề nghị | proposed [proposed: Diploma]"
     assert told(found, "giay", "p") == [
         "refused", f"refused: rút, không nhận (đã có) | withdrew (đã có) > {NO_CHANGE} [withdrew (đã có)]", proposed,
@@ -400,7 +405,7 @@ def test_why_a_person_has_an_award() -> None:
         proposed, f"refused: {needed(leads)} [holds a leading post]", f"refused: {needed(first)} [rank 2]",
         f"refused: {needed(flag)} []",
     ]  # fmt: skip
-    within = "given: trong hạn mức 1 | within the quota of 1 []"
+    within = "given: trong số lượng tối đa (01 suất) | within the quota of 1 []"
     assert told(found, "giay", "r") == [
         "given", proposed, f"given: {leads} []", f"given: {first} [rank 1]", f"given: {flag} [has: Flag]", within,
     ]  # fmt: skip
@@ -413,9 +418,9 @@ def test_who_withdrew_from_an_award_keeps_its_class() -> None:
     found = concluded({"a": 95, "b": 85}, PEOPLE)
     assert told(found, "co", "a") == [
         "refused", f"refused: rút, không nhận (nhường) | withdrew (nhường) > {NO_CHANGE} [withdrew (nhường)]",
-        "given: hạng = 1 | rank = 1 [rank 1]",
+        "given: hạng 1 | rank 1 [rank 1]",
     ]  # fmt: skip
-    assert told(found, "kha", "a") == ["given", "given: tổng điểm ≥ 0 | total ≥ 0 [total 95 (rounded)]", MEETS]
+    assert told(found, "kha", "a") == ["given", "given: tổng điểm từ 0 điểm trở lên | total 0 points or more [total 95 (rounded)]", MEETS]
     flag, class_ = found.verdict("co", "a"), found.verdict("kha", "a")
     assert (flag.sort, flag.name, flag.who, flag.source) == ("award", "co", "a", "điều 2")
     assert (class_.sort, class_.name, class_.who, class_.source) == ("class", "kha", "a", None)
@@ -427,7 +432,7 @@ def test_who_is_disqualified_loses_awards_and_keeps_its_class() -> None:
     assert told(found, "co", "b")[:2] == [
         "refused", f"refused: bị hủy kết quả (khai man) | disqualified (khai man) > {NO_CHANGE} [disqualified (khai man)]",
     ]  # fmt: skip
-    assert told(found, "kha", "b") == ["given", "given: tổng điểm ≥ 0 | total ≥ 0 [total 85 (rounded)]", MEETS]
+    assert told(found, "kha", "b") == ["given", "given: tổng điểm từ 0 điểm trở lên | total 0 points or more [total 85 (rounded)]", MEETS]
 
 
 def test_a_verdict_by_its_parts() -> None:
@@ -436,7 +441,7 @@ def test_a_verdict_by_its_parts() -> None:
     found = concluded({"a": 95, "b": 85, "c": 80}, POLICY.replace("CONDITION", "{rank: 1}, {not: {rank: 2}}, {registered: co}"))
     verdict = found.verdict("co", "b")
     assert [fact.says.en for fact in verdict.facts] == ["rank 2"]
-    assert [one.says.en for one in verdict.blockers] == ["rank = 1", "not: rank = 2", "registered for “Flag”"]
+    assert [one.says.en for one in verdict.blockers] == ["rank 1", "not (rank 2)", "registered for “Flag”"]
     assert found.verdict("co", "a").blockers == ()
 
 

@@ -11,11 +11,13 @@ from datetime import date
 from fractions import Fraction
 from typing import TypeAlias
 
-from attrs import frozen
+from attrs import field, frozen
 
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.formula.quantity import ANY, Quantity, Unit
 from covenant_rules.formula.table import Band
+from covenant_rules.scoring.statement.numbers import format_band
+from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.language import Language, Text, number_text, say, spoken_text
 
 
@@ -65,12 +67,19 @@ class ViolationKind:
 
 
 @frozen
-class Limits:
-    """The numbers that a condition accepts. A *bare* single number stands without its sign of equality."""
+class InPeriod:
+    """The period of a figure."""
+
+    id: str
+
+
+@frozen
+class Limits(AddedFields):
+    """The values of *quantity* that a condition accepts. Pickles of earlier releases have only a *unit*."""
 
     band: Band
     unit: str = ""
-    bare: bool = False
+    quantity: Quantity = field(default=ANY, kw_only=True)
 
 
 @frozen
@@ -88,6 +97,7 @@ Part: TypeAlias = (
     | Item
     | Quoted
     | ViolationKind
+    | InPeriod
     | Limits
     | Figure
     | Text
@@ -136,16 +146,18 @@ class Wording:
                 return between.join(self.words(inner, language) for inner in parts)
             case Subjects(ids):
                 return ", ".join(ids)
-            case Item(name) | ViolationKind(name):
+            case Item(name) | ViolationKind(name) | InPeriod(name):
                 return name
             case Quoted(_, title):
                 return f"“{title.in_(language)}”"
-            case Limits(band, unit, bare):
-                limits = band_text(band, language, unit)
-                return limits.removeprefix("= ") if bare else limits
+            case Limits(band, unit):
+                quantity = Quantity(Unit.PERCENT) if unit else part.quantity
+                if not band.limits:
+                    return say("awards.any_value", language)
+                # A band that holds no level has no name.
+                return format_band(band, quantity, language) or format_band(band, ANY, language)
             case Figure():
-                unit = " %" if part.quantity.unit is Unit.PERCENT else ""
-                return self.figure(part, language) + unit
+                return self.figure(part, language)
             case Text():
                 return part.in_(language)
             case date():
@@ -160,8 +172,9 @@ class Wording:
         return spoken_text(value, language)
 
     def figure(self, figure: Figure, language: Language) -> str:
-        """Return the value of a measure, without its unit."""
-        return figure.quantity.text(figure.value).in_(language)
+        """Return the value of a measure."""
+        unit = " %" if figure.quantity.unit is Unit.PERCENT else ""
+        return figure.quantity.text(figure.value).in_(language) + unit
 
 
 def plain_text(part: Part) -> Text:

@@ -13,8 +13,9 @@ from covenant_rules.awards.evaluate import VETOED, Evaluator, State, considered
 from covenant_rules.awards.facts import Fact
 from covenant_rules.awards.phrases import Part, phrase, plain_text
 from covenant_rules.awards.words import condition_phrase
+from covenant_rules.formula.table import Band
 from covenant_rules.model.conditions import Condition, Marked, Measured
-from covenant_rules.model.policy import ALL, AwardRule, ClassRule, Missed, Policy, ShareRule
+from covenant_rules.model.policy import ALL, AwardRule, ClassRule, Missed, Order, Policy, ShareRule
 from covenant_rules.text.former import also_accepts, former_says
 from covenant_rules.text.reprs import brief_repr
 from covenant_rules.text.semantics import undone
@@ -22,6 +23,8 @@ from covenant_rules.text.semantics import undone
 if TYPE_CHECKING:
     from covenant_rules.awards.selection import Placed
     from covenant_rules.text.language import Text
+
+POINTS_ABOVE = phrase("points_above")
 
 
 def _optional_text(part: Part | None) -> Text | None:
@@ -153,11 +156,28 @@ class Decision:
         if state is State.GIVEN and entered is State.REFUSED:
             yield Reason(phrase("put_down"), State.GIVEN, points)
             return
-        band = condition_phrase(facts.policy, Measured("points", rule.points))
-        yield Reason(band, entered, points, None if entered is State.GIVEN else band)
+        yield self._entry(rule, who, entered, points)
         if entered is not State.REFUSED:
             yield from (self._condition(asked, who, "") for asked in rule.asks)
             yield from self._quota(who)
+
+    def _entry(self, rule: ClassRule, who: str, entered: State, points: tuple[Fact, ...]) -> Reason:
+        """Return how the total of *who* stands to a class; it never ticks a band that the total misses."""
+        truth = self.evaluator.truth
+        facts = self.evaluator.facts
+        asked = Measured("points", rule.points)
+        in_band = truth(asked).state(who)
+        fallen = truth(Marked("fallen", (rule.id,)))
+        if who in fallen.sure or (who in fallen.possible and in_band is State.REFUSED):
+            return Reason(phrase("moved_down"), entered, points)
+        higher = facts.policy.classes[: facts.policy.classes.index(rule)]
+        if any(who in truth(Measured("points", other.points)).sure for other in higher):
+            return Reason(POINTS_ABOVE, entered, points)
+        # A veto or a bar is a reason of its own, and says nothing about the points.
+        is_barred = who in truth(VETOED).possible or facts.on_record(who, "unclassified")
+        state = in_band if is_barred else entered
+        band = condition_phrase(facts.policy, asked)
+        return Reason(band, state, points, None if state is State.GIVEN else band)
 
     def _of_award(self, rule: AwardRule, who: str) -> Iterator[Reason]:
         facts = self.evaluator.facts
@@ -190,9 +210,27 @@ class Decision:
 
     def _quota(self, who: str) -> Iterator[Reason]:
         placed = self.placed.get(who)
-        if placed is not None:
-            says, change = placed.explain()
-            yield Reason(says, placed.state, (), None if placed.state is State.GIVEN else change)
+        if placed is None:
+            return
+        says, change = placed.explain()
+        if placed.state is State.GIVEN:
+            yield Reason(says, placed.state)
+            return
+        if says.key == "awards.full" and self._to_people:
+            says = phrase("full_people", *says.values)
+        yield Reason(says, placed.state, self._order_facts(who), change)
+
+    def _order_facts(self, who: str) -> tuple[Fact, ...]:
+        """Return the rank, total or votes by which the quota puts *who* in order."""
+        quota = self.rule.quota
+        facts = self.evaluator.facts
+        if quota is None or quota.order is Order.LISTED:
+            return ()
+        if quota.order is Order.VOTES:
+            return tuple(
+                fact for fact in facts.on_record(who, "passed") if fact.name == quota.ballot
+            )
+        return facts.measured(Measured(str(quota.order), Band()), "", facts.units[who])
 
 
 def _barred(facts: Sequence[Fact]) -> Iterator[Reason]:

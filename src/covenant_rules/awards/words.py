@@ -3,11 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from fractions import Fraction
+from math import ceil, floor
 from typing import TYPE_CHECKING
 
 from covenant_rules.awards.phrases import (
     Figure,
+    InPeriod,
     Item,
+    Joined,
     Limits,
     Part,
     Phrase,
@@ -17,22 +21,28 @@ from covenant_rules.awards.phrases import (
     plain_text,
 )
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import IN_WORDS, Unit
+from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.formula.table import Band
 from covenant_rules.model import conditions
-from covenant_rules.text.language import Language, Text, decimal_places, number_text
+from covenant_rules.scoring.statement.numbers import format_figure
+from covenant_rules.text.language import Language, Text, decimal_places, say
 
 if TYPE_CHECKING:
     from covenant_rules.formula.quantity import Measure
-    from covenant_rules.formula.table import Band
     from covenant_rules.model.policy import Policy, Share
 
 
+POINTS = Quantity(Unit.POINTS)
+PERCENT = Quantity(Unit.PERCENT)
+
+
 def share_text(share: Share, language: Language) -> str:
-    """Return a share as a reader writes it: `≥ 90 %`, `> 2/3`."""
+    """Return a share in words: `90 % or more`, `more than 2/3`."""
     percent = share.least * 100
-    exact = decimal_places(percent) is not None
-    part = f"{number_text(percent, language)} %" if exact else str(share.least)
-    return f"{'>' if share.strict else '≥'} {part}"
+    least = format_figure(percent, PERCENT, language)
+    if decimal_places(percent) is None:
+        least = str(share.least)
+    return say("amounts.above" if share.strict else "amounts.from", language, least)
 
 
 def condition_text(policy: Policy, asked: conditions.Condition) -> Text:
@@ -43,13 +53,8 @@ def condition_text(policy: Policy, asked: conditions.Condition) -> Text:
 def condition_phrase(policy: Policy, asked: conditions.Condition) -> Part:
     """Return what a condition asks for."""
     match asked:
-        case conditions.Measured(what, band, node):
-            if what == "measure":
-                return _of_measure(policy.measures[node or ""], band)
-            limits = Limits(band, " %" if what in ("percent", "weakest") else "")
-            if node is None or what == "weakest":
-                return phrase(f"asks_{node or what}", limits)
-            return phrase("asks_node", Item(node), limits)
+        case conditions.Measured():
+            return _measured(policy, asked)
         case conditions.Marked(what, names):
             if conditions.ANY in names:
                 return phrase(f"any_{what}")
@@ -59,22 +64,69 @@ def condition_phrase(policy: Policy, asked: conditions.Condition) -> Part:
         case conditions.Held(award, years, every):
             return phrase("running" if every else "within", policy.title(award), years)
         case conditions.Not(inner):
-            return phrase("not", condition_phrase(policy, inner))
+            is_verb = isinstance(inner, conditions.Marked | conditions.Held)
+            return phrase("not" if is_verb else "not_case", condition_phrase(policy, inner))
         case conditions.OfUnit(inner):
-            return phrase("of_unit", condition_phrase(policy, inner))
+            return phrase("of_unit", _nested(policy, inner))
+        case conditions.AllOf((only,)) | conditions.AnyOf((only,)):
+            return condition_phrase(policy, only)
         case conditions.AllOf(parts):
-            return joined(phrase("and"), (condition_phrase(policy, part) for part in parts))
+            return joined(phrase("and"), (_nested(policy, part) for part in parts))
         case conditions.AnyOf(parts):
-            return joined(phrase("or"), (condition_phrase(policy, part) for part in parts))
+            return joined(phrase("or"), (_nested(policy, part) for part in parts))
 
 
-def _of_measure(measure: Measure, band: Band) -> Phrase:
-    """Return the title of a measure and *band* in its unit; an answer or a day stands as it is."""
-    quantity = measure.quantity
-    if quantity.unit in IN_WORDS and band.low is not None and band.low == band.high:
-        return phrase("number", measure.title, quantity.text(band.low))
-    unit = " %" if quantity.unit is Unit.PERCENT else ""
-    return phrase("number", measure.title, Limits(band, unit, bare=True))
+def _nested(policy: Policy, asked: conditions.Condition) -> Part:
+    """Return a condition inside another; "a and b or c" would have two readings."""
+    words = condition_phrase(policy, asked)
+    is_list = isinstance(asked, conditions.Marked) and len(asked.names) > 1
+    is_negated = isinstance(words, Phrase) and words.key == "awards.not"
+    if isinstance(words, Joined) or is_list or is_negated:
+        return phrase("bracketed", words)
+    return words
+
+
+def _measured(policy: Policy, asked: conditions.Measured) -> Phrase:
+    band = asked.band
+    node = asked.node
+    match asked.what:
+        case "measure":
+            return _of_measure(policy, node or "", band)
+        case "rank":
+            return _of_rank(band)
+        case "months":
+            return phrase("asks_months", Limits(band))
+        case "weakest":
+            key = f"asks_all_{node}" if band.high is None else f"asks_{node}"
+            return phrase(key, Limits(band, quantity=PERCENT))
+        case "percent" if node is not None:
+            return phrase("asks_node_percent", Item(node), Limits(band, quantity=PERCENT))
+        case "percent":
+            return phrase("asks_percent", Limits(band, quantity=PERCENT))
+    if node is None:
+        return phrase(f"asks_{asked.what}", Limits(band, quantity=POINTS))
+    return phrase("asks_node", Item(node), Limits(band, quantity=POINTS))
+
+
+def _of_rank(band: Band) -> Phrase:
+    """Return the first and last rank in *band*; "3 or less" would be read as third or worse."""
+    first = 1
+    if band.low is not None:
+        first = max(1, ceil(band.low) if band.with_low else floor(band.low) + 1)
+    if band.high is None:
+        return phrase("asks_rank_from", first)
+    last = floor(band.high) if band.with_high else ceil(band.high) - 1
+    return phrase("asks_rank", Limits(Band(Fraction(first), Fraction(last))))
+
+
+def _of_measure(policy: Policy, name: str, band: Band) -> Phrase:
+    """Return the title of a measure and *band* in its unit, with the period that it is about."""
+    measure = policy.measures[name]
+    asked = phrase("number", measure.title, Limits(band, quantity=measure.quantity))
+    period = name.partition("@")[2]
+    if period and conditions.OVER_THE_YEAR not in name:
+        return phrase("in_period", asked, InPeriod(period))
+    return asked
 
 
 def figure_phrase(measure: Measure, value: Interval) -> Phrase:

@@ -9,10 +9,8 @@ from functools import cached_property
 from attrs import field, frozen
 
 from covenant_rules.awards.conclude import Conclusions, conclude
-from covenant_rules.awards.words import condition_text
 from covenant_rules.compiled.bloc import Registration
 from covenant_rules.files.office import BLANK_OFFICE, Body, Member, Office
-from covenant_rules.model.conditions import Measured
 from covenant_rules.model.policy import AwardRule, ClassRule
 from covenant_rules.output.docx.tables import MAX_KEPT_TOGETHER, Row, signature_grid, table
 from covenant_rules.output.docx.template_builder import default_template
@@ -154,6 +152,8 @@ class Year:
         for rule in policy.classes:
             if total is not None and rule.points.holds(total) and rule.id != self.classes[unit]:
                 verdict = self.conclusions.verdict(rule.id, unit)
+                if self.grounds.is_below_own_class(verdict):
+                    continue
                 unmet = [reason for reason in verdict.reasons if reason.state is verdict.state]
                 bars = {bar.title for bar in policy.unclassified}
                 barring = [
@@ -161,9 +161,7 @@ class Year:
                 ]
                 if barring:
                     return [self.say(f"unrated_{verdict.state}", "; ".join(barring))]
-                # Its points are in the band, whatever else keeps it from being considered.
-                band = condition_text(policy, Measured("points", rule.points))
-                causes = [self.grounds.obstacle(reason) for reason in unmet if reason.says != band]
+                causes = [self.grounds.obstacle(reason) for reason in unmet]
                 if causes:
                     reasons.append(
                         self.say(f"class_{verdict.state}", rule.title, Text.joined("; ", causes))

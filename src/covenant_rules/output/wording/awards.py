@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from functools import partial
 from typing import TYPE_CHECKING
 
 from covenant_rules.awards.evaluate import State
+from covenant_rules.awards.reasons import POINTS_ABOVE
+from covenant_rules.awards.words import share_text
 from covenant_rules.output.wording.grounds import Grounds, names_of
-from covenant_rules.scoring.statement.numbers import format_number
 from covenant_rules.text.language import Language, Text, say, word
 from covenant_rules.text.stages import stage_name
 
@@ -34,12 +36,9 @@ def remarks(found: Conclusions) -> Iterator[Text]:
         title = policy.title(one.award)
         yield word("awards.conflict").filled(len(one.registered), title, one.places, units)
     for share in found.shares:
-        asked, sign = share.rule.non_leaders, ">" if share.rule.non_leaders.strict else "≥"
-        needed = Text.each(lambda at, asked=asked: format_number(asked.least * 100, at))  # type: ignore[misc]
-        yield word("awards.share").filled(
-            share.rule.title, share.part, share.whole, Text.same(f"{sign} {{}} %").filled(needed),
-            word(f"awards.share_{share.state}"),
-        )  # fmt: skip
+        needed = Text.each(partial(share_text, share.rule.non_leaders))
+        state = word(f"awards.share_{share.state}")
+        yield word("awards.share").filled(share.rule.title, share.part, share.whole, needed, state)
     if policy.year.illustrative or any(one.illustrative for one in policy.year.ballots.values()):
         yield word("awards.illustrative")
 
@@ -99,9 +98,7 @@ def _award(
         yield f"  {title}: {names[one.who].in_(language)}"
         yield from (f"    - {text.in_(language)}" for text in grounds.of(one).values())
     for one in undecided:
-        asked = "; ".join(
-            grounds.reason(r).in_(language) for r in one.reasons if r.state is State.OPEN
-        )
+        asked = grounds.awaited(one).in_(language)
         yield f"    ? {names[one.who].in_(language)}: {say('awards.open', language)} ({asked})"
 
 
@@ -111,7 +108,11 @@ def why_lines(found: Conclusions, verdict: Verdict, language: Language) -> list[
     state = say(f"awards.{verdict.state}", language).upper()
     told = [f"{title.in_(language)} — {who.in_(language)}: {state}"]
     grounds = Grounds(found)
-    for reason in verdict.reasons:
+    reasons = verdict.reasons
+    if grounds.is_below_own_class(verdict):
+        told.append(f"  {say('awards.class_above', language)}")
+        reasons = tuple(reason for reason in reasons if reason.phrase != POINTS_ABOVE)
+    for reason in reasons:
         facts = grounds.facts_of(reason)
         behind = "" if facts is None else f" — {facts.in_(language)}"
         told.append(f"  {SIGNS[reason.state]} {grounds.reason(reason).in_(language)}{behind}")

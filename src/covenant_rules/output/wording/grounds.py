@@ -9,8 +9,10 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
+from covenant_rules.awards.evaluate import State
 from covenant_rules.awards.phrases import (
     Figure,
+    InPeriod,
     Item,
     Limits,
     Part,
@@ -21,10 +23,11 @@ from covenant_rules.awards.phrases import (
     Wording,
     parts_of,
 )
+from covenant_rules.awards.reasons import POINTS_ABOVE
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.formula.interval import Interval
 from covenant_rules.model.conditions import Marked
-from covenant_rules.scoring.statement.numbers import format_points, rounded_beside
+from covenant_rules.scoring.statement.numbers import format_figure, format_points, rounded_beside
 from covenant_rules.scoring.statement.titles import printed_number, status_reason
 from covenant_rules.text.language import Language, Text, decimal_places, id_of, word
 
@@ -54,6 +57,11 @@ class Grounds:
         return names_of(self.conclusions)
 
     @cached_property
+    def classes(self) -> Mapping[str, str | None]:
+        """The class of each unit."""
+        return self.conclusions.classes
+
+    @cached_property
     def quoted_titles(self) -> Mapping[str, Text]:
         """What stands for the id of a veto line or of a linked group."""
         lines = self.conclusions.standings.covenant.lines
@@ -80,6 +88,15 @@ class Grounds:
                     titles.setdefault(kind, veto.title)
         return titles
 
+    def is_below_own_class(self, verdict: Verdict) -> bool:
+        """Say whether *verdict* refuses a class only because the unit has, or has the points for, a higher one."""
+        if verdict.sort != "class" or verdict.state is not State.REFUSED:
+            return False
+        order: list[str | None] = [rule.id for rule in self.conclusions.policy.classes]
+        if self.classes.get(verdict.who) in order[: order.index(verdict.name)]:
+            return True
+        return any(reason.phrase == POINTS_ABOVE for reason in verdict.reasons)
+
     def titled(self, part: Part) -> Text:
         """Return *part* with names and titles in place of ids."""
         return _TitledWording(self).text(part)
@@ -96,7 +113,7 @@ class Grounds:
         return self.titled(reason.remedy or reason.phrase)
 
     def obstacle(self, reason: Reason) -> Text:
-        """Return a reason that is not met, with what is the case instead."""
+        """Return a reason with the unit's own number, or what else is the case."""
         asked = self.reason(reason)
         linked = self.conclusions.standings.bloc.links.groups
         origins = [
@@ -104,12 +121,25 @@ class Grounds:
             for fact in reason.facts
             if fact.what == "group" and fact.value.low and fact.who in linked.get(fact.name, ())
         ]
-        if origins and all(fact.what == "group" for fact in reason.facts):
+        is_met = reason.state is State.GIVEN
+        if origins and not is_met and all(fact.what == "group" for fact in reason.facts):
             return word("sentences.bound_by").filled(Text.joined("; ", origins))
         if self.facts_of(reason) is None:
             return asked
         facts = self._facts(reason, subject=_subject_of(reason.phrase))
         return word("minutes.in_fact").filled(asked, facts)
+
+    def awaited(self, verdict: Verdict) -> Text:
+        """Return the reasons of a verdict that are open, and then each of their facts once."""
+        reasons = [reason for reason in verdict.reasons if reason.state is State.OPEN]
+        asked = Text.joined("; ", map(self.reason, reasons))
+        facts = {
+            self._fact(fact, reason): None
+            for reason in reasons
+            if self.facts_of(reason) is not None
+            for fact in reason.facts
+        }
+        return Text.joined(" — ", [asked, Text.joined("; ", facts)]) if facts else asked
 
     def facts_of(self, reason: Reason) -> Text | None:
         """Return the facts behind a reason with their sources; None where they say no more than it does."""
@@ -142,7 +172,10 @@ class Grounds:
             return status_reason(result.card) or fact.says
         bands = [part.band for part in parts_of(reason.phrase) if isinstance(part, Limits)]
         limits = tuple(limit for band in bands for limit in band.limits)
-        return _TitledWording(self, limits, subject).text(fact.phrase)
+        text = _TitledWording(self, limits, subject).text(fact.phrase)
+        if fact.what in ("class", "award") and fact.value.exact is None:
+            return word("awards.may_yet").filled(text)
+        return text
 
 
 def _subject_of(part: Part) -> Part | None:
@@ -150,6 +183,8 @@ def _subject_of(part: Part) -> Part | None:
     match part:
         case Phrase("awards.number", (subject, _)):
             return subject
+        case Phrase("awards.in_period", (asked, _)):
+            return _subject_of(asked)
     return None
 
 
@@ -172,9 +207,12 @@ class _TitledWording(Wording):
             case Subjects(ids):
                 names = (grounds.names.get(who, Text.same(who)) for who in ids)
                 return Text.joined("; ", names).in_(language)
-            case Item(node) if not printed_number(node):
+            case Item(node):
                 title = grounds.conclusions.standings.covenant.nodes[node].title
-                return f"“{title.in_(language)}”"
+                return printed_number(node) or f"“{title.in_(language)}”"
+            case InPeriod(name):
+                periods = grounds.conclusions.standings.covenant.periods
+                return next(period.title for period in periods if period.id == name).in_(language)
             case Quoted(name, title) if title == Text.same(name) and name in grounds.quoted_titles:
                 return grounds.quoted_titles[name].in_(language)
             case ViolationKind(kind) if kind in grounds.violation_titles:
@@ -191,9 +229,10 @@ class _TitledWording(Wording):
         return super().number(value, language)
 
     def figure(self, figure: Figure, language: Language) -> str:
-        if decimal_places(figure.value) is None:
-            return self.number(figure.value, language)
-        return super().figure(figure, language)
+        value = figure.value
+        if decimal_places(value) is None:
+            value = rounded_beside(value, *self.limits)
+        return format_figure(value, figure.quantity, language)
 
 
 def _is_shortened(value: Interval) -> bool:
