@@ -245,13 +245,15 @@ class _Writer:
         for one in conclusions.verdicts:
             if self.is_large and one.state is State.REFUSED:
                 continue
+            if grounds.is_below_own_class(one):
+                continue
             given, kind = one.state is State.GIVEN, one.sort
             if kind == "award" and one.name in elected:
                 kind = "election"
             state = self(f"given_{kind}") if given else say(f"awards.{one.state}", self.language)
             reasons = () if self.is_large else one.reasons
             why = "\n".join(
-                f"{SIGNS[r.state]} {grounds.reason(r).in_(self.language)}" for r in reasons
+                f"{SIGNS[r.state]} {grounds.obstacle(r).in_(self.language)}" for r in reasons
             )
             style = "strong" if given else "text"
             award, who = conclusions.policy.title(one.name), grounds.names[one.who]
