@@ -240,14 +240,14 @@ def test_form_02_says_why_the_points_do_not_give_their_class():
         "công tác: Văn phòng",
         "96,66",
         "☒ Hoàn thành tốt",
-        "hạn mức",
+        "đã đủ số lượng",
         "PHƯƠNG ÁN XỬ LÝ",
     ):
         assert part in text
     assert not re.search(r"\ba1\b", text)
     newcomer = paper(STAFF, "mau-02-a5.docx")
     assert "chưa đủ 06 tháng" in newcomer
-    assert not re.search("☒|≥ 90", newcomer)
+    assert not re.search("☒|từ 90", newcomer)
 
 
 def test_users_text_stays_text():
@@ -454,8 +454,8 @@ def test_the_check_code_of_a_province_follows_the_reports_of_its_blocs(tmp_path)
 
 def test_the_covenant_states_classes_and_awards():
     text = paper("nam-dinh/noi-chinh/2023-illustration", "giao-uoc.docx")
-    assert "Xếp loại “Tốt”: tổng điểm từ 80 đến dưới 90." in text
-    assert "Cờ thi đua của UBND tỉnh: hạng 1; tối đa 1 suất." in text
+    assert "Xếp loại “Tốt”: tổng điểm từ 80 đến dưới 90 điểm." in text
+    assert "Cờ thi đua của UBND tỉnh: hạng 1; tối đa 01 đơn vị" in text
 
 
 def test_an_account_shows_the_factor_of_its_scaling():
@@ -474,5 +474,5 @@ def test_a_head_is_told_the_class_of_the_body_that_limits_theirs():
 
 def test_the_minutes_say_why_a_unit_is_classed_under_its_points():
     text = paper("nghi-dinh-335/2026/to-chuc", "bien-ban.docx")
-    assert "Tỷ lệ nhiệm vụ vượt mức: ≥ 30 % (thực tế: 25 %)" in text
+    assert "Tỷ lệ nhiệm vụ vượt mức: từ 30% trở lên (thực tế: 25%)" in text
     assert re.search("Chi cục N.*vi phạm “Kết luận sai phạm", text)

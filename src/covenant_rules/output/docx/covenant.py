@@ -90,7 +90,7 @@ def write_covenant(year: Year) -> bytes:
         ),
         rounding=year.say(
             key_for_count("rounding", covenant.rounding.decimals),
-            say(f"ledger.{covenant.rounding.mode}", language),
+            say(f"choices.rounding.mode.{covenant.rounding.mode}", language),
             covenant.rounding.decimals,
             _rounded_levels(year),
         ),
