@@ -18,6 +18,7 @@ from covenant_rules.awards.evaluate import (
     VETOED,
     Evaluator,
     State,
+    Truth,
     considered,
     meaning,
     required,
@@ -27,8 +28,9 @@ from covenant_rules.awards.parts import Part
 from covenant_rules.awards.phrases import phrase
 from covenant_rules.awards.quotas import Quotas
 from covenant_rules.awards.reasons import Decision, ShareFound, Verdict, check_shares
+from covenant_rules.awards.rivals import Rivals
 from covenant_rules.awards.selection import Placed
-from covenant_rules.model.conditions import ANY, AllOf, AnyOf, Condition, Marked, inside
+from covenant_rules.model.conditions import ANY, AllOf, AnyOf, Condition, Marked, Not, inside
 from covenant_rules.model.policy import ALL, NEXT, AwardRule, ClassRule, Policy
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.added_fields import AddedFields
@@ -258,7 +260,8 @@ def _decide(evaluator: Evaluator, rule: ClassRule | AwardRule, quotas: Quotas) -
     award = "" if isinstance(rule, ClassRule) else rule.id
     people = isinstance(rule, AwardRule) and rule.to_people
     meets = evaluator.truth(required(facts.policy, rule), award, people=people)
-    placed = quotas.place(rule, facts.subjects(people=people), meets)
+    rivals = [] if undone("no-candidate-out-of-reach") else _rivals(evaluator, rule, quotas, meets)
+    placed = quotas.place(rule, facts.subjects(people=people), meets, rivals)
     sure = {candidate.who for candidate in placed if candidate.state is State.GIVEN}
     possible = sure | {candidate.who for candidate in placed if candidate.state is State.OPEN}
     _record(facts, rule.sort, rule.id, sure, possible)
@@ -271,6 +274,28 @@ def _decide(evaluator: Evaluator, rule: ClassRule | AwardRule, quotas: Quotas) -
         if facts.policy.vetoed == rule.id:
             _record_vetoed(evaluator, rule)
     return {candidate.who: candidate for candidate in placed}
+
+
+def _rivals(
+    evaluator: Evaluator, rule: ClassRule | AwardRule, quotas: Quotas, meets: Truth
+) -> list[Rivals]:
+    """Return those who meet the conditions, and those who do unless they get another award with few places."""
+    rivals = [Rivals(meets.sure)]
+    if isinstance(rule, ClassRule) or rule.quota is None or meets.sure == meets.possible:
+        return rivals
+    other_conditions = []
+    leaving = 0
+    for condition in rule.when:
+        match condition:
+            case Not(Marked("award", names)) if quotas.vacant.keys() >= set(names):
+                leaving += sum(quotas.vacant[name] for name in names)
+            case _:
+                other_conditions.append(condition)
+    if leaving:
+        rest = required(evaluator.facts.policy, evolve(rule, when=other_conditions))
+        members = evaluator.truth(rest, rule.id, people=rule.to_people).sure
+        rivals.append(Rivals(members, leaving))
+    return rivals
 
 
 def _unclassified(evaluator: Evaluator) -> Iterator[Fact]:

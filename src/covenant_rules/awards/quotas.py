@@ -18,10 +18,12 @@ from attrs import field, frozen
 from covenant_rules.awards.evaluate import State, Truth
 from covenant_rules.awards.parts import Division, Part, divide
 from covenant_rules.awards.phrases import Phrase, phrase
+from covenant_rules.awards.rivals import Rivals
 from covenant_rules.awards.selection import Candidate, Placed, select
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.rounding import round_exact
-from covenant_rules.model.policy import LOST, Amount, AwardRule, ClassRule, Order, Quota
+from covenant_rules.model.policy import LOST, Amount, AwardRule, ClassRule, Order, Quota, Ties
+from covenant_rules.scoring.standing import compared_total
 from covenant_rules.text.semantics import undone
 
 if TYPE_CHECKING:
@@ -42,6 +44,7 @@ class Quotas:
             many places each of its parts left.
         divisions: the parts of each quota.
         counted: what percentages were taken of for the decision at hand, by part.
+        vacant: how many more may get each award, where its quota limits that.
     """
 
     facts: Facts
@@ -49,9 +52,14 @@ class Quotas:
     unused: dict[str, list[tuple[Division, Mapping[Part, Ends]]]] = field(factory=dict)
     divisions: dict[Quota, Division] = field(factory=dict)
     counted: dict[Hashable, tuple[Counter[Part], Counter[Part]]] = field(factory=dict)
+    vacant: dict[str, int] = field(factory=dict)
 
     def place(
-        self, rule: ClassRule | AwardRule, subjects: Sequence[str], meets: Truth
+        self,
+        rule: ClassRule | AwardRule,
+        subjects: Sequence[str],
+        meets: Truth,
+        rivals: Sequence[Rivals] = (),
     ) -> list[Placed]:
         """Return what becomes of those of *subjects* who meet the conditions of *rule*, or may."""
         quota = rule.quota
@@ -93,13 +101,41 @@ class Quotas:
             low += inherited[0][part]
             high += inherited[1][part]
             selected = select(candidates, low, high, quota.ties)
+            if rivals and any(candidate.state is State.OPEN for candidate in selected):
+                beaten = self._beaten(quota, candidates, rivals, high)
+                selected = tuple(
+                    _refused(own, high) if own.who in beaten else own for own in selected
+                )
             placed += selected
             states = Counter(candidate.state for candidate in selected)
             given = states[State.GIVEN]
             left[part] = max(0, low - given - states[State.OPEN]), max(0, high - given)
+        if isinstance(rule, AwardRule) and quota.ties is not Ties.ALL:
+            self.vacant[rule.id] = sum(most for _, most in left.values())
         if quota.unused != LOST:
             self.unused.setdefault(quota.unused, []).append((division, left))
         return placed
+
+    def _beaten(
+        self, quota: Quota, candidates: Sequence[Candidate], rivals: Sequence[Rivals], places: int
+    ) -> set[str]:
+        """Return the candidates ahead of whom there will be enough *rivals* for all *places*."""
+        orders = [{candidate.who: candidate.key for candidate in candidates}]
+        results = {who: self.facts.results[self.facts.units[who]] for who in orders[0]}
+        if (
+            quota.order is Order.RANK
+            and len({result.card.bloc for result in results.values()}) == 1
+        ):
+            # Ranges of ranks overlap even where the totals say who is ahead.
+            covenant = self.facts.standings.covenant
+            totals = {
+                who: compared_total(result.card, covenant)
+                for who, result in results.items()
+                if result.position.best is not None
+            }
+            orders.append(totals)
+        counts = (group.ahead_of(keys) for group in rivals for keys in orders)
+        return {who for ahead in counts for who, count in ahead.items() if count >= places}
 
     def most(self, rule: AwardRule, part: Part) -> int | None:
         """Return the most places that an award has in *part*, where no decision has to be known for it."""
@@ -281,8 +317,16 @@ class Quotas:
                 return LAST if best is None or worst is None else Interval.of(-worst, -best)
 
 
-def _explain(reason: str, change: str) -> tuple[Phrase, Phrase]:
-    return phrase(reason), phrase(change)
+def _explain(reason: str, change: str, *places: int) -> tuple[Phrase, Phrase]:
+    return phrase(reason, *places), phrase(change, *places)
+
+
+def _refused(placed: Placed, places: int) -> Placed:
+    """Return *placed* without a place, unless it is decided already."""
+    if placed.state is not State.OPEN:
+        return placed
+    explain = partial(_explain, "out_of_reach", "be_first", places)
+    return Placed(placed.who, State.REFUSED, explain)
 
 
 def _of_part(counted: tuple[Counter[Part], Counter[Part]], part: Part) -> Ends:

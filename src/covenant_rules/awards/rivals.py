@@ -1,0 +1,29 @@
+"""Rivals who keep a candidate from a place, although ranks or another award are still open."""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections.abc import Mapping
+from collections.abc import Set as AbstractSet
+
+from attrs import frozen
+
+from covenant_rules.formula.interval import Interval
+
+
+@frozen
+class Rivals:
+    """Candidates of whom all but *leaving* will meet the conditions; the others may get an award that excludes this one."""
+
+    members: AbstractSet[str]
+    leaving: int = 0
+
+    def ahead_of(self, keys: Mapping[str, Interval]) -> dict[str, int]:
+        """Return, for everybody in *keys*, how many of the rivals among them stay ahead in any case."""
+        ends = (key.low for who, key in keys.items() if who in self.members)
+        lows = sorted(low for low in ends if low is not None)
+        return {
+            who: len(lows) - bisect_right(lows, key.high) - self.leaving
+            for who, key in keys.items()
+            if key.high is not None
+        }
