@@ -47,7 +47,7 @@ def test_a_rival_with_a_comma_in_its_name_stays_one_unit(standings):
 
     (blocker,) = conclusions.verdict("co", last).blockers
 
-    assert Grounds(conclusions).reason(blocker).vi == f"hết hạn mức 2: đứng trước là {CULTURE}; Sở Y tế"
+    assert Grounds(conclusions).reason(blocker).vi == f"đã đủ số lượng (02 đơn vị): đứng trước là {CULTURE}; Sở Y tế"
 
 
 def test_page_and_workbook_name_it_whole(standings):
@@ -56,3 +56,54 @@ def test_page_and_workbook_name_it_whole(standings):
 
     assert f"đứng trước là {CULTURE}; Sở Y tế" in cells
     assert f"đứng trước là {CULTURE}; Sở Y tế" in cr.render(standings, "html").decode()
+
+
+def graded(points, **awards):
+    rows = [{"unit": unit, "1.1": given} for unit, given in points.items()]
+    return cr.conclude(cr.score(cr.load(COVENANT, reports=rows, awards={"covenant": "khoi", "compare": "rounded", **awards})))
+
+
+def workbook_reasons(conclusions):
+    """Return the reasons in the worksheet of awards, by class or award and by unit."""
+    worksheet = openpyxl.load_workbook(BytesIO(cr.render(conclusions.standings, "xlsx")))["Khen thưởng"]
+    return {(row[0], row[1]): row[3] for row in worksheet.values if row[1] in conclusions.standings}
+
+
+def test_no_class_below_the_units_own_is_crossed_out():
+    quota = {"at_most": 1, "order": "points", "ties": "none", "unused": "lost"}
+    classes = [
+        {"id": "tot", "title": "Tốt", "points": ">= 80", "quota": quota, "otherwise": "next"},
+        {"id": "kha", "title": "Khá", "points": "65 ..< 80"},
+        {"id": "yeu", "title": "Yếu", "points": "< 65"},
+    ]
+    conclusions = graded({"a": 95, "b": 90, "c": 60}, classes=classes, vetoed="none")
+
+    reasons = workbook_reasons(conclusions)
+
+    assert set(reasons) == {("Tốt", "a"), ("Tốt", "b"), ("Khá", "b"), ("Tốt", "c"), ("Khá", "c"), ("Yếu", "c")}
+    assert reasons["Khá", "c"] == "✗ tổng điểm từ 65 đến dưới 80 điểm (thực tế: tổng điểm 60 (đã làm tròn))"
+    assert "đã đủ số lượng (01 đơn vị): đứng trước là a (thực tế: tổng điểm 90" in reasons["Tốt", "b"]
+    assert "65" not in reasons["Khá", "b"]
+    assert cr.render(conclusions.standings, "html").decode().count('class="part decision"') == len(reasons)
+
+
+def test_a_reason_names_only_those_who_are_tied_or_have_the_places():
+    award = AWARDS["awards"][0]
+    conclusions = graded({"a": 95, "b": 90, "c": 90}, awards=[award])
+    assert conclusions.verdict("co", "b").reasons[-1].says.en == "a quota of 2, and tied for the last place with c: another vote decides"
+
+    conclusions = graded({"a": 95, "b": 90, "c": 85, "d": 80}, awards=[award])
+    assert conclusions.verdict("co", "d").reasons[-1].says.en == "the quota of 2 is used up: ahead are a, b"
+
+
+def test_a_share_that_misses_a_floor_is_not_rounded_up_to_it():
+    criteria = [{"id": "1.1", "title": "Kết quả", "points": 30000, "graded": 1}]
+    covenant = COVENANT | {"contents": [{"id": "1", "title": "Nhiệm vụ", "points": 30000, "criteria": criteria}]}
+    award = {"id": "co", "title": "Cờ", "when": [{"weakest": {"of": "criteria", "is": ">= 90"}}], "quota": {"at_most": "none"}}
+    conclusions = cr.conclude(cr.score(cr.load(covenant, reports=[{"unit": "a", "1.1": 26999}], awards=AWARDS | {"awards": [award]})))
+
+    (blocker,) = conclusions.verdict("co", "a").blockers
+
+    text = Grounds(conclusions).obstacle(blocker).vi
+    assert text.startswith("mỗi tiêu chí đạt từ 90% trở lên so với điểm chuẩn (thực tế: ")
+    assert "89,997%" in text

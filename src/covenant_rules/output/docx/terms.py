@@ -8,7 +8,7 @@ from fractions import Fraction
 from functools import cached_property
 from itertools import combinations
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from covenant_rules.awards.phrases import Quoted, joined, phrase
 from covenant_rules.awards.words import condition_phrase, share_text
@@ -33,6 +33,7 @@ from covenant_rules.model.terms import rounds_total
 from covenant_rules.output.docx.general_terms import PERCENT, day_text, general_terms, total_name
 from covenant_rules.output.docx.linked_terms import linked_terms
 from covenant_rules.output.docx.year import Year
+from covenant_rules.output.wording.grounds import Grounds
 from covenant_rules.scoring.statement.numbers import format_figure
 from covenant_rules.text.language import decimal_places, key_for_count, say
 
@@ -67,6 +68,11 @@ class _PolicyTerms:
 
     year: Year
     policy: Policy
+
+    @cached_property
+    def grounds(self) -> Grounds:
+        """The words of conditions."""
+        return evolve(self.year.grounds, defines_groups=True)
 
     @cached_property
     def common_clauses(self) -> list[str]:
@@ -155,14 +161,14 @@ class _PolicyTerms:
 
     def _conditions(self, conditions: Iterable[Condition]) -> list[str]:
         phrases = (condition_phrase(self.policy, condition) for condition in conditions)
-        return [self.year.grounds.titled(asked).in_(self.year.language) for asked in phrases]
+        return [self.grounds.titled(asked).in_(self.year.language) for asked in phrases]
 
     def _all_of(self, conditions: Iterable[Condition]) -> str:
         return "; ".join(self._conditions(conditions)) or self.say("always")
 
     def _names(self, names: Iterable[str]) -> str:
         quoted = (Quoted(name, self.policy.title(name)) for name in names)
-        return self.year.grounds.titled(joined(phrase("or"), quoted)).in_(self.year.language)
+        return self.grounds.titled(joined(phrase("or"), quoted)).in_(self.year.language)
 
     def _quota(self, rule: ClassRule | AwardRule) -> Iterator[str]:
         quota = rule.quota

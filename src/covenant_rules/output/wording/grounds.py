@@ -47,9 +47,14 @@ def names_of(conclusions: Conclusions) -> dict[str, Text]:
 
 @frozen(eq=False)
 class Grounds:
-    """Words the reasons of *conclusions* for people."""
+    """Words the reasons of *conclusions* for people.
+
+    Attributes:
+        defines_groups: whether the paper says elsewhere what each linked group is, so that its name is enough.
+    """
 
     conclusions: Conclusions
+    defines_groups: bool = False
 
     @cached_property
     def names(self) -> Mapping[str, Text]:
@@ -70,6 +75,8 @@ class Grounds:
             for line in lines
             if line.effect is Effect.VETO
         }
+        if self.defines_groups:
+            return titles
         for group, members in self.conclusions.standings.bloc.links.groups.items():
             origins = list(dict.fromkeys(member.origin for member in members.values()))
             if len(origins) > MAX_ORIGINS:
