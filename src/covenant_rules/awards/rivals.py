@@ -13,7 +13,7 @@ from covenant_rules.formula.interval import Interval
 
 @frozen
 class Rivals:
-    """Candidates of whom all but *leaving* will meet the conditions; the others may get an award that excludes this one."""
+    """Candidates who will meet the conditions, but for *leaving* of them who may get an excluding award."""
 
     members: AbstractSet[str]
     leaving: int = 0
