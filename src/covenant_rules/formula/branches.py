@@ -76,7 +76,7 @@ def branches(formula: Node, *, is_inner: bool = False) -> Clause:
 
 
 def _ladder(formula: Node, *, is_inner: bool) -> Clause:
-    cases = []
+    cases: list[Case] = []
     while isinstance(formula, Apply) and formula.op is Op.WHEN:
         test, then, formula = formula.args
         condition = condition_of(test)

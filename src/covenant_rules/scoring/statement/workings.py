@@ -207,7 +207,7 @@ class Working:
         self, formula: Node, parts: list[Node], is_right: Callable[[Fraction], bool]
     ) -> tuple[dict[Node, Fraction], Fraction]:
         """Return the shortest decimals for *parts* with which *formula* is right, and what it gives with them."""
-        exact = {
+        exact: dict[Node, Fraction] = {
             part: value_of(part, self.known) for part in parts if not isinstance(part, Constant)
         }
         for decimals in range(MIN_DECIMALS, MAX_DECIMALS + 1):
