@@ -51,6 +51,7 @@ def drawn_rules():
 
 
 OWN_RULES = (
+    "points if done <= 10 else max(points - 1.5 * (done - 10), 0)",
     "points if 100 * done >= 90 * due else 0",
     "points if 100 * done > 20 * due else points / 2",
     "0 if 20 * due > 100 * done or hard else points",
@@ -236,6 +237,14 @@ def test_every_printed_limit_was_written_by_somebody(covenants):
             text = plain_numbers(" ".join(Method(item, signed, "en", targets).texts()))
             limits = re.findall(rf"(?:,|every case|counts as) at (?:least|most) ({NUMBER})", text)
             assert set(map(calculate, limits)) <= written, text
+
+
+def test_a_limit_that_only_the_tracer_put_in_is_not_printed():
+    (signed, _), *_ = usual_rules()
+
+    (text,) = Method(next(signed.criteria), signed, "en").texts()
+
+    assert text == "Done: 10 or less: 10 points; more than 10: points = 10 − 1.5 × (the result − 10), at least 0 points"
 
 
 EQUATION = re.compile(rf"((?:[\d()./]|−| [×/+−] )+) ([=≈]) ({NUMBER})")

@@ -22,6 +22,7 @@ from covenant_rules.formula.clauses import (
     table_cases,
 )
 from covenant_rules.formula.conditions import ALWAYS, NEVER, condition_of, in_band, joined
+from covenant_rules.formula.narrowing import as_written
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.table import Band, Table
 from covenant_rules.formula.tree import (
@@ -46,7 +47,7 @@ _AT_ZERO = Symbol("#if_zero")
 
 def plain(formula: Node) -> Node:
     """Return the formula of a rule whose settings are in place, without labels and what those settings decide."""
-    return _with_guards_marked(rewrite(formula, _folded))
+    return _with_guards_marked(rewrite(as_written(formula), _folded))
 
 
 def clause_of_rule(formula: Node) -> Clause:

@@ -60,6 +60,38 @@ def narrowed(formula: Node, paths: Sequence[Path], evidence: Collection[str]) ->
     return visit(formula, ())
 
 
+def as_written(formula: Node) -> Node:
+    """Return *formula* without the limits that `narrowed` put in; no author wrote them."""
+    limits_under: dict[Node, frozenset[Node]] = {}
+    for node in arrange([formula]):
+        args = node.args if isinstance(node, Apply) else ()
+        own = args[1:] if isinstance(node, Apply) and node.op in (Op.MINIMUM, Op.MAXIMUM) else ()
+        limits_under[node] = frozenset(own).union(*(limits_under[arg] for arg in args))
+    done: dict[tuple[Node, frozenset[_Bound]], Node] = {}
+
+    def visit(node: Node, known: frozenset[_Bound]) -> Node:
+        if not isinstance(node, Apply) or not limits_under[node]:
+            return node
+        known = frozenset(bound for bound in known if bound.limit in limits_under[node])
+        if (node, known) not in done:
+            done[node, known] = rebuilt(node, known)
+        return done[node, known]
+
+    def rebuilt(node: Apply, known: frozenset[_Bound]) -> Node:
+        first, *rest = node.args
+        if node.op is Op.WHEN:
+            then = visit(rest[0], known.union(_bounds(first, holds=True)))
+            otherwise = visit(rest[1], known.union(_bounds(first, holds=False)))
+            return Apply(Op.WHEN, (visit(first, known), then, otherwise), place=node.place)
+        value = visit(first, known)
+        kept = [visit(arg, known) for arg in rest if _Bound(value, node.op, arg) not in known]
+        if rest and not kept:
+            return value
+        return Apply(node.op, (value, *kept), node.data, node.place)
+
+    return visit(formula, frozenset())
+
+
 def _open_arguments(node: Node) -> Iterator[tuple[int, Node]]:
     """Yield the arguments to narrow. Conditions stay as they were written, since accounts quote them."""
     if isinstance(node, Apply) and node.op not in (Op.AT_LEAST, Op.MORE, Op.EQUAL):
