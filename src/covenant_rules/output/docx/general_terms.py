@@ -188,7 +188,7 @@ class _GeneralTerms:
 
     def _treatments(self, treatment_of: Callable[[Line], Unknown]) -> list[tuple[str, Unknown]]:
         """Return the treatment of each criterion; where its units or its lines differ, that of each."""
-        treatments = []
+        treatments: list[tuple[str, Unknown]] = []
         for criterion in self.covenant.criteria:
             signers = self.signed if criterion.slot else {"": self.covenant}
             by_unit = {
