@@ -328,8 +328,10 @@ class Bench:
         every = [self.frame.dependents(name) for name in names]
         for dependents in every:
             numbers[dependents.place] = None
-            for place, *_ in (*dependents.aggregates, *dependents.calculation.steps):
+            for place, _, _ in dependents.aggregates:
                 numbers[place] = None
+            for step in dependents.calculation.steps:
+                numbers[step[0]] = None
         calculation = every[0].calculation if len(every) == 1 else self.frame.calculation
         calculation.run(numbers, has_gaps=True)
         return numbers
