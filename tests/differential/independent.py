@@ -341,6 +341,53 @@ class Unit:
         self.unclassified |= not self.assessed
 
 
+class Flawless(Unit):
+    """A unit that has just the standard points of all that applies to it, or that is given points."""
+
+    def __init__(self, unit, *, exempt):
+        super().__init__(plain_standards(unit.sheet), unit.signed, [], unit.bloc)
+        self.exempt = exempt
+        stated = [key for key in unit.values if key.startswith("points:")]
+        self.values = unit.values | {key: nodes_of(unit.sheet)[key.removeprefix("points:")]["points"] for key in stated} if exempt else {}
+        self.score()
+
+    def in_force(self, line):
+        return not self.exempt or super().in_force(line)
+
+    def criterion(self, node, above):
+        return earned(Fraction(node["points"]))
+
+    def round(self, points, stage):
+        return points
+
+
+def plain_standards(node):
+    """Return a sheet without caps, in which a part that is given zero keeps its standard."""
+    plain = {key: value for key, value in node.items() if key != "limits"}
+    if plain.get("not_applicable") == "zero":
+        plain["not_applicable"] = "full"
+    for key in plain.keys() & {"contents", "criteria"}:
+        plain[key] = [plain_standards(child) for child in plain[key]]
+    return plain
+
+
+def nodes_of(sheet):
+    return {node["id"]: node for content in sheet["contents"] for node in (content, *content["criteria"])}
+
+
+def compared_points(unit, name):
+    """Return the points of a part out of its whole standard; for one that is left out, those of the part around it."""
+    applying, whole = (Flawless(unit, exempt=exempt).got.get(("points", name), ZERO) for exempt in (True, False))
+    points = unit.got.get(("points", name), ZERO)
+    if applying or not whole or not name:
+        return points * whole / applying if applying else points
+    nodes = nodes_of(unit.sheet)
+    around = next((content["id"] for content in unit.sheet["contents"] if nodes[name] in content["criteria"]), "")
+    contents = [(earned(Fraction(content["points"])), Fraction(content.get("weight", 1))) for content in unit.sheet["contents"]]
+    standard = Fraction(nodes[around]["points"]) if around else combined(unit.sheet.get("combine", "sum"), contents)[0]
+    return compared_points(unit, around) * Fraction(nodes[name]["points"]) / standard
+
+
 def ranks(sheet, units):
     """Return the rank of each unit that is ranked."""
     how, mode = sheet["ranking"], sheet["rounding"]["mode"]
@@ -351,7 +398,8 @@ def ranks(sheet, units):
         keys = [-(named[precision] if precision in named else rounded(exact, precision, mode))]
         for one in how.get("tie_breakers", []):
             kind, name = (one, "") if isinstance(one, str) else next(iter(one.items()))
-            keys.append(unit.got.get((kind, name), ZERO) * (1 if kind == "penalty" else -1))
+            value = compared_points(unit, name) if kind == "points" else unit.got.get((kind, name), ZERO)
+            keys.append(value if kind == "penalty" else -value)
         return keys
 
     listed = [one for one in units if one.signed.get("ranked") != "false" and not one.unclassified]

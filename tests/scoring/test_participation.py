@@ -14,6 +14,7 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.output.data.reports_csv import reports_csv
 from covenant_rules.output.data.standings_csv import csv_text
 from covenant_rules.output.terminal.standings import StandingsTable
+from covenant_rules.scoring.assessment import standards_of
 from covenant_rules.scoring.evidence import evidence_of, value_of
 from covenant_rules.scoring.gaps import awaited
 
@@ -110,7 +111,7 @@ def test_marks_for_one_period():
         assert result.card.missing == ()
         assert sum(entry.points.exact for entry in result.ledger.entries) == result.total
         assert "(t2: " in result.ledger.text("en", arithmetic=True)
-    assert evidence_of(standings.bloc, "final").of("exempt").participation.share("1.2") == Fraction(1, 2)
+    assert standards_of(evidence_of(standings.bloc, "final").of("exempt"))["1.2"].portion == Fraction(1, 2)
 
 
 def test_no_veto_stays_open_in_a_period_of_absence():

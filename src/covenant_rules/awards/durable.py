@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any
 
 from attrs import evolve, field, frozen
 
-from covenant_rules.awards.evaluate import Evaluator, meaning, outside
+from covenant_rules.awards.evaluate import Evaluator, meaning, outside, striking
 from covenant_rules.awards.subjects import is_read_of_the_unit
 from covenant_rules.formula.table import Band
 from covenant_rules.model.conditions import AllOf, AnyOf, Condition, Marked, Measured, Not, OfUnit
@@ -85,9 +85,11 @@ class Chain:
                 kept = self.kept(inner, award, people=False, holds=holds)
                 by_unit = dict(zip(facts.subjects(people=False), kept, strict=True))
                 return [by_unit[facts.units[who]] for who in subjects]
-            case Marked("holds" | "veto"):
-                named = meaning(facts.policy, asked, people=people)
-                return self.kept(named, "", people=people, holds=holds)
+            case Marked("holds"):
+                return self.kept(meaning(facts.policy, asked), "", people=people, holds=holds)
+            case Marked("veto"):
+                strikes = striking(facts.policy, asked, people=people)
+                return self.kept(strikes, "", people=people, holds=holds)
             case AllOf(parts) | AnyOf(parts):
                 columns = [self.kept(part, award, people=people, holds=holds) for part in parts]
                 return _concluded(columns, len(subjects), every=isinstance(asked, AllOf) is holds)

@@ -14,7 +14,7 @@ from functools import partial
 from attrs import field, frozen
 
 from covenant_rules.awards.facts import Fact, Facts
-from covenant_rules.awards.subjects import is_read_of_the_unit, personal_part
+from covenant_rules.awards.subjects import is_read_of_the_unit, personal_part, without_exempt_parts
 from covenant_rules.awards.violations import violation_key
 from covenant_rules.formula.table import Band
 from covenant_rules.model.conditions import (
@@ -91,7 +91,7 @@ class Evaluator:
             case Marked("holds"):
                 return self.truth(meaning(facts.policy, asked), people=people)
             case Marked("veto"):
-                veto = self.truth(meaning(facts.policy, asked, people=people), people=people)
+                veto = self.truth(striking(facts.policy, asked, people=people), people=people)
                 # What does not strike is no reason for anything.
                 return Truth(
                     veto.sure,
@@ -192,15 +192,22 @@ def _earlier(facts: Facts, asked: Held, everybody: AbstractSet[str]) -> Truth:
     return Truth(sure, possible, lambda who: grounds.get(who, ()))
 
 
-def meaning(policy: Policy, asked: Marked, *, people: bool = False) -> Condition:
+def meaning(policy: Policy, asked: Marked) -> Condition:
     """Return what a named condition or a veto stands for; `struck` is a veto of the sheet itself."""
     given = policy.conditions if asked.what == "holds" else policy.vetoes
     named: dict[str, Condition] = {one.id: AllOf(one.when) for one in given}
     names = (ANY, *named) if ANY in asked.names else asked.names
-    condition = AnyOf(tuple(named.get(name, Marked("struck", (name,))) for name in names))
-    if people and asked.what == "veto" and not undone("conditions-on-people"):
-        return personal_part(policy, condition)
-    return condition
+    return AnyOf(tuple(named.get(name, Marked("struck", (name,))) for name in names))
+
+
+def striking(policy: Policy, veto: Marked, *, people: bool) -> Condition:
+    """Return the condition under which a *veto* strikes a unit, or a person."""
+    condition = meaning(policy, veto)
+    if people and not undone("conditions-on-people"):
+        condition = personal_part(policy, condition)
+    if undone("standard-that-applies"):
+        return condition
+    return without_exempt_parts(policy, condition)
 
 
 VETOED = Marked("veto", (ANY,))

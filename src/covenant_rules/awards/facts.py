@@ -13,14 +13,15 @@ from typing import TYPE_CHECKING
 from attrs import evolve, field, frozen
 
 from covenant_rules.awards.numbers import Numbers
-from covenant_rules.awards.phrases import Part, Phrase, ViolationKind, phrase, plain_text
+from covenant_rules.awards.phrases import Item, Part, Phrase, ViolationKind, phrase, plain_text
+from covenant_rules.awards.subjects import EXEMPT
 from covenant_rules.formula.interval import Interval
+from covenant_rules.model.conditions import AllOf, Measured, inside
 from covenant_rules.model.policy import ALL
 from covenant_rules.text.former import also_accepts, former_says
 
 if TYPE_CHECKING:
     from covenant_rules.compiled.links import Links
-    from covenant_rules.model.conditions import Measured
     from covenant_rules.model.policy import Ballot, Due, Policy
     from covenant_rules.scoring.scorecard import Scorecard
     from covenant_rules.scoring.standing import Result, Standings
@@ -94,6 +95,7 @@ class Facts:
         for result in standings:
             facts.add(_of_card(result.card))
         facts.add(_of_year(policy, list(units)))
+        facts.add(_exemptions(policy, facts.numbers))
         facts.add(_of_links(policy, standings.bloc.links))
         for decided in policy.year.decided:
             if decided.unit not in facts.numbers.bystanders:
@@ -166,6 +168,19 @@ def _of_card(card: Scorecard) -> Iterator[Fact]:
         yield Fact(
             card.unit, "struck", line, MAYBE, phrase("may_be_struck", titles.get(line, line))
         )
+
+
+def _exemptions(policy: Policy, numbers: Numbers) -> Iterator[Fact]:
+    """Yield who is exempt from the contents and criteria that a veto may look at."""
+    parts: dict[str, None] = {}
+    for rule in (*policy.vetoes, *policy.conditions):
+        for condition in inside(AllOf(rule.when)):
+            match condition:
+                case Measured("points" | "percent", _, str(part)):
+                    parts[part] = None
+    for part in parts:
+        says = phrase("exempt_from", Item(part))
+        yield from (Fact(unit, EXEMPT, part, YES, says) for unit in numbers.exempt_units(part))
 
 
 def _of_year(policy: Policy, everybody: Sequence[str]) -> Iterator[Fact]:

@@ -23,9 +23,11 @@ from covenant_rules.formula.interval import Interval, maximum, minimum
 from covenant_rules.model.conditions import OVER_THE_YEAR
 from covenant_rules.model.policy import ALL, Below, Policy
 from covenant_rules.model.terms import Method
+from covenant_rules.scoring.assessment import Assessment, assess_nearest, standards_of
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of, value_of
 from covenant_rules.scoring.participation import Participation
 from covenant_rules.scoring.scorecard import Scorecard
+from covenant_rules.scoring.standards import TOTAL
 from covenant_rules.scoring.standing import Position, Standings
 from covenant_rules.text.semantics import undone
 
@@ -83,7 +85,7 @@ class Numbers:
                 return phrase("months", value)
             case "weakest":
                 shares = {
-                    node: self._percentage(result.card, node)
+                    node: self._part_value(result.card, "percent", node)
                     for node in self._standards_of(result.card, name)
                 }
                 weakest = [
@@ -93,25 +95,42 @@ class Numbers:
                 return phrase(
                     "percent", phrase("weakest_of", phrase(f"weakest_{name}"), nodes), value
                 )
-            case "percent":
-                return phrase(
-                    "percent", phrase("points_of", Item(name)) if name else phrase("total"), value
-                )
-        if name:
-            return phrase("number", phrase("points_of", Item(name)), value)
+        if name or what == "percent":
+            return self._describe_part(result.card, what, name, value)
         return phrase("total_rounded" if self.policy.rounded else "total_exact", value)
+
+    def exempt_units(self, part: str) -> Iterator[str]:
+        """Yield the units to which nothing of a content or criterion applies."""
+        for result in self.standings:
+            if not standards_of(self._evidence(result.unit))[part].applies:
+                yield result.unit
+
+    def _describe_part(self, card: Scorecard, what: str, part: str, value: Interval) -> Phrase:
+        """Return the points or the percentage of a part, and how an exemption bears on them."""
+        said = phrase("percent" if what == "percent" else "number", _points_of(part), value)
+        assessment = assess_nearest(card, self._evidence(card.unit), part)
+        assert assessment is not None  # or the column would not have the unit
+        if assessment.part != part:
+            return phrase("stands_in", said, _points_of(assessment.part))
+        if assessment.standard.portion == 1 or not assessment.standard.points:
+            return said
+        standard = Interval.point(assessment.standard.points)
+        return phrase("of_what_applies", said, assessment.points, standard)
 
     def _evidence(self, unit: str) -> UnitEvidence:
         return evidence_of(self.standings.bloc, self.standings.stage).of(unit)
 
     def _value(self, card: Scorecard, what: str, name: str) -> Interval | None:
         match what:
+            case "points" | "percent" if name:
+                return self._part_value(card, what, name)
             case "points":
-                return self._points(card, name)
-            case "without_bonus":
-                return self._points(card, "") - card.bonus
+                return self._total(card)
             case "percent":
-                return self._percentage(card, name)
+                standard = standards_of(self._evidence(card.unit))[TOTAL]
+                return Assessment(TOTAL, self._total(card), standard).percent
+            case "without_bonus":
+                return self._total(card) - card.bonus
             case "weakest":
                 return self._weakest(card, name)
             case "months":
@@ -121,31 +140,35 @@ class Numbers:
                 return self._months[participation]
         return _figure(name, self._evidence(card.unit))
 
-    def _points(self, card: Scorecard, node: str) -> Interval:
-        if node:
-            return card.score(node).points
+    def _total(self, card: Scorecard) -> Interval:
         return card.total if self.policy.rounded else card.unrounded
 
-    def _percentage(self, card: Scorecard, node: str) -> Interval | None:
-        standard = _standard_points(self._evidence(card.unit).participation, node)
-        if not standard:
+    def _part_value(self, card: Scorecard, what: str, part: str) -> Interval | None:
+        """Return the points or the percentage of a part; for one that is exempt, the part around it stands in."""
+        evidence = self._evidence(card.unit)
+        declared = standards_of(evidence)[part].declared
+        assessment = assess_nearest(card, evidence, part)
+        if assessment is None:
             return None
-        return self._points(card, node) * Interval.point(100 / standard)
+        if what == "percent":
+            return assessment.percent if declared else None
+        if assessment.part == part:
+            return assessment.comparable_points
+        return (assessment.percent or Interval.of(0, 0)) * Interval.point(declared / 100)
 
     def _standards_of(self, card: Scorecard, level: str) -> Mapping[str, Fraction]:
         """Return the standard points of every content, or every criterion, that applies to a unit."""
-        participation = self._evidence(card.unit).participation
-        if (participation, level) not in self._standards:
-            scores = card.contents if level == "contents" else card.criteria
-            applying = (
-                scores if undone("conditions-skip-exemptions") else _applying_nodes(participation)
-            )
-            nodes = [node for node, score in scores.items() if score.applies and node in applying]
-            standards = {node: _standard_points(participation, node) for node in nodes}
-            self._standards[participation, level] = {
-                node: points for node, points in standards.items() if points
+        evidence = self._evidence(card.unit)
+        key = (evidence.participation, level)
+        if key not in self._standards:
+            standards = standards_of(evidence)
+            nodes = card.contents if level == "contents" else card.criteria
+            self._standards[key] = {
+                node: standards[node].points
+                for node in nodes
+                if standards[node].applies and standards[node].points
             }
-        return self._standards[participation, level]
+        return self._standards[key]
 
     def _weakest(self, card: Scorecard, level: str) -> Interval | None:
         """Return the lowest percentage; exact ones are compared as integers, which is several times faster."""
@@ -195,28 +218,8 @@ def _ranks_without(
             yield position.unit, Interval.of(max(1, position.best - others_out), position.worst)
 
 
-def _standard_points(participation: Participation, name: str) -> Fraction:
-    """Return the points that a unit is measured against in a node, or (empty name) in the whole covenant."""
-    covenant = participation.covenant
-    if not name:
-        return sum((content.points for content in covenant.contents), Fraction(0))
-    node = covenant.nodes[name]
-    # The periods in which it does not apply gave it no points, and ask for none.
-    return node.points * (participation.share(name) or 1)
-
-
-def _applying_nodes(participation: Participation) -> set[str]:
-    """Return the criteria that apply in some period that counts, and their contents."""
-    criteria = {
-        criterion.id
-        for period in participation.counting
-        for criterion in participation.applying[period]
-    }
-    return criteria | {
-        content.id
-        for content in participation.covenant.contents
-        if any(criterion.id in criteria for criterion in content.criteria)
-    }
+def _points_of(part: str) -> Phrase:
+    return phrase("total") if part == TOTAL else phrase("points_of", Item(part))
 
 
 def _figure(name: str, evidence: UnitEvidence) -> Interval | None:

@@ -4,11 +4,21 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from covenant_rules.model.conditions import ANY, AllOf, AnyOf, Condition, Marked, Measured, Not
+from covenant_rules.model.conditions import (
+    ANY,
+    AllOf,
+    AnyOf,
+    Condition,
+    Marked,
+    Measured,
+    Not,
+    OfUnit,
+)
 from covenant_rules.model.policy import Policy, To
 from covenant_rules.text.semantics import undone
 
 EVERYBODY = frozenset(To)
+EXEMPT = "exempt"  # the sort of the fact that nothing of a part applies to a unit
 
 
 def is_read_of_the_unit(condition: Condition) -> bool:
@@ -45,6 +55,25 @@ def _kinds(policy: Policy, lists: list[Iterable[str]]) -> frozenset[To]:
         return EVERYBODY
     people = {person.person for person in policy.year.people}
     return frozenset(To.PEOPLE if who in people else To.UNITS for names in lists for who in names)
+
+
+def without_exempt_parts(policy: Policy, veto: Condition, *, negated: bool = False) -> Condition:
+    """Return *veto* so that no limit on a content or criterion strikes a unit that is exempt from it."""
+    match veto:
+        case Not(inner):
+            return Not(without_exempt_parts(policy, inner, negated=not negated))
+        case OfUnit(inner):
+            return OfUnit(without_exempt_parts(policy, inner, negated=negated))
+        case AllOf(parts) | AnyOf(parts):
+            rewritten = (without_exempt_parts(policy, part, negated=negated) for part in parts)
+            return type(veto)(tuple(rewritten))
+        case Marked("holds", names):
+            named = tuple(AllOf(rule.when) for rule in policy.conditions if rule.id in names)
+            return without_exempt_parts(policy, AnyOf(named), negated=negated)
+        case Measured("points" | "percent", _, str(part)):
+            exempt = Marked(EXEMPT, (part,))
+            return AnyOf((veto, exempt)) if negated else AllOf((veto, Not(exempt)))
+    return veto
 
 
 def personal_part(policy: Policy, veto: Condition, *, negated: bool = False) -> Condition:

@@ -6,7 +6,6 @@ A mark such as `not_applicable:2.1` holds for the whole year, `not_applicable:2.
 from __future__ import annotations
 
 from collections.abc import Container, Mapping
-from fractions import Fraction
 from functools import cached_property
 
 from attrs import frozen
@@ -15,7 +14,6 @@ from covenant_rules.compiled.bloc import Registration, Report
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line
 from covenant_rules.compiled.switches import Role, at_period
 from covenant_rules.model.terms import ALWAYS, Dates
-from covenant_rules.scoring.parts import STAYS
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.semantics import undone
 
@@ -217,21 +215,6 @@ class Participation:
             if 0 < len(periods) < len(self.counting):
                 overridden |= {criterion.id: periods for criterion in content.criteria}
         return overridden
-
-    def share(self, node: str) -> Fraction:
-        """Return the part of the year, by weight, in which a content or criterion has its standard points."""
-        leaves = self.covenant.nodes[node].not_applicable not in STAYS
-        weights = {period.id: period.weight for period in self.covenant.periods}
-        counting = {period: weight for period, weight in weights.items() if period in self.counting}
-        if not counting:
-            return Fraction(not (leaves and self.is_exempt(node, None)))
-        applying = (
-            weight
-            for period, weight in counting.items()
-            if not (leaves and self.is_exempt(node, period))
-            and period not in self.overridden.get(node, ())
-        )
-        return sum(applying, Fraction(0)) / sum(counting.values())
 
     def lines_using(self, measure: str, period: str | None) -> list[Line] | None:
         """Return the lines that apply in *period* and use *measure*; None where no line ever uses it."""

@@ -21,6 +21,7 @@ from covenant_rules.compiled.covenant import (
     Group,
     Item,
     Line,
+    TieBreaker,
     lines_of,
 )
 from covenant_rules.compiled.switches import Role, at_period, in_period, switch
@@ -56,6 +57,7 @@ from covenant_rules.scoring.parts import (
     scaled,
     scaling,
 )
+from covenant_rules.scoring.standards import TOTAL, PeriodFormula, Standards
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.semantics import undone
 
@@ -75,6 +77,7 @@ class Whole:
             came about: a running value after every step. Differences of neighbours are what a
             ledger enters, so a ledger sums by construction.
         periods: the formula of each period; under None where the year is scored as one.
+        standards: how much of the standard of each content and criterion applies.
     """
 
     total: Node
@@ -85,15 +88,7 @@ class Whole:
     ties: tuple[Node, ...]
     steps: Mapping[tuple[str, str], tuple[Step, ...]]
     periods: Mapping[str | None, PeriodFormula]
-
-
-@frozen
-class PeriodFormula:
-    """The points of one period, its weight in the year, and the parts of its contents and criteria."""
-
-    points: Node
-    weight: Node
-    nodes: Mapping[str, Parts]
+    standards: Standards = field(eq=False, repr=False)
 
 
 @frozen
@@ -137,20 +132,13 @@ def whole(
     if rounds_total(covenant.rounding):
         steps[SHEET] = (*steps[SHEET], Step("rounding", total))
     nodes, lines = _yearly_means(covenant, built, counts, weights)
-    around = {
-        c.id: nodes[content.id].applies for content in covenant.contents for c in content.criteria
+    by_period = {
+        builder.period: PeriodFormula(parts.points, weight, builder.nodes, count, builder.scalings)
+        for builder, parts, weight, count in zip(built, sheets, weights, counts, strict=True)
     }
-    if undone("exemptions-break-no-tie"):
-        around = {}
-    ties = []
-    for breaker in covenant.ranking.tie_breakers:
-        if breaker.source is not None:
-            here = [in_period(breaker.source.clamped, period) for period in period_ids]
-            value = mean(here, weights)
-            ties.append(value if breaker.what == "highest" else tree.subtract(ZERO, value))
-            continue
-        value = TIE_BREAKERS[breaker.what](sheet if breaker.node is None else nodes[breaker.node])
-        ties.append(tree.when(around.get(breaker.node or "", ONE), value, ZERO))
+    standards = Standards(covenant, stated, by_period)
+    parts_by_id = {TOTAL: sheet, **nodes}
+    ties = [_tie(breaker, parts_by_id, standards) for breaker in covenant.ranking.tie_breakers]
     if undone("idle-periods-veto-nobody"):
         counts = [ONE] * len(built)
     vetoes = {
@@ -158,10 +146,6 @@ def whole(
             *(tree.when(on, b.vetoes[line], ZERO) for on, b in zip(counts, built, strict=True))
         )
         for line in built[0].vetoes
-    }
-    by_period = {
-        builder.period: PeriodFormula(parts.points, weight, builder.nodes)
-        for builder, parts, weight in zip(built, sheets, weights, strict=True)
     }
     return Whole(
         total,
@@ -172,7 +156,23 @@ def whole(
         tuple(ties),
         FrozenDict(steps),
         FrozenDict(by_period),
+        standards,
     )
+
+
+def _tie(breaker: TieBreaker, parts: Mapping[str, Parts], standards: Standards) -> Node:
+    """Return what a tie-breaker compares; more is better."""
+    if breaker.source is not None:
+        figures = [in_period(breaker.source.clamped, period) for period in standards.periods]
+        value = mean(figures, [period.weight for period in standards.periods.values()])
+        return value if breaker.what == "highest" else tree.subtract(ZERO, value)
+    part = breaker.node or TOTAL
+    if breaker.what == "points" and not undone("standard-that-applies"):
+        return standards.comparable_points(part, {name: parts[name].points for name in parts})
+    value = TIE_BREAKERS[breaker.what](parts[part])
+    if part == TOTAL or undone("exemptions-break-no-tie"):
+        return value
+    return tree.when(parts[standards.parents[part]].applies, value, ZERO)
 
 
 def total_of(points: Node, covenant: Covenant) -> Node:
@@ -261,6 +261,7 @@ class _Builder:
     lines: dict[str, Node] = field(factory=dict)
     vetoes: dict[str, Node] = field(factory=dict)
     steps: dict[tuple[str, str], list[Step]] = field(factory=dict)
+    scalings: dict[str, Node] = field(factory=dict)
 
     def _note(
         self, key: tuple[str, str], kind: str, points: Node, limited: Node | None = None
@@ -283,7 +284,8 @@ class _Builder:
         parts = combined(children, covenant.combine)
         self._note(SHEET, "combine", parts.points)
         if covenant.combine is Combine.SUM:
-            parts = made_up(parts, self._sheet_factor(children))
+            self.scalings[TOTAL] = self._sheet_factor(children)
+            parts = made_up(parts, self.scalings[TOTAL])
             self._note(SHEET, "rescale", parts.points)
         return self._limited(SHEET, parts, covenant.limits)
 
@@ -323,7 +325,8 @@ class _Builder:
                 for c in children
                 if c.leaves
             ]
-            parts = made_up(parts, scaling((c.standard for c in children), gone))
+            self.scalings[content.id] = scaling((c.standard for c in children), gone)
+            parts = made_up(parts, self.scalings[content.id])
             self._note(key, "rescale", parts.points)
         parts = self._rounded(content, self._limited(key, parts, content.limits))
         return self._settled(content, parts, ONE)

@@ -14,6 +14,7 @@ from covenant_rules.awards.evaluate import State
 from covenant_rules.awards.facts import MAYBE, NO, YES
 from covenant_rules.awards.numbers import Numbers
 from covenant_rules.compiled.bloc import every_measure
+from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.links import EarlierAward, Extract, ResultColumn
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.compiler.documents.problems import Problems
@@ -22,8 +23,10 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.model.links import Among, Link, Links, Take
 from covenant_rules.model.policy import Policy
+from covenant_rules.scoring.assessment import assess, standards_of
 from covenant_rules.scoring.evidence import evidence_of, value_of
-from covenant_rules.scoring.periods import terms_of
+from covenant_rules.scoring.periods import for_period, terms_of
+from covenant_rules.scoring.standards import TOTAL
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.diagnostics import SpecError, diagnostic, unknown
 from covenant_rules.text.language import Text, word
@@ -174,10 +177,9 @@ def _scores(standings: Standings, link: Link, source: str) -> ResultColumn:
     if link.of:
         titles = {name: node.title for name, node in covenant.nodes.items()}
         node = _require(link.of[0], titles, source)
-        numbers = Numbers(Policy(covenant.id, rounded=True), standings)
         title = word(f"links.{link.take}_of").filled(node)
         scale = covenant.nodes[node].points if link.take is Take.POINTS else None
-        return ResultColumn(title, dict(numbers.column(link.take, node)), scale=scale)
+        return ResultColumn(title, dict(_part_results(standings, link.take, node)), scale=scale)
     totals = {result.unit: result.card.total for result in standings if result.card.is_classified}
     title = word(f"links.{link.take}")
     if link.period is not None:
@@ -189,11 +191,36 @@ def _scores(standings: Standings, link: Link, source: str) -> ResultColumn:
     if link.take is Take.PERCENT:
         if not covenant.scale:
             raise SpecError(diagnostic(NO_SCALE, source=source))
-        factor = Interval.point(Fraction(100) / covenant.scale)
-        totals = {unit: total * factor for unit, total in totals.items()}
-        return ResultColumn(title, totals)
+        scored = covenant if link.period is None else for_period(covenant, term)
+        return ResultColumn(title, dict(_percentages(standings, scored, totals)))
     standard = sum((content.points for content in covenant.contents), Fraction(0))
     return ResultColumn(title, totals, scale=covenant.scale or standard)
+
+
+def _part_results(standings: Standings, take: Take, part: str) -> Iterator[tuple[str, Interval]]:
+    """Yield the points or the percentage of each unit in a part; one that is exempt from it has no result."""
+    evidence = evidence_of(standings.bloc, standings.stage)
+    for result in standings:
+        assessment = assess(result.card, evidence.of(result.unit), part)
+        if assessment is None:
+            continue
+        value = assessment.comparable_points if take is Take.POINTS else assessment.percent
+        if value is not None:
+            yield result.unit, value
+
+
+def _percentages(
+    standings: Standings, scored: Covenant, totals: Mapping[str, Interval]
+) -> Iterator[tuple[str, Interval]]:
+    """Yield *totals* in per cent of as much of the scale as applies, in the periods that *scored* weighs."""
+    bloc = standings.bloc
+    if scored is not bloc.covenant:
+        bloc = evolve(bloc, covenant=scored, awards=None)
+    evidence = evidence_of(bloc, standings.stage)
+    for unit, total in totals.items():
+        scale = (scored.scale or 0) * standards_of(evidence.of(unit))[TOTAL].portion
+        if scale:
+            yield unit, total * Interval.point(100 / scale)
 
 
 def _figures(standings: Standings, key: str, source: str) -> ResultColumn:

@@ -1,0 +1,159 @@
+"""The points of a part beside the standard that applies to a unit.
+
+Whatever judges or compares a unit by one part reads it here, so that an exemption counts alike everywhere.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from fractions import Fraction
+from typing import TYPE_CHECKING
+
+from attrs import frozen
+
+from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.formula.interval import Interval
+from covenant_rules.scoring.compiled import compile_covenant
+from covenant_rules.scoring.evaluation import Evaluation, Formulas
+from covenant_rules.scoring.parts import STAYS
+from covenant_rules.scoring.standards import TOTAL, Standards
+from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.semantics import undone
+
+if TYPE_CHECKING:
+    from covenant_rules.scoring.evidence import UnitEvidence
+    from covenant_rules.scoring.participation import Participation
+    from covenant_rules.scoring.scorecard import Scorecard
+
+MAX_KINDS = 512  # of participation whose standards a covenant keeps
+
+
+@frozen
+class Standard:
+    """The standard of a content, a criterion or the total for one unit.
+
+    Attributes:
+        declared: the standard points that the covenant states.
+        portion: the fraction of them that the unit's points are measured against; zero where none is left.
+        applies: whether anything of the part applies. If not, `full` and `zero` still give it points.
+        parent: the part around it.
+    """
+
+    declared: Fraction
+    portion: Fraction
+    applies: bool
+    parent: str | None
+
+    @property
+    def points(self) -> Fraction:
+        """The standard points that apply."""
+        return self.declared * self.portion
+
+
+@frozen
+class Assessment:
+    """The *points* of a unit in a *part*, and the *standard* that they are measured against."""
+
+    part: str
+    points: Interval
+    standard: Standard
+
+    @property
+    def percent(self) -> Interval | None:
+        """The points in per cent of the standard that applies; None for a part without standard points."""
+        if not self.standard.points:
+            return None
+        return self.points * Interval.point(100 / self.standard.points)
+
+    @property
+    def comparable_points(self) -> Interval:
+        """The points on the scale of the declared standard, in which limits are written and units compared."""
+        if self.standard.portion == 1 or undone("standard-that-applies"):
+            return self.points
+        return self.points * Interval.point(1 / self.standard.portion)
+
+
+def assess(card: Scorecard, evidence: UnitEvidence, part: str) -> Assessment | None:
+    """Return a unit's points in a part with the standard that applies, or None where the part gives it no points."""
+    standard = standards_of(evidence)[part]
+    if not standard.portion:
+        return None
+    points = card.unrounded if part == TOTAL else card.score(part).points
+    return Assessment(part, points, standard)
+
+
+def assess_nearest(card: Scorecard, evidence: UnitEvidence, part: str) -> Assessment | None:
+    """Assess *part*, or in its place the nearest part around it that gives the unit points."""
+    assessment = assess(card, evidence, part)
+    parent = standards_of(evidence)[part].parent
+    if assessment is None and parent is not None:
+        return assess_nearest(card, evidence, parent)
+    return assessment
+
+
+def standards_of(evidence: UnitEvidence) -> Mapping[str, Standard]:
+    """Return the standard of every part for one unit; units that take part alike share the result."""
+    known = _standards_by_participation(evidence.covenant)
+    standards = known.get(evidence.participation)
+    if standards is None:
+        if len(known) >= MAX_KINDS:
+            known.clear()
+        standards = _evaluate(evidence)
+        known[evidence.participation] = standards
+    return standards
+
+
+@once_per_value
+def _standards_by_participation(_covenant: Covenant) -> dict[Participation, Mapping[str, Standard]]:
+    return {}
+
+
+@once_per_value
+def _formulas(covenant: Covenant, stated: frozenset[str]) -> tuple[Standards, list[str], Formulas]:
+    """Return the parts, and for each in turn its declared standard, its portion and whether it applies."""
+    standards = compile_covenant(covenant, stated).formula.standards
+    parts = [TOTAL, *standards.parents]
+    roots = []
+    for part in parts:
+        roots += [standards.declared(part), standards.portion(part), standards.applies(part)]
+    return standards, parts, Formulas(roots)
+
+
+def _evaluate(evidence: UnitEvidence) -> dict[str, Standard]:
+    participation = evidence.participation
+    formula, parts, formulas = _formulas(evidence.covenant, participation.stated)
+    # Exemptions and dates are never open, so each of these is one number.
+    numbers = [value.exact or Fraction(0) for value in Evaluation(formulas, evidence).values()]
+    standards = {}
+    for part, declared, portion, applies in zip(
+        parts, numbers[::3], numbers[1::3], numbers[2::3], strict=True
+    ):
+        parent = formula.parents.get(part)
+        if undone("standard-that-applies"):
+            standards[part] = _former_standard(participation, part, declared)
+        elif participation.counting:
+            standards[part] = Standard(declared, portion, bool(applies), parent)
+        else:
+            standards[part] = Standard(declared, Fraction(0), applies=False, parent=parent)
+    return standards
+
+
+def _former_standard(participation: Participation, part: str, declared: Fraction) -> Standard:
+    """Return a standard as earlier releases had it: less only for periods in which the part itself was exempt."""
+    covenant = participation.covenant
+    if part == TOTAL:
+        return Standard(declared, Fraction(1), applies=True, parent=None)
+    node = covenant.nodes[part]
+    inside = {criterion.id for criterion in getattr(node, "criteria", [node])}
+    applies = part not in participation.exempt_throughout
+    if not undone("conditions-skip-exemptions"):
+        applying = (participation.applying[period] for period in participation.counting)
+        applies &= any(criterion.id in inside for criteria in applying for criterion in criteria)
+    counting = [period for period in covenant.periods if period.id in participation.counting]
+    kept = Fraction(0)
+    for period in counting:
+        has_left = node.not_applicable not in STAYS and participation.is_exempt(part, period.id)
+        if not has_left and period.id not in participation.overridden.get(part, ()):
+            kept += period.weight
+    portion = kept / sum(period.weight for period in counting) if kept else Fraction(1)
+    return Standard(declared, portion, applies, parent=None)

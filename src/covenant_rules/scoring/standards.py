@@ -1,0 +1,170 @@
+"""How much of the standard points of each part applies to a unit, as formulas over its exemptions.
+
+A part is a content, a criterion, or under `TOTAL` the whole covenant. Its portion is what a unit that meets every
+standard would get in it, over what it would get without any exemption. It is computed by the arithmetic that
+adds up the points, so the two cannot differ in what they leave out or scale up.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from functools import cached_property
+
+from attrs import evolve, frozen
+
+from covenant_rules.compiled.covenant import Content, Covenant, Criterion
+from covenant_rules.formula import tree
+from covenant_rules.formula.tree import ONE, ZERO, Node
+from covenant_rules.model.caps import Parts
+from covenant_rules.model.terms import Combine
+from covenant_rules.scoring.counted_periods import counts_inside
+from covenant_rules.scoring.participation import is_marked
+from covenant_rules.scoring.parts import STAYS, Child, combined, mean
+
+TOTAL = ""
+
+
+@frozen
+class PeriodFormula:
+    """The formula of one period.
+
+    Attributes:
+        points: the total of the period.
+        weight: its weight in the year; zero where it does not count for the unit.
+        nodes: the parts of its contents and criteria.
+        counts: the condition that it counts for the unit.
+        scalings: the factor that makes up for exempt children, of each content and of `TOTAL` that is a sum.
+    """
+
+    points: Node
+    weight: Node
+    nodes: Mapping[str, Parts]
+    counts: Node
+    scalings: Mapping[str, Node]
+
+
+@frozen(eq=False)
+class Standards:
+    """The standards of the parts of a covenant whose *stated* nodes have given points."""
+
+    covenant: Covenant
+    stated: frozenset[str]
+    periods: Mapping[str | None, PeriodFormula]
+
+    @cached_property
+    def parents(self) -> Mapping[str, str]:
+        """The part around each content and criterion."""
+        parents = {}
+        for content in self.covenant.contents:
+            parents[content.id] = TOTAL
+            parents |= {criterion.id: content.id for criterion in content.criteria}
+        return parents
+
+    @cached_property
+    def _nodes(self) -> Mapping[str, Content | Criterion]:
+        return self.covenant.nodes
+
+    def declared(self, part: str) -> Node:
+        """Return the standard points that the covenant states; a scenario may vary them."""
+        if part == TOTAL:
+            standards = [_at_standard(content) for content in self.covenant.contents]
+            return combined(standards, self.covenant.combine).points
+        return tree.amount(self._nodes[part].points)
+
+    def applies(self, part: str) -> Node:
+        """Return the condition that something of a part applies in a period that counts."""
+        in_periods = [
+            tree.all_of(formula.counts, self._applies(part, period))
+            for period, formula in self.periods.items()
+        ]
+        return tree.any_of(*in_periods)
+
+    def portion(self, part: str) -> Node:
+        """Return the fraction of its standard that a part's points are measured against; zero where none is left."""
+        portions = [self._portion(part, period) for period in self.periods]
+        node = self._nodes.get(part)
+        if isinstance(node, Criterion):
+            content = self._nodes[self.parents[part]]
+            counts = {period: formula.counts for period, formula in self.periods.items()}
+            inside = counts_inside([content], self.stated, counts)
+            is_left = self._is_left(content)
+            portions = [
+                tree.when(tree.all_of(is_left, counted), portion, ZERO)
+                for counted, portion in zip(inside, portions, strict=True)
+            ]
+        if all(portion == ONE for portion in portions):
+            return ONE
+        return mean(portions, [formula.weight for formula in self.periods.values()])
+
+    def comparable_points(self, part: str, points: Mapping[str, Node]) -> Node:
+        """Return the *points* of a part on the scale of its whole standard; see `Assessment.comparable_points`."""
+        portion = self.portion(part)
+        if portion == ONE:
+            return points[part]
+        stand_in: Node = ZERO
+        parent = self.parents.get(part)
+        if parent is not None:
+            size = tree.ratio(self.declared(part), self.declared(parent), ZERO)
+            stand_in = tree.multiply(size, self.comparable_points(parent, points))
+        return tree.ratio(points[part], portion, stand_in)
+
+    def _is_left(self, content: Content | Criterion) -> Node:
+        """Return the condition that a content is not exempt all year.
+
+        If it is, its criteria show what their evidence would have given, and that counts for nothing.
+        """
+        if content.not_applicable is None:
+            return ONE
+        in_periods = [
+            tree.all_of(formula.counts, formula.nodes[content.id].applies)
+            for formula in self.periods.values()
+        ]
+        return tree.any_of(*in_periods)
+
+    def _applies(self, part: str, period: str | None) -> Node:
+        if part == TOTAL:
+            return ONE
+        nodes = self.periods[period].nodes
+        node = self._nodes[part]
+        if isinstance(node, Criterion):
+            return tree.all_of(nodes[self.parents[part]].applies, nodes[part].applies)
+        if is_marked(self.stated, part, period):
+            return ONE
+        any_criterion = tree.any_of(*(nodes[criterion.id].applies for criterion in node.criteria))
+        return tree.all_of(nodes[part].applies, any_criterion)
+
+    def _portion(self, part: str, period: str | None) -> Node:
+        if part == TOTAL:
+            return self._of_children(TOTAL, self.covenant.contents, self.covenant.combine, period)
+        node = self._nodes[part]
+        portion: Node = ONE
+        if isinstance(node, Content) and not is_marked(self.stated, part, period):
+            portion = self._of_children(part, node.criteria, node.combine, period)
+        # `full` and `zero` give points for the whole standard.
+        if_exempt = ONE if node.not_applicable in STAYS else ZERO
+        return tree.when(self.periods[period].nodes[part].applies, portion, if_exempt)
+
+    def _of_children(
+        self, part: str, nodes: Sequence[Content | Criterion], combine: Combine, period: str | None
+    ) -> Node:
+        """Return the portion of a part that consists of *nodes*."""
+        formula = self.periods[period]
+        portions = [self._portion(node.id, period) for node in nodes]
+        if all(portion == ONE for portion in portions):
+            return ONE
+        complete = []
+        remaining = []
+        for node, portion in zip(nodes, portions, strict=True):
+            child = _at_standard(node)
+            points = tree.multiply(child.parts.points, portion)
+            parts = Parts(points, applies=formula.nodes[node.id].applies)
+            complete.append(child)
+            remaining.append(evolve(child, parts=parts))
+        left = tree.multiply(combined(remaining, combine).points, formula.scalings.get(part, ONE))
+        # Bonuses and penalties alone have no standard to divide by.
+        return tree.ratio(left, combined(complete, combine).points, tree.maximum(*portions))
+
+
+def _at_standard(node: Content | Criterion) -> Child:
+    """Return a node that applies and has just its standard points."""
+    return Child(Parts(tree.amount(node.points)), node.points, node.weight, node.not_applicable)
