@@ -9,7 +9,9 @@ from itertools import groupby
 from attrs import frozen
 
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect
+from covenant_rules.formula.interval import Interval
 from covenant_rules.output.wording.bloc_sums import BlocSums
+from covenant_rules.scoring.assessment import assess, standards_of
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.standing import Standings
@@ -17,7 +19,6 @@ from covenant_rules.scoring.statement.indicators import Basis
 from covenant_rules.scoring.statement.numbers import MINUS, format_points, printed_points
 from covenant_rules.scoring.statement.outcomes import Outcome, outcomes_of
 from covenant_rules.scoring.statement.phrases import GRADED, Phrases
-from covenant_rules.scoring.statement.rows import applies
 from covenant_rules.scoring.statement.titles import bare_title, measure_title, states_points
 from covenant_rules.text.language import Language, say
 
@@ -42,7 +43,11 @@ class Overview:
         criteria = [criterion for criterion in content.criteria if criterion.points]
         flawless = sum(
             not card.contents[content.id].stated
-            and all(_reaches(card, criterion) for criterion in criteria)
+            and all(
+                self._reaches(card, criterion)
+                for criterion in criteria
+                if self._applies(card, criterion)
+            )
             for card in cards
         )
         if flawless and len(criteria) > 1:
@@ -53,7 +58,9 @@ class Overview:
 
     def of_criterion(self, content: Content, criterion: Criterion) -> tuple[str, list[str]]:
         """Return what holds of the bloc in a criterion, and the results of its units."""
-        taking_part = [card for card in self._taking_part(content) if applies(card, criterion.id)]
+        taking_part = [
+            card for card in self._taking_part(content) if self._applies(card, criterion)
+        ]
         cards = [card for card in taking_part if not card.contents[content.id].stated]
         outcomes = {card.unit: self._outcomes(card, criterion) for card in cards}
         sentences = [*self._against_target(list(outcomes.values()))]
@@ -82,7 +89,7 @@ class Overview:
         for criterion in card.filled.criteria:
             outcomes = self._outcomes(card, criterion)
             is_own = criterion.slot is not None and bool(outcomes) and not _goals(outcomes)
-            if _verdict(outcomes) in (0, 1) or (is_own and _reaches(card, criterion)):
+            if _verdict(outcomes) in (0, 1) or (is_own and self._reaches(card, criterion)):
                 title = bare_title(criterion.title.in_(self.language))
                 yield f"{title}: {self._result(card, criterion)}."
 
@@ -94,7 +101,19 @@ class Overview:
 
     def _taking_part(self, content: Content) -> list[Scorecard]:
         cards = (result.card for result in self.standings)
-        return [card for card in cards if card.is_classified and applies(card, content.id)]
+        return [card for card in cards if card.is_classified and self._applies(card, content)]
+
+    def _applies(self, card: Scorecard, node: Content | Criterion) -> bool:
+        return standards_of(self._evidence(card.unit))[node.id].applies
+
+    def _comparable(self, card: Scorecard, node: Content | Criterion) -> Interval:
+        """Return the points that are held against the declared standard."""
+        assessment = assess(card, self._evidence(card.unit), node.id)
+        return card.score(node.id).points if assessment is None else assessment.comparable_points
+
+    def _reaches(self, card: Scorecard, node: Content | Criterion) -> bool:
+        low = self._comparable(card, node).low
+        return low is not None and low >= node.points
 
     def _points(self, card: Scorecard, node: Content | Criterion) -> str:
         return format_points(
@@ -183,9 +202,9 @@ class Overview:
         if not cards:
             yield self._say("nobody")
             return
-        points = [card.score(node.id).points for card in cards]
+        points = [self._comparable(card, node) for card in cards]
         if node.points:
-            reached = sum(_reaches(card, node) for card in cards)
+            reached = sum(self._reaches(card, node) for card in cards)
             missed = sum(earned.high is not None and earned.high < node.points for earned in points)
             undecided = len(cards) - reached - missed
             sentence = self._say(
@@ -205,6 +224,10 @@ class Overview:
             sentence = " ".join(moved) or self._say("unmoved")
         if undecided < len(cards):
             yield sentence
+        portions = [standards_of(self._evidence(card.unit))[node.id].portion for card in cards]
+        partly_exempt = sum(portion != 1 for portion in portions)
+        if partly_exempt and node.points:
+            yield self._say("less_applies", partly_exempt, len(cards))
         if undecided:
             yield self._say("undecided", undecided, len(cards))
 
@@ -240,7 +263,7 @@ class Overview:
 
     def _distribution(self, content: Content, cards: Sequence[Scorecard]) -> Iterator[str]:
         """Yield how many units reached round shares of the standard; a share that adds nobody is left out."""
-        ranges = [card.contents[content.id].points for card in cards]
+        ranges = [self._comparable(card, content) for card in cards]
         points = [earned.exact for earned in ranges if earned.exact is not None]
         if len(points) < len(cards) or content.points <= 0:
             return
@@ -258,11 +281,6 @@ class Overview:
             counted = reached
         if counts:
             yield self._say("distribution", "; ".join(counts))
-
-
-def _reaches(card: Scorecard, node: Content | Criterion) -> bool:
-    low = card.score(node.id).points.low
-    return low is not None and low >= node.points
 
 
 def _listed(cards: Sequence[Scorecard], node: Content | Criterion) -> list[Scorecard]:
