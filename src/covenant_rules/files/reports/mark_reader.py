@@ -54,6 +54,13 @@ SELF_SCORE_IS_NO_NUMBER = "W508"
 UNCLEAR_ANSWER = "W619"
 
 
+def _holds_its_reason(mark: str, cell: Cell) -> bool:
+    """Say whether the value of an exemption or rejection is its reason. One unknown word may be a mistyped answer."""
+    if cell.note or is_clear_answer(mark, cell.value):
+        return False
+    return len(cell_text(cell.value).split()) > 1
+
+
 @frozen
 class MarkReader:
     """Puts cells with a mark into their drafts."""
@@ -79,7 +86,10 @@ class MarkReader:
             self._self_score(cell, name, draft)
         elif mark in switches:
             holds = parse_mark(mark, cell.value)
-            if not is_clear_answer(mark, cell.value):
+            if _holds_its_reason(mark, cell):
+                cell = cell._replace(note=cell_text(cell.value))
+                draft.notes[cell.measure] = cell.note
+            elif not is_clear_answer(mark, cell.value):
                 answer = word("ledger.yes" if holds else "ledger.no")
                 self.problems.append(
                     diagnostic(
