@@ -2,21 +2,38 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Iterator
+from fractions import Fraction
 
 from attrs import field, frozen
 
+from covenant_rules.formula.table import Band
 from covenant_rules.model.converters import Items, freeze_items, to_band, to_names
 from covenant_rules.text.added_fields import AddedFields
-
-if TYPE_CHECKING:
-    from covenant_rules.formula.table import Band
+from covenant_rules.text.diagnostics import NumberError
 
 ANY = "any"
 # `late@:sum` is the measure `late` summed over the periods; no id of a period has a colon.
 OVER_THE_YEAR = "@:"
 WAYS_OVER_THE_YEAR = ("sum", "mean", "minimum", "maximum")
+
+
+@frozen
+class BandInWords(Band):
+    """A band such as `>= khá`, which has no limits until `load` reads its *text* by the measure."""
+
+    text: str = ""
+
+    def written(self, limit: Callable[[Fraction], str]) -> str:  # noqa: ARG002
+        """Return the band as it was given."""
+        return self.text
+
+
+def _to_band_or_words(value: str | int | Band) -> Band:
+    try:
+        return to_band(value)
+    except NumberError:
+        return BandInWords(text=str(value))
 
 
 @frozen
@@ -30,8 +47,13 @@ class Measured:
     """
 
     what: str
-    band: Band = field(converter=to_band)
+    band: Band = field(converter=_to_band_or_words)
     node: str | None = None
+
+    def __attrs_post_init__(self) -> None:
+        """Refuse words in a band, unless a measure may give them a meaning."""
+        if isinstance(self.band, BandInWords) and self.what != "measure":
+            to_band(self.band.text)
 
 
 @frozen

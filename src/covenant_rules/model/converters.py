@@ -156,7 +156,7 @@ def to_band(value: str | int | Band) -> Band:
     Raises:
         NumberError: it is no band.
     """
-    return value if isinstance(value, Band) else Band.parse(str(value), _read_limit)
+    return value if isinstance(value, Band) else Band.parse(str(value), read_limit)
 
 
 def to_optional_band(value: str | int | Band | None) -> Band | None:
@@ -164,6 +164,7 @@ def to_optional_band(value: str | int | Band | None) -> Band | None:
     return None if value is None else to_band(value)
 
 
-def _read_limit(text: str) -> Fraction:
+def read_limit(text: str) -> Fraction:
+    """Return the limit of a band that is written as a number or an answer."""
     answer = ANSWERS.get(text.strip().casefold())
     return number_from_text(text) if answer is None else Fraction(answer)
