@@ -6,7 +6,7 @@ knows the titles.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from datetime import date
 from fractions import Fraction
 from typing import TypeAlias
@@ -173,19 +173,25 @@ def plain_text(part: Part) -> Text:
     return Wording().text(part)
 
 
-def band_text(band: Band, language: Language, unit: str = "") -> str:
-    """Return a band as a reader writes it: `≥ 90`, `80 ≤ … < 90`."""
+def band_text(
+    band: Band, language: Language, unit: str = "", show: Callable[[Fraction], str] | None = None
+) -> str:
+    """Return a band as a reader writes it: `≥ 90`, `80 ≤ … < 90`; *show* words limits that are no numbers."""
+
+    def limit(value: Fraction) -> str:
+        return number_text(value, language) + unit if show is None else show(value)
+
     low, high = band.low, band.high
     if low is not None and low == high:
-        return f"= {number_text(low, language)}{unit}"
+        return f"= {limit(low)}"
     if high is None:
         sign = "≥" if band.with_low else ">"
-        least = "" if low is None else number_text(low, language) + unit
+        least = "" if low is None else limit(low)
         return f"{sign} {least}"
 
     upper_sign = "≤" if band.with_high else "<"
-    upper = f"{upper_sign} {number_text(high, language)}{unit}"
+    upper = f"{upper_sign} {limit(high)}"
     if low is None:
         return upper
     lower_sign = "≤" if band.with_low else "<"
-    return f"{number_text(low, language)}{unit} {lower_sign} … {upper}"
+    return f"{limit(low)} {lower_sign} … {upper}"

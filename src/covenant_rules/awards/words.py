@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from fractions import Fraction
+from functools import partial
 from typing import TYPE_CHECKING
 
 from covenant_rules.awards.phrases import (
@@ -12,6 +14,7 @@ from covenant_rules.awards.phrases import (
     Part,
     Phrase,
     Quoted,
+    band_text,
     joined,
     phrase,
     plain_text,
@@ -22,7 +25,7 @@ from covenant_rules.model import conditions
 from covenant_rules.text.language import Language, Text, decimal_places, number_text
 
 if TYPE_CHECKING:
-    from covenant_rules.formula.quantity import Measure
+    from covenant_rules.formula.quantity import Measure, Quantity
     from covenant_rules.formula.table import Band
     from covenant_rules.model.policy import Policy, Share
 
@@ -73,8 +76,18 @@ def _of_measure(measure: Measure, band: Band) -> Phrase:
     quantity = measure.quantity
     if quantity.unit in IN_WORDS and band.low is not None and band.low == band.high:
         return phrase("number", measure.title, quantity.text(band.low))
+    if quantity.unit in IN_WORDS and all(map(partial(_has_a_word, quantity), band.limits)):
+        return phrase("number", measure.title, Text.each(partial(_in_words, band, quantity)))
     unit = " %" if quantity.unit is Unit.PERCENT else ""
     return phrase("number", measure.title, Limits(band, unit, bare=True))
+
+
+def _has_a_word(quantity: Quantity, limit: Fraction) -> bool:
+    return limit.denominator == 1 and quantity.range.contains(limit)
+
+
+def _in_words(band: Band, quantity: Quantity, language: Language) -> str:
+    return band_text(band, language, show=lambda limit: quantity.text(limit).in_(language))
 
 
 def figure_phrase(measure: Measure, value: Interval) -> Phrase:
