@@ -20,6 +20,7 @@ from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.compiler.policy import plausibility
 from covenant_rules.compiler.policy.class_coverage import gaps
+from covenant_rules.compiler.policy.limits import with_numeric_limits
 from covenant_rules.compiler.policy.names import with_ids
 from covenant_rules.compiler.policy.structuring import KINDS, awards_hooks
 from covenant_rules.compiler.structuring import keys, made, structure
@@ -81,6 +82,7 @@ ANSWERED = {
 def policy(document: Document, bloc: Bloc, problems: Problems) -> Policy | None:
     """Return the policy that *document* writes for *bloc*; None where something is wrong with it."""
     before = len(problems.found)
+    document = with_numeric_limits(document, every_measure(bloc.covenant), problems)
     shape = structure(document, Awards, problems, awards_hooks)
     if shape is None or _asks_too_much(shape, problems):
         return None

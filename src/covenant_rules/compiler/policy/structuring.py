@@ -90,13 +90,13 @@ def _condition(value: Plain) -> conditions.Condition:  # noqa: C901, PLR0912  (o
         case "rank" | "points" | "months" | "without_bonus", Scalar() as band:
             return conditions.Measured(kind, _band(band))
         case "measure", {"of": Scalar(name), "over": Scalar(way), "is": band, **more} if not more:
-            return conditions.Measured(kind, _band(band), _over_the_year(name, way))
+            return conditions.Measured(kind, text_of(band), _over_the_year(name, way))
         case "points" | "percent" | "weakest" | "measure", {
             "of": Scalar(node),
             "is": Scalar() as band,
             **more,
         } if not more:
-            return conditions.Measured(kind, _band(band), node)
+            return conditions.Measured(kind, text_of(band), node)
         case _, named if kind in NAMED:
             names = named if isinstance(named, list) else [named]
             texts = tuple(

@@ -1,0 +1,28 @@
+covenant: vi-du
+edition: "2026"
+title: {vi: Giao ước thi đua, en: Emulation covenant}
+source: Quyết định số 12/QĐ-UBND
+rounding: {decimals: 2, mode: half_up, at: total}
+ranking: {method: dense, precision: rounded, ties: shared}
+when_missing: pending
+year: {from: 2026-01-01, to: 2026-12-31}
+measures:
+  ho_so: {title: {vi: Hồ sơ đúng hạn, en: Files on time}, unit: percent, low: 0, high: 100, decimals: 1}
+  su_co: {title: {vi: Sự cố, en: Incidents}, unit: count, low: 0, high: 50}
+  muc: {title: {vi: Mức độ, en: Level}, unit: level, names: ["1", "2", "3"]}
+contents:
+  - id: "1"
+    title: {vi: Cải cách hành chính, en: Administrative reform}
+    points: 5
+    criteria:
+      - id: "1.1"
+        title: {vi: Giải quyết hồ sơ, en: Settling files}
+        points: 5
+        lines:
+          - award: core.banded
+            with: {table: {">= 90": 5, "80 ..< 90": 4, "< 80": 3}}
+            from: {value: ho_so}
+          - penalty: core.per_case
+            at_most: 2
+            with: {each: 0.5}
+            from: {count: su_co}
