@@ -11,10 +11,20 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, field, frozen
 
-from covenant_rules.compiled.covenant import Covenant, Criterion, Item, Line, lines_of
+from covenant_rules.compiled.covenant import (
+    Covenant,
+    Criterion,
+    Item,
+    Line,
+    figures_behind,
+    lines_of,
+    measures_behind,
+)
 from covenant_rules.compiled.links import Links, SourceStandings
+from covenant_rules.compiled.switches import Role, at_period
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Exact, Measure, Quantity, exact
+from covenant_rules.model.conditions import OVER_THE_YEAR
 from covenant_rules.model.terms import Combine, Dates
 from covenant_rules.text.added_fields import AddedFields, DeferredField
 from covenant_rules.text.arguments import expect
@@ -255,6 +265,34 @@ def every_measure(covenant: Covenant) -> Mapping[str, Measure]:
         for name, one in covenant.computed.items()
     }
     return {**FACTS, **covenant.measures, **computed}
+
+
+@once_per_value
+def deciding_figures(bloc: Bloc) -> tuple[str, ...]:
+    """Return the figures that tie-breakers and conditions of awards need, each in its period."""
+    covenant = bloc.covenant
+    figures: list[str] = []
+    for breaker in covenant.ranking.tie_breakers:
+        if breaker.source is not None:
+            for figure in figures_behind(breaker.source.node, covenant):
+                figures += [at_period(figure, period) for period in covenant.period_ids]
+    for name in bloc.awards.measures if bloc.awards else ():
+        # A figure over the year comes with those of its periods.
+        if OVER_THE_YEAR not in name:
+            figures += measures_behind(name, covenant)
+    return tuple(dict.fromkeys(figures))
+
+
+@once_per_value
+def compared_in_slots(bloc: Bloc) -> tuple[str, ...]:
+    """Return the measures that some unit's own rules compare with the bloc's, each in its period."""
+    measures: dict[str, None] = {}
+    for registration in bloc.registrations:
+        for filling in registration.slots.values():
+            for line in filling.lines:
+                measures.update((key[1], None) for role, key in line.roles if role is Role.BLOC)
+    periods = bloc.covenant.period_ids
+    return tuple(at_period(measure, period) for measure in measures for period in periods)
 
 
 def existed(valid: Dates, covenant: Covenant, registration: Registration) -> bool:

@@ -412,5 +412,15 @@ def measures_behind(name: str, covenant: Covenant) -> tuple[str, ...]:
     bare, _, period = name.partition("@")
     if bare not in covenant.computed:
         return (name,)
-    names = (symbol.name for symbol in symbols(covenant.computed[bare].source.node))
-    return tuple(at_period(one, period or None) for one in names if role_of(one)[0] is None)
+    figures = figures_behind(covenant.computed[bare].source.node, covenant)
+    return tuple(at_period(figure, period or None) for figure in figures)
+
+
+def figures_behind(node: Node, covenant: Covenant) -> tuple[str, ...]:
+    """Return the reported measures that a formula needs of a unit, those that it compares with the bloc's too."""
+    figures: list[str] = []
+    for symbol in symbols(node):
+        role, key = role_of(symbol.name)
+        if role in (None, Role.BLOC):
+            figures += measures_behind(key[-1], covenant)
+    return tuple(dict.fromkeys(figures))
