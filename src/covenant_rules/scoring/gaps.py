@@ -2,11 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING
 
-from covenant_rules.compiled.bloc import BELOW_FLOOR, UNFILLED, Bloc
-from covenant_rules.compiled.covenant import Line
+from covenant_rules.compiled.bloc import (
+    BELOW_FLOOR,
+    UNFILLED,
+    Bloc,
+    compared_in_slots,
+    deciding_figures,
+)
+from covenant_rules.compiled.covenant import Line, measures_behind
 from covenant_rules.compiled.switches import Role, at_period, role_of
 from covenant_rules.model.terms import Unknown
 from covenant_rules.scoring.compiled import Compiled
@@ -76,7 +82,7 @@ def slots_that_may_veto(evidence: UnitEvidence) -> list[str]:
 
 
 def missing_evidence(compiled: Compiled, evidence: UnitEvidence) -> tuple[str, ...]:
-    """Return the names of the evidence that is not known although a line that counts needs it."""
+    """Return the names of the evidence that is not known although a line, a tie-breaker or an award needs it."""
     idle = evidence.idle
     unknown = []
     for symbol in compiled.symbols:
@@ -84,10 +90,30 @@ def missing_evidence(compiled: Compiled, evidence: UnitEvidence) -> tuple[str, .
             role, key = role_of(symbol.name)
             if (evidence.of_symbol(role, key) or symbol.quantity.range).exact is None:
                 unknown.append(f"slot:{key[0]}" if role is Role.SLOT else symbol.name)
-    if not unknown:
-        return ()
-    needed = _needed(evidence)
-    return tuple(name for name in dict.fromkeys(unknown) if name in needed)
+    missing = []
+    if unknown:
+        needed = _needed(evidence)
+        missing = [name for name in unknown if name in needed]
+    if not undone("missing-names-every-figure"):
+        missing += list(_further_gaps(evidence, missing))
+    return tuple(dict.fromkeys(missing))
+
+
+def _further_gaps(evidence: UnitEvidence, missing: Sequence[str]) -> Iterator[str]:
+    """Yield the unit's unknown figures that comparisons with its bloc, tie-breakers and awards wait for."""
+    if not evidence.participation.counting:
+        return
+    compared = [key[1] for role, key in map(role_of, missing) if role is Role.BLOC]
+    figures: list[str] = []
+    for name in (*compared, *compared_in_slots(evidence.bloc)):
+        if evidence.is_compared(name):
+            figures += measures_behind(name, evidence.covenant)
+    for figure in (*figures, *deciding_figures(evidence.bloc)):
+        measure, _, period = figure.partition("@")
+        if figure.endswith(evidence.idle) or evidence.is_excused(measure, period or None):
+            continue
+        if value_of(figure, evidence).exact is None:
+            yield figure
 
 
 def _needed(evidence: UnitEvidence) -> set[str]:

@@ -9,10 +9,19 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from enum import StrEnum
 from fractions import Fraction
+from itertools import product
 
 from attrs import evolve, field, frozen
 
-from covenant_rules.compiled.bloc import Bloc, Registration, Report, fill, unknown_unit
+from covenant_rules.compiled.bloc import (
+    Bloc,
+    Registration,
+    Report,
+    compared_in_slots,
+    deciding_figures,
+    fill,
+    unknown_unit,
+)
 from covenant_rules.compiled.covenant import (
     Content,
     Covenant,
@@ -20,13 +29,14 @@ from covenant_rules.compiled.covenant import (
     Effect,
     Heading,
     Line,
+    figures_behind,
     measures_behind,
 )
-from covenant_rules.compiled.switches import Role, at_period, in_period, role_of
+from covenant_rules.compiled.switches import Role, at_period, role_of
 from covenant_rules.files.tabular.cells import AGREED, SELF_SCORE
 from covenant_rules.files.tabular.task_lists import SUMS
 from covenant_rules.formula.quantity import BARE, STATED_POINTS, Quantity, Unit
-from covenant_rules.formula.tree import Node, Symbol, symbols
+from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.model.terms import ALWAYS
 from covenant_rules.scoring.statement.titles import wording_text
 from covenant_rules.scoring.statement.worth import (
@@ -491,23 +501,25 @@ def _linked(bloc: Bloc, unit: str) -> dict[str, Text]:
     return {key: figure.origin for key, figure in figures.items() if not figure.stages}
 
 
+def figures_without_points(bloc: Bloc) -> set[str]:
+    """Return the figures that tie-breakers, awards and the own rules of other units need of a unit."""
+    figures = set(deciding_figures(bloc))
+    for measure in compared_in_slots(bloc):
+        figures.update(measures_behind(measure, bloc.covenant))
+    return figures
+
+
 def _deciding(bloc: Bloc) -> list[str]:
     """Return the reported measures that decide on classes, awards and places, or bound a part; in their order."""
-    sheet, breakers = bloc.covenant, bloc.covenant.ranking.tie_breakers
-    found = {
-        one.name for breaker in breakers if breaker.source for one in symbols(breaker.source.node)
-    }
-    wholes = [pair.whole for pair in sheet.parts if pair.is_binding]
-    names = [at_period(whole, period) for whole in wholes for period in sheet.period_ids]
-    if bloc.awards:
-        names += bloc.awards.measures
-    for name in names:
-        bare, _, period = name.partition("@")
-        made = sheet.computed.get(bare)
-        nodes = () if made is None else symbols(in_period(made.source.node, period or None))
-        found |= {name} if made is None else {one.name for one in nodes}
-    every = (at_period(one, period) for one in sheet.measures for period in sheet.period_ids)
-    return [key for key in every if key in found]
+    covenant = bloc.covenant
+    needed = figures_without_points(bloc)
+    wholes = [pair.whole for pair in covenant.parts if pair.is_binding]
+    for whole, period in product(wholes, covenant.period_ids):
+        needed.update(measures_behind(at_period(whole, period), covenant))
+    every = (
+        at_period(name, period) for name in covenant.measures for period in covenant.period_ids
+    )
+    return [key for key in every if key in needed]
 
 
 def _only(line: Line) -> str | None:
@@ -521,7 +533,4 @@ def _measures(line: Line, covenant: Covenant) -> Iterator[str]:
     """Yield the measures that a line rests on: its settings' too, and those that it compares with the bloc's."""
     settings = [node for node in line.bound.values() if isinstance(node, Node)]
     for node in (*(source.node for source in line.sources.values()), *settings):
-        for symbol in symbols(node):
-            role, key = role_of(symbol.name)
-            if role in (None, Role.BLOC):
-                yield from measures_behind(key[-1].partition("@")[0], covenant)
+        yield from figures_behind(node, covenant)

@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice
-from typing import TYPE_CHECKING
 
-from attrs import define, field, frozen
+from attrs import define, evolve, field, frozen
 
+from covenant_rules.compiled.bloc import Bloc, Registration
 from covenant_rules.files.reports import form_v1
 from covenant_rules.files.reports.form_layout import (
     CHOICES,
@@ -24,6 +24,7 @@ from covenant_rules.files.reports.form_layout import (
     Kind,
     Row,
     choice,
+    figures_without_points,
     kind_of,
     pages,
     task_sums,
@@ -45,11 +46,8 @@ from covenant_rules.text.diagnostics import (
     Span,
     diagnostic,
 )
-from covenant_rules.text.language import Language, Text, word
+from covenant_rules.text.language import Language, Text, say, word
 from covenant_rules.text.names import name_key
-
-if TYPE_CHECKING:
-    from covenant_rules.compiled.bloc import Bloc
 
 PASSPORT = "covenant-rules"  # the name of the hidden sheet
 FORM = "covenant-rules form"
@@ -216,6 +214,12 @@ class _Reader:
             elif grid.values:
                 loose.append(grid)
         units = {unit for unit, _ in self.filled}
+        if not self.bloc.registrations:
+            # Where nobody is registered, a form names its units as any other report does.
+            named_units = tuple(
+                Registration(unit, Text.same(unit)) for unit in sorted(units) if unit
+            )
+            self.bloc = evolve(self.bloc, registrations=named_units)
         owner = units.pop() if len(units) == 1 else ""
         for grid in loose:
             self._take_tasks(grid, owner)
@@ -378,12 +382,21 @@ class _Reader:
         worksheets: Mapping[str, Sheet | None],
         hidden: Grid,
     ) -> Iterator[tuple[Diagnostic, Text]]:
-        """Yield the figures whose rows are gone. Rows for seldom cases may be deleted."""
+        """Yield the figures whose rows are gone.
+
+        Rows for seldom cases may be deleted. So may those that give no points, since a form that an earlier release
+        handed out lacks some of them; the unit's result names their figures as missing.
+        """
         sums = task_sums(self.bloc.covenant)
+        last_page = say("papers.others", self.passport.language)
+        optional = {(last_page, figure) for figure in figures_without_points(self.bloc)}
         gone = [
             (page, row)
             for key, (page, row) in printed.items()
-            if key not in self.filled and row.kind is Kind.MEASURE and row.key not in sums
+            if key not in self.filled
+            and row.kind is Kind.MEASURE
+            and row.key not in sums
+            and (page, row.key) not in optional
         ]
         for page in dict.fromkeys(page for page, _ in gone if page not in worksheets):
             yield (
