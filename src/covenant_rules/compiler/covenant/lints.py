@@ -64,6 +64,8 @@ if TYPE_CHECKING:
     from covenant_rules.rules.registry import Registry
     from covenant_rules.text.diagnostics import Diagnostic
 
+DATES_MISS_A_PERIOD = "W320"
+
 NOTHING, HALF = Fraction(0), Fraction(1, 2)
 MOST_CANDIDATES = 60
 SEVERAL = 2  # the fewest contents, criteria or units that can be compared
@@ -199,12 +201,22 @@ def dates(covenant: Covenant, problems: Problems) -> None:
         for line in criterion.lines:
             if not line.valid.meets(covenant.year):
                 problems.add("W314", (*places.items[line.id], "valid"), key=True, line=line.id)
+            else:
+                _check_periods(line, covenant, problems)
         spans = [line.valid for line in criterion.lines if line.effect is Effect.AWARD]
         if first and last and len(spans) > 1 and ALWAYS not in spans:
             day = _first_free(spans, first)
             if day is not None and day <= last:
                 path = (*places.nodes[criterion.id], "lines")
                 problems.add("W312", path, key=True, node=criterion.id, day=day_text(day))
+
+
+def _check_periods(line: Line, covenant: Covenant, problems: Problems) -> None:
+    """Name the dated periods in which a line counts although its own dates miss them (W320)."""
+    missed = [period.id for period in covenant.periods if not line.valid.meets(period.valid)]
+    if missed:
+        path = (*problems.places.items[line.id], "valid")
+        problems.add(DATES_MISS_A_PERIOD, path, key=True, line=line.id, periods=", ".join(missed))
 
 
 def ended(covenant: Covenant, registry: Registry, problems: Problems) -> None:
