@@ -14,7 +14,7 @@ from tempfile import TemporaryDirectory
 import polars as pl
 import pytest
 from attrs import evolve
-from tests.properties import linked_years
+from tests.properties import even_years, linked_years
 from tests.properties.named_figures import by_names
 from tests.support.years import load_without_lints
 
@@ -22,6 +22,7 @@ import covenant_rules as cr
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
 from covenant_rules.files.covenant_xlsx.cell_syntax import plain
 from covenant_rules.files.loader import Files, inspect
+from covenant_rules.files.reports.form_layout import reporters
 from covenant_rules.output.xlsx.covenant import bloc_workbook
 from covenant_rules.scoring.scorecard import reach
 from covenant_rules.testing.years.covenant import nodes_of
@@ -445,6 +446,50 @@ def totals_keep_their_step(run, tape):
             assert (result.total * 10 ** rounding["decimals"]).denominator == 1, f"total off its step: {result}"
 
 
+def exemptions_are_neutral(run, tape):
+    """12. Each unit has one percentage in everything, and one of them is exempted from a part or two."""
+    year = even_years.with_even_results(run.source.year if run.year.links else run.year, tape)
+    plain = Run(year)
+    nodes = [node for node in nodes_of(year.covenant) if "not_applicable" in node]
+    if not assessed_units(plain):
+        return
+    unit = tape.of(assessed_units(plain))["unit"]
+    periods = ["", *(f"@{period['id']}" for period in year.covenant.get("periods", ()))]
+    marks = {tape.of(nodes)["id"] + tape.of(periods) for _ in range(1 + tape.below(2))}
+    exempt = Run(with_rows(year, *(report_row(unit, f"not_applicable:{mark}", "yes", "miễn") for mark in sorted(marks))))
+    before = plain.standings[unit].card
+    after = exempt.standings[unit].card
+    if not after.is_classified or any((total is None) != (after.periods[name] is None) for name, total in before.periods.items()):
+        return  # nothing is left of the year or of a period, which is a leave
+    if after.unrounded == before.unrounded:
+        assert_same(plain.outcome, exempt.outcome, f"exemption decided, {marks}")
+    else:  # nothing makes up for it, so the total is lower; the limits on parts must still be met alike
+        on_parts = {key: state for key, state in plain.decisions.items() if key[1].startswith(even_years.PROBE)}
+        assert_same(on_parts, exempt.decisions, f"exemption decided, {marks}")
+
+
+def filled_forms_decide_all(run, tape):
+    """13. The units report just what their blank forms ask for; the forms are read with and without registrations."""
+    year = run.year
+    if not year.reports:
+        return
+    blank = load_without_lints(evolve(year, rows=[], tasks=[]))
+    asked = {(unit, row.key) for unit in reporters(blank) for page in cr.questions(blank, unit) for row in page.rows}
+    rows = [row for row in year.rows if ":" in row["measure"] or (row["unit"], row["measure"]) in asked]
+    filled = Run(evolve(year, rows=rows))
+    assert_same(run.outcome, filled.outcome, "the form lacks a figure")
+    if not filled.year.reports:
+        return
+    if not year.links and tape.chance(2):
+        known = (*year.covenant["measures"], *(node["id"] for node in nodes_of(year.covenant)))
+        rows = [row for row in rows if row["measure"].partition("@")[0] in known]
+        # Without registrations no order of units is known, and no unit is known to be a juror.
+        if rows and year.covenant["ranking"]["ties"] != "listed" and "'juror'" not in str(year.covenant):
+            filled = Run(evolve(year, registrations=None, awards=None, rows=rows, tasks=[]))
+    with TemporaryDirectory() as name:
+        by_form(filled, Path(name))
+
+
 INVARIANTS = {
     1: ranges_hold,
     2: nothing_stays_open,
@@ -454,4 +499,6 @@ INVARIANTS = {
     6: routes_agree,
     7: input_is_never_ignored,
     11: totals_keep_their_step,  # after those of links
+    12: exemptions_are_neutral,
+    13: filled_forms_decide_all,
 }

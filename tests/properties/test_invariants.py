@@ -67,6 +67,18 @@ def test_totals_keep_their_step(year, tape):
     invariants.totals_keep_their_step(Run(year), tape)
 
 
+@SEEDED
+@given(bloc_years(), TAPES)
+def test_exemptions_are_neutral(year, tape):
+    invariants.exemptions_are_neutral(Run(year), tape)
+
+
+@settings(SEEDED, max_examples=examples(200))
+@given(bloc_years(), TAPES)
+def test_filled_forms_decide_all(year, tape):
+    invariants.filled_forms_decide_all(Run(year), tape)
+
+
 @pytest.mark.parametrize("number", invariants.INVARIANTS)
 @settings(SEEDED, max_examples=examples(200) // 2)
 @given(year=bloc_years(linked=True, without=["forfeits"]), tape=TAPES)

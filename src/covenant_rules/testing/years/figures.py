@@ -1,4 +1,4 @@
-"""Figures that a rule computes, and parts of wholes, worked into a year that is drawn already."""
+"""Figures that a rule computes, parts of wholes and deciding figures, worked into a drawn year."""
 
 from __future__ import annotations
 
@@ -60,6 +60,37 @@ def add_whole(drawing: Drawing, year: BlocYear) -> BlocYear:
         if "merge" not in measures[name] and drawing.tape.chance(2):
             whole["value"] = samples.written(quantity.high or Fraction(0), quantity)
         rows.append(whole)
+    return evolve(year, rows=rows)
+
+
+def add_deciding_figure(drawing: Drawing, year: BlocYear) -> BlocYear:
+    """Return *year* with a measure that gives no points: only a tie-breaker or an award looks at it."""
+    reported = _reported(drawing, year)
+    if not reported:
+        return year
+    tape = drawing.tape
+    model = tape.of(reported)
+    quantity = drawing.quantities[model]
+    measures = year.covenant["measures"]
+    measures["spare"] = measures[model] | {"title": "Số liệu phụ"}
+    measures["spare"].pop("part_of", None)
+    rows = list(year.rows)
+    for row in year.rows:
+        if row["measure"].partition("@")[0] == model:
+            rows.append(row | {"measure": row["measure"].replace(model, "spare")})
+    name = "spare"
+    limit = samples.written(tape.value(quantity), quantity)
+    if quantity.unit not in IN_WORDS and tape.chance(2):
+        name = "place"
+        limit = "2"
+        in_the_bloc = {"bloc": "rank_lowest_first", "of": "spare"}
+        measures[name] = {"title": "Thứ hạng theo số liệu phụ", "from": in_the_bloc}
+    if year.awards is not None and tape.chance(2):
+        condition = {"measure": {"of": name, "over": "maximum", "is": f">= {limit}"}}
+        award = {"id": "badge", "title": "Badge", "when": [condition], "quota": {"at_most": "none"}}
+        year.awards["awards"].append(award)
+    else:
+        year.covenant["ranking"]["tie_breakers"].append({tape.of(("highest", "lowest")): name})
     return evolve(year, rows=rows)
 
 

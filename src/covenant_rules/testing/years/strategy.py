@@ -14,7 +14,7 @@ from covenant_rules.rules.sector import Sector
 from covenant_rules.testing.samples import Tape, drawn
 from covenant_rules.testing.years.covenant import draw_covenant
 from covenant_rules.testing.years.drawing import Drawing, Feature
-from covenant_rules.testing.years.figures import add_figures, add_whole
+from covenant_rules.testing.years.figures import add_deciding_figure, add_figures, add_whole
 from covenant_rules.testing.years.links import draw_linked_year
 from covenant_rules.testing.years.policy import draw_policy
 from covenant_rules.testing.years.registrations import draw_registrations
@@ -96,6 +96,8 @@ def draw_year(
         year = add_whole(drawing, year)
     if drawing.uses("shorthand", 4):
         covenant["rounding"]["and_total"] = True
+    if not linked and drawing.uses("computed", 2):
+        year = add_deciding_figure(drawing, year)
     if linked:
         year = draw_linked_year(tape, year)
     return year if complete else withhold(tape, year)
