@@ -85,11 +85,14 @@ def is_blank(snapshot: Snapshot, unit: str) -> bool:
 
 
 def _missing_figures(snapshot: Snapshot, unit: str) -> set[str]:
-    return {*results.scorecard(snapshot, unit).missing, *_deciding_gaps(snapshot, unit)}
+    missing = set(results.scorecard(snapshot, unit).missing)
+    if snapshot.round.kind == Round.Kind.MIDYEAR:  # it decides nothing, so only what gives points is due
+        return missing - questionnaire(snapshot, unit).deciding
+    return missing | _deciding_gaps(snapshot, unit)
 
 
 def _deciding_gaps(snapshot: Snapshot, unit: str) -> set[str]:
-    """Return the empty rows that only tie-breakers, classes or awards look at; a scorecard does not miss them."""
+    """Return the empty rows that only tie-breakers, classes or awards look at."""
     bloc = snapshot.rules.bloc
     decides_by_figures = bool(bloc.awards and bloc.awards.measures) or any(
         breaker.source for breaker in bloc.covenant.ranking.tie_breakers
