@@ -53,6 +53,8 @@ from covenant_rules.model.caps import CAPS
 from covenant_rules.model.terms import ALWAYS, Combine, Dates, Stage
 from covenant_rules.rules.ready import day_text
 from covenant_rules.rules.rule import Better
+from covenant_rules.scoring.assessment import assess
+from covenant_rules.scoring.evidence import BlocEvidence, evidence_of
 from covenant_rules.scoring.parts import grouped
 from covenant_rules.scoring.scorecard import Scorecard, Status, score_units
 from covenant_rules.scoring.whole import SHEET, Whole, whole
@@ -508,7 +510,8 @@ def check_results(bloc: Bloc, places: Places) -> list[Diagnostic]:
     if len(cards) < SEVERAL or any(card.status is not Status.FINAL for card in cards):
         return []
     contents, problems = bloc.covenant.contents, Problems(places)
-    ends = {one.id: _ends(one, cards) for one in contents}
+    evidence = evidence_of(bloc, bloc.stages[-1])
+    ends = {one.id: _ends(one, cards, evidence) for one in contents}
     wide = [one.id for one in contents if 0 < one.points < 2 * (ends[one.id][1] - ends[one.id][0])]
     for content in contents:
         path = problems.places.nodes[content.id]
@@ -518,29 +521,38 @@ def check_results(bloc: Bloc, places: Places) -> list[Diagnostic]:
                 "W421", (*path, "points"), node=content.id, spread=high - low, points=content.points,
                 least=least, most=most, at_least=low, at_most=high,
             )  # fmt: skip
-        idle = ", ".join(one.id for one in content.criteria if _all_full(one, cards))
+        idle = ", ".join(one.id for one in content.criteria if _all_full(one, cards, evidence))
         if idle:
             at, units = (*path, "criteria"), len(cards)
             problems.add("W420", at, key=True, node=content.id, units=units, criteria=idle)
     return problems.found
 
 
-def _ends(content: Content, cards: Sequence[Scorecard]) -> tuple[Fraction, Fraction, str, str]:
+def _comparable_points(card: Scorecard, part: str, evidence: BlocEvidence) -> Fraction | None:
+    """Return a unit's points in a part, out of its whole standard; None where it is exempt or they are open."""
+    assessment = assess(card, evidence.of(card.unit), part)
+    if assessment is None or not assessment.standard.applies:
+        return None
+    return assessment.comparable_points.exact
+
+
+def _ends(
+    content: Content, cards: Sequence[Scorecard], evidence: BlocEvidence
+) -> tuple[Fraction, Fraction, str, str]:
     """Return the least and the most points in a content, and who has them; no spread where one is open.
 
     A total may be final before its parts are, under a ceiling for instance.
     """
-    scores = [(card.contents[content.id], card.unit) for card in cards]
-    found = [(p, u) for one, u in scores if one.applies and (p := one.points.exact) is not None]
+    scores = [(_comparable_points(card, content.id, evidence), card.unit) for card in cards]
+    found = [(points, unit) for points, unit in scores if points is not None]
     if len(found) < len(cards):
         return NOTHING, NOTHING, "", ""
     (low, least), (high, most) = (end(found, key=itemgetter(0)) for end in (min, max))
     return low, high, least, most
 
 
-def _all_full(criterion: Criterion, cards: Sequence[Scorecard]) -> bool:
+def _all_full(criterion: Criterion, cards: Sequence[Scorecard], evidence: BlocEvidence) -> bool:
     """Say whether all units have the same points, and those no less than the standard."""
-    scores = [card.criteria[criterion.id] for card in cards]
-    found = {score.points.exact for score in scores}
+    found = {_comparable_points(card, criterion.id, evidence) for card in cards}
     least = next(iter(found)) or NOTHING
-    return all(s.applies for s in scores) and len(found) == 1 and 0 < criterion.points <= least
+    return len(found) == 1 and 0 < criterion.points <= least

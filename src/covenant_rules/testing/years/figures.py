@@ -74,10 +74,8 @@ def add_deciding_figure(drawing: Drawing, year: BlocYear) -> BlocYear:
     measures = year.covenant["measures"]
     measures["spare"] = measures[model] | {"title": "Số liệu phụ"}
     measures["spare"].pop("part_of", None)
-    rows = list(year.rows)
-    for row in year.rows:
-        if row["measure"].partition("@")[0] == model:
-            rows.append(row | {"measure": row["measure"].replace(model, "spare")})
+    copied = [row for row in year.rows if row["measure"].partition("@")[0] == model]
+    rows = year.rows + [row | {"measure": row["measure"].replace(model, "spare")} for row in copied]
     name = "spare"
     limit = samples.written(tape.value(quantity), quantity)
     if quantity.unit not in IN_WORDS and tape.chance(2):
