@@ -134,7 +134,8 @@ def _evaluate(evidence: UnitEvidence) -> dict[str, Standard]:
         elif participation.counting:
             standards[part] = Standard(declared, portion, bool(applies), parent)
         else:
-            standards[part] = Standard(declared, Fraction(0), applies=False, parent=parent)
+            # A unit with nothing to assess has no part that could stand in for another.
+            standards[part] = Standard(declared, Fraction(1), applies=False, parent=parent)
     return standards
 
 
