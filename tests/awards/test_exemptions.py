@@ -2,6 +2,7 @@
 
 from fractions import Fraction
 
+import polars as pl
 import pytest
 from tests.support.deciding import HALVES, award, covenant, gets, policy, share
 
@@ -166,3 +167,14 @@ def test_the_value_of_a_mark_may_be_its_reason(mark):
     assert "W619" not in [warning.code for warning in bloc.warnings]
     with pytest.raises(cr.CovenantError, match="E519"):
         cr.load(definition, reports=[row | {mark: "yse"}])
+
+
+@pytest.mark.slow
+@SPANS
+@pytest.mark.parametrize("part", ["1.1", "1"])
+def test_a_frame_breaks_ties_alike(part, span):
+    bloc = year("rescale_sheet", span, {"an": 80, "binh": 80}, tie_breakers=[{"points": part}])
+    rows = [{"unit": report.unit, "measure": key, "value": str(value)} for report in bloc.reports for key, value in report.values.items()]
+    rows += [{"unit": "an", "measure": f"not_applicable:{mark}", "value": "yes"} for mark in bloc.reports[0].not_applicable]
+
+    assert pl.DataFrame(cr.score(bloc, pl.DataFrame(rows)))["rank"].to_list() == [1, 1]
