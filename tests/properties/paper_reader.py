@@ -74,9 +74,10 @@ class Reader:
         text = re.sub(r"exactly \d+( or exactly \d+)+", lambda names: "among " + "|".join(re.findall(r"\d+", names[0])), text)
         for words in ("the result", "the percentage"):
             text = text.replace(words, subject or "nothing")
-        self.rule, *legend = text.split(". Here ")
-        if len(legend) == 1 and "is found so" not in text and "not positive" not in text:
-            legend = legend[0].split("; ")
+        self.rule, _, legend = text.partition(". Here ")
+        # Meanings are parted by full stops where one of them has cases, and else by semicolons.
+        has_cases = ": " in legend.replace("is found so: ", "") or "not positive" in legend or ". " in legend
+        legend = legend.split(". " if has_cases else "; ") if legend else []
         self.meanings = dict(meaning.split(" ", 1) for meaning in legend)
         self.figures = figures
         self.subject = subject

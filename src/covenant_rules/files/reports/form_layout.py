@@ -32,7 +32,7 @@ from covenant_rules.compiled.covenant import (
     figures_behind,
     measures_behind,
 )
-from covenant_rules.compiled.switches import Role, at_period, role_of
+from covenant_rules.compiled.switches import at_period, role_of
 from covenant_rules.files.tabular.cells import AGREED, SELF_SCORE
 from covenant_rules.files.tabular.task_lists import SUMS
 from covenant_rules.formula.quantity import STATED_POINTS, Quantity, Unit

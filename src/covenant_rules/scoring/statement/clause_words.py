@@ -3,14 +3,23 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 
 from attrs import define, field
 
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.formula.branches import BRANCHING, branches
-from covenant_rules.formula.clauses import GUARDED, NOTHING, Amount, Cases, Clause, Each, Limit
+from covenant_rules.formula.clauses import (
+    GUARDED,
+    NOTHING,
+    Amount,
+    Case,
+    Cases,
+    Clause,
+    Each,
+    Limit,
+)
 from covenant_rules.formula.conditions import (
     ALWAYS,
     DAYS,
@@ -20,6 +29,7 @@ from covenant_rules.formula.conditions import (
     InBand,
     Joined,
     quantity_of,
+    simple_parts,
 )
 from covenant_rules.formula.quantity import ANY, BARE, IN_WORDS, POINTS, Quantity, Unit
 from covenant_rules.formula.ranges import range_of
@@ -60,14 +70,6 @@ class ClauseWords:
 
     def text(self) -> str:
         """Return the rule; it does not name its subject, and `with_letters` must follow."""
-        mentions = Counter[Node]()
-        for comparison in self.rule.comparisons:
-            if comparison.figure != self.rule.subject:
-                mentions.update(symbols(comparison.figure))
-            if isinstance(comparison, Compared):
-                mentions.update(symbols(comparison.other))
-        if max(mentions.values(), default=0) > MOST_MENTIONS:
-            self._repeated.update(mentions)
         return self._clause(self.rule.clause, self.gives)
 
     def with_letters(self, text: str) -> str:
@@ -78,7 +80,7 @@ class ClauseWords:
         if not meanings:
             return text
         has_cases = any("; " in meaning for meaning in meanings)
-        separator = ". " + self._say("where", "", "").removeprefix(". ") if has_cases else "; "
+        separator = ". " if has_cases else "; "
         return self._say("where", text, separator.join(meanings))
 
     def operand(self, node: Node, beside: Quantity = ANY) -> str:
@@ -181,12 +183,24 @@ class ClauseWords:
             elif told[-1].clause == NOTHING:
                 told.pop()
         subject = None if is_inner else self.rule.subject
+        self._note_repeated(told, subject)
         texts = []
         for case in told:
             condition = self._condition(case.condition, subject)
             texts.append(f"{condition}: {self._clause(case.clause, gives, is_inner=True)}")
         text = "; ".join(texts)
         return self._say("first_applies", text) if cases.overlap else text
+
+    def _note_repeated(self, cases: Sequence[Case], subject: Node | None) -> None:
+        mentions = Counter[Node]()
+        for case in cases:
+            for comparison in simple_parts(case.condition):
+                if comparison.figure != subject:
+                    mentions.update(symbols(comparison.figure))
+                if isinstance(comparison, Compared):
+                    mentions.update(symbols(comparison.other))
+        if max(mentions.values(), default=0) > MOST_MENTIONS:
+            self._repeated.update(mentions)
 
     def _condition(self, condition: Condition, subject: Node | None) -> str:
         if condition == ALWAYS:
@@ -223,6 +237,8 @@ class ClauseWords:
         self._in_formulas.update(symbols(node))
         others = [symbol for symbol in symbols(node) if symbol != self.rule.subject]
         has_names = not others or ("(" not in shape and shape.count("#") <= MOST_TITLES)
+        if any(symbol in self._letters for symbol in others):
+            has_names = False
 
         def part_text(part: Node) -> str:
             if isinstance(part, Constant):
