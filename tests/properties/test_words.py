@@ -52,6 +52,8 @@ def drawn_rules():
 
 OWN_RULES = (
     "points if done <= 10 else max(points - 1.5 * (done - 10), 0)",
+    "points if done <= 10 else points * max(2 - done / 10, 0)",
+    "points * bands(share, {'>= 95': 1, '80 ..< 95': 0.75, 'otherwise': 0})",
     "points if 100 * done >= 90 * due else 0",
     "points if 100 * done > 20 * due else points / 2",
     "0 if 20 * due > 100 * done or hard else points",

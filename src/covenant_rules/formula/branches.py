@@ -21,7 +21,15 @@ from covenant_rules.formula.clauses import (
     limited,
     table_cases,
 )
-from covenant_rules.formula.conditions import ALWAYS, NEVER, condition_of, in_band, joined
+from covenant_rules.formula.conditions import (
+    ALWAYS,
+    NEVER,
+    Side,
+    compared,
+    condition_of,
+    in_band,
+    joined,
+)
 from covenant_rules.formula.narrowing import as_written
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.table import Band, Table
@@ -40,7 +48,7 @@ from covenant_rules.formula.tree import (
 from covenant_rules.formula.worth import Piece, worth
 
 # Beyond so many, the cases inside a case get a letter, since all of them repeat its condition.
-MOST_INNER_CASES = 4
+MOST_INNER_CASES = 6
 BRANCHING = (Op.WHEN, Op.TABLE, *CONDITIONS)
 _AT_ZERO = Symbol("#if_zero")
 
@@ -70,10 +78,57 @@ def branches(formula: Node, *, is_inner: bool = False) -> Clause:
             if isinstance(one, Constant):
                 one, other = other, one
             if isinstance(other, Constant) and op is Op.MINIMUM:
-                return limited(branches(one, is_inner=is_inner), most=other)
+                return _held(branches(one, is_inner=is_inner), None, other)
             if isinstance(other, Constant):
-                return limited(branches(one, is_inner=is_inner), least=other)
-    return Amount(formula)
+                return _held(branches(one, is_inner=is_inner), other, None)
+    return _around_choice(formula) or Amount(formula)
+
+
+def _held(clause: Clause, least: Node | None, most: Node | None) -> Clause:
+    """Return *clause* within its limits, which stand in the one case that can reach them."""
+    if isinstance(clause, Cases):
+        cases = [evolve(case, clause=limited(case.clause, least, most)) for case in clause.cases]
+        if sum(new != old for new, old in zip(cases, clause.cases, strict=True)) <= 1:
+            return evolve(clause, cases=tuple(cases))
+    return limited(clause, least, most)
+
+
+def _around_choice(formula: Node) -> Clause | None:
+    """Return arithmetic over one choice, such as `points * share_of_band`, as the cases of that choice."""
+    choices = [node for node in arrange([formula]) if _is_branch(node) or _is_held_figure(node)]
+    if len(choices) != 1:
+        return None
+    (choice,) = choices
+    assert isinstance(choice, Apply)
+    if _is_branch(choice):
+        inner = branches(choice, is_inner=True)
+    else:
+        figure, limit = sorted(choice.args, key=lambda arg: isinstance(arg, Constant))
+        at_limit = compared(figure, Side.FROM if choice.op is Op.MINIMUM else Side.TO, limit)
+        inner = first_of([Case(at_limit, Amount(limit))], Amount(figure))
+    if not isinstance(inner, Cases):
+        return None
+    cases = []
+    for case in inner.cases:
+        if not isinstance(case.clause, Amount):
+            return None
+        try:
+            chosen = rewrite(formula, partial(_with_choice_made, choice, case.clause.formula))
+        except ZeroDivisionError:
+            return None
+        cases.append(Case(case.condition, Amount(chosen)))
+    return evolve(inner, cases=tuple(cases))
+
+
+def _with_choice_made(choice: Node, chosen: Node, node: Node) -> Node:
+    return chosen if node == choice else _folded(node)
+
+
+def _is_held_figure(node: Node) -> bool:
+    match node:
+        case Apply(Op.MINIMUM | Op.MAXIMUM, (Symbol(), Constant()) | (Constant(), Symbol())):
+            return True
+    return False
 
 
 def _ladder(formula: Node, *, is_inner: bool) -> Clause:
