@@ -36,9 +36,10 @@ def assert_round_trips(value):
 
 def test_the_example_of_the_readme(capsys):
     example = runpy.run_path(str(EXAMPLE))
-    assert capsys.readouterr().out == "1 An Bình 92.90\n2 Hòa Lợi 91.00\n"  # 57.9 + 35, 51 + 40
-    assert m.read(m.Covenant, cr.load(example["covenant"])) == example["covenant"]
-    assert EXAMPLE.read_text(encoding="utf-8").partition("\n\n")[2] in (ROOT / "README.md").read_text(encoding="utf-8")
+    assert "Total: 60\n" in capsys.readouterr().out  # 14 days are 40 % over 10
+    assert m.to_dict(m.read(m.Covenant, example["bloc"])) == m.to_dict(example["covenant"])
+    for page in ("README.md", "docs/index.md"):
+        assert EXAMPLE.read_text(encoding="utf-8").partition("\n\n")[2] in (ROOT / page).read_text(encoding="utf-8")
 
 
 @pytest.mark.slow

@@ -55,20 +55,6 @@ def test_the_tutorial_is_short():
     assert len(section("Tutorial").splitlines()) < 240
 
 
-def test_the_readme_is_true(reader, monkeypatch):
-    """The Python of the README runs: it scores a bloc, and its plugin is one that the engine loads."""
-    monkeypatch.chdir(ROOT)
-    pieces = [block for block in blocks(ROOT / "README.md") if block.language == "python"]
-    assert len(pieces) == 5
-    typed = (ROOT / "tests" / "typing" / "police_plugin.py").read_text(encoding="utf-8")
-    assert typed.endswith(pieces[1].text)  # so mypy reads it too
-    for block in pieces:
-        reader.follow(block)
-    rule = Registry.of(reader.namespace["covenant_rules_sector"]())["police.response_time"]
-    # 17.5 minutes on a target of 15: (30 - 17.5) / 15 of 10 points
-    assert rule.points("17.5", target=15, points=10) == Fraction(25, 3)
-
-
 # The language of a sheet
 
 

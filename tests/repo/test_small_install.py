@@ -42,17 +42,13 @@ def test_the_other_packages_are_absent():
     assert "No module named 'docxtpl'" in run_small("import docxtpl").stderr
 
 
-def test_the_readme_scores_a_criterion_and_a_bloc():
-    examples = [block.text for block in blocks(ROOT / "README.md") if block.language == "python"]
-    criterion = next(text for text in examples if "cr.evaluate(" in text)
-    bloc = next(text for text in examples if "cr.score(" in text)
-    statements = [line.removeprefix(">>> ") for line in criterion.splitlines() if line.startswith(">>> ")]
+def test_the_first_script_of_the_readme_runs():
+    script = next(block.text for block in blocks(ROOT / "README.md") if block.mark == "first.py")
 
-    process = run_small("\n".join([*statements, bloc]))
+    process = run_small(script)
 
     assert process.stderr == ""
-    assert "earns 30 points" in process.stdout
-    assert "1 An Bình 92.90" in process.stdout
+    assert "Total: 60" in process.stdout
 
 
 def test_a_folder_is_scored_explained_and_written_as_json():

@@ -1,13 +1,28 @@
-"""The programmer's example of the README."""
+"""The first script of the README."""
+
+from typing import Annotated
 
 import covenant_rules as cr
 from covenant_rules import model as m
+from covenant_rules.plugin import Number, Points, Quantity, Sector
 
-rate = m.Measure("Tỷ lệ đúng hạn", "percent", low=0, high=100, decimals=1)
-on_time = m.Criterion("1.1", "Hồ sơ đúng hạn", 60, rule="core.percentage", from_={"value": "rate"})
-tasks = m.Content("1", "Nhiệm vụ", 100, [on_time, m.Criterion("1.2", "Dự họp", 40, graded=1)])
-covenant = m.Covenant("khoi-xa", "2026", "Giao ước khối xã", contents=[tasks],
-                      measures={"rate": rate}, when_missing="pending", **m.USUAL)
-rows = [{"unit": "An Bình", "rate": 96.5, "1.2": 35}, {"unit": "Hòa Lợi", "rate": 85, "1.2": 40}]
-for result in cr.score(cr.load(covenant, reports=rows)):
-    print(result.rank, result.unit, result.decimal)  # 1 An Bình 92.90, 2 Hòa Lợi 91.00
+office = Sector("office", vi="Văn phòng", en="Office", api=1)
+Days = Annotated[Number, Quantity("day", low=0, high=90)]
+
+@office.rule(vi="Thời gian trả lời", en="Time to reply", better="lower")
+def reply_time(days: Days, /, *, points: Points) -> Points:
+    if days <= 10:
+        return points
+    return points * max(2 - days / 10, 0)
+
+petitions = m.Criterion("1.1", "Petitions", 100, rule=reply_time, from_={"days": "days"})
+covenant = m.Covenant(
+    "communes", "2026", "Covenant of 2026", contents=[m.Content("1", "Tasks", 100, [petitions])],
+    measures={"days": m.Measure("Days to reply", "day", low=0, high=90)}, when_missing="pending", **m.USUAL,
+)
+bloc = cr.load(covenant, reports=[{"unit": "An Bình", "days": 14}, {"unit": "Hòa Lợi", "days": None}])
+standings = cr.score(bloc)
+
+print(cr.questions(bloc, "An Bình", language="en")[0].rows[-1].how)  # the words that the units sign
+print(standings["An Bình"].ledger.text("en"))
+print("Hòa Lợi, without its figure:", standings["Hòa Lợi"].card.total)
