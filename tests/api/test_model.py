@@ -21,7 +21,12 @@ KINDS = {"covenant": m.Covenant, "registrations": m.Registrations, "awards": m.A
 
 @pytest.fixture(scope="module")
 def covenant():
-    return runpy.run_path(str(EXAMPLE))["covenant"]
+    rate = m.Measure("Tỷ lệ đúng hạn", "percent", low=0, high=100, decimals=1)
+    on_time = m.Criterion("1.1", "Hồ sơ đúng hạn", 60, rule="core.percentage", from_={"value": "rate"})
+    tasks = m.Content("1", "Nhiệm vụ", 100, [on_time, m.Criterion("1.2", "Dự họp", 40, graded=1)])
+    return m.Covenant(
+        "khoi-xa", "2026", "Giao ước khối xã", contents=[tasks], measures={"rate": rate}, when_missing="pending", **m.USUAL
+    )
 
 
 def with_criteria(covenant, *criteria):

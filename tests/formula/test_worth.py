@@ -56,8 +56,8 @@ SAID = {  # the line, its measure and effect, and what a person would say of it
         {"unit": COUNT}, "bằng 0: 10 điểm; từ 1 trở lên: 0 điểm", "exactly 0: 10 points; 1 or more: 0 points",
     ),
     "core.declining, with: {each: 2}, from: {count: x}": (
-        {"unit": COUNT}, "10 điểm, mỗi trường hợp trừ 2 điểm, thấp nhất 0 điểm",
-        "10 points, minus 2 points for each case, at least 0 points",
+        {"unit": COUNT}, "10 điểm, mỗi trường hợp bớt 2 điểm, thấp nhất 0 điểm",
+        "10 points, 2 points less for each case, at least 0 points",
     ),
     "core.yes_no, with: {yes: 0, no: 1.5}, from: {met: x}": (
         {"unit": "yes_no", "effect": "penalty"}, "không: trừ 1,5 điểm", "no: minus 1.5 points",
@@ -71,7 +71,8 @@ SAID = {  # the line, its measure and effect, and what a person would say of it
         "plus 1 point for each 3 % of that mark below 20 %, a part of a step counting for nothing",
     ),
     "core.graded, with: {step: 0.5}, from: {given: x}": (
-        {"unit": "points, low: 0, high: 10, decimals: 1"}, "tính theo điểm được chấm", "the points that were given",
+        {"unit": "points, low: 0, high: 10, decimals: 1"}, "tính theo điểm được chấm, từ 0 đến điểm chuẩn",
+        "the points that were given, from 0 to the standard",
     ),
     "core.target_met, with: {target: 1500000000, better: higher}, from: {actual: x}": (  # its title gives the unit
         {"unit": "money, low: 0, high: 9000000000"}, "từ 1.500.000.000 trở lên: 10 điểm; dưới 1.500.000.000: 0 điểm",

@@ -155,7 +155,7 @@ def full_terms():
     "sentence",
     [
         "If a figure is missing, that line gives and takes nothing; but in 1.1 (line 3, penalty), 1.3, 1.4, the points wait for it; but in 2.2, the unit gets no",
-        "Binh: scored, but not ranked; registered on 2026-02-01; post clerk (H1), head (H2)",
+        "that ask for no rank; registered on 2026-02-01; post clerk (H1), head (H2)",
         "merged from East, west (40 %)",
         "Units are ranked by the total before rounding, highest first",
         "units that are still equal share a rank (1, 1, 2)",

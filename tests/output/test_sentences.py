@@ -158,7 +158,7 @@ def test_the_formula_of_a_plugin_says_what_it_does_to_the_points():
     ]
     (page, *_) = cr.questions(ledger(lines, {"done": 1}, tourism()).bloc, "a")
     assert (
-        "Điểm trừ = “Done” × a, tối đa 5 điểm. Trong đó: a tính như sau: “Grave” là có: 2; “Grave” là không: 1"
+        "“Grave” là có: điểm trừ = “Done” × 2; “Grave” là không: điểm trừ = “Done”; mọi trường hợp tối đa 5 điểm"
         in " ".join(row.how for row in page.rows)
     )
 
@@ -186,7 +186,7 @@ def test_a_working_ends_on_the_step_of_its_line():
 
     text = sentence(ledger(line, {"done": 7, "due": 9}))
 
-    assert text.endswith("10 × 77.78 / 100 ≈ 7.78; rounded half up to a multiple of 0.25 points, which gives 7.75.")
+    assert text.endswith("10 × 77.78 / 100 ≈ 7.78; rounded to a multiple of 0.25 points, half up, which gives 7.75.")
 
 
 def test_a_stored_ledger_still_speaks():

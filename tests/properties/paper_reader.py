@@ -13,11 +13,11 @@ from covenant_rules.formula.rounding import logarithm, root
 NUMBER = r"−?\d+(?:\.\d+)?(?:/\d+)?"
 UNITS = r"(?: (?:%|percentage points?|points?|days?|min|h|km²|levels?|case)(?![\w]))"
 ROUNDINGS = {
-    "rounded half up": lambda x: math.floor(abs(x) + Fraction(1, 2)) * (1 if x > 0 else -1),
-    "rounded half to even": round,
+    "half up": lambda x: math.floor(abs(x) + Fraction(1, 2)) * (1 if x > 0 else -1),
+    "half to even": round,
     "cut off": math.trunc,
-    "rounded down": math.floor,
-    "rounded up": math.ceil,
+    "always down": math.floor,
+    "always up": math.ceil,
 }
 DAY_WORDS = {
     r"on (\S+) or later": r"\1 or more",
@@ -76,7 +76,7 @@ class Reader:
             text = text.replace(words, subject or "nothing")
         self.rule, _, legend = text.partition(". Here ")
         # Meanings are parted by full stops where one of them has cases, and else by semicolons.
-        has_cases = ": " in legend.replace("is found so: ", "") or "not positive" in legend or ". " in legend
+        has_cases = re.search(r"is found so: [^;]*: |not positive|\. ", legend)
         legend = legend.split(". " if has_cases else "; ") if legend else []
         self.meanings = dict(meaning.split(" ", 1) for meaning in legend)
         self.figures = figures
@@ -99,14 +99,8 @@ class Reader:
             holding += [then for when, then in pairs if when == "otherwise"]
             sign, size = self.amount(holding[0]) if holding else (1, 0)
         for limit in limits:
-            if "minus" not in text or "penalty" in text or sign > 0 or self.is_penalty(text):
-                size = self.limited(size, limit)
-            else:
-                sign, size = 1, self.limited(-size, limit)
+            size = self.limited(size, limit)
         return sign * size
-
-    def is_penalty(self, text):
-        return self.figures.get("is penalty") and text in self.rule
 
     def limited(self, size, limits):
         for kind, limit in re.findall(r"at (least|most) ([^,]+)", limits):
@@ -125,7 +119,7 @@ class Reader:
             return 1, Fraction(text == "vetoed")
         sign = -1 if text.startswith(("minus", "penalty")) else 1
         text = re.sub(r"^(plus |minus |\w+ = |equal to |exactly )", "", text)
-        return sign, self.number(text.replace("the points that were given", self.subject or ""))
+        return sign, self.operation(text.replace("the points that were given", self.subject or ""))
 
     def steps(self, text):
         is_whole = text.endswith("counting for nothing")
@@ -144,7 +138,7 @@ class Reader:
         per_step = self.number(re.sub(r"^(plus|minus) | (more|less)$| of those points", "", rate))
         if "of those points" in rate:
             per_step *= size / 100
-        is_taken = base and (rate.startswith("minus") or rate.endswith("less"))
+        is_taken = base and rate.endswith("less")
         return sign, size + (math.floor(count) if is_whole else count) * per_step * (-1 if is_taken else 1)
 
     def holds(self, text, subject):
@@ -196,9 +190,9 @@ class Reader:
             return root(self.number(parts[2]), int(parts[1]), int(parts[3]))
         if parts := re.fullmatch(r"the natural logarithm of (.+), rounded to (\d+) decimal places", text):
             return logarithm(self.number(parts[1]), int(parts[2]))
-        if parts := re.fullmatch(r"(.+), (.+) to (?:a whole number|(-?\d+) decimal places)", text):
-            scale = Fraction(10) ** int(parts[3] or 0)
-            return ROUNDINGS[parts[2]](self.number(parts[1]) * scale) / scale
+        if parts := re.fullmatch(r"(.+), rounded to (?:a whole number|(-?\d+) decimal places), (.+)", text):
+            scale = Fraction(10) ** int(parts[2] or 0)
+            return ROUNDINGS[parts[3]](self.number(parts[1]) * scale) / scale
         if parts := re.fullmatch(r"(.+) / (.+), counted as (.+) where the divisor is 0", text):
             part, whole, if_zero = map(self.number, parts.groups())
             return part / whole if whole else if_zero

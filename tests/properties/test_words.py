@@ -207,7 +207,6 @@ def test_a_reader_of_the_words_alone_finds_the_points(covenants):
         words = ClauseWords(rule, names, line.effect, "en")
         text = words.with_letters(words.text())
         figures = {names[symbol]: values[symbol] for symbol in names}
-        figures["is penalty"] = line.effect is Effect.PENALTY
         answers = {
             symbol.quantity.format(Fraction(number), "en"): number
             for symbol in names

@@ -79,7 +79,7 @@ class Each:
         if self.step != tree.ONE:
             count = quotient(count, self.step)
         if self.is_whole:
-            count = tree.rounded(count, 0, RoundingMode.FLOOR)
+            count = tree.rounded(count, 0, RoundingMode.DOWN)
         points: Node = Apply(Op.MULTIPLY, (count, self.rate))
         if self.is_of_base:
             points = quotient(Apply(Op.MULTIPLY, (points, self.base)), HUNDRED)

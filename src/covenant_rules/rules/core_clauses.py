@@ -38,7 +38,7 @@ def _times(points: Node, factor: Node) -> Node:
 
 
 def _minus(value: Node, other: Node) -> Node:
-    return Apply(Op.SUBTRACT, (value, other))
+    return value if other == ZERO else Apply(Op.SUBTRACT, (value, other))
 
 
 def _can_be(figure: Node, side: Side, limit: Node) -> bool:

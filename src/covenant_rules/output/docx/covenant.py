@@ -81,12 +81,7 @@ def write_covenant(year: Year) -> bytes:
             f"{period.title.in_(language)} ({format_points(period.weight, language)})"
             for period in covenant.periods
         ),
-        rounding=year.say(
-            key_for_count("rounding", covenant.rounding.decimals),
-            say(f"choices.rounding.mode.{covenant.rounding.mode}", language),
-            covenant.rounding.decimals,
-            _rounded_levels(year),
-        ),
+        rounding=_rounding_text(year),
         registered=[f"{award}: {'; '.join(names)}" for award, names in year.registered_awards()],
         decisions=list(agreed_terms(year)),
         targets=targets,
@@ -132,6 +127,15 @@ def _terms(year: Year, node: Covenant | Content | Criterion) -> str:
         if node.not_applicable is not None:
             terms.append(year.say("if_exempt", year.say(f"exempt_{node.not_applicable}")))
     return upper_first("; ".join(terms))
+
+
+def _rounding_text(year: Year) -> str:
+    rounding = year.standings.covenant.rounding
+    mode = say(f"choices.rounding.mode.{rounding.mode}", year.language)
+    if not rounding.decimals:
+        return year.say("rounding_whole", mode, _rounded_levels(year))
+    key = key_for_count("rounding", rounding.decimals)
+    return year.say(key, mode, rounding.decimals, _rounded_levels(year))
 
 
 def _rounded_levels(year: Year) -> str:

@@ -24,12 +24,16 @@ from covenant_rules.compiled.covenant import (
     measures_behind,
 )
 from covenant_rules.compiled.switches import Role
+from covenant_rules.files.links.history import conditions_of
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.table import Band
 from covenant_rules.model.caps import OF_MEASURES
+from covenant_rules.model.conditions import Measured
+from covenant_rules.model.policy import Policy
 from covenant_rules.model.terms import ALWAYS, Combine, Dates, NotApplicable, Unknown, rounds_total
 from covenant_rules.output.docx.year import Year
 from covenant_rules.output.wording.ties import LESS_IS_BETTER, breaker_title
+from covenant_rules.scoring.statement.figure_methods import figure_texts
 from covenant_rules.scoring.statement.numbers import format_band, format_figure, format_number
 from covenant_rules.scoring.statement.titles import (
     bare_title,
@@ -56,6 +60,7 @@ def general_terms(year: Year) -> list[str]:
         terms.targets(),
         terms.members(),
         terms.ranks(),
+        terms.definitions(),
     )
     paragraphs = (". ".join(sentences) for sentences in subjects)
     return [paragraph for paragraph in paragraphs if paragraph]
@@ -71,6 +76,12 @@ def total_name(covenant: Covenant, language: Language, *, is_rounded: bool) -> s
 def day_text(day: date, language: Language) -> str:
     """Return a day as figures print it."""
     return format_figure(Fraction(day.toordinal()), DAY, language)
+
+
+def _asks_months(policy: Policy) -> bool:
+    return any(
+        isinstance(part, Measured) and part.what == "months" for part in conditions_of(policy)
+    )
 
 
 def _span_text(days: Dates, language: Language) -> str:
@@ -134,6 +145,8 @@ class _GeneralTerms:
         if covenant.scale is not None:
             yield self.say("scale", format_number(covenant.scale, self.year.language))
         yield self.say("sum", "" if is_summed else self.say("unless_combined"))
+        if self._is_looked_at(Effect.BONUS) or self._is_looked_at(Effect.PENALTY):
+            yield self.say("sides")
         if any(node.weight != 1 for node in covenant.nodes.values()):
             yield self.say("weights")
         yield self.say("no_other_limits")
@@ -153,6 +166,22 @@ class _GeneralTerms:
         if policy is not None:
             names.add(Effect.BONUS)  # a condition may ask for the total without it
         return effect in self.effects and not names.isdisjoint({effect, "net_low", "net_high"})
+
+    def definitions(self) -> Iterator[str]:
+        """Yield how the figures come about that only a tie-breaker or a condition reads."""
+        covenant = self.covenant
+        policy = self.year.standings.bloc.awards
+        names = [breaker.node or "" for breaker in covenant.ranking.tie_breakers if breaker.source]
+        names += policy.measures if policy else ()
+        figures = (covenant.computed.get(name.partition("@")[0]) for name in names)
+        sources = [figure.source for figure in figures if figure is not None]
+        of_lines = [source for line in covenant.lines for source in line.sources.values()]
+        told = set(figure_texts(of_lines, covenant, self.year.language))
+        yield from (
+            text for text in figure_texts(sources, covenant, self.year.language) if text not in told
+        )
+        if policy is not None and _asks_months(policy):
+            yield self.say("months")
 
     def dates(self) -> Iterator[str]:
         covenant = self.covenant

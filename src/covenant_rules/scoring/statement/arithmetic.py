@@ -110,7 +110,9 @@ def operation_text(node: Apply, operands: list[str], language: Language) -> str:
     match node.op, node.data:
         case Op.ROUND, (decimals, mode):
             key = "clauses.round" if decimals else "clauses.round_whole"
-            return say(key, language, *operands, say(f"ledger.{mode}", language), decimals)
+            return say(
+                key, language, *operands, say(f"choices.rounding.mode.{mode}", language), decimals
+            )
         case Op.ROOT, (degree, decimals):
             return say("clauses.root", language, *operands, degree, decimals)
         case Op.LOGARITHM, decimals:

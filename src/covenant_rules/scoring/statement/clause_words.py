@@ -87,6 +87,8 @@ class ClauseWords:
         """Return a number, a figure by its name, or a formula."""
         if isinstance(node, Constant):
             return format_figure(node.value, quantity_of(node, beside), self.language, exactly=True)
+        if isinstance(node, Symbol) and node == self.rule.subject:
+            return self._say("the_day" if node.quantity.unit is Unit.DATE else "result")
         if isinstance(node, Symbol):
             return self._letter(node) if node in self._repeated else self.names[node]
         return self._formula(node)
@@ -124,6 +126,8 @@ class ClauseWords:
             return self.operand(node, gives or POINTS)
         if gives is not None:
             return self._say("formula_value", self._formula(node))
+        if isinstance(node, Apply) and node.op is Op.ROUND:
+            return self._say(f"formula_{self.effect}", self._operation(node))
         if node == self.rule.subject and quantity_of(node).unit is Unit.POINTS:
             return self._say(f"given_{self.effect}")
         return self._say(f"formula_{self.effect}", self._formula(node))
@@ -133,13 +137,12 @@ class ClauseWords:
         rate = self._size(each.rate, gives)
         if each.is_of_base:
             rate = self._say("of_base", self.operand(each.rate, PERCENT))
-        is_award = self.effect is Effect.AWARD
+        # Only a penalty "deducts" and only a bonus "adds", since caps and tie-breakers count those alone.
+        verb = "earns" if self.effect is Effect.AWARD else str(self.effect)
         if each.is_taken:
-            verb = "penalty" if is_award else "less"
+            verb = "less"
         elif each.base != ZERO:
-            verb = "more"
-        else:
-            verb = "earns" if is_award else self.effect
+            verb = f"more_{self.effect}"
         values = [self._say(verb, rate), self._step(each, quantity)]
         key = "each"
         if each.start is not None:
@@ -158,7 +161,8 @@ class ClauseWords:
         if each.is_relative:
             return self._say("of_start", self.operand(each.step, PERCENT))
         if each.step == ONE and quantity.unit is Unit.COUNT:
-            return self._say("case") if each.start is None else f"1 {self._say('case')}"
+            noun = self._counted_noun(each.figure)
+            return noun if each.start is None else f"1 {noun}"
         if quantity.unit is Unit.LEVEL and isinstance(each.step, Constant):
             key = key_for_count("sentences.levels", each.step.value)
             return say(key, self.language, format_number(each.step.value, self.language))
@@ -173,6 +177,13 @@ class ClauseWords:
             return step.removeprefix("1 ")
         return step
 
+    def _counted_noun(self, figure: Node) -> str:
+        """Return what one of a count is called: a month where its title counts months, and else a case."""
+        title = self.names[figure] if isinstance(figure, Symbol) else ""
+        counted = title.strip("“").lower().removeprefix(self._say("number_of")).partition(" ")[0]
+        nouns = self._say("counted_in").split()
+        return next((noun for noun in nouns if counted in (noun, f"{noun}s")), self._say("case"))
+
     def _cases(self, cases: Cases, gives: Quantity | None, *, is_inner: bool) -> str:
         told = list(cases.cases)
         if gives is None and self.effect is not Effect.AWARD:
@@ -182,8 +193,10 @@ class ClauseWords:
                 told = [case for case in told if case.clause != NOTHING] or told
             elif told[-1].clause == NOTHING:
                 told.pop()
-        subject = None if is_inner else self.rule.subject
-        self._note_repeated(told, subject)
+        # The subject goes unnamed only where every case is about it.
+        figures = {part.figure for case in told for part in simple_parts(case.condition)}
+        subject = self.rule.subject if not is_inner and figures == {self.rule.subject} else None
+        self._note_repeated(told)
         texts = []
         for case in told:
             condition = self._condition(case.condition, subject)
@@ -191,14 +204,15 @@ class ClauseWords:
         text = "; ".join(texts)
         return self._say("first_applies", text) if cases.overlap else text
 
-    def _note_repeated(self, cases: Sequence[Case], subject: Node | None) -> None:
+    def _note_repeated(self, cases: Sequence[Case]) -> None:
         mentions = Counter[Node]()
         for case in cases:
             for comparison in simple_parts(case.condition):
-                if comparison.figure != subject:
-                    mentions.update(symbols(comparison.figure))
+                mentions.update(symbols(comparison.figure))
                 if isinstance(comparison, Compared):
                     mentions.update(symbols(comparison.other))
+        if self.rule.subject is not None:
+            del mentions[self.rule.subject]
         if max(mentions.values(), default=0) > MOST_MENTIONS:
             self._repeated.update(mentions)
 
@@ -206,10 +220,7 @@ class ClauseWords:
         if condition == ALWAYS:
             return self._say("otherwise")
         if isinstance(condition, Joined):
-            is_about_subject = all(
-                getattr(part, "figure", None) == subject for part in condition.members
-            )
-            members = self._members(condition, subject if is_about_subject else None)
+            members = self._members(condition, subject)
             return self._say("and" if condition.is_all else "or").join(members)
         quantity = quantity_of(condition.figure)
         if isinstance(condition, InBand):
@@ -244,13 +255,14 @@ class ClauseWords:
             if isinstance(part, Constant):
                 is_per_cent = self.rule.is_stated and part.quantity.unit is Unit.PERCENT
                 return self.operand(part, PERCENT if is_per_cent else ANY)
-            if not isinstance(part, Symbol) or not has_names:
+            if not isinstance(part, Symbol):
                 return self._letter(part)
-            if part == self.rule.subject and part.quantity.unit is Unit.PERCENT:
-                return self._say("result" if self.rule.is_stated else "percentage")
-            if self._remark_is_needed(part):
+            is_subject = part == self.rule.subject
+            if is_subject and part.quantity.unit is Unit.PERCENT and not self.rule.is_stated:
+                return self._say("percentage")
+            if self._remark_is_needed(part) or not (is_subject or has_names):
                 return self._letter(part)
-            return self._say("result") if part == self.rule.subject else self.operand(part)
+            return self.operand(part)
 
         return arithmetic(node, part_text, _divides)
 
@@ -318,11 +330,9 @@ def amount_text(points: Fraction, effect: Effect, language: Language) -> str:
     """Return a fixed number of points as what it does to the total."""
     if effect is Effect.VETO:
         return say("clauses.vetoed" if points > 0 else "clauses.not_vetoed", language)
-    if points < 0:
-        effect = Effect.PENALTY
-    if not points:
+    if points <= 0:
         effect = Effect.AWARD
-    size = format_figure(abs(points), POINTS, language, exactly=True)
+    size = format_figure(points, POINTS, language, exactly=True)
     return say(f"clauses.{effect}", language, size)
 
 

@@ -17,10 +17,11 @@ from covenant_rules.formula.tree import Apply, Constant, Node, Symbol
 from covenant_rules.model.terms import Rounding
 from covenant_rules.scoring.evidence import ON, UnitEvidence
 from covenant_rules.scoring.statement.computed_figures import applications_in
+from covenant_rules.scoring.statement.figure_methods import terms_text
 from covenant_rules.scoring.statement.figure_names import FigureNames, bloc_name
 from covenant_rules.scoring.statement.indicators import Basis
 from covenant_rules.scoring.statement.line_clauses import GRADED, LineClause, clause_in
-from covenant_rules.scoring.statement.methods import Method, terms_text
+from covenant_rules.scoring.statement.methods import Method
 from covenant_rules.scoring.statement.numbers import (
     format_figure,
     format_number,
@@ -129,7 +130,9 @@ def _working(
     if multiple == points:
         return text
     step = format_figure(line.round_to, POINTS, language)
-    rounding = say("clauses.rounded", language, say(f"ledger.{mode}", language), step)
+    rounding = say(
+        "clauses.rounded", language, say(f"choices.rounding.mode.{mode}", language), step
+    )
     return say("clauses.gives", language, f"{text}; {rounding}", format_number(multiple, language))
 
 

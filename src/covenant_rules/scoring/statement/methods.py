@@ -2,29 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
-from string import Formatter
 
 from attrs import frozen
 
-from covenant_rules.compiled.covenant import (
-    Computed,
-    Covenant,
-    Criterion,
-    Effect,
-    Item,
-    Line,
-    Source,
-)
+from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Item, Line
 from covenant_rules.formula.clauses import Amount, Limit, points_of
-from covenant_rules.formula.quantity import ANY, POINTS, Quantity, Unit
+from covenant_rules.formula.quantity import POINTS, Quantity, Unit
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.table import Band
-from covenant_rules.formula.tree import Apply, Constant, Node, Symbol
+from covenant_rules.formula.tree import Constant
 from covenant_rules.model.terms import ALWAYS, NO_MAXIMUM, Combine
-from covenant_rules.scoring.statement.clause_words import ClauseWords
-from covenant_rules.scoring.statement.figure_names import FigureNames, computed_under
+from covenant_rules.scoring.statement.figure_methods import (
+    figure_texts,
+    open_settings,
+    terms_text,
+    words_for,
+)
+from covenant_rules.scoring.statement.figure_names import FigureNames
 from covenant_rules.scoring.statement.line_clauses import (
     GRADED,
     NO_TARGETS,
@@ -70,7 +66,7 @@ class Method:
             for line in self.criterion.lines
             for source in self._clause(line).figures.values()
         )
-        paragraphs += map(self._figure_text, computed_under(sources, self.covenant))
+        paragraphs += figure_texts(sources, self.covenant, self.language)
         return [_capital(text) for text in paragraphs if text]
 
     def listed(self, without: Iterable[Line] = ()) -> str:
@@ -162,7 +158,7 @@ class Method:
     def line_text(self, line: Line, remarks: Sequence[str] = ()) -> str:
         """Return the rule of *line*, for a place where its subject is named already."""
         rule = self._clause(line)
-        words = self._words(line, rule)
+        words = words_for(line, rule, self.covenant, self.language)
         text = self._terms(line) or self._plain(line, rule) or words.text()
         remarks = [*self._remarks(line), *remarks]
         if remarks and "; " in text:  # they hold for every case, not for the last alone
@@ -174,11 +170,6 @@ class Method:
             own_name = line_title(self.covenant, line.id).in_(self.language)
             text = f"{text} ({self._say('is_the_part', own_name)})"
         return words.with_letters(text)
-
-    def _words(self, line: Line, rule: LineClause, gives: Quantity | None = None) -> ClauseWords:
-        names = FigureNames(self.covenant, self.language)
-        by_symbol = {symbol: names.name(source) for symbol, source in rule.figures.items()}
-        return ClauseWords(rule, by_symbol, line.effect, self.language, gives)
 
     def _plain(self, line: Line, rule: LineClause) -> str:
         """Return the standard itself, or a mark up to it, as the column of points beside it leaves them."""
@@ -192,36 +183,27 @@ class Method:
             and isinstance(rule.clause, Limit)
             and rule.clause.most == standard
         ):
-            return self._say("given_award")
+            return self._say("mark")
         return ""
 
     def _terms(self, line: Line) -> str:
         """Return the terms that the author of the rule wrote, with the line's standard points and cap."""
-        terms = terms_text(line, self._open_settings(line), self.language)
+        terms = terms_text(
+            line, open_settings(line, self.covenant, self.language, self.targets), self.language
+        )
         if terms and line.rule.takes_points:
-            terms = self._say("terms", terms, self._points(line.points))
+            terms = self._say("terms", terms, format_number(line.points, self.language))
         if terms and line.effect is not Effect.AWARD:
             terms = self._say(f"group_of_{line.effect}", terms)
         if terms and line.at_most is not None:
             terms = self._say("in_every_case", terms, self._say("most", self._points(line.at_most)))
         return terms
 
-    def _open_settings(self, line: Line) -> dict[str, Fraction | str]:
-        """Return the registered value, or else the name, of each setting that the covenant does not fix."""
-        names = FigureNames(self.covenant, self.language)
-        settings: dict[str, Fraction | str] = {}
-        for name, bound in line.bound.items():
-            if (line.id, name) in self.targets:
-                settings[name] = self.targets[line.id, name]
-            elif isinstance(bound, Symbol | Apply):
-                settings[name] = names.name(Source(bound, ANY))
-        return settings
-
     def _remarks(self, line: Line) -> Iterator[str]:
         if line.rule.id == GRADED and line.points == NO_MAXIMUM != self.criterion.points:
             yield say(f"reading.entered_{line.effect}", self.language)
         if line.round_to is not None:
-            mode = say(f"ledger.{self.covenant.rounding.mode}", self.language)
+            mode = say(f"choices.rounding.mode.{self.covenant.rounding.mode}", self.language)
             yield self._say("rounded", mode, self._points(line.round_to))
         if line.only_if is not None:
             yield self.gate(line)
@@ -264,23 +246,6 @@ class Method:
         points = (points_of(open_ended.clause, {figure: value}) for value in beyond)
         return len({value if cap is None else min(value, cap) for value in points}) > 1
 
-    def _figure_text(self, figure: Computed) -> str:
-        """Return how a computed measure comes about."""
-        names = FigureNames(self.covenant, self.language)
-        name = f"“{bare_title(figure.title.in_(self.language))}”"
-        line = figure.application
-        if line is None:
-            return self._say("figure_is", name, names.making(figure.source))
-        rule = self._clause(line)
-        terms = terms_text(line, self._open_settings(line), self.language)
-        if terms:
-            return f"{name}: {terms}"
-        words = self._words(line, rule, figure.source.quantity)
-        text = words.text()
-        if rule.subject is not None:
-            name = self._say("figure_by", name, words.operand(rule.subject))
-        return words.with_letters(f"{name}: {text}")
-
 
 def stands_alone(line: Line, criterion: Criterion) -> bool:
     """Return whether the points of *line* are simply added, so that it can be told beside its figure."""
@@ -288,27 +253,6 @@ def stands_alone(line: Line, criterion: Criterion) -> bool:
     is_combined = len(awards) > 1 and criterion.combine is not Combine.SUM
     is_own_item = any(item is line for item in criterion.items)
     return is_own_item and not (is_combined and line.effect is Effect.AWARD)
-
-
-def terms_text(line: Line, settings: Mapping[str, Fraction | str], language: Language) -> str:
-    """Return how *line* scores in the words of its rule's author; "" if there are none, or a setting is open.
-
-    *settings* has the value or the name of those that the covenant does not fix.
-    """
-    if line.rule.terms is None:
-        return ""
-    terms = line.rule.terms.in_(language)
-    texts = {}
-    for setting in line.rule.settings:
-        bound: Fraction | Node | object = settings.get(setting.name, line.bound.get(setting.name))
-        value = bound.value if isinstance(bound, Constant) else bound
-        if isinstance(value, Fraction):
-            quantity = line.sources.get(setting.like or "", setting).quantity
-            texts[setting.name] = format_figure(value, quantity, language)
-        elif isinstance(value, str):
-            texts[setting.name] = value
-    named = {name for _, name, _, _ in Formatter().parse(terms) if name}
-    return terms.format_map(texts) if named <= texts.keys() else ""
 
 
 def _under(subject: str, rule: str) -> str:
