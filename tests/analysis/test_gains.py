@@ -209,6 +209,13 @@ def test_a_measure_of_one_value_need_not_be_reported(answer):
     assert found[Wish.POINT].after == 70
 
 
+def test_points_that_would_come_with_a_veto_are_neither_advised_nor_denied(tmp_path):
+    award = "award: core.achievement, with: {target: 80}, from: {actual: n}"
+    veto = "veto: core.banded, with: {table: {'> 60': 1, '<= 60': 0}}, from: {value: n}"
+    found = gains_of(tmp_path, one_criterion(award, veto, measures={"n": COUNT}), "a,final,n,60,")
+    assert (found.gains, found.stopped, found.unproved["n"][1]) == ((), (), Unproved.VETO)
+
+
 def test_zero_tolerance_asks_for_none(answer):
     sheet = one_criterion("award: core.none_allowed, from: {count: n}", measures={"n": COUNT})
     found = answer(sheet, "a,final,n,2,", "n")[Wish.POINT]

@@ -65,6 +65,7 @@ class Unproved(StrEnum):
     GRAIN = "grain"  # its values have no smallest step or no limits
     MISSING = "missing"  # other evidence, on which the total depends, is missing
     GIVEN = "given"  # it is a plan, a target, a whole or the like, which the unit does not choose
+    VETO = "veto"  # a veto rests on it too, and values that bring one are never advised
 
 
 @frozen
@@ -202,6 +203,8 @@ def _formulas_of(bench: Bench, measure: str) -> list[Node] | None:
 
 def _why_unproved(lever: Lever, formulas: Sequence[Node]) -> Unproved | None:
     """Return why the search may miss a value of *lever*, or None where it cannot."""
+    if any(check.code == Effect.VETO for _, check in lever.dependents.checks):
+        return Unproved.VETO
     doubt = None
     if lever.dependents.aggregates:
         doubt = Unproved.COMPARED

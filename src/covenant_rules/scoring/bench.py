@@ -14,7 +14,7 @@ from typing import Any
 from attrs import evolve, frozen
 
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.compiled.covenant import Covenant, Line, measures_behind
+from covenant_rules.compiled.covenant import Covenant, Effect, Line, measures_behind
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import Role, in_period, role_of
 from covenant_rules.formula import rationals
@@ -202,7 +202,7 @@ def _checks_by_measure(_: Covenant, compiled: Compiled) -> Mapping[str, Sequence
     """Return the checks that each measure has a part in. A veto is one: no advice may bring it about."""
     covenant = compiled.covenant
     vetoes = [
-        ValueCheck("veto", line, node, NOT_POSITIVE, None, rationals.ZERO, None)
+        ValueCheck(Effect.VETO, line, node, NOT_POSITIVE, None, rationals.ZERO, None)
         for line, node in compiled.formula.vetoes.items()
     ]
     checks = defaultdict(list)
