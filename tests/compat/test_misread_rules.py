@@ -74,6 +74,19 @@ def test_a_record_of_a_missed_float_or_name_verifies_and_names_only_the_wrong_ru
     assert today["hamlets.by_name"].points("tốt", points=5) == 5
 
 
+def test_a_record_of_a_missed_holiday_verifies_and_names_only_that_rule(install):
+    """A report came a day after a deadline on a holiday. The release gave 0 + 9 points; right are 10 + 9."""
+    install("posts", (HERE / "posts.py.txt").read_text(encoding="utf-8"))
+
+    verification = cr.verify((HERE / "posts-7a01b04.json").read_bytes())
+
+    assert verification.standings["a"].total == 9
+    warned = [found.values for found in verification.warnings if found.code == "W344"]
+    named = [(values["rule"].en, values["name"].en) for values in warned]
+    assert named == [("posts.on_time@1", "day-equals-its-date")]
+    assert cr.Registry.discover()["posts.on_time"].points("2026-09-03", "2026-09-02", points=10) == 10
+
+
 def test_the_committed_fingerprint_of_a_rule_with_int_still_holds(install):
     install("hamlets", HAMLETS)
     committed = cr.verify((HERE / "hamlets-8a8e2ef.json").read_bytes()).record.parts["rules"]

@@ -1,6 +1,6 @@
 """Reads a rule as earlier releases did, so that their records and committed fingerprints still hold.
 
-Before 0.4.0 they traced the function itself: a float was no decimal, a level no name, and `int(x)` took a path for
+Up to 0.4.0 a day equalled no date. Before 0.4.0 they traced the function itself: a float was no decimal, a level no name, and `int(x)` took a path for
 each value. Before 0.3.0 they called it once, on symbols that refused every branch, and never compared the formula
 with the function.
 """
@@ -67,10 +67,12 @@ def _read_or_none(function: Callable[..., object], **manner: Any) -> Reading | N
 def former_readings(function: Callable[..., object]) -> Iterator[tuple[Reading, str | None]]:
     """Yield what earlier releases made of *function*, each with the correction that ended it.
 
-    The first reading needs none: it has another formula than today's, but the same values.
+    The first two need none: they have today's formula, or another with the same values.
     """
     manners: list[tuple[dict[str, Any], str | None]] = [
+        ({}, None),
         ({"int_paths": IntPaths.ALWAYS}, None),
+        ({"knows_days": False}, "day-equals-its-date"),
         ({"literally": True}, "rule-means-what-is-written"),
         ({"former_tracer": _trace_once}, "rule-equals-python"),
     ]

@@ -12,6 +12,7 @@ from itertools import chain, repeat
 from typing import Any, ParamSpec, TypeVar, cast
 
 from covenant_rules.formula.copying import Copier, as_declared, is_of_the_library
+from covenant_rules.formula.days import type_of
 from covenant_rules.formula.expression import Expression
 from covenant_rules.formula.levels import Level, no_such_level, number_of_level
 from covenant_rules.formula.quantity import Quantity, Unit
@@ -77,7 +78,8 @@ class _Caller:
 
         def figure(value: object, parameter: Parameter | None) -> object:
             given = _argument(value, parameter, reader)
-            return value if keeps_ints and type(value) is int and type(given) is Written else given
+            is_plain_int = type(value) is int and type(given) is Written and type_of(given) is None
+            return value if keeps_ints and is_plain_int else given
 
         figures = list(map(figure, args, positional))
         settings = {name: figure(value, by_name.get(name)) for name, value in kwargs.items()}
@@ -131,7 +133,7 @@ def _argument(value: object, parameter: Parameter | None, reader: Reader) -> obj
         value = number
     elif quantity.names and isinstance(value, str | Enum) and not isinstance(value, int):
         raise FormulaError(no_such_level(value, quantity.names, None))
-    elif isinstance(value, date) and quantity.unit is Unit.DATE:
+    elif isinstance(value, date) and (quantity.unit is Unit.DATE or parameter.like):
         value = value.toordinal()
     elif isinstance(value, str) and quantity.unit in (Unit.YES_NO, Unit.DATE):
         value = quantity.read(value)

@@ -12,6 +12,7 @@ import operator
 import re
 import sys
 from collections.abc import Callable, Hashable
+from datetime import date, timedelta
 from decimal import Decimal
 from enum import Enum
 from fractions import Fraction
@@ -19,12 +20,13 @@ from functools import reduce
 from typing import Any, Never
 
 from covenant_rules.formula.bytecode import searched_constants
+from covenant_rules.formula.days import MayBeDays, day_attribute, with_days
 from covenant_rules.formula.facts import is_whole
 from covenant_rules.formula.floats import SHORT_DIGITS, is_infinite, number_meant
 from covenant_rules.formula.interval import NOTHING, Interval
 from covenant_rules.formula.levels import Level, RespellError, number_of_level
 from covenant_rules.formula.paths import MAX_DECISIONS, current_trace, required_trace
-from covenant_rules.formula.places import author_frame, author_place, is_tool_asking
+from covenant_rules.formula.places import author_frame, author_place, is_authors, is_tool_asking
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.ranges import may_be_zero, range_of
 from covenant_rules.formula.rounding import RoundingMode
@@ -48,6 +50,8 @@ USED_AS_TEXT = "P174"
 INFINITE = "P175"
 NO_FORMULA = "P176"
 NEEDS_A_FLOAT = "P178"
+BEYOND_DAYS = "P180"
+UNKNOWN_TYPE = "W359"
 
 UNKNOWN_TEXT = "⟨figure⟩"  # what a figure prints as while it is not known
 
@@ -92,6 +96,13 @@ def note_doubt(used: str, code: str = TYPE_TEST) -> None:
     trace = current_trace()
     if trace is not None and not is_tool_asking():
         trace.doubts.append(diagnostic(code, author_place(), used=used))
+
+
+def note_unknown_type(name: str) -> None:
+    """Warn that a figure is compared with a value of the type *name*, or looked up in one."""
+    trace = current_trace()
+    if trace is not None and not is_tool_asking():
+        trace.warnings.append(diagnostic(UNKNOWN_TYPE, author_place(), used=name))
 
 
 def _is_literal() -> bool:
@@ -162,14 +173,22 @@ class FigureText(str):  # noqa: SLOT000  (it holds its figure)
         return True
 
 
-class Expression:
+@with_days
+class Expression(MayBeDays):
     """A number, or a condition, that is not known while a rule is being read."""
 
-    __slots__ = ("kind", "node")
+    __slots__ = ("kind", "node", "stands_for")
 
-    def __init__(self, node: Node, kind: Kind = Kind.FRACTION) -> None:
+    def __init__(
+        self, node: Node, kind: Kind = Kind.FRACTION, *, stands_for: type | None = None
+    ) -> None:
         self.node = node
         self.kind = kind
+        self.stands_for = stands_for
+
+    def as_plain_number(self) -> Expression:
+        """Return the same figure, standing for neither a date nor a duration."""
+        return Expression(self.node, self.kind)
 
     @property
     def names(self) -> tuple[str, ...]:
@@ -214,6 +233,9 @@ class Expression:
         if is_infinite(other) or _is_word(self, other):
             return False
         if not _is_number(other):
+            # An integer of NumPy asks the symbol in turn.
+            if other is not None and not hasattr(type(other), "__index__"):
+                note_unknown_type(type(other).__name__)
             return NotImplemented
         trace = current_trace()
         if trace is not None:
@@ -419,6 +441,11 @@ class Expression:
             trace.suspicions.append(diagnostic(USED_AS_TEXT, author_place()))
 
     def __getattr__(self, name: str) -> object:
+        if not name.startswith("_") and self.stands_for and hasattr(self.stands_for, name):
+            attribute = day_attribute(self, name)
+            if attribute is None:
+                raise refusal(BEYOND_DAYS, used=f".{name}")
+            return attribute
         trace = current_trace()
         if trace is not None and name == "__array_interface__":
             trace.numpy_place = author_place()
@@ -454,6 +481,9 @@ class Expression:
         is_operator = module == "fractions" or (wanted is numbers.Rational and not _is_literal())
         if not is_operator and not module.startswith(f"{__package__}."):
             note_doubt("isinstance()")
+            owner, _, method = frame.f_code.co_qualname.rpartition(".")
+            if method in ("__eq__", "__contains__") and is_authors(frame):
+                note_unknown_type(owner.rpartition(".")[2])  # it answers without asking the symbol
         return Expression
 
 
@@ -552,6 +582,8 @@ def node_of(value: object) -> Node:
         return Constant(Fraction(value))
     if isinstance(value, float | Decimal):
         return Constant(_number_of_float(float(value)))
+    if isinstance(value, date | timedelta):
+        raise refusal(BEYOND_DAYS, used=repr(value))
     raise refusal(NO_NUMBER, used=type(value).__name__, word="Fraction")
 
 

@@ -71,6 +71,7 @@ class Trace:
         faults: what refuses the rule, but lets the trace go on to find more of its kind.
         doubts: what the rule did that a symbol may answer otherwise than a number would.
         suspicions: what is mostly harmless, such as a figure in a log; many samples decide.
+        warnings: what is allowed, but hardly meant.
         has_decisions: whether Python ever asked for the truth of a figure.
         has_int_paths: whether a conversion took paths that `IntPaths.NEVER` would spare.
         numpy_place: where NumPy was last given a figure in the present call.
@@ -84,6 +85,7 @@ class Trace:
     faults: list[Diagnostic] = field(factory=list)
     doubts: list[Diagnostic] = field(factory=list)
     suspicions: list[Diagnostic] = field(factory=list)
+    warnings: list[Diagnostic] = field(factory=list)
     has_decisions: bool = False
     has_int_paths: bool = False
     numpy_place: Span | None = None

@@ -9,6 +9,7 @@ from __future__ import annotations
 import inspect
 from collections.abc import Callable, Mapping
 from contextlib import suppress
+from datetime import date
 from enum import Enum, StrEnum
 from fractions import Fraction
 from functools import partial
@@ -21,7 +22,7 @@ from covenant_rules.formula.agreement import Trial
 from covenant_rules.formula.algebra import TableSetting
 from covenant_rules.formula.bytecode import CHANCE, CHANGING_STATE, Survey, consults
 from covenant_rules.formula.copying import Copier, as_declared
-from covenant_rules.formula.expression import POINTS_SETTING, Expression
+from covenant_rules.formula.expression import POINTS_SETTING, UNKNOWN_TYPE, Expression
 from covenant_rules.formula.joining import join
 from covenant_rules.formula.levels import Level, Spellings, number_of_level
 from covenant_rules.formula.narrowing import narrowed
@@ -173,6 +174,7 @@ class Reading(AddedFields):
 
 EVERY = "*"
 _OF_ANY_READING = (TOO_MANY_PATHS, TOO_MANY_DECISIONS, NOT_REPEATABLE, CHANGING_STATE, CHANCE)
+_OF_SOUND_RULES = (UNKNOWN_TYPE,)  # rules that earn these warnings loaded before there were any
 
 
 Tracer = Callable[[Callable[..., object], Mapping[str, Symbol]], Node]
@@ -184,11 +186,13 @@ def read(
     *,
     int_paths: IntPaths = IntPaths.WHERE_FEW,
     literally: bool = False,
+    knows_days: bool = True,
 ) -> Reading:
     """Return the formula that *function* means.
 
-    The other arguments read it as earlier releases did: by a *former_tracer*, with other *int_paths*, or
-    *literally*, which takes no float for a decimal and no level for its name.
+    The other arguments read it as earlier releases did: by a *former_tracer*, with other *int_paths*,
+    without *knows_days*, which takes no day for its date, or *literally*, which also takes no float for a decimal
+    and no level for its name.
 
     Raises:
         FormulaError: the function does something that no formula can say; the place is in it.
@@ -203,7 +207,7 @@ def read(
     for chosen in product(*(choice.choices for choice in choices)):
         words = dict(zip((c.name for c in choices), chosen, strict=True))
         if former_tracer is None:
-            reader = Reader(function, parameters, words, result, int_paths, literally)
+            reader = Reader(function, parameters, words, result, int_paths, literally, knows_days)
             formulas[chosen] = reader.formula(promise)
             warnings += reader.warnings
         else:
@@ -229,7 +233,8 @@ def literal_reading(function: Callable[..., object], refusal: CovenantError) -> 
         reading = read(function, literally=True)
     except CovenantError:
         return None
-    return None if reading.warnings else reading
+    is_sound = all(warning.code in _OF_SOUND_RULES for warning in reading.warnings)
+    return reading if is_sound else None
 
 
 @define
@@ -247,6 +252,7 @@ class Reader:
     result: Quantity | None
     int_paths: IntPaths = IntPaths.WHERE_FEW
     literally: bool = False
+    knows_days: bool = True
     spellings: Spellings = field(init=False)
     warnings: list[Diagnostic] = field(factory=list, init=False)
     _copier: Copier = field(init=False)
@@ -259,6 +265,7 @@ class Reader:
         """Return the formula, compared with the function and held to the limits that its paths prove."""
         try:
             traced = self.trace(self.parameters)
+            self.warnings += traced.warnings
             self.warnings += self.spellings.vain_searches()
             formula = join(traced.paths)
             self._check_every(formula)
@@ -330,7 +337,7 @@ class Reader:
     def _on_symbols(self, parameters: tuple[Parameter, ...]) -> object:
         figures: dict[str, object] = {}
         for name, symbol in _symbols(parameters).items():
-            figure = Expression(symbol)
+            figure = Expression(symbol, stands_for=self._type_of(name))
             figures[name] = figure
             if self.spellings.is_named(name):
                 *others, last = range(len(figure.names))
@@ -354,7 +361,17 @@ class Reader:
             return bool(number)
         if self.spellings.is_named(name) and number in range(len(quantity.names)):
             return Level.of(name, quantity.names, int(number), Written(number), self.spellings)
-        return Written(number)
+        figure = Written(number)
+        figure.stands_for = self._type_of(name)
+        return figure
+
+    def _type_of(self, name: str) -> type | None:
+        """Return `date` if the parameter *name* is a day, or is like one."""
+        if self.literally or not self.knows_days:
+            return None
+        like = next((p.like for p in self.parameters if p.name == name), None)
+        quantity = _quantities(self.parameters).get(like or name, ANY)
+        return date if quantity.unit is Unit.DATE else None
 
     def _callee(self) -> Callable[..., object]:
         return self.function if self.literally else self._copier.function

@@ -10,15 +10,19 @@ import math
 import statistics
 from collections.abc import Callable, Iterable, Mapping
 from collections.abc import Set as AbstractSet
+from datetime import timedelta
 from decimal import Decimal
 from enum import Enum
 from fractions import Fraction
 from functools import cache
+from types import FunctionType
 from typing import Any
 
 from attrs import frozen
 
+from covenant_rules.formula.days import EXAMPLES, WEEK, type_of
 from covenant_rules.formula.expression import (
+    BEYOND_DAYS,
     IDENTITY_TEST,
     TYPE_TEST,
     UNSUPPORTED,
@@ -27,16 +31,19 @@ from covenant_rules.formula.expression import (
     Kind,
     note_doubt,
     note_fault,
+    note_unknown_type,
     refusal,
 )
+from covenant_rules.formula.facts import is_whole
 from covenant_rules.formula.levels import Level, number_of_level
 from covenant_rules.formula.paths import IntPaths, required_trace
 from covenant_rules.formula.ranges import range_of
-from covenant_rules.formula.tree import Symbol
+from covenant_rules.formula.tree import Apply, Node, Op, Symbol
 from covenant_rules.formula.written import Written, as_written
 from covenant_rules.text.diagnostics import did_you_mean
 
 FEW_VALUES = 6
+_KEEP_WHOLE = (Op.ADD, Op.SUBTRACT, Op.MULTIPLY, Op.MINIMUM, Op.MAXIMUM)
 
 
 def _number(value: object) -> Any:
@@ -108,6 +115,31 @@ def _whole_on_its_path(value: Any) -> Any:
     return value if whole is None else whole
 
 
+def _timedelta(days: Any = 0, *others: Any, weeks: Any = 0, **named: Any) -> object:
+    if any(isinstance(value, Expression) for value in (*others, *named.values())):
+        raise refusal(BEYOND_DAYS, used=f"timedelta({', '.join(f'{name}=…' for name in named)})")
+    total = _number(days)
+    if isinstance(weeks, Expression) or weeks:
+        total = total + WEEK * _number(weeks)
+    if not isinstance(total, Expression):
+        floats = {name: float(value) for name, value in named.items()}
+        return timedelta(float(total), *map(float, others), **floats)
+    if not _is_declared_whole(
+        total.node
+    ):  # Python drops part of a day beside a date, and only there
+        raise refusal(UNSUPPORTED, used="timedelta(days=x)", word="timedelta(days=int(x))")
+    duration = Expression(total.node, stands_for=timedelta)
+    return duration + _timedelta(0, *others, **named) if others or named else duration
+
+
+def _is_declared_whole(node: Node) -> bool:
+    if isinstance(node, Symbol):
+        return node.quantity.decimals == 0
+    if isinstance(node, Apply) and node.op in _KEEP_WHOLE:
+        return all(map(_is_declared_whole, node.args))
+    return is_whole(node)
+
+
 def _type(*arguments: Any) -> Any:
     """Return the type of a value as the rule knows it, so that `type(5) is int` still holds."""
     found: type = type(*arguments)
@@ -129,6 +161,8 @@ def _isinstance(value: Any, kinds: Any) -> bool:
         return isinstance(value, kinds) or isinstance(Fraction(), kinds)
     if not isinstance(value, Expression | Written):
         return isinstance(value, kinds)
+    if type_of(value) is not None and isinstance(EXAMPLES[type_of(value)], kinds):
+        return True
     as_int, as_float, as_fraction, as_decimal, as_bool = (
         isinstance(example, kinds) for example in (1, 0.5, Fraction(), Decimal(), True)
     )
@@ -220,6 +254,7 @@ def _stand_ins() -> Mapping[int, object]:
         (float, _class_like(float, _float)),
         (Fraction, _class_like(Fraction, _fraction)),
         (Decimal, _class_like(Decimal, _decimal)),
+        (timedelta, _class_like(timedelta, _timedelta)),
         (type, _class_like(type, _type)),
         (isinstance, _isinstance),
         *((real, _on_exact(real)) for real in (round, math.floor, math.ceil, math.trunc)),
@@ -297,9 +332,15 @@ def _has_no_hash(value: object) -> bool:
     return isinstance(value, Expression) and not value.is_whole
 
 
+def _is_sought_among_days(item: object, keys: Iterable[object]) -> bool:
+    """Say whether a date or a duration is looked up among such values, whose hash no number has."""
+    return type_of(item) is not None and any(map(type_of, keys))
+
+
 def is_in(item: Any, container: Any) -> bool:
     """Return `item in container`; a figure with many values is compared with each key."""
-    if isinstance(container, AbstractSet | dict) and _has_no_hash(item):
+    has_keys = isinstance(container, AbstractSet | dict)
+    if has_keys and (_has_no_hash(item) or _is_sought_among_days(item, container)):
         return _equals_a_key(item, container)
     return item in container
 
@@ -312,6 +353,10 @@ def is_in_fixed(item: Any, container: Any) -> bool:
 
 
 def _equals_a_key(item: object, keys: Iterable[object]) -> bool:
+    is_builtin = isinstance(keys, dict | set | frozenset)
+    if is_builtin and isinstance(getattr(type(keys), "__contains__", None), FunctionType):
+        # It may hold more than its keys, as a calendar of holidays does.
+        note_unknown_type(type(keys).__name__)
     return any(item == key for key in sorted(keys, key=repr))
 
 
@@ -319,7 +364,7 @@ def getter(table: dict[Any, Any]) -> Callable[..., object]:
     """Return `table.get`, for which any figure may be the key."""
 
     def get(key: Any, default: object = None, /) -> object:
-        if _has_no_hash(key):
+        if _has_no_hash(key) or _is_sought_among_days(key, table):
             return next((value for known, value in table.items() if key == known), default)
         if isinstance(key, Level):
             _note_misspelt_keys(key, table)

@@ -9,6 +9,7 @@ from fractions import Fraction
 from numbers import Integral
 from typing import Any
 
+from covenant_rules.formula.days import MayBeDays, day_attribute, type_of, with_days
 from covenant_rules.formula.floats import number_meant
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.text.frozen import FrozenDict
@@ -39,7 +40,8 @@ def _exactly(name: str) -> Callable[..., Any]:
     return method
 
 
-class Written(Fraction):
+@with_days
+class Written(Fraction, MayBeDays):
     """An exact number whose operators also take floats and decimals.
 
     Plain Python finds `Fraction(9, 10) >= 0.9` false, and refuses to add a `Decimal` to a `Fraction`.
@@ -48,8 +50,9 @@ class Written(Fraction):
     (True, Fraction(3, 10))
     """
 
-    __slots__ = ("source",)
+    __slots__ = ("source", "stands_for")
     source: int | float | Decimal  # what the author wrote, for texts; a computed number has none
+    stands_for: type | None
 
     @classmethod
     def of(cls, value: Fraction | Decimal | int, source: float | Decimal) -> Written:
@@ -78,6 +81,17 @@ class Written(Fraction):
         if not isinstance(base, int | float | Fraction):
             return NotImplemented
         return as_written(Fraction(base) ** Fraction(self))
+
+    def as_plain_number(self) -> Written:
+        """Return the same number, standing for neither a date nor a duration."""
+        return Written(self)
+
+    def __getattr__(self, name: str) -> object:
+        is_of_days = name not in Written.__slots__ and type_of(self) is not None
+        attribute = day_attribute(self, name) if is_of_days else None
+        if attribute is None:
+            raise AttributeError(f"'Fraction' object has no attribute {name!r}")
+        return attribute
 
     def __index__(self) -> int:
         if self.denominator != 1:

@@ -1,0 +1,135 @@
+"""A figure beside a value of another type gives Python's own answer, or a message. Plain Python is the reference."""
+
+from datetime import date, timedelta
+from fractions import Fraction
+from itertools import product
+
+import pytest
+from tests.support.own_rules import declare, function_of
+
+from covenant_rules.text.diagnostics import CovenantError
+
+BEFORE = """\
+import datetime, pathlib, uuid
+from datetime import date, timedelta
+
+DUE = date(2026, 9, 2)
+HOLIDAYS = {date(2026, 9, 1), DUE}
+FIGURES["sent"] = FIGURES["due"] = Annotated[Number, Quantity("date")]
+FIGURES["near"] = Annotated[Number, Quantity("date", low=DUE.toordinal() - 6, high=DUE.toordinal() + 6)]
+FIGURES["alike"] = Annotated[Number, Like("sent")]
+
+@dataclasses.dataclass(frozen=True)
+class Limit:
+    value: int
+
+class Three:
+    def __eq__(self, other):
+        return isinstance(other, int) and other == 3
+    def __hash__(self):
+        return hash(3)
+
+class Calendar(dict):
+    def __contains__(self, day):
+        return day == DUE
+"""
+DAYS = [date(2026, 9, 2) + timedelta(days=number) for number in (-6, -1, 0, 1, 3, 4, 6)]
+VALUES = {"sent": DAYS, "due": DAYS, "near": DAYS, "alike": DAYS, "n": [0, 1, 3, 4], "x": [3, Fraction(7, 2)]}
+
+WORKING = [
+    ("due in HOLIDAYS", "due"),
+    ("due not in tuple(HOLIDAYS)", "due"),
+    ("due in set(HOLIDAYS)", "due"),
+    ("DUE == due", "due"),
+    ("due != DUE", "due"),
+    ("{DUE: 5}.get(due, 1)", "due"),
+    ("DUE - timedelta(1) <= due < date(2026, 9, 5)", "due"),
+    ("due + timedelta(days=1) in HOLIDAYS", "due"),
+    ("(DUE - due).days", "due"),
+    ("due.weekday() * 10 + due.isoweekday()", "due"),
+    ("due.toordinal() - DUE.toordinal()", "due"),
+    ("isinstance(due, date) and not isinstance(due, datetime.datetime) and due > DUE", "due"),
+    ("sent <= due + timedelta(days=3)", "sent due"),
+    ("sent - datetime.timedelta(weeks=1) >= due", "sent due"),
+    ("sent - due == timedelta(hours=72)", "sent due"),
+    ("sent - due in {timedelta(0), timedelta(1)}", "sent due"),
+    ("abs(sent - due) > timedelta(days=3)", "sent due"),
+    ("(-(sent - due)).days", "sent due"),
+    ("max(sent - due, timedelta(0)).days", "sent due"),
+    ("(min(sent, DUE) - due).days", "sent due"),
+    ("(sent - due) // timedelta(weeks=1)", "sent due"),
+    ("((sent - due) % timedelta(weeks=1)).days", "sent due"),
+    ("(sent - due) / timedelta(days=2)", "sent due"),
+    ("(sent - due).total_seconds() / 3600", "sent due"),
+    ("(sent - alike).days", "sent alike"),
+    ("sent <= DUE + timedelta(days=n)", "sent n"),
+    ("(sent - timedelta(n + 1, weeks=n, hours=24) - DUE).days", "sent n"),
+    ("sent > DUE + timedelta(days=int(x))", "sent x"),
+]
+OTHER_TYPES = [
+    "DUE", "timedelta(days=3)", "timedelta(hours=12)", "datetime.datetime(2026, 9, 2)", "datetime.time(3)",
+    "'3'", "b'3'", "(3,)", "frozenset({3})", "range(3)", "None", "3 + 0j", "uuid.UUID(int=3)",
+    "pathlib.PurePath('3')", "Limit(3)", "Three()",
+]  # fmt: skip
+USES = ["{} == OTHER", "{} < OTHER", "{} in (OTHER,)", "{} in {{OTHER}}", "{{OTHER: 1}}.get({}, 0)", "collections.defaultdict(int, {{OTHER: 1}})[{}]"]
+
+
+def declared(body, names, before=""):
+    return declare(function_of(body, names, before=BEFORE + before))
+
+
+def assert_as_python(body, names, before=""):
+    """Compare the engine and a direct call with the undeclared function on real dates."""
+    plain = function_of(body, names, before=BEFORE + before)
+    direct, rule = declared(body, names, before)
+    assert not rule.reading.warnings
+    for values in product(*(VALUES[name] for name in names)):
+        numbers = [value.toordinal() if isinstance(value, date) else value for value in values]
+        assert rule.points(*numbers) == direct(*values) == direct(*numbers) == plain(*values), values
+
+
+def codes(body, names, before=""):
+    try:
+        return {warning.code for warning in declared(body, names, before)[1].reading.warnings}
+    except CovenantError as error:
+        return {problem.code for problem in error.diagnostics}
+
+
+@pytest.mark.parametrize(("body", "names"), WORKING)
+def test_days_work_as_in_python(body, names):
+    assert_as_python(body, names.split())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("other", OTHER_TYPES)
+def test_a_value_of_another_type_gives_pythons_answer_or_a_message(other):
+    before = f"OTHER = {other}"
+    for use, name in product(USES, ("n", "due", "near")):
+        # The second term keeps the figure in use, so that no warning of an idle figure stands in.
+        body = f"(1 if {use.format(name)} else 0) + 2 * ({name} > {'1' if name == 'n' else 'DUE'})"
+        if not codes(body, [name], before):
+            assert_as_python(body, [name], before)
+
+
+@pytest.mark.parametrize(
+    ("body", "names", "code"),
+    [
+        ("n + (n == timedelta(days=3))", "n", "W359"),
+        ("due + (due == datetime.datetime(2026, 9, 2))", "due", "W359"),
+        ("due + (due in Calendar())", "due", "W359"),
+        ("due.year", "due", "P180"),
+        ("n > DUE", "n", "P180"),
+        ("sent > due + timedelta(hours=12)", "sent due", "P180"),
+        ("sent > DUE + timedelta(hours=n)", "sent n", "P180"),
+        ("maximum(sent, DUE)", "sent", "P180"),
+        ("sent >= DUE + timedelta(days=x)", "sent x", "P122"),
+    ],
+)
+def test_what_is_no_number_of_days_has_its_own_message(body, names, code):
+    assert codes(body, names.split()) == {code}
+
+
+def test_a_day_is_still_its_ordinal():
+    direct, rule = declared("sent - due + (due in [DUE.toordinal()])", ["sent", "due"])
+
+    assert rule.points("2026-09-05", "2026-09-02") == direct("2026-09-05", "2026-09-02") == 4
