@@ -133,7 +133,7 @@ def check(body, figures, points, before, *, has_file):
     assert rule.points(*exact) == points
     assert declared(*figures.values()) == points
     assert declared(*exact) == points
-    assert rule.reading.warnings == ()
+    assert [warning.code for warning in rule.reading.warnings] == ([] if has_file else ["W358"])
 
 
 @pytest.mark.parametrize("has_file", [True, False])

@@ -1,8 +1,8 @@
 """Reads a rule as earlier releases did, so that their records and committed fingerprints still hold.
 
-Up to 0.4.0 a day equalled no date. Before 0.4.0 they traced the function itself: a float was no decimal, a level no name, and `int(x)` took a path for
-each value. Before 0.3.0 they called it once, on symbols that refused every branch, and never compared the formula
-with the function.
+Up to 0.4.0 a day equalled no date. Before 0.4.0 they traced the function itself: a float was no decimal, a level no
+name, and `int(x)` took a path for each value. Before 0.3.0 they called it once, on symbols that refused every branch,
+and never compared the formula with the function.
 """
 
 from __future__ import annotations

@@ -32,7 +32,7 @@ from covenant_rules.formula import stand_ins
 from covenant_rules.formula.expression import Expression, FigureText
 from covenant_rules.formula.levels import Level
 from covenant_rules.formula.places import is_authors_module
-from covenant_rules.formula.source import HELPERS, inner_codes, recompiled
+from covenant_rules.formula.source import HELPERS, KEPT_SOURCES, inner_codes, recompiled
 from covenant_rules.formula.written import Written, as_written
 
 _LIBRARY = "covenant_rules"
@@ -66,6 +66,7 @@ class Copier:
     Attributes:
         function: the copy.
         rewritten: the original code of the functions that were compiled again from their source.
+        without_source: the names of the functions that could not be.
         containers: the copies of lists, dicts and sets.
         enums: the enums that the rule can reach.
         texts: the texts that it can reach.
@@ -73,12 +74,14 @@ class Copier:
 
     def __init__(self, function: Callable[..., object]) -> None:
         self.rewritten: set[CodeType] = set()
+        self.without_source: list[str] = []
         self.containers: list[object] = []
         self.enums: list[type[Enum]] = []
         self.texts: set[str] = set()
         self._package = _package_of(getattr(function, "__globals__", {}))
         self._copies: dict[int, tuple[object, object]] = {}  # the original keeps its id taken
         self._modules: dict[int, _Globals] = {}
+        self._sources: dict[str, str] = {}  # by file, as the rules that were met have kept them
         self._builtins = self._own_builtins()
         self.function: Callable[..., object] = self.copy(function)
 
@@ -206,11 +209,14 @@ class Copier:
         declared = as_declared(function)
         if declared is not function:
             return self.copy(declared)
+        self._sources |= getattr(function, KEPT_SOURCES, {})
         is_a_copy = function.__globals__.get("__builtins__") is self._builtins
         if is_a_copy or not self._is_authors(function.__globals__):
             return function
-        code = recompiled(function.__code__, function.__globals__)
-        if code is not None:
+        code = recompiled(function, self._sources.get(function.__code__.co_filename))
+        if code is None:
+            self.without_source.append(function.__name__)
+        else:
             self.rewritten.update(inner_codes(function.__code__))
         module = self._modules.get(id(function.__globals__))
         if module is None:

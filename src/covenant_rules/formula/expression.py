@@ -462,7 +462,8 @@ class Expression(MayBeDays):
             or (self.kind is not Kind.FRACTION and hasattr(0, name))
         ):
             raise refusal(NO_FORMULA, used=f".{name}")
-        raise AttributeError(f"'Fraction' object has no attribute {name!r}")
+        type_name = (self.stands_for or Fraction).__name__
+        raise AttributeError(f"{type_name!r} object has no attribute {name!r}")
 
     @property  # type: ignore[misc]
     def __class__(self) -> type:

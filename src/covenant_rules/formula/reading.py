@@ -173,8 +173,9 @@ class Reading(AddedFields):
 
 
 EVERY = "*"
+NO_SOURCE = "W358"
 _OF_ANY_READING = (TOO_MANY_PATHS, TOO_MANY_DECISIONS, NOT_REPEATABLE, CHANGING_STATE, CHANCE)
-_OF_SOUND_RULES = (UNKNOWN_TYPE,)  # rules that earn these warnings loaded before there were any
+_OF_SOUND_RULES = (UNKNOWN_TYPE, NO_SOURCE)  # released rules that earn these must keep loading
 
 
 Tracer = Callable[[Callable[..., object], Mapping[str, Symbol]], Node]
@@ -208,8 +209,13 @@ def read(
         words = dict(zip((c.name for c in choices), chosen, strict=True))
         if former_tracer is None:
             reader = Reader(function, parameters, words, result, int_paths, literally, knows_days)
-            formulas[chosen] = reader.formula(promise)
+            try:
+                formulas[chosen] = reader.formula(promise)
+            except FormulaError as error:
+                error.diagnostics += reader.source_warnings(place)  # it may be the cause
+                raise
             warnings += reader.warnings
+            warnings += reader.source_warnings(place)
         else:
             call = partial(_call, function, parameters, words, table=TableSetting)
             formulas[chosen] = former_tracer(call, _symbols(parameters))
@@ -286,6 +292,11 @@ class Reader:
             given = _symbols(self.parameters)
             standard = given.get(POINTS_SETTING, ONE)
         return with_proved_limits(formula, traced, standard=standard)
+
+    def source_warnings(self, place: Span) -> tuple[Diagnostic, ...]:
+        """Return the one warning for the rule at *place*, if it or a helper was read without its source."""
+        names = ", ".join(f"`{name}`" for name in dict.fromkeys(self._copier.without_source))
+        return (diagnostic(NO_SOURCE, place, names=names),) if names else ()
 
     def trace(self, parameters: tuple[Parameter, ...]) -> Trace:
         """Return the paths of the function, which is traced again until its levels are spelt as it spells them.

@@ -8,20 +8,45 @@ from __future__ import annotations
 import __future__
 
 import ast
+import inspect
 import linecache
 import math
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import lru_cache
 from itertools import pairwise
-from types import CodeType
+from types import CodeType, FunctionType
 
 HELPERS = "__rule__"
+KEPT_SOURCES = "_covenant_rules_sources"
 
 
-def recompiled(code: CodeType, module_names: dict[str, object]) -> CodeType | None:
-    """Return the rewritten *code*; None where its source is missing, or is no longer what Python compiled."""
-    lines = linecache.getlines(code.co_filename, module_names)
-    return _recompiled(code, code.co_filename, "".join(lines)) if lines else None
+def keep_source(function: Callable[..., object]) -> None:
+    """Let a rule that is being declared keep the text of its file, which may change before the rule is read."""
+    if isinstance(function, FunctionType):
+        written = [one for one in (function, inspect.unwrap(function)) if type(one) is FunctionType]
+        sources = {one.__code__.co_filename: _present_source(one) for one in written}
+        # A rule that another sector declares again keeps the text of its first declaration.
+        setattr(function, KEPT_SOURCES, sources | getattr(function, KEPT_SOURCES, {}))
+
+
+def _cached_source(function: FunctionType) -> str:
+    return "".join(linecache.getlines(function.__code__.co_filename, function.__globals__))
+
+
+def _present_source(function: FunctionType) -> str:
+    linecache.checkcache(function.__code__.co_filename)
+    return _cached_source(function)
+
+
+def recompiled(function: FunctionType, kept_source: str | None) -> CodeType | None:
+    """Return the rewritten code of *function*; None where no text at hand is what Python compiled."""
+    code = function.__code__
+    for source_of in (lambda _: kept_source, _cached_source, _present_source):
+        source = source_of(function)
+        rewritten = _recompiled(code, code.co_filename, source) if source else None
+        if rewritten is not None:
+            return rewritten
+    return None
 
 
 @lru_cache(maxsize=1024)

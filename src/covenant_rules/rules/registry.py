@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
 from functools import cache, cached_property
 from typing import TypeGuard
 
@@ -24,10 +25,13 @@ from covenant_rules.rules.sector import (
     LoadedSector,
     Sector,
     load_sector,
+    name_of_rule,
 )
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import (
+    CovenantError,
     PluginError,
+    RuleError,
     UnknownRuleError,
     catalogue,
     diagnostic,
@@ -41,6 +45,7 @@ from covenant_rules.version import PACKAGE, package_version
 CORE = "core"
 ALLOWED = "COVENANT_RULES_PLUGINS"
 STRICT = "COVENANT_RULES_STRICT"
+NAMESAKE = "P149"
 
 
 def _former_registry(args: Arguments, keywords: Keywords) -> Arguments:
@@ -61,7 +66,7 @@ class Registry:
     """The rules, measures and profiles that a covenant may use. There is no global registry.
 
     >>> import covenant_rules as cr
-    >>> "core.banded" in cr.Registry.of().rules
+    >>> "core.banded" in cr.Registry.of()
     True
     """
 
@@ -197,6 +202,17 @@ class Registry:
             return older
         return rule
 
+    def __contains__(self, name: object) -> bool:
+        """Say whether *name* finds a sound rule."""
+        try:
+            return isinstance(name, str) and self[name] is not None
+        except CovenantError:
+            return False
+
+    def __iter__(self) -> Iterator[str]:
+        """Yield the id of every sound rule."""
+        return iter(self.rules)
+
     def sector_missing(self, name: str) -> str | None:
         """Return the sector that the id of a rule or measure names, if no such sector is loaded."""
         sector, dot, _ = name.partition(".")
@@ -247,26 +263,70 @@ class Registry:
         return UnknownRuleError(diagnostic("E204", rule=rule_id, suggestion=near))
 
 
-def registry_for(*definitions: object) -> Registry:
-    """Return the installed sectors, and any other whose rule functions stand in the objects *definitions*."""
-    installed = Registry.discover()
-    known = {plugin.sector for plugin in installed.plugins}
-    declaring = {sector.id: sector for sector in _declaring_sectors(definitions)}
-    own = [sector for name, sector in declaring.items() if name not in known]
-    return Registry.discover(*own) if own else installed
+def registry_for(*definitions: object, given: Registry | None = None) -> Registry:
+    """Return the registry that scores the rule functions in the objects *definitions* by those very functions.
+
+    Unless one is *given*, it holds the installed sectors and those of the functions, which replace their namesakes.
+
+    Raises:
+        RuleError: the name of such a function means another rule in that registry.
+    """
+    names = list(_declared_names(definitions))
+    registry = given or Registry.discover()
+    if given is None:
+        known = {plugin.sector for plugin in registry.plugins}
+        own = {
+            name.sector.id: name.sector
+            for name in names
+            if name.sector.id not in known or _has_namesake(registry, name)
+        }
+        if own:
+            registry = Registry.discover(*own.values())
+    for name in names:
+        if _has_namesake(registry, name):
+            rule_id = name.partition("@")[0]
+            raise RuleError(diagnostic(NAMESAKE, rule=rule_id, sector=name.sector.id))
+    return registry
 
 
-def _declaring_sectors(value: object) -> Iterator[Sector]:
+def _has_namesake(registry: Registry, name: DeclaredName) -> bool:
+    """Say whether *registry* has a sector of that id which lacks the function *name*, or an equal one."""
+    sector = registry.sector(name.sector.id)
+    if sector is None:
+        return False
+    if name not in sector.editions:
+        return True
+    with suppress(CovenantError):  # a faulty rule is reported where the covenant names it
+        held = sector.editions[name]
+        if getattr(held.function, DECLARED_AS, None) is name:
+            return False
+        return not _reads_like(name, held)
+    return False
+
+
+def _reads_like(name: DeclaredName, held: Rule) -> bool:
+    """Say whether the function *name* is the rule *held* but for its identity, as after a reload."""
+    try:
+        handed = load_sector(name.sector, held.origin, lazy=True).editions[name]
+    except CovenantError:
+        return False
+    is_same_formula = handed.fingerprint == held.fingerprint
+    return is_same_formula and handed.parameters == held.parameters
+
+
+def _declared_names(value: object) -> Iterator[DeclaredName]:
     waiting = [value]
     seen = set()  # a list may hold itself, which loading reports
     while waiting:
         value = waiting.pop()
+        if isinstance(value, Rule):
+            value = name_of_rule(value)
         name = getattr(value, DECLARED_AS, value) if callable(value) else value
         if isinstance(name, DeclaredName):
-            yield name.sector
+            yield name
         elif not isinstance(value, str) and id(value) not in seen:
             seen.add(id(value))
-            if isinstance(value, dict):
+            if isinstance(value, Mapping):
                 waiting += value.values()
             elif isinstance(value, list | tuple):
                 waiting += value

@@ -17,7 +17,9 @@ from typing import Any, ParamSpec, Self, TypeVar
 from attrs import field, frozen, has
 
 from covenant_rules.formula.calling import as_meant
+from covenant_rules.formula.copying import is_of_the_library
 from covenant_rules.formula.quantity import NO_SUCH_CHOICE, Exact, Measure, Quantity, exact
+from covenant_rules.formula.source import keep_source
 from covenant_rules.rules.lazy import LazyRules
 from covenant_rules.rules.ready import Citation, Kind, Ready, check_ready, day_text
 from covenant_rules.rules.rule import Better, Origin, Rule, build
@@ -126,6 +128,13 @@ def declared_name(function: Callable[..., object]) -> str:
     return name
 
 
+def name_of_rule(rule: Rule) -> str:
+    """Return `sector.rule@edition`, as a `DeclaredName` if the rule's function was first declared so."""
+    name = f"{rule.id}@{rule.edition}"
+    declared: str | None = getattr(rule.function, DECLARED_AS, None)
+    return declared if declared is not None and declared == name else name
+
+
 def _build(rule_id: str, functions: tuple[Callable[..., object], ...], **declared: Any) -> Rule:
     """Build a rule from the one of *functions* that its module holds, since a pickle finds it by name."""
     written = functions[0]
@@ -207,6 +216,8 @@ class Sector:
             raise RuleError(diagnostic(NO_SUCH_CHOICE, used=better, word=", ".join(Better)))
 
         def declare(function: Callable[P, R]) -> Callable[P, R]:
+            if not is_of_the_library(function):
+                keep_source(function)
             declared = as_meant(function)
             read = partial(
                 _build,
