@@ -28,7 +28,7 @@ def covenant_around(
     criterion: model.Criterion, measures: Mapping[str, model.Measure], registry: Registry | None
 ) -> model.Covenant:
     """Return a covenant of *criterion* alone; what its rules take and *measures* lacks is declared from the rules."""
-    declarer = _Declarer(registry or registry_for(criterion), dict(measures))
+    declarer = _Declarer(registry_for(criterion, given=registry), dict(measures))
     criterion = declarer.criterion(criterion)
     if not measures and len(declarer.measures) == 1:  # a sentence then need not call it `value`
         ((name, measure),) = declarer.measures.items()

@@ -275,7 +275,7 @@ def load(
     'don-vi-a'
     """
     files = _with_links(_files(path, registrations, reports, awards), links, sources)
-    return inspect(files, registry or registry_for(path, registrations)).sound()
+    return inspect(files, registry_for(path, registrations, given=registry)).sound()
 
 
 def check(
@@ -297,7 +297,7 @@ def check(
     ['E202', 'E202']
     """
     files = _with_links(_files(path, registrations, reports, awards), links, sources)
-    loaded = inspect(files, registry or registry_for(path, registrations))
+    loaded = inspect(files, registry_for(path, registrations, given=registry))
     if loaded.bloc is None or loaded.places is None or loaded.errors:
         return loaded.diagnostics
     found = [*loaded.diagnostics, *lints.check_results(loaded.bloc, loaded.places)]

@@ -14,7 +14,7 @@ from covenant_rules.model.converters import ExactNumber, to_tuple
 from covenant_rules.model.values import Plain, Scalar, scalar_text
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.rule import Rule
-from covenant_rules.rules.sector import declared_name
+from covenant_rules.rules.sector import declared_name, name_of_rule
 from covenant_rules.text.frozen import FrozenDict, FrozenList
 
 
@@ -95,5 +95,5 @@ def to_rule_name(rule: str | Rule | Callable[..., object] | None) -> str | None:
         TypeError: no sector has declared the function.
     """
     if isinstance(rule, Rule):
-        return f"{rule.id}@{rule.edition}"
+        return name_of_rule(rule)
     return declared_name(rule) if callable(rule) else rule
