@@ -8,7 +8,8 @@ from attrs import evolve
 
 from covenant_rules.rules.registry import Registry
 from covenant_rules.testing import kit
-from covenant_rules.testing.ready_checks import READY_IS_STABLE
+from covenant_rules.testing.checks import Check
+from covenant_rules.testing.ready_checks import READY_CHECKS, READY_IS_STABLE
 from covenant_rules.testing.ready_fingerprints import ready_fingerprints
 from covenant_rules.testing.subject import Subject, subject
 from covenant_rules.text.language import Text
@@ -88,3 +89,20 @@ def test_a_plugin_from_before_these_fingerprints_passes_and_is_told(monkeypatch)
 
     assert message(found, "police.wanted") == ""
     assert "plugins check police --commit" in kit.Conformance(found, ()).closing()
+    assert "not run: K17, K18" in kit.Conformance(found, ()).closing()
+
+
+def test_a_new_check_binds_a_plugin_only_after_its_next_commit(monkeypatch, tmp_path):
+    found = subject("police")
+    file = tmp_path / "fingerprints.json"
+    file.write_bytes(found.file.read_bytes())
+    monkeypatch.setattr(Subject, "file", file)
+
+    def planned():
+        return max(check.code for check, _ in kit._plan(found))
+
+    for code, before in (("K19", "K18"), ("K20", "K19")):
+        monkeypatch.setattr(kit, "READY_CHECKS", (*kit.READY_CHECKS, Check(code, READY_CHECKS[0].run)))
+        assert planned() == before
+        kit.commit(found)
+        assert planned() == code

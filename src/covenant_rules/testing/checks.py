@@ -25,7 +25,7 @@ from covenant_rules.formula.levels import NEVER_FOUND
 from covenant_rules.formula.lowering import Shape, lower
 from covenant_rules.formula.program import BeyondError
 from covenant_rules.formula.ranges import range_of
-from covenant_rules.formula.reading import ParameterKind, read
+from covenant_rules.formula.reading import ParameterKind, Yield, read
 from covenant_rules.formula.slips import HIDDEN_BAND, INEXACT_CONSTANT, REVERSED_CLAMP
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Constant, Node, arrange, evaluate, symbols
@@ -166,15 +166,31 @@ def _safely(formula: Node, row: Mapping[str, Fraction]) -> Fraction | None:
         return None
 
 
+def may_move_either_way(rule: Rule) -> bool:
+    """Say whether *rule* returns an `Amount`, which is a gain as a bonus and a loss as a penalty."""
+    return rule.reading.promise is Yield.NOT_NEGATIVE
+
+
 def directed(_: Subject, rule: Rule) -> Failures:
     """Check that `better` is proved by the direction of the formula, or else holds on samples."""
     if rule.better is None or not rule.evidence:
         return
     wanted = 1 if rule.better is Better.HIGHER else -1
+    against = _move_against(rule, wanted)
+    if against is None:
+        return
+    if not may_move_either_way(rule):
+        yield f'`better="{rule.better}"` is not true: {against}'
+    elif (along := _move_against(rule, -wanted)) is not None:
+        yield f"`better` needs a result that moves one way: {against}, but {along}"
+
+
+def _move_against(rule: Rule, wanted: int) -> str | None:
+    """Return a sample on which more of the first evidence moves the result against the sign *wanted*, if any."""
     for call in _samples(rule):
         name = next(iter(call.evidence), None)
         if name is None:
-            return
+            return None
         moves = direction(call.formula, name)
         if moves in (Direction.STEADY, Direction.RISING if wanted > 0 else Direction.FALLING):
             continue
@@ -189,8 +205,9 @@ def directed(_: Subject, rule: Rule) -> Failures:
             moved = evaluate([call.formula], dict(call.evidence) | {name: other})[0]
             change = (moved - call.by_formula()) * (1 if other > now else -1)
             if change * wanted < 0:
-                yield f"{_shown(call)}: with {name}={exact_text(other)} the points are {moved}"
-                return
+                before = f"{_shown(call)} gives {exact_text(call.by_formula())}"
+                return f"{before}, and with {name}={written(other, quantity)} {exact_text(moved)}"
+    return None
 
 
 def pure(subject: Subject, rule: Rule) -> Failures:

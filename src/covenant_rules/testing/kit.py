@@ -11,13 +11,22 @@ from attrs import frozen
 from covenant_rules.compat.former_tracing import had_fingerprint
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.rule import Rule
-from covenant_rules.testing.checks import CHECKS, Check
+from covenant_rules.testing.checks import CHECKS, Check, directed, may_move_either_way
 from covenant_rules.testing.ready_checks import READY_CHECKS, READY_IS_STABLE, predates_fingerprints
 from covenant_rules.testing.ready_fingerprints import READY, ready_fingerprints
-from covenant_rules.testing.subject import ConformanceFailure, Subject, fingerprints, subject
+from covenant_rules.testing.subject import (
+    LAST_CHECK,
+    ConformanceFailure,
+    Subject,
+    fingerprints,
+    subject,
+)
 from covenant_rules.text.language import Language, Text, say, word
 
 NO_FAILURES: Mapping[str, str] = {}
+# These releases did not write their last check into `fingerprints.json`.
+LAST_CHECK_OF_0_3 = "K16"
+LAST_CHECK_OF_0_4 = "K18"
 
 
 def _checked_name(check: Check, rule: Rule | Ready) -> str:
@@ -87,6 +96,11 @@ class Conformance:
             verdicts.count("expected failure"),
             sum(outcome.is_bad for outcome in of_rules),
         )
+        binding = {check.code for check, _ in _plan(self.subject)}
+        spared = sorted({check.code for check, _ in _every_check(self.subject)} - binding)
+        if spared:
+            waiting = say("ready.spared", language, ", ".join(spared), sector.id)
+            closing = f"{waiting}\n{closing}"
         if not sector.ready:
             return closing
         failed = sum(outcome.is_bad for outcome in self.outcomes if outcome.check not in CHECKS)
@@ -105,7 +119,16 @@ def check_one(
         messages = list(check.run(found, rule))
     except (Exception, SystemExit) as error:  # noqa: BLE001  (the author's function runs in checks)
         messages = [f"the check stops with {type(error).__name__}: {error}"]
-    return Outcome(check, rule, "; ".join(messages), _failure_name(check, rule) in expected)
+    is_expected = _failure_name(check, rule) in expected
+    if is_expected and not messages and _failed_wrongly_before(found, check, rule):
+        is_expected = False
+    return Outcome(check, rule, "; ".join(messages), is_expected)
+
+
+def _failed_wrongly_before(found: Subject, check: Check, rule: Rule | Ready) -> bool:
+    """Say whether the author may expect this failure only because the kit of 0.4.0 took a penalty for a gain."""
+    is_penalty = check.run is directed and isinstance(rule, Rule) and may_move_either_way(rule)
+    return is_penalty and LAST_CHECK not in found.committed
 
 
 def run(name: str, *, expected_failures: Mapping[str, str] = NO_FAILURES) -> Conformance:
@@ -120,6 +143,13 @@ def run(name: str, *, expected_failures: Mapping[str, str] = NO_FAILURES) -> Con
 
 
 def _plan(found: Subject) -> Iterator[tuple[Check, Rule | Ready]]:
+    """Yield the checks that the kit had at the plugin's last `--commit`; a newer one fails no released plugin."""
+    implied = LAST_CHECK_OF_0_3 if predates_fingerprints(found) else LAST_CHECK_OF_0_4
+    last = found.committed.get(LAST_CHECK, implied)
+    return ((check, rule) for check, rule in _every_check(found) if check.code <= last)
+
+
+def _every_check(found: Subject) -> Iterator[tuple[Check, Rule | Ready]]:
     """Yield each check with each rule, or each ready definition, that it is for."""
     for rule in found.sector.rules.values():
         yield from ((check, rule) for check in CHECKS)
@@ -133,7 +163,7 @@ def _subject(name: str, expected: Mapping[str, str]) -> Subject:
         raise ConformanceFailure(
             f"K01 identity: sector `{name}` has no rules, so nothing would be checked"
         )
-    known = {_failure_name(check, rule) for check, rule in _plan(found)}
+    known = {_failure_name(check, rule) for check, rule in _every_check(found)}
     for failure, reason in expected.items():
         if failure not in known:
             raise ConformanceFailure(f"the expected failure `{failure}` names no check of a rule")
@@ -195,5 +225,6 @@ def commit(found: Subject) -> str:
             " give a ready definition another id, or undo the change"
         )
     text: dict[str, Any] = dict(sorted((known | now).items()))
+    text[LAST_CHECK] = max(check.code for check in (*CHECKS, *READY_CHECKS))
     found.file.write_text(json.dumps(text, indent=2) + "\n", encoding="utf-8")
     return str(found.file)

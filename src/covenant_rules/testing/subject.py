@@ -23,6 +23,7 @@ from covenant_rules.rules.sector import HOOK, LoadedSector, Sector, load_sector
 from covenant_rules.text.diagnostics import PluginError
 
 FINGERPRINTS = "fingerprints.json"
+LAST_CHECK = "last check"  # the key of the newest check that the kit had at `--commit`
 
 
 class ConformanceFailure(Exception):  # noqa: N818  (the name that authors meet in their tests)
