@@ -36,11 +36,23 @@ def is_alike(kept: Any, loaded: Any, *, is_ours: bool = False) -> bool:
         pairs = list(zip(kept, loaded, strict=True))
     elif has(type(kept)):
         is_ours = isinstance(kept, WORDED_BY_US)
-        names = [field.name for field in fields(type(kept)) if field.eq]
+        names = [
+            field.name for field in fields(type(kept)) if field.eq and _holds(kept, field.name)
+        ]
         pairs = [(getattr(kept, name), getattr(loaded, name)) for name in names]
     else:
         return False
     return all(is_alike(before, now, is_ours=is_ours) for before, now in pairs)
+
+
+def _holds(kept: object, name: str) -> bool:
+    """Say whether *kept* has a value of its own in that field; a pickle lacks those of later releases."""
+    getattr(kept, name)  # a deferred field is worked out now
+    try:
+        object.__getattribute__(kept, name)
+    except AttributeError:
+        return False
+    return True
 
 
 def _unlabelled(root: Node) -> Node:
