@@ -155,10 +155,7 @@ def _id(value: Plain, _: object) -> str:
 
 
 def _number(value: Plain, _: object = None) -> Fraction:
-    scalar = _scalar(value)
-    if scalar.quoted:
-        raise NumberError(diagnostic("E212", value=scalar.text))
-    return number_from_text(as_decimal(scalar.text, ANY))
+    return number_from_text(as_decimal(_scalar(value).text, ANY))
 
 
 def _whole(limit: int, value: Plain, _: object) -> int:
@@ -170,7 +167,7 @@ def _whole(limit: int, value: Plain, _: object) -> int:
 
 def _boolean(value: Plain, _: object) -> bool:
     scalar = _scalar(value)
-    if scalar.quoted or scalar.text not in ("true", "false"):
+    if scalar.text not in ("true", "false"):
         raise SpecError(diagnostic("E214", value=scalar.text))
     return scalar.text == "true"
 

@@ -28,7 +28,7 @@ from covenant_rules.compiler.covenant.measures import source
 from covenant_rules.compiler.structuring import made
 from covenant_rules.formula import tree
 from covenant_rules.formula.interval import NOTHING
-from covenant_rules.formula.quantity import IN_WORDS, Measure, Quantity, Unit, like
+from covenant_rules.formula.quantity import Measure, Quantity, Unit, like
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.reading import Parameter, ParameterKind
 from covenant_rules.formula.table import Table
@@ -498,9 +498,6 @@ def _setting(
         return None
     if value.text == REGISTERED:
         return switch(Role.TARGET, line, parameter.name, quantity=quantity)
-    if value.quoted and quantity.unit not in IN_WORDS:
-        problems.add("E212", path, value=value.text)
-        return None
     number = problems.amount(value.text, quantity, path)
     return None if number is None else Constant(number, quantity)
 

@@ -107,9 +107,9 @@ class Places:
         return self.lines[number - 1] if number <= len(self.lines) else ""
 
     def written(self, path: PathKey) -> str:
-        """Return what stands in the file as the value at *path*, or nothing."""
+        """Return what stands in the file as the value at *path*, without quotes, or nothing."""
         line, column, length = self.values.get(path, (1, 1, 0))
-        return self.line(line)[column - 1 : column - 1 + length]
+        return self.line(line)[column - 1 : column - 1 + length].strip("\"'")
 
     def headed(self, found: Diagnostic) -> Diagnostic:
         """Return *found* with the heads of columns in place of the keys that it names."""
@@ -249,8 +249,6 @@ class Problems:
         """Return the number that *value* writes, or None with the problem added."""
         if isinstance(value, dict | list):
             self.add("E201", path, found=word("files.several_values"), wanted=word("files.number"))
-        elif value.quoted:
-            self.add("E212", path, value=value.text)
         else:
             with self.taking(path):
                 return number_from_text(self._as_decimal(value.text, ANY, path))
