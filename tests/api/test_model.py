@@ -31,6 +31,7 @@ def with_criteria(covenant, *criteria):
 def assert_round_trips(value):
     assert m.read(type(value), m.to_yaml(value).encode()) == value
     assert m.read(type(value), json.loads(json.dumps(m.to_dict(value)))) == value
+    assert m.read(type(value), json.dumps(m.to_dict(value)).encode()) == value
     assert pickle.loads(pickle.dumps(value)) == value
 
 
@@ -39,6 +40,16 @@ def test_the_example_of_the_readme(capsys):
     assert capsys.readouterr().out == "1 An Bình 92.90\n2 Hòa Lợi 91.00\n"  # 57.9 + 35, 51 + 40
     assert m.read(m.Covenant, cr.load(example["covenant"])) == example["covenant"]
     assert EXAMPLE.read_text(encoding="utf-8").partition("\n\n")[2] in (ROOT / "README.md").read_text(encoding="utf-8")
+
+
+def test_json_text_may_hold_any_character(covenant):
+    assert_round_trips(evolve(covenant, title="Cờ thi đua 🏆 \\ud83c\\udfc6"))
+
+
+def test_json_text_gets_the_diagnostics_of_its_dict():
+    values = m.to_dict(m.read(m.Covenant, ROOT / "specs/rule-forms/R01/covenant.yaml"))
+
+    assert [one.code for one in cr.check(json.dumps(values).encode())] == [one.code for one in cr.check(values)]
 
 
 @pytest.mark.slow

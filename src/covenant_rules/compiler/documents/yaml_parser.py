@@ -7,6 +7,7 @@ scalar becomes a number, a date or a word only where the shape of the sheet says
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path
@@ -26,6 +27,9 @@ DEEPEST = 24
 MOST_VALUES = 200_000
 MAX_UNIT_VALUES = 3_000_000  # of registrations: 3,321 units with 100 targets have 1.4 million
 _NO_BREAK_SPACE = re.compile(r"[ -]*(?:\w+:(?: [{\[][^\xa0#]*[:,])?)?\xa0")
+# Any other escape is matched too, so that an escaped backslash starts no pair.
+_JSON_ESCAPE = re.compile(r"(?P<pair>\\ud[89ab][0-9a-f]{2}\\ud[c-f][0-9a-f]{2})|\\.", re.IGNORECASE)
+_JSON_START = re.compile(r'\s*\{\s*"')
 
 
 def read_yaml(path: Path, shown: str) -> Document:
@@ -43,7 +47,9 @@ def parse_yaml(
     """Return YAML *text* as plain values with places, or with *in_paths* the paths to them; see `read_yaml`."""
     places = Places(shown, tuple(text.split("\n")), in_paths)
     loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
-    reader = _Composer(iter(tracked(yaml.parse(text, Loader=loader), "file")), places, limit)
+    reader = _Composer(
+        iter(tracked(yaml.parse(_without_surrogates(text), Loader=loader), "file")), places, limit
+    )
     try:
         documents = reader.documents()
     except yaml.MarkedYAMLError as error:
@@ -58,6 +64,13 @@ def parse_yaml(
     if not documents:
         raise SpecError(diagnostic("E110", Span(shown, 1, 1)))
     return Document(documents[0], places, text)
+
+
+def _without_surrogates(text: str) -> str:
+    """Return JSON with each escaped pair of surrogates, which YAML refuses, as the character that it writes."""
+    if not _JSON_START.match(text) or "\\ud" not in text.lower():
+        return text
+    return _JSON_ESCAPE.sub(lambda at: json.loads(f'"{at[0]}"') if at["pair"] else at[0], text)
 
 
 def _trace_of_paste(places: Places) -> Diagnostic | None:
