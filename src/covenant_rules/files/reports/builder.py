@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable
+from contextlib import suppress
 from fractions import Fraction
 from functools import cache, partial
 from pathlib import PurePath
@@ -51,7 +52,7 @@ from covenant_rules.files.tabular.values import (
     shown_decimal_mark,
 )
 from covenant_rules.files.tabular.vocabulary import Vocabulary
-from covenant_rules.formula.quantity import GROUP, unmistakable_text
+from covenant_rules.formula.quantity import GROUP, Quantity, unmistakable_text
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.scorecard import limits_of_evidence
 from covenant_rules.text.diagnostics import (
@@ -71,6 +72,7 @@ COMPUTED_MEASURE = "E514"
 UNKNOWN_TASK_LIST = "E524"
 REPORTED_IN_TWO_FILES = "E930"
 READ_AS_DECIMAL = "W164"
+READ_LIKE_OTHER_UNITS = "W168"
 REASON_WITHOUT_ANSWER = "W501"
 TASK_COUNTED_AGAIN = "W511"
 SKIPPED = "W614"
@@ -139,6 +141,27 @@ def _mark_agreed_points(bloc: Bloc, drafts: Iterable[Draft], locate: Locate) -> 
                 draft.notes[f"{AGREED}:{name}"] = draft.notes.pop(cell.measure)
                 changed = True
     return changed
+
+
+def borrowed_mark_warning(
+    value: object, quantity: Quantity, title: str, decimal_mark: str
+) -> Diagnostic | None:
+    """Return the warning for a figure whose reading rests on a *decimal_mark* that only other units show."""
+    readings: dict[str | None, Fraction] = {}
+    for mark in (None, ".", ","):
+        with suppress(NumberError):
+            readings[mark] = parse_value(value, quantity, title=title, decimal_mark=mark)
+    number = readings.get(decimal_mark)
+    # Nobody pads a count with zeros, so there a mark only confirms the one sensible reading.
+    is_clear_alone = None in readings or quantity.decimals == 0
+    if number is None or (is_clear_alone and set(readings.values()) == {number}):
+        return None
+    return diagnostic(
+        READ_LIKE_OTHER_UNITS,
+        value=cell_text(value),
+        number=unmistakable_text(number),
+        mark=decimal_mark,
+    )
 
 
 class _Builder:
@@ -330,40 +353,47 @@ class _Builder:
         return diagnostic(code, cell.named, measure=name[:80], suggestion=near)
 
     def _take_waiting(self) -> None:
-        decimal_marks = self._decimal_marks()
+        decimal_marks, units_with_a_mark = self._decimal_marks()
         warned = set()
         for cell, draft in self.waiting:
-            decimal_mark = cell.origin.decimal_mark or decimal_marks.get(cell.origin.grid.file)
+            file = cell.origin.grid.file
+            decimal_mark = cell.origin.decimal_mark or decimal_marks.get(file)
             number = self._parse(cell, draft, decimal_mark)
-            if number is None or decimal_mark or cell.measure in warned:
+            is_own_mark = decimal_mark and (file, draft.unit) in units_with_a_mark
+            if number is None or cell.origin.decimal_mark or is_own_mark or cell.measure in warned:
                 continue
-            quantity = self.measures[cell.measure].quantity
+            measure = self.measures[cell.measure]
+            quantity = measure.quantity
             thousands = number * 10**GROUP
-            if (quantity.decimals or 0) >= GROUP and quantity.range.contains(thousands):
-                warned.add(cell.measure)
-                self.problems.append(
-                    diagnostic(
-                        READ_AS_DECIMAL,
-                        cell.at,
-                        value=cell.value,
-                        grouped=thousands,
-                        decimal=unmistakable_text(number),
-                    )
+            warning = None
+            if decimal_mark:
+                warning = borrowed_mark_warning(
+                    cell.value, quantity, measure.title.vi, decimal_mark
                 )
+            elif (quantity.decimals or 0) >= GROUP and quantity.range.contains(thousands):
+                decimal = unmistakable_text(number)
+                warning = diagnostic(
+                    READ_AS_DECIMAL, value=cell.value, grouped=thousands, decimal=decimal
+                )
+            if warning is not None:
+                warned.add(cell.measure)
+                self.problems.append(evolve(warning, span=cell.at))
 
-    def _decimal_marks(self) -> dict[str, str]:
-        """Return the decimal mark of each file whose figures agree on one."""
-        spellings = {
-            (cell.origin.grid.file, cell.measure, cell.value)
-            for draft in self.drafts
-            for cell in draft.each_cell()
-            if cell.measure in self.measures and isinstance(cell.value, str | InUnit)
-        }
+    def _decimal_marks(self) -> tuple[dict[str, str], set[tuple[str, str]]]:
+        """Return the decimal mark of each file whose figures agree on one, and each file and unit that shows a mark."""
+        shown_mark = cache(
+            lambda key, value: shown_decimal_mark(value, self.measures[key].quantity)
+        )
         marks = defaultdict(set)
-        for file, key, value in spellings:
-            if mark := shown_decimal_mark(value, self.measures[key].quantity):
-                marks[file].add(mark)
-        return {file: shown.pop() for file, shown in marks.items() if len(shown) == 1}
+        units_with_a_mark = set()
+        for draft in self.drafts:
+            for cell in draft.each_cell():
+                is_text = cell.measure in self.measures and isinstance(cell.value, str | InUnit)
+                if is_text and (mark := shown_mark(cell.measure, cell.value)):
+                    marks[cell.origin.grid.file].add(mark)
+                    units_with_a_mark.add((cell.origin.grid.file, draft.unit))
+        agreed = {file: shown.pop() for file, shown in marks.items() if len(shown) == 1}
+        return agreed, units_with_a_mark
 
     def _sum_tasks(self) -> None:
         lists = self.vocabulary.covenant.tasks
