@@ -7,7 +7,7 @@ precision is the very same float. Every other cell, a wrong one among them, is a
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from datetime import date
 from fractions import Fraction
 from math import ceil, floor
@@ -19,7 +19,11 @@ from attrs import evolve, frozen
 
 from covenant_rules.columns.names import MARKS, Kind, Word
 from covenant_rules.columns.results import LARGEST, only
-from covenant_rules.files.reports.builder import READ_AS_DECIMAL, VALUE_TOO_LONG
+from covenant_rules.files.reports.builder import (
+    READ_AS_DECIMAL,
+    VALUE_TOO_LONG,
+    borrowed_mark_warning,
+)
 from covenant_rules.files.reports.mark_reader import UNCLEAR_ANSWER
 from covenant_rules.files.tabular.cells import LARGEST_CELL
 from covenant_rules.files.tabular.grid import cell_text
@@ -36,6 +40,7 @@ TOO_FINE = "E773"
 MEANS = 9 * 7 * 11 * 13  # thirds and other means of a few numbers have no decimals
 DIGITS = 18  # of a text that surely fits 64 bits
 VIETNAMESE = r"^-?([0-9]{1,18}|[1-9][0-9]{0,2}(\.[0-9]{3}){1,5})(,[0-9]{1,2})?$"
+THREE_DIGITS = r"^[^.,]*[.,][0-9]{3}([^.,0-9][^.,]*)?$"  # after its only mark
 MAY_BE_THOUSANDS = r"^-?[1-9][0-9]{0,2}\.[0-9]{3}$"
 EPOCH = date(1970, 1, 1).toordinal()
 Wrong = tuple[int, str, Diagnostic]  # a refused cell: its place in the table, its column, and why
@@ -107,7 +112,40 @@ def read_cells(
             findings += [(rows[at], name, problem) for at, problem in problems]
         if word.kind is Kind.TARGET:
             numbers[name], scales[name] = _shortest(numbers[name], scales[name])
+    findings += _borrowed_marks(table, words, decimal_mark)
     return Cells(pl.DataFrame(numbers), scales, findings)
+
+
+def _borrowed_marks(
+    table: pl.DataFrame, words: Mapping[str, Word], decimal_mark: Callable[[], str | None]
+) -> Iterator[Wrong]:
+    """Yield the first cell of each measure whose reading rests on the decimal mark of other rows."""
+    figures = {
+        name: word
+        for name, word in words.items()
+        if word.kind is Kind.MEASURE
+        and word.quantity.unit not in IN_WORDS
+        and table.schema[name] in (pl.String, pl.Categorical, pl.Enum)
+    }
+    texts = pl.col(list(figures)).cast(pl.String)
+    shows_mark = pl.any_horizontal(texts.str.contains("[.,]") & ~texts.str.contains(THREE_DIGITS))
+    for name, word in figures.items():
+        limits = word.quantity.range
+        holds_thousands = limits.contains(Fraction(10**GROUP)) or limits.contains(
+            Fraction(-(10**GROUP))
+        )
+        if word.quantity.decimals == 0 or not holds_thousands:
+            continue  # it has one reading
+        cells = pl.col(name).cast(pl.String)
+        is_open = cells.str.contains(THREE_DIGITS) & ~shows_mark.fill_null(value=False)
+        rows = table.select(pl.arg_where(is_open & cells.is_first_distinct().over(is_open)))
+        for row in rows.to_series():
+            mark = decimal_mark()
+            if mark is None:
+                return
+            if warning := borrowed_mark_warning(table[row, name], word.quantity, word.title, mark):
+                yield row, name, warning
+                break
 
 
 def _shortest(numbers: pl.Series, scale: int) -> tuple[pl.Series, int]:

@@ -1,0 +1,49 @@
+"""A unit's figure does not depend on another unit's spelling without a warning."""
+
+from fractions import Fraction
+
+import polars as pl
+import pytest
+
+import covenant_rules as cr
+from covenant_rules import model
+
+
+def covenant(decimals=3, high=50_000):
+    roads = cr.Criterion("1.1", "Đường", 10, rule="core.achievement", with_={"target": 20}, from_={"actual": "km"})
+    lanes = cr.Criterion("1.2", "Ngõ", 10, rule="core.achievement", with_={"target": 1}, from_={"actual": "lanes"})
+    measures = {
+        "km": model.Measure("Km đường", "number", low=0, high=high, decimals=decimals),
+        "lanes": model.Measure("Km ngõ", "number", low=0, high=100, decimals=1),
+    }
+    contents = [model.Content("1", "Nhiệm vụ", 20, [roads, lanes])]
+    return model.Covenant("k", "2026", "Khối", contents=contents, measures=measures, when_missing="pending", **model.USUAL)
+
+
+def about_marks(warnings):
+    return [warning.code for warning in warnings if warning.code in ("W164", "W168")]
+
+
+@pytest.mark.parametrize(
+    ("measure", "own", "other", "km", "warnings"),
+    [
+        ({}, ("12.345", "1"), "3", Fraction("12.345"), ["W164"]),
+        ({}, ("12.345", "1"), "3,5", 12345, ["W168"]),
+        ({}, ("12.345", "1"), "3.5", Fraction("12.345"), ["W168"]),
+        ({}, ("12,345", "1"), "3.5", 12345, ["W168"]),
+        ({"decimals": 2}, ("1.250", "1"), "3,5", 1250, ["W168"]),
+        ({}, ("12.345", "1,5"), "3,5", 12345, []),
+        ({}, ("12.3450", "1"), "3,5", Fraction("12.345"), []),
+        ({"high": 100}, ("12.345", "1"), "3,5", Fraction("12.345"), []),
+        ({"decimals": 0}, ("12.345", "1"), "3,5", 12345, []),
+    ],
+)
+def test_rows_and_frames_warn_where_the_mark_is_borrowed(measure, own, other, km, warnings):
+    rows = [{"unit": "a", "km": own[0], "lanes": own[1]}, {"unit": "b", "km": "20", "lanes": other}]
+
+    bloc = cr.load(covenant(**measure), reports=rows)
+    scores = cr.score(cr.load(covenant(**measure)), pl.DataFrame(rows))
+
+    assert bloc.reports[0].values["km"] == km
+    assert about_marks(bloc.warnings) == warnings
+    assert about_marks(scores.warnings) == warnings
