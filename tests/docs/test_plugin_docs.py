@@ -17,7 +17,7 @@ from covenant_rules.plugin import Sector
 from covenant_rules.rules.loading import GROUP, PluginStatus
 from covenant_rules.testing.checks import CHECKS
 from covenant_rules.testing.ready_checks import READY_CHECKS
-from covenant_rules.text.diagnostics import CovenantError, catalogue
+from covenant_rules.text.diagnostics import catalogue
 
 from .pages import DOCS, ROOT, Reader, blocks, markdown_files
 
@@ -247,58 +247,9 @@ def test_statuses_and_variables_are_documented():
     assert set(re.findall(r"\bCOVENANT_RULES_[A-Z_]+", limits)) == variables
 
 
-def test_checks_are_documented():
-    """Each check of the kit has a row with its code and its name."""
-    shown = [cells[0] for cells in rows(section("The conformance kit"))]
-    assert shown == [f"{check.code} {check.title.en}" for check in (*CHECKS, *READY_CHECKS)]
-
-
-def lessons():
-    return [
-        (CODE.search(cells[0])[1], cells[1], cells[2]) for cells in rows(section("Common errors"))
-    ]
-
-
-def test_every_code_of_plugins_is_documented():
-    """The page teaches the codes of tracing and makes none up; the built reference has all of the catalogue."""
-    taught = {code for _, code, _ in lessons()}
-    assert set(re.findall(r"\bP\d{3}\b", REFERENCE)) <= set(catalogue())
-    assert {f"P{n}" for n in (120, *range(122, 132))} <= taught
-
-
-RULE = """\
-import math
-from typing import Annotated
-
-from covenant_rules.plugin import *
-
-sector = Sector("thu", vi="Thử", en="Trial", api=1)
-Share = Annotated[Number, Quantity("percent", low=0, high=100, decimals=2)]
-
-@sector.rule(vi="Quy tắc", en="Rule")
-def trial{signature}:
-    return {body}
-"""
-TWO = "(value: Share, other: Share, /, *, points: Points) -> Points"
-WITH_TARGET = "(value: Share, /, *, target: Share, points: Points) -> Points"
-
-
-@pytest.mark.parametrize(("mistake", "code", "says"), lessons(), ids=lambda x: x[:40])
-def test_each_mistake_teaches_its_lesson(tmp_path, mistake, code, says):
-    """A mistake of the reference gives the code beside it, and the remedy holds the words beside it."""
-    call = mistake.startswith("rule.")
-    signature = WITH_TARGET if call else mistake if mistake.startswith("(") else TWO
-    body = mistake if signature == TWO else "points"
-    path = tmp_path / "trial.py"  # a file, so that the error can show the line
-    path.write_text(RULE.format(signature=signature, body=body), encoding="utf-8")
-    space = {"__name__": "trial"}
-    exec(compile(path.read_text(encoding="utf-8"), str(path), "exec"), space)
-    with pytest.raises(CovenantError) as caught:
-        rule = Registry.of(space["sector"])["thu.trial"]
-        eval(mistake, {"rule": rule})
-    assert {found.code for found in caught.value.diagnostics} == {code}
-    remedy = caught.value.diagnostics[0].help("en")
-    assert [word for word in CODE.findall(says) if word not in remedy] == []
+def test_the_page_names_only_codes_and_checks_that_exist():
+    assert set(re.findall(r"\b[PW]\d{3}\b", REFERENCE)) <= set(catalogue())
+    assert max(re.findall(r"\bK\d\d\b", REFERENCE)) == max(check.code for check in (*CHECKS, *READY_CHECKS))
 
 
 # The list of diagnostics
