@@ -153,7 +153,7 @@ def questions(
 
     Args:
         bloc: the covenant with its registrations.
-        unit: a registered unit, or one that was merged into it.
+        unit: a registered unit, or one that was merged into it; any id if the bloc has no units yet.
         language: the language of the rows.
         complete: whether the last page has an `extra` row for all else that a report can say: a period away, an
             absent juror, marks for one period, agreed points, and measures that nothing asks this unit for.
@@ -168,6 +168,8 @@ def questions(
     ('police.solved_cases', 'Offences cleared up (cases)')
     """
     expect(bloc, Bloc, "bloc")
+    if not bloc.registrations:
+        bloc = evolve(bloc, registrations=(Registration(unit, Text.same(unit)),))
     more = {unit: tuple(_further_keys(bloc.covenant))} if complete else {}
     return pages(bloc, (known_reporter(bloc, unit),), language, more)
 
