@@ -137,7 +137,7 @@ def test_a_refusal_names_the_missing_source():
     names = {"__name__": "stored"}
     exec(text_of("points * {0: 1}.get(x, 0)"), names)
 
-    with pytest.raises(cr.CovenantError, match="W358"):
+    with pytest.raises(cr.CovenantError, match="source file"):
         scored(names["rule"], 1)
 
 

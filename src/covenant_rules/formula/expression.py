@@ -233,8 +233,9 @@ class Expression(MayBeDays):
         if is_infinite(other) or _is_word(self, other):
             return False
         if not _is_number(other):
-            # An integer of NumPy asks the symbol in turn.
-            if other is not None and not hasattr(type(other), "__index__"):
+            # An integer of NumPy, or our own stand-in for `case True`, asks the symbol in turn.
+            is_ours = type(other).__module__ == f"{__package__}.stand_ins"
+            if other is not None and not is_ours and not hasattr(type(other), "__index__"):
                 note_unknown_type(type(other).__name__)
             return NotImplemented
         trace = current_trace()

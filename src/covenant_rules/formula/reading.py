@@ -209,13 +209,8 @@ def read(
         words = dict(zip((c.name for c in choices), chosen, strict=True))
         if former_tracer is None:
             reader = Reader(function, parameters, words, result, int_paths, literally, knows_days)
-            try:
-                formulas[chosen] = reader.formula(promise)
-            except FormulaError as error:
-                error.diagnostics += reader.source_warnings(place)  # it may be the cause
-                raise
+            formulas[chosen] = reader.formula(promise)
             warnings += reader.warnings
-            warnings += reader.source_warnings(place)
         else:
             call = partial(_call, function, parameters, words, table=TableSetting)
             formulas[chosen] = former_tracer(call, _symbols(parameters))
@@ -271,6 +266,7 @@ class Reader:
         """Return the formula, compared with the function and held to the limits that its paths prove."""
         try:
             traced = self.trace(self.parameters)
+            self._warn_of_missing_source()
             self.warnings += traced.warnings
             self.warnings += self.spellings.vain_searches()
             formula = join(traced.paths)
@@ -293,10 +289,12 @@ class Reader:
             standard = given.get(POINTS_SETTING, ONE)
         return with_proved_limits(formula, traced, standard=standard)
 
-    def source_warnings(self, place: Span) -> tuple[Diagnostic, ...]:
-        """Return the one warning for the rule at *place*, if it or a helper was read without its source."""
+    def _warn_of_missing_source(self) -> None:
+        """Add one warning if the rule or a helper was read without its source."""
         names = ", ".join(f"`{name}`" for name in dict.fromkeys(self._copier.without_source))
-        return (diagnostic(NO_SOURCE, place, names=names),) if names else ()
+        if names:
+            place = definition_place(self.function.__code__)
+            self.warnings.append(diagnostic(NO_SOURCE, place, names=names))
 
     def trace(self, parameters: tuple[Parameter, ...]) -> Trace:
         """Return the paths of the function, which is traced again until its levels are spelt as it spells them.

@@ -273,6 +273,7 @@ def registry_for(*definitions: object, given: Registry | None = None) -> Registr
     """
     names = list(_declared_names(definitions))
     registry = given or Registry.discover()
+    expect(registry, Registry, "registry")
     if given is None:
         known = {plugin.sector for plugin in registry.plugins}
         own = {
