@@ -10,6 +10,7 @@ import ast
 import contextlib
 import doctest
 import importlib
+import linecache
 import os
 import re
 import shlex
@@ -105,6 +106,8 @@ class Reader:
         elif block.language == "python" and ">>>" in block.text:
             self._examples(block)
         elif block.language == "python":
+            # A reader saves it as a script, so a rule in it has its source.
+            linecache.cache[block.place] = (len(block.text), None, block.text.splitlines(keepends=True), block.place)
             exec(compile(block.text, block.place, "exec"), self.namespace)
 
     def _commands(self, block):
