@@ -74,7 +74,7 @@ class Written(Fraction, MayBeDays):
     __abs__ = _exactly("__abs__")
     __round__ = _exactly("__round__")
     __eq__ = _exactly("__eq__")
-    __hash__ = Fraction.__hash__
+    __hash__ = Fraction.__hash__  # type: ignore[assignment]
 
     def __rpow__(self, base: Any) -> Any:
         base = as_written(base)
