@@ -10,6 +10,7 @@ import ast
 import contextlib
 import doctest
 import importlib
+import linecache
 import os
 import re
 import shlex
@@ -28,7 +29,7 @@ ROOT = Path(__file__).parents[2]
 DOCS = ROOT / "docs"
 FENCE = re.compile(r"^```(?P<info>[^\n`]*)\n(?P<text>.*?)^```$", re.MULTILINE | re.DOTALL)
 NOTE = re.compile(r"<!-- ((?:not run|tested by|from): .+?) -->")
-NOT_OURS = {"build", "dist", "generated", "node_modules", "site-packages", "666de8e", "dc4eef3", "dc4eef3-more", "1f958e1", "1f958e1-more", "8a8e2ef"}
+NOT_OURS = {"build", "dist", "generated", "node_modules", "site-packages", "666de8e", "dc4eef3", "dc4eef3-more", "1f958e1", "1f958e1-more", "8a8e2ef", "8a8e2ef-more", "7a01b04"}
 
 
 @frozen
@@ -105,6 +106,8 @@ class Reader:
         elif block.language == "python" and ">>>" in block.text:
             self._examples(block)
         elif block.language == "python":
+            # A reader saves it as a script, so a rule in it has its source.
+            linecache.cache[block.place] = (len(block.text), None, block.text.splitlines(keepends=True), block.place)
             exec(compile(block.text, block.place, "exec"), self.namespace)
 
     def _commands(self, block):
