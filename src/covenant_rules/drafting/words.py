@@ -8,14 +8,13 @@ from typing import Literal
 
 from attrs import frozen
 
-from covenant_rules.files.tabular.scoring_tables.printed import parse_figure
+from covenant_rules.compiler.rule_text.vocabulary import read_number
 from covenant_rules.text.frozen import FrozenDict
 
 N = r"(?<![\d/])(?<!\d[.,])((?<!\d )[13]/[24](?!\d)|\d{1,9}+(?:[.,]\d{1,6}+)?+)"
 _OF_POINTS = (
     r"\s*(?:điểm|đ\b)(?<!/\d điểm(?= (?:chuẩn|của|tối|tiêu|mục|nội)))"  # not `1/2 điểm chuẩn`
 )
-_THOUSANDS = re.compile(r"\d{1,3}[.,]\d{3}")
 
 Effect = Literal["bonus", "penalty"]
 
@@ -84,9 +83,8 @@ PATTERNS = FrozenDict(
 
 def number(text: str) -> Fraction | None:
     """Return the one number of a cell, such as `+ 0,5` or `100 điểm`; None where it may mean thousands."""
-    found = re.findall(N, text.partition("/")[0] if says("per", text) else text)
-    alone = len(found) == 1 and not _THOUSANDS.fullmatch(found[0])
-    return (Fraction(found[0]) if "/" in found[0] else parse_figure(found[0])) if alone else None
+    numbers = re.findall(N, text.partition("/")[0] if says("per", text) else text)
+    return read_number(numbers[0]) if len(numbers) == 1 else None
 
 
 def says(name: str, text: str) -> bool:

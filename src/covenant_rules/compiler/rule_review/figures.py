@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator
 from fractions import Fraction
 
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line, groups_of
+from covenant_rules.compiler.rule_text.vocabulary import read_number
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Constant, arrange
@@ -120,11 +121,9 @@ def _figures(pattern: str, text: str) -> list[Fraction]:
     """Return the numbers that the groups of *pattern* find; `1.000` gives both of its readings."""
     figures = []
     for match in re.finditer(pattern, text, re.IGNORECASE):
-        number = next(group for group in match.groups() if group)
-        if re.fullmatch(r"[1-9]\d{0,2}(?:[.,]\d{3})+", number):
-            figures.append(Fraction(re.sub("[.,]", "", number)))
-        if re.fullmatch(r"\d+(?:[.,]\d+)?", number):
-            figures.append(Fraction(number.replace(",", ".")))
+        number = next(group for group in match.groups() if group).replace(",", ".")
+        readings = {read_number(number, may_group=True), read_number(number, decimal_mark=".")}
+        figures += [reading for reading in readings if reading is not None]
     return figures
 
 

@@ -16,7 +16,7 @@ from attrs import field, frozen
 
 from covenant_rules.compiler.rule_text.vocabulary import read_number
 from covenant_rules.text.frozen import FrozenDict
-from covenant_rules.text.language import Language, exact_text, say, word
+from covenant_rules.text.language import Language, exact_text, key_for_count, say, word
 
 EFFECTS = ("award", "bonus", "penalty")
 GROUPS = ("best_of", "sum")
@@ -148,8 +148,8 @@ def show_number(number: Fraction, language: Language) -> str:
 
 def show_points(number: Fraction, language: Language) -> str:
     """Return a number of points."""
-    text = say("reading.points", language, number=show_number(number, language))
-    return "1 point" if text == "1 points" else text
+    key = key_for_count("reading.points", number)
+    return say(key, language, number=show_number(number, language))
 
 
 def typed_number(text: str, language: Language, *, may_group: bool = False) -> Fraction:
@@ -161,10 +161,10 @@ def typed_number(text: str, language: Language, *, may_group: bool = False) -> F
     digits = re.match(_NUMBER, text)
     if digits is None:
         raise NoSentenceError
-    own_mark, other_mark = (",", ".") if language == "vi" else (".", ",")
-    if other_mark not in digits[0]:
-        return number_of(digits[0].replace(own_mark, "."))
-    number = read_number(digits[0], may_group=may_group and language == "vi")
+    if language == "vi":
+        number = read_number(digits[0], may_group=may_group, decimal_mark=",")
+    else:
+        number = read_number(digits[0], decimal_mark=".")
     if number is None:
         raise NoSentenceError
     return number

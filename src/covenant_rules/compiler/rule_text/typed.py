@@ -23,6 +23,7 @@ from covenant_rules.compiler.rule_text.statements import (
     Statement,
 )
 from covenant_rules.compiler.rule_text.unused import unused_words
+from covenant_rules.compiler.rule_text.vocabulary import read_number
 from covenant_rules.compiler.rule_text.writer import Writer
 from covenant_rules.formula.quantity import unmistakable_text
 from covenant_rules.model.terms import NO_MAXIMUM
@@ -248,14 +249,11 @@ def _printed_maximum(lines: list[Document]) -> tuple[Sign | None, Fraction | Non
 
 
 def _number(value: object) -> Fraction | None:
-    text = str(value).replace(",", ".")
-    if len(text) > 30 or "e" in text.casefold():  # noqa: PLR2004  (no points are that long)
+    """Return the points of a definition, where they are a number that lines can be written for."""
+    number = read_number(str(value).replace(",", "."), decimal_mark=".")
+    if number is None or number < 0 or (number * 10**6).denominator != 1:
         return None
-    try:
-        number = Fraction(text)
-    except (ValueError, ZeroDivisionError):
-        return None
-    return number if number >= 0 and (number * 10**6).denominator == 1 else None
+    return number
 
 
 def _as_text(value: object) -> Any:

@@ -194,18 +194,22 @@ def find(expression: str, text: str) -> re.Match[str] | None:
     return re.search(expression, text, re.IGNORECASE)
 
 
-def read_number(text: str, *, may_group: bool = False) -> Fraction | None:
+def read_number(text: str, *, may_group: bool = False, decimal_mark: str = "") -> Fraction | None:
     """Return the number that *text* writes, or None where it has two readings.
 
     With *may_group*, points part the thousands, as they do in a count of people.
+    A *decimal_mark* is known never to part them.
 
     >>> read_number("0,25"), read_number("1.000"), read_number("3.500", may_group=True)
     (Fraction(1, 4), None, Fraction(3500, 1))
+    >>> read_number("1,125", decimal_mark=",")
+    Fraction(9, 8)
     """
-    if may_group and re.fullmatch(r"[1-9]\d{0,2}(?:\.\d{3})+(?:,\d+)?", text):
+    if may_group and re.fullmatch(r"-?[1-9]\d{0,2}(?:\.\d{3})+(?:,\d+)?", text):
         return Fraction(text.replace(".", "").replace(",", "."))
-    if re.fullmatch(r"[1-9]\d{0,2}[.,]\d{3}", text):
+    ambiguous = re.fullmatch(r"-?[1-9]\d{0,2}([.,])\d{3}", text)
+    if ambiguous and ambiguous[1] != decimal_mark:
         return None
-    if re.fullmatch(r"\d+(?:[.,]\d+)?|\d/[1-9]", text):
+    if re.fullmatch(r"-?\d{1,30}(?:[.,]\d{1,30}|/[1-9]\d{0,30})?", text):
         return Fraction(text.replace(",", "."))
     return None
