@@ -314,5 +314,7 @@ def _takes_rule(criterion: Item, rule: Item, parent: Item) -> bool:
     above = criterion.under
     if above is None or rule.sign or says("note", rule.text) or says("aside", rule.text):
         return False
+    if rule.unread and rule.label.bullet == criterion.label.bullet:
+        return False  # it looks like the row above, and has points of its own
     is_outside = parent.under is None or parent in above.ancestry()
     return is_outside and (above.under is None or is_group(above))

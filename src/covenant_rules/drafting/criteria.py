@@ -28,13 +28,13 @@ from covenant_rules.compiler.rule_text.statements import (
     Unread,
 )
 from covenant_rules.compiler.rule_text.unused import unused_words
-from covenant_rules.compiler.rule_text.writer import Writer, WrittenLine
+from covenant_rules.compiler.rule_text.writer import NOTHING_ASKED, Writer, WrittenLine
 from covenant_rules.drafting.arithmetic import is_proved
 from covenant_rules.drafting.guesses import entered_instead, left_unused, unused_in_cells
 from covenant_rules.drafting.items import Item
 from covenant_rules.drafting.printed_amounts import PrintedAmounts
 from covenant_rules.drafting.rule_text import has_cells, statements_of
-from covenant_rules.drafting.words import number, says
+from covenant_rules.drafting.words import PATTERNS, number, says
 from covenant_rules.files.tabular.scoring_tables.numbering import Label
 from covenant_rules.model.terms import NO_MAXIMUM
 
@@ -66,6 +66,9 @@ class CriterionReader:
         item = self.item
         writer = self._limited(item.sign, item.limit) if item.sign and item.limit else self._plain()
         writer.notes[:0] = self.notes
+        if writer.notes and not writer.lines and not item.is_how:
+            self.is_left = True
+            self._write_unapplied(writer)
         members = [member for line in writer.lines for member in line.members]
         # Without its exemption a rule still holds for the other units, but it is not all read.
         if self.is_left or any(note.key == "exempt" for note in writer.notes):
@@ -83,6 +86,19 @@ class CriterionReader:
         points = item.worth or stated or NO_MAXIMUM
         writer.lines = [WrittenLine(writer.entered(effect, points, self.id, item.title))]
         return writer
+
+    def _write_unapplied(self, writer: Writer) -> None:
+        """Give a row that has no rule a line all the same, so that it is reviewed and printed."""
+        item = self.item
+        if not item.unread or says("unranked", item.unread):
+            writer.lines = [WrittenLine(NOTHING_ASKED)]
+            return
+        is_loss = item.unread.startswith(("-", "–", "−"))
+        is_loss |= vocabulary.find(r"^trừ\b|\bđiểm trừ\b|\bbị trừ\b", item.unread) is not None
+        sign = item.sign or ("penalty" if is_loss else "bonus")
+        cap = PATTERNS["cap"].search(item.unread)
+        most = number(cap[0]) if cap else None
+        writer.lines = [WrittenLine(writer.entered(sign, most or NO_MAXIMUM, self.id, item.title))]
 
     def _writer(self) -> Writer:
         return Writer(self.id, self.item.title, self.item.worth, self.taken)

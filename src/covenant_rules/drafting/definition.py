@@ -8,7 +8,7 @@ from enum import StrEnum
 from fractions import Fraction
 from textwrap import shorten
 
-from attrs import define, field
+from attrs import define, field, frozen
 
 from covenant_rules.compiled.covenant import MAX_HEADINGS
 from covenant_rules.compiler.covenant.builder import MOST_LINES
@@ -23,18 +23,20 @@ from covenant_rules.compiler.rule_text.statements import (
     Requirement,
     Unread,
 )
-from covenant_rules.compiler.rule_text.writer import Body, Writer, WrittenLine
+from covenant_rules.compiler.rule_text.writer import NOTHING_ASKED, Body, Writer, WrittenLine
 from covenant_rules.drafting.arithmetic import is_group
 from covenant_rules.drafting.criteria import CriterionReader, RuleState
 from covenant_rules.drafting.items import Item, Question, ask
 from covenant_rules.drafting.reviews import Drafted, add_reviews
 from covenant_rules.drafting.rule_text import MAX_WORDING, printed_words, wording_of
-from covenant_rules.drafting.words import number
+from covenant_rules.drafting.words import Effect, number
 from covenant_rules.drafting.writing import Noted
-from covenant_rules.text.language import number_text, say
+from covenant_rules.model.terms import NO_MAXIMUM
+from covenant_rules.text.language import Text, number_text, say
 
 MAX_NAME = 50  # letters of an id, its end
 MAX_QUOTE = 80  # of a row whose whole words stand with its measure
+FURTHER = "quy-dinh-khac"  # the id of the content for words outside the outline
 
 
 class Role(StrEnum):
@@ -49,6 +51,15 @@ class Role(StrEnum):
     UNUSED = "unused"
 
 
+@frozen
+class Passage:
+    """Words of the file that are not applied, why, and the points that a person enters for them."""
+
+    text: str
+    reason: Text
+    effects: tuple[Effect, ...] = ()
+
+
 @define
 class DefinitionBuilder:
     """Gathers what the criteria of one covenant share.
@@ -56,6 +67,7 @@ class DefinitionBuilder:
     Attributes:
         loads: says whether a criterion loads with its measures; one that does not is left to a person.
         ceilings: the sections that were held to their points, although their rows give more.
+        marks: by row, the ids of the criteria that its questions mark.
         last_criterion: the body of the latest criterion, which stores the remarks after it.
         waiting_words: the rules of headings, which the next criterion stores.
     """
@@ -67,6 +79,7 @@ class DefinitionBuilder:
     loads: Callable[[Body, Body], bool] | None = None
     rules: dict[str, RuleState] = field(factory=dict)
     ceilings: list[Item] = field(factory=list)
+    marks: dict[str, list[str]] = field(factory=dict)
     last_criterion: dict[str, object] | None = None
     drafted: list[Drafted] = field(factory=list)
     waiting_words: list[str] = field(factory=list)
@@ -99,8 +112,49 @@ class DefinitionBuilder:
                 contents += self._plain_content([section], section.title)
         if contents:
             contents[-1] = Noted(contents[-1].body, [*contents[-1].notes, *self._take_notes()])
-        add_reviews(self.drafted, self.questions)
         return contents
+
+    @property
+    def asks_anything(self) -> bool:
+        """Whether some criterion scores a figure."""
+        return bool(self.measures) or bool(self.root.parts_sum)
+
+    def further_content(self, passages: Sequence[Passage]) -> list[Noted]:
+        """Return a content with an open criterion for each passage that no row of the outline holds."""
+        if not passages:
+            return []
+        content = self._free(FURTHER)
+        criteria = []
+        for position, passage in enumerate(passages, 1):
+            title = shorten(passage.text, MAX_QUOTE, placeholder="…")
+            item = Item(f"{content}-{position}", title)
+            writer = Writer(self._free(item.row), item.title, Fraction(), self.measures)
+            lines = [
+                writer.entered(effect, NO_MAXIMUM, writer.id, _entered_title(passage, effect, title))
+                for effect in passage.effects
+            ]
+            writer.lines = [WrittenLine(line) for line in lines or [NOTHING_ASKED]]
+            body = _body(item, writer)
+            if title != passage.text:
+                body["wording"] = passage.text[:MAX_WORDING]
+            self.measures |= writer.measures
+            self.line_count += len(writer.lines)
+            self.drafted.append(Drafted(item, body))
+            self.questions.append(Question(item, passage.reason))
+            note = f"{say('drafting.open', 'vi')}: {passage.reason.vi}."
+            criteria.append(Noted(body, [note]))
+        title = say("drafting.further", "vi")
+        return [Noted({"id": content, "title": title, "points": Fraction(), "criteria": criteria})]
+
+    def mark_criteria(self, column_doubts: Sequence[tuple[str, Text]]) -> None:
+        """Give each criterion its review, with the doubts about columns that are not read, by row."""
+        items = {item.row: item for item in reversed(list(self.root.walk()))}
+        questions = [
+            Question(items[row], reason, items[row] if is_group(items[row]) else None)
+            for row, reason in column_doubts
+            if row in items
+        ]
+        self.marks = add_reviews(self.drafted, [*self.questions, *questions])
 
     def _plain_content(self, items: Sequence[Item], title: str) -> list[Noted]:
         criteria = self._criteria(items, self.limits)
@@ -124,12 +178,12 @@ class DefinitionBuilder:
         if item.worth != item.parts_sum:
             self._ask(ask(item, "sum", item.worth, item.parts_sum))
         if item.unread and not item.unread.startswith("="):  # a sum that Excel did not save
-            self._ask(ask(item, "unread", item.unread))
+            self._ask(ask(item, "unread", item.unread, governs=item))
         self._account_for_heading(item)
         notes = self._take_notes()
         criteria = self._criteria(item.items, limits)
         if depth > 1 and limits:
-            self._ask(ask(item, "heading_limit"))
+            self._ask(ask(item, "heading_limit", governs=item))
             limits = {}
         if not criteria:
             self.notes += notes
@@ -156,7 +210,7 @@ class DefinitionBuilder:
             if points and any(effect in (row.sign, *dict(row.cells)) for row in inside):
                 limits[effect] = points
             else:
-                self._ask(ask(item, "more"))
+                self._ask(ask(item, "more", governs=item))
         return limits
 
     def _account_for_heading(self, item: Item) -> None:
@@ -170,8 +224,9 @@ class DefinitionBuilder:
             or (isinstance(one, Clause) and not names_the_standard(one, points))
         ]
         for statement in unapplied:
-            self._ask(ask(item, "requirement", statement.text))
-        if unapplied and item.text != item.title:
+            self._ask(ask(item, "requirement", statement.text, governs=item))
+        has_words_in_cell = item.unread and not item.unread.startswith("=")
+        if (unapplied and item.text != item.title) or has_words_in_cell:
             self.waiting_words.append(printed_words(item))
 
     def _criteria(self, items: Sequence[Item], limits: dict[str, Fraction]) -> list[Noted]:
@@ -199,13 +254,14 @@ class DefinitionBuilder:
             if cap.sign and _has_lines(criteria, cap.sign):
                 limits[cap.sign] = cap.points
             elif cap.points != (item.under.points if item.under else None):
-                self._ask(ask(item, "requirement", cap.text))
+                self._ask(ask(item, "requirement", cap.text, governs=item.under))
         return criteria
 
     def _ask_notes(self, item: Item, writer: Writer) -> None:
         rows = {row.row: row for row in reversed(list(item.walk()))}
+        governs = item.under if item.is_how else None  # it stands in the row of its heading
         for row, reason in dict.fromkeys((note.origin.row, note.reason) for note in writer.notes):
-            self._ask(Question(rows.get(row, item), reason))
+            self._ask(Question(rows.get(row, item), reason, governs))
 
     def _store_remark(self, item: Item) -> None:
         """Keep the words of a row that has no lines with the criterion next to it."""
@@ -219,7 +275,9 @@ class DefinitionBuilder:
     def _criterion(self, reader: CriterionReader, writer: Writer, state: RuleState) -> Body:
         item = reader.item
         has_rule = _has_rule(writer, is_left=reader.is_left)
-        if not item.is_how:
+        if not writer.measures and not item.worth:
+            self.roles[item.row] = Role.UNUSED if item.has_figure else Role.NOTE
+        elif not item.is_how:
             self.roles[item.row] = Role.CRITERION if has_rule else Role.ENTERED
             self.rules[item.row] = state
         for row in item.walk():
@@ -283,6 +341,12 @@ class DefinitionBuilder:
 def _body(item: Item, writer: Writer) -> dict[str, object]:
     body = {"id": writer.id, "title": item.title, "points": item.worth, "wording": None}
     return {**body, **writer.keys(), "lines": [line.body for line in writer.lines]}
+
+
+def _entered_title(passage: Passage, effect: Effect, title: str) -> str:
+    if len(passage.effects) == 1:
+        return title
+    return say(f"drafting.entered_{effect}", "vi", title)
 
 
 def _has_rule(writer: Writer, *, is_left: bool) -> bool:

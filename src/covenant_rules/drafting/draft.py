@@ -14,11 +14,13 @@ from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiler.covenant.builder import MOST_LINES
 from covenant_rules.compiler.documents.problems import read_data
+from covenant_rules.compiler.rule_text.statements import Note, Origin
 from covenant_rules.compiler.rule_text.writer import Body
 from covenant_rules.drafting.criteria import RuleState
-from covenant_rules.drafting.definition import DefinitionBuilder, Role, leaves_sum
+from covenant_rules.drafting.definition import DefinitionBuilder, Passage, Role, leaves_sum
 from covenant_rules.drafting.heading import document_title, lists_results, year_of
-from covenant_rules.drafting.outside_text import rules_outside
+from covenant_rules.drafting.outside_text import OutsideRule, rules_outside
+from covenant_rules.drafting.rule_text import printed_words
 from covenant_rules.drafting.selection import TOO_MANY_ROWS, Candidate, select_tables
 from covenant_rules.drafting.words import says
 from covenant_rules.drafting.writing import plain_values, values, written
@@ -48,7 +50,7 @@ from covenant_rules.text.diagnostics import (
     diagnostic,
 )
 from covenant_rules.text.frozen import FrozenDict
-from covenant_rules.text.language import Text, id_of, say
+from covenant_rules.text.language import Text, id_of, say, word
 from covenant_rules.text.names import clean_name
 
 UNKNOWN_FORMAT = "E940"
@@ -62,6 +64,7 @@ HIDDEN_ROWS = "W954"
 COLUMN_NOT_APPLIED = "W960"
 LIST_OF_RESULTS = "E962"
 PAGES_SKIPPED = "W973"
+RULE_OUTSIDE = "W974"
 
 KINDS = (".docx", ".doc", ".pdf", ".xlsx", ".xls", ".ods", ".csv")
 # What no table says, so that the bloc has to decide it.
@@ -79,6 +82,7 @@ class RowAccount(AddedFields):
     """What became of one row, called `15` or, among several tables, `2:15`; and what it leaves open.
 
     Of a criterion, *rule* says whether its rule was `read`, is `left` to a person, or there is `none`.
+    *marks* are the ids of the criteria that stay to be confirmed because of this row.
     """
 
     row: str
@@ -88,6 +92,7 @@ class RowAccount(AddedFields):
     location: Span
     questions: tuple[Text, ...]
     rule: RuleState | None = None
+    marks: tuple[str, ...] = ()
 
 
 @frozen
@@ -232,9 +237,13 @@ def _draft(
     loads = _loads if checks_each else None
     builder = DefinitionBuilder(outline.root, title, rules, [*outline.questions], loads)
     contents = builder.contents()
+    is_scored = builder.asks_anything
+    outside = list(rules_outside(candidate.tables))
+    contents += builder.further_content([*_passages(candidate, builder, outside)])
+    builder.mark_criteria([*_column_doubts(candidate)])
     if builder.line_count > MOST_LINES:
         raise ReportError(diagnostic(TOO_MANY_ROWS, Span(name, 1, 1), limit=MOST_LINES))
-    if not contents:
+    if not (contents and is_scored):
         raise ReportError(diagnostic(NO_SCORING_TABLE, Span(name, 1, 1)))
     printed = outline.total.worth if outline.total else None
     body = {
@@ -256,7 +265,7 @@ def _draft(
     uncapped = (item for item in builder.ceilings if not says("up_to", item.text))
     surplus = sum((leaves_sum(item) - item.worth for item in uncapped), Fraction())
     agrees = agrees and not (surplus and printed)
-    diagnostics = [*_warnings(candidate, rows, skipped)]
+    diagnostics = [*_warnings(candidate, rows, outside, skipped)]
     if outline.total and not agrees:
         location = next(row.location for row in rows if row.row == outline.total.row)
         diagnostics.insert(
@@ -276,6 +285,35 @@ def _draft(
         body=body,
         surplus=surplus,
     )
+
+
+def _passages(
+    candidate: Candidate, builder: DefinitionBuilder, outside: Sequence[OutsideRule]
+) -> Iterator[Passage]:
+    """Yield the words that no criterion holds: rows with points that are not used, and rules around the table."""
+    unused = {row.row for row in _unused(tuple(_account(candidate, builder)))}
+    if unused:
+        text = "\n".join(printed_words(item) for item in candidate.items if item.row in unused)
+        yield Passage(text, word("drafting.unused_rows"))
+    for words in builder.waiting_words:  # of a last heading, under which no criterion stands
+        yield Passage(words, word("drafting.not_understood"))
+    for rule in outside:
+        reason = word("drafting.outside_entered" if rule.effects else "drafting.outside")
+        yield Passage(rule.text, reason, rule.effects)
+
+
+def _unused(rows: Sequence[RowAccount]) -> list[RowAccount]:
+    return [row for row in rows if row.role is Role.UNUSED and not row.questions]
+
+
+def _column_doubts(candidate: Candidate) -> Iterator[tuple[str, Text]]:
+    """Yield each row that has a cell in a column that is not read, with the doubt about that cell."""
+    unread = {table: table.unread_columns for table in candidate.tables}
+    for name, row in candidate.rows.items():
+        for column in unread[row.table]:
+            if cell := row.cell(column):
+                header = " ".join(row.table.headers[column])
+                yield name, Note(Origin(name), "column", (header, cell)).reason
 
 
 def _loads(criterion: Body, measures: Body) -> bool:
@@ -335,23 +373,28 @@ def _account(candidate: Candidate, builder: DefinitionBuilder) -> Iterator[RowAc
         role = roles.get(name, Role.NOTE)
         questions = tuple(reasons.get(name, ()))
         rule = builder.rules.get(name)
-        yield RowAccount(name, role, row.title, row.points, location, questions, rule)
+        marks = tuple(builder.marks.get(name, ()))
+        yield RowAccount(name, role, row.title, row.points, location, questions, rule, marks)
 
 
 def _warnings(
-    candidate: Candidate, rows: Sequence[RowAccount], skipped: Sequence[Grid]
+    candidate: Candidate,
+    rows: Sequence[RowAccount],
+    outside: Sequence[OutsideRule],
+    skipped: Sequence[Grid],
 ) -> Iterator[Diagnostic]:
     for row in rows:
         for reason in row.questions:
             yield diagnostic(OPEN_ROW, row.location, row=row.row, reason=reason)
-    if unused := [row for row in rows if row.role is Role.UNUSED and not row.questions]:
+    if unused := _unused(rows):
         yield diagnostic(UNUSED_ROWS, unused[0].location, rows=", ".join(row.row for row in unused))
     for table in candidate.tables:
         yield from table.grid.warnings
         if hidden := [row for row in table.grid.hidden_rows if row in table.body]:
             location = table.grid.span(hidden[0], 1)
             yield diagnostic(HIDDEN_ROWS, location, rows=", ".join(map(str, hidden)))
-    yield from rules_outside(candidate.tables)
+    for rule in outside:
+        yield diagnostic(RULE_OUTSIDE, rule.location, text=rule.text)
     unread = {
         " ".join(table.headers[column]): table.grid.span(1, column)
         for table in reversed(candidate.tables)

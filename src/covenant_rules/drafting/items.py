@@ -31,7 +31,6 @@ from covenant_rules.files.tabular.scoring_tables.rows import PrintedRow, title_o
 from covenant_rules.text.language import Text, unmarked
 
 MAX_RULE_TEXT = 4_000  # no rule is read from a longer cell: this bounds the time of the patterns
-MAX_QUOTED_CELL = 100
 _OWN_ACCOUNT = "giai trinh|thuyet minh|ly do|nhan xet|ket qua"
 _EVIDENCE = "(minh|kiem) chung|tai lieu|evidence"
 _NOTES = "ghi chu|luu y|note"
@@ -141,15 +140,20 @@ class Item:
 
 @frozen
 class Question:
-    """What a row leaves open, and why."""
+    """What a row leaves open, and why.
+
+    Attributes:
+        governs: the heading for all of whose criteria the row states a rule, if it does.
+    """
 
     item: Item
     reason: Text
+    governs: Item | None = None
 
 
-def ask(item: Item, key: str, *values: object) -> Question:
+def ask(item: Item, key: str, *values: object, governs: Item | None = None) -> Question:
     """Return a question about *item*."""
-    return Question(item, Note(Origin(item.row), key, values).reason)
+    return Question(item, Note(Origin(item.row), key, values).reason, governs)
 
 
 def items_of(rows: Sequence[tuple[str, PrintedRow]]) -> list[Item]:
@@ -329,7 +333,7 @@ def _stacked_points(item: Item, row: PrintedRow) -> list[Item]:
 
 
 def _figure(cell: str) -> str:
-    return "" if _NOTHING.fullmatch(cell) else " ".join(cell[:MAX_QUOTED_CELL].split())
+    return "" if _NOTHING.fullmatch(cell) else " ".join(cell[:MAX_RULE_TEXT].split())
 
 
 def _detail(name: str, method: str, row: PrintedRow) -> Item:

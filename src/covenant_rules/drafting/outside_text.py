@@ -1,29 +1,52 @@
-"""Rules that stand above or below a table. They belong to no criterion, so they are named and not applied."""
+"""Rules that stand above or below a table. They belong to no row, so each becomes a criterion."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
 
-from covenant_rules.files.tabular.scoring_tables.table import ScoringTable
-from covenant_rules.text.diagnostics import Diagnostic, diagnostic
+from attrs import frozen
 
-RULE_OUTSIDE = "W974"
+from covenant_rules.drafting.selection import caption_row
+from covenant_rules.drafting.words import Effect, says
+from covenant_rules.files.tabular.scoring_tables.table import ScoringTable
+from covenant_rules.text.diagnostics import Span
 
 # "Tổng cộng 100 điểm" and "Điểm thưởng 5 điểm" are headings.
 _CHANGES_POINTS = (
-    r"(?<!tổng )(?<!điểm )\b(trừ|cộng|thưởng)( [^\W\d]+){0,3}:? \d[\d.,]* ?(điểm|đ\b|%)"
+    r"(?<!tổng )(?<!điểm )\b(trừ|cộng|thưởng)(?: [^\W\d]+){0,3}:? \d[\d.,]* ?(?:điểm|đ\b|%)"
 )
 _EXCLUDES = r"\bkhông (được )?(bình xét|xét|xếp loại|xếp hạng)\b|\bhạ (một|\d+) bậc\b"
-_STATES_A_RULE = f"{_CHANGES_POINTS}|{_EXCLUDES}"
 
 
-def rules_outside(tables: Sequence[ScoringTable]) -> Iterator[Diagnostic]:
-    """Yield a warning for each paragraph around *tables* that changes points or bars a unit."""
-    named = set()
+@frozen
+class OutsideRule:
+    """A paragraph that changes points, limits them or bars a unit; *effects* are those on points."""
+
+    text: str
+    effects: tuple[Effect, ...]
+    location: Span
+
+
+def rules_outside(tables: Sequence[ScoringTable]) -> Iterator[OutsideRule]:
+    """Yield each rule around *tables* once."""
+    headings = [heading.text for heading in map(caption_row, tables) if heading is not None]
+    seen = set()
     for table in tables:
         for paragraph in (*table.preamble, *table.grid.below.splitlines()):
-            words = " ".join(paragraph.split())
-            if words not in named and re.search(_STATES_A_RULE, words, re.IGNORECASE):
-                named.add(words)
-                yield diagnostic(RULE_OUTSIDE, table.grid.span(1, 1), text=words)
+            text = " ".join(paragraph.split())
+            if text in seen:
+                continue
+            seen.add(text)
+            effects = _effects(text)
+            is_cap = says("cap", text) and says("cap_of_all", text)
+            if text.endswith(tuple(headings)):
+                is_cap = False  # the outline reads the limit in the heading of a table
+            if effects or is_cap or re.search(_EXCLUDES, text, re.IGNORECASE):
+                yield OutsideRule(text, effects, table.grid.span(1, 1))
+
+
+def _effects(text: str) -> tuple[Effect, ...]:
+    verbs = re.findall(_CHANGES_POINTS, text.casefold())
+    effects: list[Effect] = ["penalty" if verb == "trừ" else "bonus" for verb in verbs]
+    return tuple(dict.fromkeys(effects))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from textwrap import shorten
 from typing import Any
 
@@ -26,20 +26,29 @@ class Drafted:
     proposed: str | None = None
 
 
-def add_reviews(criteria: Sequence[Drafted], questions: Sequence[Question]) -> None:
-    """Give each criterion its `review`. A question about a heading or a remark goes to the criterion beside it."""
+def add_reviews(criteria: Sequence[Drafted], questions: Sequence[Question]) -> dict[str, list[str]]:
+    """Give each criterion its `review`. Return, by row, the ids of the criteria that its questions mark."""
     if not criteria:
-        return
+        return {}
+    under: dict[Item, list[Drafted]] = {}
+    for drafted in criteria:
+        for heading in _headings_above(drafted.item):
+            under.setdefault(heading, []).append(drafted)
     owners = {row.row: drafted for drafted in criteria for row in drafted.item.walk()}
     reasons: dict[str, dict[Text, None]] = {drafted.body["id"]: {} for drafted in criteria}
+    marks: dict[str, dict[str, None]] = {}
     for question in questions:
         row = question.item.row
-        owner = owners.get(row) or _neighbour(question.item, criteria)
-        reason = question.reason
-        if row not in owners:
-            title = shorten(question.item.title, MAX_TITLE, placeholder="…")
-            reason = word("rule_review.of_row").filled(row, title, reason)
-        reasons[owner.body["id"]][reason] = None
+        owner = owners.get(row)
+        if question.governs in under:
+            marked = under[question.governs]
+        else:
+            marked = [owner or _neighbour(question.item, criteria)]
+        title = shorten(question.item.title, MAX_TITLE, placeholder="…")
+        of_row = word("rule_review.of_row").filled(row, title, question.reason)
+        for drafted in marked:
+            reasons[drafted.body["id"]][question.reason if drafted is owner else of_row] = None
+            marks.setdefault(row, {})[drafted.body["id"]] = None
     for drafted in criteria:
         doubts = Text.joined("; ", reasons[drafted.body["id"]])
         values = plain_values(drafted.body)
@@ -51,14 +60,23 @@ def add_reviews(criteria: Sequence[Drafted], questions: Sequence[Question]) -> N
             "read": fingerprint(values) if has_rule else None,
         }
         drafted.body["review"] = {key: value for key, value in review.items() if value}
+    return {row: list(ids) for row, ids in marks.items()}
+
+
+def _headings_above(item: Item) -> Iterator[Item]:
+    """Yield the rows above *item*, and last the root."""
+    while item.under is not None:
+        item = item.under
+        yield item
 
 
 def _neighbour(item: Item, criteria: Sequence[Drafted]) -> Drafted:
-    """Return the first criterion under a heading, or the last one before a remark."""
-    before = [drafted for drafted in criteria if _position(drafted.item) < _position(item)]
-    if before and (not item.items or len(before) == len(criteria)):
+    """Return the first criterion under a heading, or the last one before a total."""
+    in_table = [drafted for drafted in criteria if drafted.item.under is not None] or criteria
+    before = [drafted for drafted in in_table if _position(drafted.item) < _position(item)]
+    if before and (not item.items or len(before) == len(in_table)):
         return before[-1]
-    return criteria[len(before)]
+    return in_table[len(before)]
 
 
 def _position(item: Item) -> list[int]:

@@ -105,12 +105,12 @@ def _goes_on(run: Sequence[ScoringTable], table: ScoringTable) -> bool:
     """Say whether a table is the next part of *run*, and not another form."""
     if table.is_continuation:
         return True
-    heading = _caption_row(table)
+    heading = caption_row(table)
     if heading is not None and sign_of(heading.title):
         return True
     if table.columns.points != run[-1].columns.points or not _names_points(table):
         return False
-    before = _caption_row(run[-1])
+    before = caption_row(run[-1])
     first = next(printed_rows(table), None)
     start = next(printed_rows(run[0]), None)
     if first is None or start is None or first.title == start.title:
@@ -121,7 +121,7 @@ def _goes_on(run: Sequence[ScoringTable], table: ScoringTable) -> bool:
     return (is_next_page or bool(first.label.parts)) and first.label != start.label
 
 
-def _caption_row(table: ScoringTable) -> PrintedRow | None:
+def caption_row(table: ScoringTable) -> PrintedRow | None:
     """Return the numbered heading above a table as its row 0; a table of only penalties always has one."""
     adjustment = _ADJUSTMENTS.get(table.hint(table.columns.points))
     for line in reversed(table.preamble[-2:]):
@@ -140,7 +140,7 @@ def _candidate(tables: Sequence[ScoringTable], regrouper: Regrouper) -> Candidat
         raise ReportError(diagnostic(TOO_MANY_ROWS, location, limit=MOST_LINES))
     if sum(len(text) for cells in bodies for text in cells.values()) > LARGEST_FILE:
         raise ReportError(diagnostic(TOO_MUCH_TEXT, location, limit=LARGEST_FILE // 1_000_000))
-    headings = [_caption_row(table) for table in tables]
+    headings = [caption_row(table) for table in tables]
     has_sections = any(heading and not sign_of(heading.title) for heading in headings[1:])
     rows: list[PrintedRow] = []
     for table, heading in zip(tables, headings, strict=True):

@@ -15,6 +15,7 @@ from covenant_rules.compiler.rule_text.thresholds import chain_in_words
 from covenant_rules.compiler.rule_text.vocabulary import EACH, REST, find
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.model.terms import NotApplicable
+from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import exact_text, say
 from covenant_rules.text.names import name_key
 
@@ -22,6 +23,8 @@ Body = Mapping[str, Any]
 
 ENTERED_DECIMALS = 4  # offices give parts of points by formulas, often to three or four decimals
 MAX_CASES = 100
+# The line of a criterion without standard points that only holds words.
+NOTHING_ASKED: Body = FrozenDict({"award": "core.full"})
 _EACH_FIRST = r"^(?:cứ )?mỗi (?:một |0?1 )?|^cứ (?:một|0?1) "
 # In the name of a level, these would be read as a band.
 _SIGNS_IN_WORDS = (
