@@ -87,7 +87,8 @@ def _difference(
     counts = comparison is not None and is_whole and (comparison.is_certain or not is_confirmed)
     if comparison is not None and comparison.difference is not None and counts:
         return comparison.difference, False
-    return changed_figure(criterion) or outdated_question(criterion, covenant), False
+    guess = None if is_confirmed else changed_figure(criterion)
+    return guess or outdated_question(criterion, covenant), False
 
 
 def _text(value: str | Mapping[str, str] | None) -> Text | None:
@@ -108,13 +109,20 @@ def review_rules(covenant: Covenant, document: Document, problems: Problems) -> 
         is_reviewed = (*path, "review") in places.values
         if not (is_reviewed or _has_words(criterion)):
             continue
-        verdict = verdict_on(criterion, _written_at(document, path), covenant)
+        written = _written_at(document, path)
+        verdict = verdict_on(criterion, written, covenant)
         if verdict.state is State.OPEN and is_reviewed:
             open_rows[criterion.id] = (*path, "review")
             cautions[criterion.id] = word("rule_review.caution_open")
         if verdict.difference is not None:
             where = places.part(path, "wording", "title")
-            problems.add(WORDS_DIFFER, where, criterion=criterion.id, reason=verdict.difference)
+            problems.add(
+                WORDS_DIFFER,
+                where,
+                criterion=criterion.id,
+                reason=verdict.difference,
+                fingerprint=fingerprint(written),  # a program confirms the rule with it
+            )
             cautions[criterion.id] = word("rule_review.caution_differs")
     if open_rows:
         named = ", ".join([*open_rows][:MAX_NAMED]) + (", …" if len(open_rows) > MAX_NAMED else "")

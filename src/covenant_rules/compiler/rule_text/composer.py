@@ -58,6 +58,7 @@ def compose(
         if isinstance(statement, Exemption):
             _exempt(writer, statement)
     _Composer(writer, statements, printed, by_hand).write()
+    writer.settle_questions()
 
 
 def _exempt(writer: Writer, exemption: Exemption) -> None:

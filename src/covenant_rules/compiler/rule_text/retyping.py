@@ -132,6 +132,7 @@ class _Retyper:
         has_award = any("award" in member for line in writer.lines for member in line.members)
         if writer.points and not has_award:
             writer.lines.insert(0, WrittenLine({"award": "core.full"}))
+        writer.settle_questions()
 
     def _unquoted(self, text: str) -> str:
         return re.sub(r"“(\d+)”", lambda number: f"“{self.quotations[int(number[1])]}”", text)

@@ -13,6 +13,7 @@ from attrs import evolve
 from covenant_rules.compiler.rule_text.composer import compose
 from covenant_rules.compiler.rule_text.limited import compose_limited
 from covenant_rules.compiler.rule_text.parser import parse
+from covenant_rules.compiler.rule_text.reading_forms import quotable
 from covenant_rules.compiler.rule_text.retyping import read_back
 from covenant_rules.compiler.rule_text.statements import (
     Clause,
@@ -64,6 +65,7 @@ def apply_wording(
 
     The text becomes the `wording` of the criterion. Its measures get new ids, so that no figure that was
     reported for the old rule is taken for one of the new; measures that nothing uses any more are removed.
+    A ready criterion becomes an ordinary one, and must have a `title` for that.
 
     Args:
         covenant: the dict that `definition` gives under `covenant`.
@@ -123,9 +125,14 @@ def replace_rule(
     text = unicodedata.normalize("NFC", text).strip()
     lines = list(criterion.get("lines") or ())
     kept = [other for other in lines if other is not line] if line is not None else []
-    replaced = line if kept else {key: criterion.get(key) for key in SCORING_KEYS}
+    is_beside_ready = line is not None and bool(criterion.get("use"))
+    replaced = {key: criterion.get(key) for key in SCORING_KEYS}
+    if line is not None and (kept or is_beside_ready):
+        replaced = line
     measures = covenant.get("measures") or {}
     try:
+        if line is None and is_untitled_ready(criterion):
+            raise NotUnderstoodError(Origin(), "ready_untitled")  # noqa: TRY301  (the same message as for any other)
         writer = _new_writer(criterion, {*measures})
 
         def read_words(words: str) -> Writer:
@@ -141,11 +148,11 @@ def replace_rule(
             RULE_NOT_READ, span, criterion=criterion.get("id"), reason=error.note.reason
         )
         raise SpecError(problem) from None
-    has_award = any("award" in other for other in kept)
+    has_award = is_beside_ready or any("award" in other for other in kept)
     stated = [one for one in writer.lines if one.clauses or (is_reading and one.body != _BASE)]
     new = [_as_text(one.body) for one in (stated if has_award else writer.lines)]
     position = next((index for index, other in enumerate(lines) if other is line), 0)
-    for key in SCORING_KEYS:
+    for key in () if is_beside_ready else (*SCORING_KEYS, "use"):
         if key != "combine" or not kept:
             criterion.pop(key, None)
     if is_reading and line is None:  # a reading states these too
@@ -168,6 +175,12 @@ def replace_rule(
     return [
         diagnostic(RULE_ASSUMES, span, criterion=writer.id, reason=reason) for reason in reasons
     ]
+
+
+def is_untitled_ready(criterion: Document) -> bool:
+    """Say whether a criterion has its title from a sector, so that it would lose it with its rule."""
+    name = criterion.get("use")
+    return bool(name) and quotable(criterion.get("title") or name) == name
 
 
 def _amended(wording: object, text: str, kept: list[Document]) -> str:

@@ -10,6 +10,8 @@ from typing import Any
 from attrs import define, field, frozen
 
 from covenant_rules.compiler.rule_text.naming import name_of
+from covenant_rules.compiler.rule_text.questions import is_only_an_amount, may_pass_all, without_unit
+from covenant_rules.compiler.rule_text.scales import ALL, EXCEEDED
 from covenant_rules.compiler.rule_text.statements import Clause, Note, Origin
 from covenant_rules.compiler.rule_text.thresholds import chain_in_words
 from covenant_rules.compiler.rule_text.vocabulary import EACH, REST, find
@@ -49,6 +51,10 @@ class WrittenLine:
         """The lines of a group, or else the line itself."""
         members: Sequence[Body] = self.body.get("best_of") or self.body.get("sum") or [self.body]
         return members
+
+    def asking(self, measure: str) -> list[Body]:
+        """Return those members that score the answer to one question."""
+        return [member for member in self.members if measure in member.get("from", {}).values()]
 
 
 @define
@@ -93,8 +99,29 @@ class Writer:
                 "decimals": quantity.decimals or None,
             }
         written = {key: value for key, value in quantity.items() if value is not None}
-        self.measures[name] = {**written, "title": title.strip() or self.title}
+        title = title.strip()
+        if not title or (is_only_an_amount(title) and written["unit"] != "points"):
+            title = self.title
+        if written["unit"] == "percent":
+            title = without_unit(title)
+        self.measures[name] = {**written, "title": title}
         return name
+
+    def settle_questions(self) -> None:
+        """Let a per cent pass 100 where its lines allow that, and note a question that is asked twice."""
+        asked: list[Body] = []
+        for name, measure in self.measures.items():
+            owners = [line for line in self.lines if line.asking(name)]
+            clauses = [clause for line in owners for clause in line.clauses]
+            if measure["unit"] == "percent" and measure["high"] == ALL:
+                members = [member for line in owners for member in line.asking(name)]
+                words = " ".join([self.title, measure["title"], *(one.text for one in clauses)])
+                if members and may_pass_all(members, words):
+                    self.measures[name] = {**measure, "high": EXCEEDED}
+            question = {**measure, "title": name_key(measure["title"]), "high": None}
+            if question in asked and clauses and measure["unit"] != "points":
+                self.note(clauses[0].origin, "same_question", measure["title"])
+            asked.append(question)
 
     def count(self, wanted: str, title: str, at_least: Fraction = Fraction()) -> str:
         """Add a count of cases that reaches *at_least*."""

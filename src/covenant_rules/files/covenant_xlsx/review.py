@@ -13,17 +13,20 @@ from typing import Any
 
 from attrs import define, field, frozen
 
+from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiler.documents.problems import PathKey
 from covenant_rules.compiler.rule_review.alone import compile_alone, scorer_of
 from covenant_rules.compiler.rule_review.examples import example_texts
+from covenant_rules.compiler.rule_review.figures import changed_figure
 from covenant_rules.compiler.rule_review.fingerprints import (
     fingerprint,
     has_same_rule,
     has_same_words,
     text_hash,
 )
+from covenant_rules.compiler.rule_review.states import verdict_on
 from covenant_rules.compiler.rule_text.reading import reading_of, single_lines
-from covenant_rules.compiler.rule_text.typed import SCORING_KEYS, measures_named, replace_rule
+from covenant_rules.compiler.rule_text.typed import SCORING_KEYS, is_only_guessed, is_untitled_ready, measures_named, replace_rule
 from covenant_rules.files.tabular.grid import Box, Grid
 from covenant_rules.files.tabular.tables import MAX_TITLE_ROWS
 from covenant_rules.text.diagnostics import LONGEST_LIST, Diagnostic, Span, SpecError, diagnostic
@@ -170,8 +173,16 @@ class Reviewer:
         self._take_words(row, path, criterion, is_stale=not has_same_words(found, row.key["shown"]))
         choice = self._choice(row)
         correction = self._correction(row, choice, criterion)
-        if correction and not self._correct(correction, row, path, criterion, review):
-            return
+        if correction:
+            assumptions = self._correct(correction, row, path, criterion, review)
+            if assumptions is None:
+                return
+            self.problems += assumptions
+            is_guess = bool(assumptions) and is_only_guessed(criterion, correction.text)
+            if choice == "confirmed" and (is_guess or self._has_other_figures(criterion)):
+                choice = None  # whoever typed the correction has not yet seen the doubt
+                review.pop("confirmed", None)
+                review.setdefault("open", _both(word("rule_review.corrected")))
         proposal = row.cells.get(CORRECTION)
         if choice == "confirmed" and review.get("proposed") and proposal and proposal.text:
             # It may mean the proposal or the reading, and the two give other points.
@@ -245,18 +256,20 @@ class Reviewer:
 
     def _correct(
         self, box: Box, row: ReviewRow, path: PathKey, criterion: Body, review: Body
-    ) -> bool:
-        """Replace the rule of a criterion; say whether the correction could be read."""
+    ) -> list[Diagnostic] | None:
+        """Replace the rule of a criterion. Return its assumptions, or None if it cannot be read."""
         if not has_same_rule(_lines_fingerprint(criterion), row.key["lines"]):
             self._not_used(Box(None, self.cells[path]), "overruled")
         was_entered = all("core.graded" in line.values() for line in single_lines(criterion))
+        if is_untitled_ready(criterion) and TITLE in row.cells:
+            criterion["title"] = {"vi": row.cells[TITLE].text}
         try:
             assumptions = replace_rule(
                 self.covenant, criterion, box.text, span=box.span, keeps_words=True
             )
         except SpecError as error:
             self.problems += error.diagnostics
-            return False
+            return None
         review.pop("proposed", None)
         # That a person was to apply the words does not show that they differ from the new rule.
         has_lapsed = was_entered and review.pop("confirmed", None)
@@ -268,12 +281,26 @@ class Reviewer:
         for place in [place for place in self.cells if place[: len(path) + 1] in replaced]:
             del self.cells[place]
         self.cells |= dict.fromkeys(replaced, box.span)
-        return True
+        return assumptions
+
+    def _has_other_figures(self, criterion: Body) -> bool:
+        """Say whether a new rule seems to have replaced a figure of the office's words."""
+        alone = self._alone(criterion)
+        if alone is None:
+            return False
+        compiled = next(alone.criteria)
+        if changed_figure(compiled) is None:
+            return False
+        return verdict_on(compiled, criterion, alone).difference is not None
+
+    def _alone(self, criterion: Body) -> Covenant | None:
+        measures = measures_named(criterion, self.covenant.get("measures") or {})
+        return compile_alone(criterion, measures)
 
     def _show(self, criterion: Body, row: ReviewRow, span: Span) -> None:
         """Tell the reading and the examples that the worksheet does not show yet."""
         measures = measures_named(criterion, self.covenant.get("measures") or {})
-        alone = compile_alone(criterion, measures)
+        alone = self._alone(criterion)
         scorer = None if alone is None else scorer_of(next(alone.criteria), alone)
         if scorer is None:
             return  # loading names the error, or the rule is a sector's
