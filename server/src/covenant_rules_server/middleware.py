@@ -18,7 +18,7 @@ from django.utils.translation import gettext as _
 
 from covenant_rules_server.advice import explain_error
 from covenant_rules_server.errors import RefusedError
-from covenant_rules_server.throttle import Throttle
+from covenant_rules_server.throttle import PROGRAMS, Throttle
 from covenant_rules_server.views.errors import error_response, is_api
 
 Handler = Callable[[HttpRequest], HttpResponse]
@@ -26,7 +26,6 @@ Handler = Callable[[HttpRequest], HttpResponse]
 POLICY = "default-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; frame-ancestors 'none'"
 MEMBERS = Throttle("members", 900, 60)  # points are computed while somebody types
 VISITORS = Throttle("visitors", 900, 60)  # a whole office may share one address
-PROGRAMS = Throttle("programs", 300, 60)
 
 logger = logging.getLogger("covenant_rules_server.requests")
 

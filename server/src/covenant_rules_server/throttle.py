@@ -29,3 +29,6 @@ class Throttle:
 
     def _key(self, subject: object) -> str:
         return f"{self.name}:{sha256(repr(subject).encode()).hexdigest()}"
+
+
+PROGRAMS = Throttle("programs", 300, 60)

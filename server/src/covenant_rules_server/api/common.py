@@ -13,6 +13,8 @@ from ninja import NinjaAPI, Router
 from ninja.errors import AuthenticationError, HttpError, ValidationError
 from pydantic import BeforeValidator, WithJsonSchema
 
+from covenant_rules_server.throttle import PROGRAMS
+
 WRONG_KIND = "E201"
 CODES = {"missing": "E202", "extra_forbidden": "E203"}
 DESCRIBED = cr.Text(vi="nội dung như mô tả ở `/docs`", en="what `/docs` describes")
@@ -21,6 +23,10 @@ OTHER = cr.Text(vi="giá trị kiểu khác", en="a value of another kind")
 NO_JSON = cr.Text(vi="nội dung không phải JSON hợp lệ", en="a body that is not valid JSON")
 OBJECT = cr.Text(vi="một đối tượng JSON", en="a JSON object")
 STRING = cr.Text(vi="một chuỗi", en="a string")
+HOW_TO_CALL = (
+    "A request holds the texts of a year's files; `covenant-rules schema` prints the JSON Schema of each file."
+    f" One address may send {PROGRAMS.limit} requests a minute."
+)
 WANTED = {  # by the kind of error that pydantic reports
     "value_error": cr.Text(vi="một ngày có thật, dạng 2026-12-31", en="a real day such as 2026-12-31"),
     "bytes_type": STRING,
@@ -34,9 +40,10 @@ FileText = Annotated[bytes, WithJsonSchema({"type": "string"})]
 Day = Annotated[date, BeforeValidator(lambda given: date.fromisoformat(str(given)))]  # no timestamp
 
 
-def make_api(**options: Any) -> NinjaAPI:
+def make_api(description: str = "", **options: Any) -> NinjaAPI:
     """Return an interface that reports every mistake as the library's diagnostics."""
-    api = NinjaAPI(title="covenant-rules", default_router=Router(by_alias=True), **options)
+    description = f"{HOW_TO_CALL} {description}".strip()
+    api = NinjaAPI(title="covenant-rules", description=description, default_router=Router(by_alias=True), **options)
     api.add_exception_handler(cr.CovenantError, _refused)
     api.add_exception_handler(AuthenticationError, _unauthorised)
     api.add_exception_handler(ValidationError, _misshapen)

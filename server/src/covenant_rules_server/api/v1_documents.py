@@ -3,11 +3,28 @@
 from __future__ import annotations
 
 from datetime import datetime
+from typing import Any
 
-from pydantic import BaseModel, Field
+from pydantic import BaseModel, ConfigDict, Field
 
 from covenant_rules_server.api.common import Day, FileText
 from covenant_rules_server.api.documents import Diagnostic, Status, Text
+
+EXAMPLE_COVENANT = """\
+covenant: xa
+edition: "2026"
+title: Xã
+rounding: {decimals: 2, mode: half_up, at: total}
+ranking: {method: dense, precision: rounded, ties: shared}
+when_missing: pending
+contents: [{id: "1", title: A, points: 10, criteria: [{id: "1.1", title: B, points: 10, graded: 0.5}]}]
+"""
+EXAMPLE_YEAR: dict[str, Any] = {"covenant": EXAMPLE_COVENANT, "reports": ["unit,1.1\nxa-a,7.5"]}
+
+
+def _with_example(**more: str) -> ConfigDict:
+    """Return the settings of a request whose description shows the small year, with *more* fields."""
+    return ConfigDict(extra="forbid", json_schema_extra={"examples": [{**EXAMPLE_YEAR, **more}]})
 
 
 class Source(BaseModel, extra="forbid"):
@@ -17,14 +34,22 @@ class Source(BaseModel, extra="forbid"):
     record: FileText
 
 
-class BlocYear(BaseModel, extra="forbid"):
+class BlocYear(BaseModel):
     """A bloc-year, each part as the text of its file. JSON text is YAML, too."""
 
-    covenant: FileText
-    registrations: FileText | None = None
-    awards: FileText | None = None
-    reports: list[FileText] = Field([], description="Tables of figures or of tasks, each as CSV.")
-    links: FileText | None = None
+    model_config = _with_example()
+
+    covenant: FileText = Field(description="The text of `covenant.yaml`: the criteria and their rules.")
+    registrations: FileText | None = Field(
+        None, description="The text of `registrations.yaml`; without it, the units are those of the reports."
+    )
+    awards: FileText | None = Field(None, description="The text of `awards.yaml`: classes and awards.")
+    reports: list[FileText] = Field(
+        [],
+        description="Tables of figures or of tasks, each as CSV. Figures have the column `unit` and one for each"
+        " measure, or the columns `unit,measure,value`. A criterion with `graded` is its own measure.",
+    )
+    links: FileText | None = Field(None, description="The text of `links.yaml`: figures taken from other years.")
     sources: list[Source] = Field([], description="The years that `links` names.")
     stage: str | None = Field(None, description="Whose figures count; by default the last ones.")
 
@@ -32,11 +57,15 @@ class BlocYear(BaseModel, extra="forbid"):
 class UnitOfYear(BlocYear):
     """A bloc-year, and one of its units."""
 
-    unit: str
+    model_config = _with_example(unit="xa-a")
+
+    unit: str = Field(description="The id of the unit.")
 
 
 class Decision(BlocYear):
     """A bloc-year that is decided on."""
+
+    model_config = _with_example(at="2026-12-31")
 
     at: Day | None = Field(None, description="The day of the decision.")
     previous: FileText | None = Field(None, description="The record that this one continues.")
@@ -45,7 +74,7 @@ class Decision(BlocYear):
 class Proof(BaseModel, extra="forbid"):
     """A decision record to compute again."""
 
-    record: FileText
+    record: FileText = Field(description="The text that `/record` answered with, unchanged.")
     previous: FileText | None = Field(None, description="The record that it must continue.")
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from copy import deepcopy
 from fractions import Fraction
 from typing import Any
@@ -15,11 +16,11 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.advice import explain, explain_cause
 from covenant_rules_server.forms.drafts import DraftForm, new_id, outline, put, retitled, vietnamese
 from covenant_rules_server.forms.fields import AMOUNT, ValueField, keeping_choice, stored_number
-from covenant_rules_server.forms.open_rows import is_row_of, open_rows, row_box, settle_rows
+from covenant_rules_server.forms.open_rows import WORDS_DIFFER, is_marked_by, is_row_of, open_rows, proposal_of, row_box, settle_rows, with_confirmed
 from covenant_rules_server.forms.rule_numbers import ANY_NUMBER, number_fields, write_numbers, written_lines
 from covenant_rules_server.services.editions import Draft
-from covenant_rules_server.state.questions import sample_rows
-from covenant_rules_server.wording import both_languages, label, labels
+from covenant_rules_server.state.questions import rule_sentences
+from covenant_rules_server.wording import both_languages, label, labels, open_question, spoken
 
 WAYS = {
     "": _("Giữ nguyên"),
@@ -40,7 +41,6 @@ COUNTED = ("declining", "rising", "bonus", "penalty")
 KEPT_KEYS = ("id", "title", "points", "weight", "not_applicable", "owner", "source", "wording", "review")
 DESCRIPTIVE_KEYS = ("title", "owner", "source", "wording", "review")  # they change no points
 FINGERPRINTS = ("read", "confirmed")
-WORDS_DIFFER = "W905"
 LIMITS = ("floor", "ceiling")
 
 
@@ -76,7 +76,7 @@ class CriterionForm(DraftForm):
             self.fields["words_only"] = forms.BooleanField(
                 label=_("Chỉ in lời ấy lên phiếu, không tính điểm theo nó"), required=False
             )
-            self.fields["way"] = forms.ChoiceField(label=_("Cách tính điểm"), choices=WAYS, required=False)
+            self.fields["way"] = forms.ChoiceField(label=_("Cách tính điểm"), choices=self._ways(), required=False)
             self.fields["each"] = ValueField(AMOUNT, label=_("Số điểm mỗi trường hợp, nếu tính theo trường hợp"))
             self.fields["at_most"] = ValueField(AMOUNT, label=_("Điểm thưởng hoặc điểm trừ tối đa, nếu có"))
         is_content = self.siblings is self.covenant["contents"]
@@ -95,28 +95,51 @@ class CriterionForm(DraftForm):
                 self.fields[key] = ValueField(
                     ANY_NUMBER, label=label(f"limits.{key}"), help_text=hint, initial=limits.get(key)
                 )
-        self._add_present_rule()
+        rows = open_rows(self.draft)
+        self.intro = "\n".join(self._present_rule(rows))
+        self._add_numbers()
         self.row_boxes = {
-            f"row-{position}": row_box(row, initial=True)
-            for position, row in enumerate(open_rows(self.draft))
+            f"row-{position}": row_box(row, proposal_of(self.node), initial=True)
+            for position, row in enumerate(rows)
             if is_row_of(row, self.node)
         }
         self.add_section(_("Lưu xong thì các dòng sau đã rõ"), self.row_boxes)
 
-    def _add_present_rule(self) -> None:
-        """Say how the criterion is scored now, and offer the numbers of its lines."""
-        sentences = []
-        number = ""
-        for row in sample_rows(self.draft.rules):
-            number = row.number or number
-            if number == self.node["id"] and row.how:
-                sentences.append(row.how)
-        if sentences:
-            self.intro = "\n".join([f"{_('Đang áp dụng')}:", *sentences])
+    def _ways(self) -> dict[str, Any]:
+        if proposal_of(self.node):
+            return {**WAYS, "proposed": _("Dùng đề xuất")}
+        return WAYS
+
+    def _present_rule(self, rows: list[dict[str, Any]]) -> Iterator[str]:
+        """Yield how the criterion is scored now, what is proposed for it, and what its headings leave open."""
+        if sentences := rule_sentences(self.draft.rules, self.node["id"]):
+            yield f"{_('Đang áp dụng')}:"
+            yield from sentences
+        if proposal := proposal_of(self.node):
+            yield f"{_('Đề xuất, chưa áp dụng')}:"
+            yield proposal
+        for row in rows:
+            if is_marked_by(row, self.node) and not is_row_of(row, self.node):
+                yield " ".join([f"{_('Dòng')} {row['row']}: {row['title']}.", *map(open_question, row["questions"])])
+
+    def _add_numbers(self) -> None:
+        """Offer the numbers of each line under its question; lines that share one are numbered."""
         self.lines = {f"line-{position}-": line for position, line in enumerate(written_lines(self.node))}
-        for prefix, line in self.lines.items():
-            fields = {f"{prefix}{name}": field for name, field in number_fields(line).items()}
-            self.add_section(vietnamese(line.get("title", "")) or _("Các số của cách tính hiện tại"), fields)
+        legends = [*map(self._question_of, self.lines.values())]
+        for position, (prefix, line) in enumerate(self.lines.items()):
+            legend = legends[position]
+            if legends.count(legend) > 1:
+                legend = f"{legend} ({legends[: position + 1].count(legend)})"
+            self.add_section(legend, {f"{prefix}{name}": field for name, field in number_fields(line).items()})
+
+    def _question_of(self, line: dict[str, Any]) -> str:
+        """Return the title of a line of its own, and those of the figures that it scores."""
+        measures = self.draft.rules.bloc.covenant.measures
+        names = [name for name in (line.get("from") or {}).values() if isinstance(name, str)]
+        titles = [spoken(measures[name].title) for name in names if name in measures]
+        if line is not self.node and line.get("title"):
+            titles.insert(0, vietnamese(line["title"]))
+        return "; ".join(dict.fromkeys(titles)) or str(_("Các số của cách tính hiện tại"))
 
     def edit(self) -> Draft:
         """Change the node, and settle the marked rows."""
@@ -134,21 +157,35 @@ class CriterionForm(DraftForm):
             self._set_points("0" if way == "removed" else typed["points"])
         for key in {"combine", "not_applicable"}.intersection(self.changed_data):
             put(self.node, key, typed[key])
-        if way:
+        if way == "proposed":
+            self._take_proposal()
+        elif way:
             self._drop_scoring()
         if way == "removed":
             self.siblings.remove(self.node)
         elif way == "crossed":
             self.node |= self._cross_scoring()
-        elif way:
+        elif way and way != "proposed":
             self.node |= self._scoring(way)
         self._set_limits()
-        remaining = settle_rows(self, self.covenant)
+        remaining, settled = settle_rows(self, self.covenant)
         # A page of an earlier version sends no words; the library's warning then stands beside them.
         if "wording" not in self.fields or "wording" not in self.data or way == "removed":
             return evolve(self.with_covenant(self.covenant), open_rows=remaining)
         edited = self._with_wording(is_rule_changed=_rule_of(self.node) != rule_before)
-        return evolve(edited, open_rows=remaining)
+        if typed["words_only"] and not any(is_marked_by(row, self.node) for row in remaining):
+            settled.add(self.node["id"])
+        return evolve(with_confirmed(edited, settled), open_rows=remaining)
+
+    def _take_proposal(self) -> None:
+        """Score the criterion by the proposed rule. It keeps the office's words, and stays open until it is ticked."""
+        applied = cr.apply_wording(self.covenant, self.node["id"], proposal_of(self.node))
+        scored = next(node for node, _siblings in outline(applied["contents"]) if node["id"] == self.node["id"])
+        put(scored, "wording", self.node.get("wording"))
+        put(scored, "review", {key: value for key, value in self.node["review"].items() if key == "open"})
+        self.node.clear()
+        self.node |= scored
+        self.covenant["measures"] = applied["measures"]
 
     def _with_wording(self, *, is_rule_changed: bool) -> Draft:
         """Return the draft with the typed words. They never stay untrue, unless they are only to be printed."""
@@ -175,6 +212,7 @@ class CriterionForm(DraftForm):
         return not review.keys().isdisjoint(FINGERPRINTS)
 
     def _scored_by(self, wording: str) -> dict[str, Any]:
+        self.node.setdefault("title", self.shown_title)  # a ready criterion has it from its sector
         try:
             return cr.apply_wording(self.covenant, self.node["id"], wording, warnings=self.assumed)
         except cr.CovenantError as error:
@@ -188,7 +226,7 @@ class CriterionForm(DraftForm):
         it ends a contradiction, or settles a row that the import left open.
         """
         is_settling = any(self.cleaned_data[name] for name in self.row_boxes)
-        follows_words = is_settling or self._contradiction(self.draft)
+        follows_words = is_settling or self.cleaned_data["way"] == "proposed" or self._contradiction(self.draft)
         if contradiction := self._contradiction(edited):
             problem = explain_cause(contradiction, edited.rules.names)
         elif is_unseen and not follows_words:
@@ -218,7 +256,8 @@ class CriterionForm(DraftForm):
         """Write the floor and the ceiling. A page of an earlier version sends neither, and changes neither."""
         limits = self.node.get("limits") or {}
         for key in LIMITS:
-            if key in self.fields and key in self.data:
+            is_proposed = self.cleaned_data.get("way") == "proposed" and key not in self.changed_data
+            if key in self.fields and key in self.data and not is_proposed:
                 put(limits, key, self.cleaned_data[key])
         put(self.node, "limits", limits)
 

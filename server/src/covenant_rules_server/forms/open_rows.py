@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Container
 from typing import Any
 
 from attrs import evolve
@@ -14,6 +15,7 @@ from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.wording import open_question, spoken
 
 Row = dict[str, Any]
+WORDS_DIFFER = "W905"
 
 
 class OpenRowsForm(DraftForm):
@@ -26,30 +28,42 @@ class OpenRowsForm(DraftForm):
 
     def add_fields(self) -> None:
         """Add a box for each open row."""
-        self.initial["scale"] = self.draft.rules.definition("covenant").get("scale")
+        covenant = self.draft.rules.definition("covenant")
+        self.initial["scale"] = covenant.get("scale")
+        nodes = [node for node, _siblings in outline(covenant["contents"])]
         for position, row in enumerate(open_rows(self.draft)):
-            self.fields[f"row-{position}"] = row_box(row, initial=False)
+            owner = next((node for node in nodes if is_row_of(row, node)), {})
+            self.fields[f"row-{position}"] = row_box(row, proposal_of(owner), initial=False)
 
     def edit(self) -> Draft:
         """Take the total, and drop the marked rows."""
         covenant = self.draft.rules.definition("covenant")
         if "scale" in self.changed_data:
             put(covenant, "scale", self.cleaned_data["scale"])
-        remaining = settle_rows(self, covenant)
-        return evolve(self.with_parts(covenant=covenant), open_rows=remaining)
+        remaining, settled = settle_rows(self, covenant)
+        return evolve(with_confirmed(self.with_parts(covenant=covenant), settled), open_rows=remaining)
 
 
 def open_rows(draft: Draft) -> list[Row]:
     """Return the rows that the upload of a table left open, then those that a `covenant.xlsx` or YAML marks."""
     cautioned = {criterion.id: criterion for criterion in draft.rules.bloc.covenant.criteria if criterion.caution}
+    differing = _differing(draft)
     marked = []
     for node, _siblings in outline(draft.rules.definition("covenant")["contents"]):
         is_open = "review" in node and node["id"] in cautioned
-        if is_open and not any(is_row_of(row, node) for row in draft.open_rows):
+        if is_open and node["id"] in differing:  # words that are certain to differ stay a warning, not a row
+            is_open = (node["review"] or {}).get("confirmed") != differing[node["id"]]
+        if is_open and not any(is_marked_by(row, node) for row in draft.open_rows):
             criterion = cautioned[node["id"]]
             question = (node["review"] or {}).get("open") or spoken(criterion.caution or "").removesuffix(".")
             marked.append({"row": "", "title": criterion.title.vi, "questions": [question], "criterion": node["id"]})
     return [*draft.open_rows, *marked]
+
+
+def _differing(draft: Draft) -> dict[str, str]:
+    """Return the fingerprint of each criterion whose words seem to give another rule, by its id."""
+    warnings = (warning for warning in draft.rules.bloc.warnings if warning.code == WORDS_DIFFER)
+    return {warning.values["criterion"].vi: warning.values["fingerprint"].vi for warning in warnings}
 
 
 def is_row_of(row: Row, node: dict[str, Any]) -> bool:
@@ -59,29 +73,46 @@ def is_row_of(row: Row, node: dict[str, Any]) -> bool:
     return bool(row["title"] == vietnamese(node.get("title", "")))
 
 
-def row_box(row: Row, *, initial: bool) -> forms.Field:
-    """Return the box that settles a row."""
+def is_marked_by(row: Row, node: dict[str, Any]) -> bool:
+    """Say whether an open row keeps a criterion unconfirmed: it is its own, or that of a heading above it."""
+    return is_row_of(row, node) or node["id"] in row.get("marks", ())
+
+
+def proposal_of(node: dict[str, Any]) -> str:
+    """Return the rule that is only proposed for a criterion, or nothing."""
+    return str((node.get("review") or {}).get("proposed") or "")
+
+
+def row_box(row: Row, proposal: str, *, initial: bool) -> forms.Field:
+    """Return the box that settles a row. That drops its *proposal*, so such a box is never ticked in advance."""
     title = f"{_('Dòng')} {row['row']}: {row['title']}" if row["row"] else row["title"]
-    questions = " ".join(map(open_question, row["questions"]))
-    return forms.BooleanField(label=title, help_text=questions, required=False, initial=initial)
+    sentences = [*map(open_question, row["questions"])]
+    if proposal:
+        sentences.append(_("Đánh dấu thì bỏ đề xuất này: {}").format(proposal))
+    is_ticked = initial and not proposal
+    return forms.BooleanField(label=title, help_text=" ".join(sentences), required=False, initial=is_ticked)
 
 
-def settle_rows(form: DraftForm, covenant: dict[str, Any]) -> list[Row]:
-    """Take the marks of the rows that are ticked out of *covenant*, and return the stored rows that remain."""
+def settle_rows(form: DraftForm, covenant: dict[str, Any]) -> tuple[list[Row], set[str]]:
+    """Take the marks of the ticked rows out of *covenant*; return the stored rows that remain, and the settled ids."""
     rows = open_rows(form.draft)
     unticked = {position: row for position, row in enumerate(rows) if not form.cleaned_data.get(f"row-{position}")}
+    settled = set()
     for node, _siblings in outline(covenant["contents"]):
-        positions = [position for position, row in enumerate(rows) if is_row_of(row, node)]
+        positions = [position for position, row in enumerate(rows) if is_marked_by(row, node)]
         if positions and unticked.keys().isdisjoint(positions):
             node.pop("review", None)
-    return [row for position, row in unticked.items() if position < len(form.draft.open_rows)]
+            settled.add(node["id"])
+    return [row for position, row in unticked.items() if position < len(form.draft.open_rows)], settled
 
 
-def keep_marks_of(rows: list[Row], covenant: dict[str, Any]) -> None:
-    """Leave only the criteria of *rows* marked as open, so that the library's warning ends with the last of them."""
+def with_confirmed(draft: Draft, ids: Container[str]) -> Draft:
+    """Return the draft in which a person's word for these criteria outweighs the library's guess at their words."""
+    doubted = {name: fingerprint for name, fingerprint in _differing(draft).items() if name in ids}
+    if not doubted:
+        return draft
+    covenant = draft.rules.definition("covenant")
     for node, _siblings in outline(covenant["contents"]):
-        review = node.get("review") or {}
-        if review.get("open") and not any(is_row_of(row, node) for row in rows):
-            del review["open"]
-            review.pop("proposed", None)
-            put(node, "review", review)
+        if node["id"] in doubted:
+            node["review"] = {"confirmed": doubted[node["id"]]}
+    return evolve(draft, rules=draft.rules.replace(covenant=covenant))

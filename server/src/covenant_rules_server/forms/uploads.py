@@ -12,14 +12,13 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.forms.drafts import DraftForm, outline, vietnamese
-from covenant_rules_server.forms.open_rows import keep_marks_of
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.rules import PARTS
 from covenant_rules_server.wording import both_languages
 
 NO_COVENANT_IN_WORKBOOK = "E943"
 SELDOM = ("tables", "text_column", "points_column", "registrations", "awards")
-OPEN_ROW = "W951"
+HAVE_OWN_ROWS = ("W951", "W952", "W974")  # rows of the table, and words that became criteria
 # No table says these, so they stay when another one is uploaded.
 KEPT_KEYS = ("covenant", "edition", "title", "year", "periods", "rounding", "ranking", "when_missing")
 
@@ -75,14 +74,13 @@ class TableFields(forms.Form):
         open_rows = [
             {"row": "", "title": name, "questions": [warning.to_dict()["message"]]}
             for warning in imported.diagnostics
-            if warning.code != OPEN_ROW
+            if warning.code not in HAVE_OWN_ROWS
         ]
         open_rows += _open_rows(imported)
         covenant = imported.definition()
         for content in covenant["contents"]:
             if content["title"] == covenant["title"]:  # a table without sections is named after its file
                 content["title"] = {"vi": "Các tiêu chí", "en": "Criteria"}
-        keep_marks_of(open_rows, covenant)  # the question about a heading is shown once, at that heading
         covenant |= identity
         if not covenant.get("scale") and imported.perfect_total:  # a province compares shares of it
             covenant["scale"] = imported.perfect_total
@@ -143,8 +141,15 @@ def _open_rows(imported: cr.Draft) -> Iterator[dict[str, Any]]:
                 remaining.remove(owner)
         if row.questions:
             criterion = owner["id"] if owner and row.role != "total" else ""
-            questions = [*map(both_languages, row.questions)]
-            yield {"row": row.row, "title": row.title, "questions": questions, "criterion": criterion}
+            if row.role in ("note", "unused", "detail") and len(row.marks) == 1:
+                (criterion,) = row.marks
+            yield {
+                "row": row.row,
+                "title": row.title,
+                "questions": [*map(both_languages, row.questions)],
+                "criterion": criterion,
+                "marks": list(row.marks),
+            }
 
 
 def _workbook_texts(data: bytes) -> dict[str, str]:

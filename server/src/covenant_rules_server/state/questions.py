@@ -146,6 +146,22 @@ def sample_rows(rules: Rules) -> list[Any]:
     return [row for page in cr.questions(sample, "sample", language=language())[:-1] for row in page.rows[1:]]
 
 
+def rule_sentences(rules: Rules, node: str) -> list[str]:
+    """Return the library's words for how a criterion is scored, each rule after its question."""
+    periods = [period.id for period in rules.bloc.covenant.periods]
+    sentences = []
+    number = ""
+    for row in sample_rows(rules):
+        number = row.number or number
+        if number != node or period_of(row.key) in periods[1:]:
+            continue
+        if row.is_asked:
+            sentences.append(f"{row.title}: {row.how}" if row.how else row.title)
+        elif row.how:
+            sentences.append(row.how)
+    return sentences
+
+
 def key_title(rules: Rules, key: str) -> str:
     """Return what a figure is about, with its period."""
     subject, period = split_period(key)

@@ -87,6 +87,7 @@ def restore(source: Path, person: str = "") -> Path:
             executor.migrate(executor.loader.graph.leaf_nodes(APP))
         with transaction.atomic():
             emptied: list[type[models.Model]] = [*tables, Session]
+            emptied.sort(key=lambda table: table is not Year)  # a save locks its year first, too
             names = [connection.ops.quote_name(table._meta.db_table) for table in emptied]
             if connection.vendor == "postgresql":  # on SQLite the transaction itself keeps writers out
                 _execute([f"LOCK TABLE {', '.join(names)} IN EXCLUSIVE MODE"])

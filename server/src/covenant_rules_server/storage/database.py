@@ -23,6 +23,7 @@ def open_database() -> list[str]:
             f"{settings.DATABASE_FILE} is damaged, or was copied without its -wal file. Restore a backup:\n"
             f"  {command}"
         )
+    check_encoding()
     notices = [warning] if (warning := forgotten_postgresql()) else []
     executor = MigrationExecutor(connection)
     targets = executor.loader.graph.leaf_nodes()
@@ -41,6 +42,22 @@ def open_database() -> list[str]:
         settings.POSTGRESQL_MARKER.write_text(str(settings.POSTGRESQL), encoding="utf-8")
     SessionStore.clear_expired()
     return notices
+
+
+def check_encoding() -> None:
+    """Refuse a PostgreSQL database that cannot hold Vietnamese."""
+    if connection.vendor != "postgresql":
+        return
+    with connection.cursor() as cursor:
+        cursor.execute("SHOW server_encoding")
+        (encoding,) = cursor.fetchone()
+    if encoding != "UTF8":
+        name = settings.POSTGRESQL
+        raise RefusedError(
+            f"Cơ sở dữ liệu {name} dùng bảng mã {encoding}. Hãy tạo một cơ sở dữ liệu UTF-8 và dùng nó:\n"
+            f"The database {name} is encoded in {encoding}. Create one in UTF-8, and use that:\n"
+            "  createdb -E UTF8 -T template0 NAME"
+        )
 
 
 def is_damaged() -> bool:
