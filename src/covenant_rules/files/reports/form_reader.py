@@ -443,6 +443,8 @@ def _changed(row: Row, texts: Sequence[str]) -> list[int]:
     ignored = {HOW, SCORED}  # units add up their self-scores beside the headings
     if row.extra or row.kind in (Kind.SECTION, Kind.REMARK):
         ignored.update(range(PRINTED))
+    if row.kind is Kind.CONTENT and not texts[0]:  # an id that is no number is not printed
+        ignored.add(0)
     if row.is_asked:
         ignored.update(range(PRINTED, len(COLUMNS)))
     return [

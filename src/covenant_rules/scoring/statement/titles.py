@@ -34,6 +34,10 @@ def printed_number(node: str) -> str:
 def content_number(covenant: Covenant, content: str) -> str:
     """Return the number of a content: its own, or else its position, unless another content has that."""
     ids: list[str] = [other.id for other in covenant.contents]
+    criteria = covenant.contents[ids.index(content)].criteria
+    # `import` wraps a section without rows in a content, and its one criterion keeps the number.
+    if len(criteria) == 1 and content == f"muc-{criteria[0].id}":
+        return printed_number(criteria[0].id) or str(ids.index(content) + 1)
     position = str(ids.index(content) + 1)
     return content if printed_number(content) or position in ids else position
 
