@@ -123,6 +123,6 @@ def test_every_json_key_is_documented(year):
 
 def test_every_cited_tag_is_a_listed_source():
     specs = "".join(file.read_text(encoding="utf-8") for file in (ROOT / "specs").rglob("*.yaml"))
-    listed = {row[0] for row in table("evidence.md", "Scoring tables and regulations")}
+    listed = {row[0] for row in table("../specs/README.md", "Scoring tables and regulations")}
 
     assert set(re.findall(r"\[(S\d+)\]", specs)) == listed

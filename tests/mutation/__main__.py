@@ -2,7 +2,7 @@
 
 One process collects the tests. Every change is tried in a fork of it, where the changed code stands in for the
 original's, and the tests that reach the changed lines run, the likeliest first, until one fails. What was judged is
-kept in `.mutation/`; a change that was noticed is not tried again unless `--again` is given. See docs/evidence.md.
+kept in `.mutation/`; a change that was noticed is not tried again unless `--again` is given. See tests/README.md.
 """
 
 import argparse
