@@ -118,3 +118,12 @@ def test_schemathesis_finds_nothing(published, tmp_path, prefix):
     command = [sys.executable, "-c", "from schemathesis.cli import schemathesis; schemathesis()", "run", "openapi.json", "--url", server.url]
     run = subprocess.run([*command, "-H", f"Authorization: Bearer {token}", *options.split()], cwd=tmp_path, capture_output=True, text=True, check=False)
     assert run.returncode == 0, run.stdout + run.stderr
+
+
+@pytest.mark.parametrize("route", ["check", "score", "explain", "record"])
+def test_the_example_in_the_description_is_answered(route):
+    description = Client().get("/api/v1/openapi.json").json()
+    schema = description["paths"][f"/api/v1/{route}"]["post"]["requestBody"]["content"]["application/json"]["schema"]
+    (example,) = description["components"]["schemas"][schema["$ref"].rpartition("/")[2]]["examples"]
+
+    assert post(route, example).status_code == 200

@@ -2,14 +2,16 @@
 
 import re
 import shutil
+import unicodedata
 from fractions import Fraction
 from zipfile import ZipFile
 
 import covenant_rules as cr
 import pytest
+from docx import Document
 
 from .conftest import SMALL, shared_file
-from .pages import PASSWORD
+from .pages import PASSWORD, text_of
 from .people import word_table
 from .processes import package, program
 
@@ -358,3 +360,33 @@ def test_a_cross_scored_year_with_a_ballot_by_what_the_first_page_offers(enter, 
     clerks[2].see("1 Sở A 92,5 Cờ 2 Sở B 90 3 Sở C 87,5")  # 80, 75 and 70, and the mean of the two other jurors' marks
     with ZipFile(clerks[2].download("Biên bản (Word)")) as minutes:
         assert "92,5" in minutes.read("word/document.xml").decode()
+
+
+def letters(text):
+    return "".join(re.findall(r"[^\W\d]", unicodedata.normalize("NFC", text).casefold()))
+
+
+def test_no_rule_of_a_real_table_is_missing_from_the_covenant_to_sign(enter, installation):
+    table = shared_file("tables/tien-giang-bang-diem.docx")
+    head = enter(installation().start().first_run_link(), "thu-ky").open_bloc("Môi trường", table.name, table.read_bytes())
+    head.write("Tên các đơn vị", "Huyện A").press("Lưu")
+    setup = head.page.url
+
+    def signed():
+        head.page.goto(setup.removesuffix("setup") + "papers")
+        return text_of(head.download(head.page.inner_text("a[href$='giao-uoc.docx']")).read_bytes())
+
+    assert "chưa được xác nhận" in signed()
+    head.page.goto(setup)
+    head.press("Xác nhận các dòng chưa rõ")
+    for box in head.page.get_by_role("checkbox").all():
+        box.check()
+    head.press("Lưu")
+    paper = signed()
+
+    assert "Lưu ý:" not in paper
+    rows = max(Document(table).tables, key=lambda one: len(one.rows)).rows
+    passages = [paragraph.text for row in rows[2:] for paragraph in row.cells[1].paragraphs]
+    rules = [passage for passage in passages if re.search(r"(?i)\b(trừ|cộng|thưởng)\b.*\d|\d.*điểm", passage)]
+    assert len(rules) > 50
+    assert [rule for rule in rules if letters(re.sub(r"^\w{1,2}[.)] ", "", rule)) not in letters(paper)] == []

@@ -91,3 +91,55 @@ def test_an_imported_criterion_that_is_renamed_or_given_new_words_stays_settled(
     assert "Viết lại lời ấy" in head.submit("setup/criteria/1", {"way": "percent"}).text
     head.change("setup/criteria/1", {"name": "Dự họp khối"})
     assert (advice(head)[0], codes(bloc) & {"W905", "W906"}) == ("Gửi lời mời cho các đơn vị", set())
+
+
+def open_table(head, rows):
+    bloc = head.open_year("Khối", covenant=upload("bang.csv", f"TT;Nội dung;Điểm;Cách chấm\n{rows}"))
+    head.change("setup/units", {"names": "Xã A"})
+    return bloc
+
+
+def cautioned(bloc):
+    return [criterion.title.vi for criterion in draft_of(bloc.year).rules.bloc.covenant.criteria if criterion.caution]
+
+
+def test_a_page_names_the_question_of_each_rule_and_of_its_numbers(head):
+    open_table(head, '1;Báo cáo;10;"Mỗi báo cáo chậm trừ 2 điểm. Mỗi số liệu sai trừ 1 điểm."')
+    page = head.get("setup/criteria/1").main
+
+    assert [legend.text for legend in page.xpath(".//legend")] == ["Số báo cáo chậm", "Số số liệu sai"]
+    assert all(f"{legend.text}" in page.xpath(".//p[@class='intro']")[0].text_content() for legend in page.xpath(".//legend"))
+
+
+def test_a_proposal_is_shown_outlives_another_edit_and_can_be_taken(head):
+    words = "Lỗi nhẹ trừ 2 điểm, lỗi nặng trừ 5 điểm (chỉ trừ theo mức cao nhất)"
+    bloc = open_table(head, f"1;Sự cố;10;{words}")
+    head.change("setup/criteria/1", {"ceiling": "10", "words_only": "on"})
+    assert "Hỏi “Số lần lỗi nặng”" in head.get("setup/criteria/1").text
+
+    head.change("setup/criteria/1", {"way": "proposed"})
+    criterion = draft_of(bloc.year).rules.bloc.covenant.nodes["1"]
+    assert (criterion.wording, cautioned(bloc)) == (words, ["Sự cố"])
+    head.fill("xa-a", dict(zip([name for line in criterion.lines for name in line.measures], "01", strict=True)), "theo sổ")
+    assert bloc.total("xa-a") == 5
+
+
+def test_the_rule_of_a_heading_cautions_its_criteria_until_it_is_ticked(head):
+    heading = "I;Chính trị (Vi phạm tiêu chí nào thì trừ hết điểm tiêu chí đó);10"
+    bloc = open_table(head, f"{heading}\n1;Phân công;6\n2;Học tập;4\nII;Khác;5\n3;Văn nghệ;5")
+    assert "Còn 1 dòng chưa rõ" in head.get("setup").text
+    assert "trừ hết điểm" in head.get("setup/criteria/2").text
+    head.change("setup/criteria/2", {"name": "Học nghị quyết"})
+    assert cautioned(bloc) == ["Phân công", "Học nghị quyết"]
+
+    head.change("setup/open-rows", {"row-0": "on"})
+    assert cautioned(bloc) == []
+
+
+def test_words_that_are_said_to_hold_outweigh_a_guess(head):
+    bloc = open_worded(head, "Mỗi báo cáo chậm trừ 2 điểm. Xã đảo thì nhân đôi.")
+    assert "khác cách tính" in head.submit(PAGE, {"line-0-with:each": "4"}).text
+    head.change(PAGE, {"line-0-with:each": "4", "words_only": "on"})
+
+    assert (cautioned(bloc), codes(bloc) & {"W905", "W906"}) == ([], set())
+    assert "khác cách tính" in head.submit(PAGE, {"line-0-with:each": "5"}).text

@@ -27,7 +27,7 @@ READ = {
     "Mỗi đề tài cấp tỉnh được 3 điểm, cấp xã được 1 điểm": {(1, 4): 7},
     "Có sổ: 6 điểm\nCó ký tên sau mỗi ca: 4 điểm": {(False, True): 4},
     "Không đạt kế hoạch thì tính điểm theo tỷ lệ hoàn thành": {70: 7},
-    "a) Giữ sổ được 5 điểm, mỗi lỗi trừ 1 điểm\nb) Giữ kho được 5 điểm, mỗi lỗi trừ 1 điểm": {
+    "a) Giữ sổ được 5 điểm, mỗi lỗi trừ 1 điểm\nb) Giữ kho được 5 điểm, mỗi vụ trừ 1 điểm": {
         (9, 1): 4
     },
     "Đạt ≥ 90%: 10 điểm; đạt ≥ 80%: 6 điểm; còn lại: 1 điểm": {90: 10, 89: 6, 80: 6, 79: 1},

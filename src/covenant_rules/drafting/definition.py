@@ -130,7 +130,9 @@ class DefinitionBuilder:
             item = Item(f"{content}-{position}", title)
             writer = Writer(self._free(item.row), item.title, Fraction(), self.measures)
             lines = [
-                writer.entered(effect, NO_MAXIMUM, writer.id, _entered_title(passage, effect, title))
+                writer.entered(
+                    effect, NO_MAXIMUM, writer.id, _entered_title(passage, effect, title)
+                )
                 for effect in passage.effects
             ]
             writer.lines = [WrittenLine(line) for line in lines or [NOTHING_ASKED]]

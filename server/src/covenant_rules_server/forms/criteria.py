@@ -16,7 +16,16 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.advice import explain, explain_cause
 from covenant_rules_server.forms.drafts import DraftForm, new_id, outline, put, retitled, vietnamese
 from covenant_rules_server.forms.fields import AMOUNT, ValueField, keeping_choice, stored_number
-from covenant_rules_server.forms.open_rows import WORDS_DIFFER, is_marked_by, is_row_of, open_rows, proposal_of, row_box, settle_rows, with_confirmed
+from covenant_rules_server.forms.open_rows import (
+    WORDS_DIFFER,
+    is_marked_by,
+    is_row_of,
+    open_rows,
+    proposal_of,
+    row_box,
+    settle_rows,
+    with_confirmed,
+)
 from covenant_rules_server.forms.rule_numbers import ANY_NUMBER, number_fields, write_numbers, written_lines
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.questions import rule_sentences

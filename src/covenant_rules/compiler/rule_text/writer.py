@@ -10,7 +10,11 @@ from typing import Any
 from attrs import define, field, frozen
 
 from covenant_rules.compiler.rule_text.naming import name_of
-from covenant_rules.compiler.rule_text.questions import is_only_an_amount, may_pass_all, without_unit
+from covenant_rules.compiler.rule_text.questions import (
+    is_only_an_amount,
+    may_pass_all,
+    without_unit,
+)
 from covenant_rules.compiler.rule_text.scales import ALL, EXCEEDED
 from covenant_rules.compiler.rule_text.statements import Clause, Note, Origin
 from covenant_rules.compiler.rule_text.thresholds import chain_in_words

@@ -26,7 +26,13 @@ from covenant_rules.compiler.rule_review.fingerprints import (
 )
 from covenant_rules.compiler.rule_review.states import verdict_on
 from covenant_rules.compiler.rule_text.reading import reading_of, single_lines
-from covenant_rules.compiler.rule_text.typed import SCORING_KEYS, is_only_guessed, is_untitled_ready, measures_named, replace_rule
+from covenant_rules.compiler.rule_text.typed import (
+    SCORING_KEYS,
+    is_only_guessed,
+    is_untitled_ready,
+    measures_named,
+    replace_rule,
+)
 from covenant_rules.files.tabular.grid import Box, Grid
 from covenant_rules.files.tabular.tables import MAX_TITLE_ROWS
 from covenant_rules.text.diagnostics import LONGEST_LIST, Diagnostic, Span, SpecError, diagnostic
