@@ -19,7 +19,7 @@ import covenant_rules as cr
 import pytest
 from django.core.management import call_command
 
-from .conftest import ROOT, SMALL
+from .conftest import ROOT, SMALL, execute
 from .processes import COMMAND, Remote, free_port, program
 
 RELEASED = ROOT / "tests/released/dc4eef3/server"
@@ -263,3 +263,39 @@ def test_an_oversize_form_gets_our_own_notice(any_database, installation):
         connection.request("POST", "/welcome", headers={"Content-Type": "multipart/form-data; boundary=x", "Content-Length": str(70 * 2**20)})
         response = connection.getresponse()
         assert (response.status, "chỉ gửi được 60 MB" in response.read().decode()) == (413, True)
+
+
+@pytest.mark.slow
+def test_a_database_that_is_not_in_utf8_is_refused(installation, pytestconfig):
+    server = installation()
+    if not server.postgresql:
+        pytest.skip("only PostgreSQL has other encodings")
+    owner = pytestconfig.getoption("postgresql")
+    execute(owner, f"DROP DATABASE {server.postgresql}")
+    execute(owner, f"CREATE DATABASE {server.postgresql} TEMPLATE template0 LOCALE 'C' ENCODING 'SQL_ASCII'")
+    refusal = server.run("upgrade")
+
+    assert (refusal.returncode, "createdb -E UTF8 -T template0" in refusal.stderr) == (1, True)
+
+
+@pytest.mark.slow
+def test_a_restore_that_waits_for_a_save_holds_no_table_that_the_save_needs(installation, tmp_path):
+    server = installation()
+    if not server.postgresql:
+        pytest.skip("SQLite has one lock")
+    server.run("upgrade").check_returncode()
+    server.run("backup", tmp_path / "backup.sqlite3").check_returncode()
+    locks = """
+        SELECT granted FROM pg_locks JOIN pg_database ON pg_database.oid = database
+        WHERE mode = 'ExclusiveLock' AND locktype = 'relation' AND datname = current_database()
+    """
+    with server.connect() as save:
+        save.execute("SELECT 1 FROM covenant_rules_server_year FOR UPDATE")
+        with subprocess.Popen([*COMMAND, "restore", tmp_path / "backup.sqlite3"], env=server.environment) as restore:
+            held = []
+            while (False,) not in held and restore.poll() is None:
+                sleep(0.1)
+                held = save.execute(locks).fetchall()
+            save.rollback()
+
+    assert (held, restore.returncode) == ([(False,)], 0)

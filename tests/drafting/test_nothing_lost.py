@@ -119,6 +119,12 @@ def test_the_rule_of_a_heading_marks_all_that_stands_under_it(heading):
     assert open_titles(draft) == ["Phân công", "Nghị quyết", "Pháp luật"]
 
 
+def test_an_exclusion_under_the_total_has_a_row_of_its_own():
+    words = "Đơn vị vi phạm pháp luật không được xét thi đua"
+
+    assert open_titles(draft_of(f"{PLAIN}|Tổng cộng|30|\n|{words}||")) == [words]
+
+
 def test_a_column_that_is_not_read_marks_the_rows_that_fill_it():
     draft = draft_of("1|Y tế|10|2\n2|Thuế|10|\n3|Học|10|3", head="TT|Nội dung|Điểm|Hệ số\n")
 

@@ -48,9 +48,10 @@ def outline_by_numbers(items: Sequence[Item]) -> tuple[Item, list[Total]]:
 
 
 def _is_about_the_whole(item: Item) -> bool:
-    """Say whether a row under a total is a remark with a figure, which no criterion above it owns."""
+    """Say whether a row under a total is a remark with a figure or an exclusion, which no criterion above it owns."""
     is_plain = not (item.has_figure or item.label.parts or item.is_section or sign_of(item.title))
-    return is_plain and any(map(str.isdigit, item.text)) and not says("cap_of_all", item.text)
+    is_rule = any(map(str.isdigit, item.text)) or says("unranked", item.text)
+    return is_plain and is_rule and not says("cap_of_all", item.text)
 
 
 def _is_note(item: Item) -> bool:

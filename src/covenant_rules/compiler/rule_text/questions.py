@@ -9,6 +9,7 @@ from typing import Any
 
 from covenant_rules.compiler.rule_text.vocabulary import OUTCOME, PLAN, find, read_number
 from covenant_rules.formula.table import Band
+from covenant_rules.text.diagnostics import NumberError
 
 _UNIT_WORD = (
     r"(?:t[ỷỉ]|triệu|nghìn|ngàn|tr\.?đ?|đồng|đ|vn[đd]|usd|ha|km[2²]?|m[23²³]?|tấn|tạ|kg|lít"
@@ -55,8 +56,8 @@ def _rule_of(line: Mapping[str, Any]) -> str:
 
 
 def _measures_from_target(line: Mapping[str, Any]) -> bool:
-    if _rule_of(line) in _STEPS:
-        return True
+    if _rule_of(line) in _STEPS:  # steps from nothing count a share
+        return bool(line["with"].get("target"))
     if _rule_of(line) == "core.proportional":
         return bool(line["with"]["target"] == _ALL)
     return any(band.high is None and band.low == _ALL for band in _bands(line))
@@ -74,7 +75,10 @@ def _scores_any_excess(line: Mapping[str, Any]) -> bool:
 
 def _bands(line: Mapping[str, Any]) -> list[Band]:
     table = (line.get("with") or {}).get("table") or ()
-    return [Band.parse(band, _limit) for band in table if band != "otherwise"]
+    try:
+        return [Band.parse(band, _limit) for band in table if band != "otherwise"]
+    except NumberError:
+        return []  # loading names the band, with its place
 
 
 def _limit(text: str) -> Fraction:
