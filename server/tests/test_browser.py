@@ -11,7 +11,7 @@ import pytest
 from docx import Document
 
 from .conftest import SMALL, shared_file
-from .pages import PASSWORD, text_of
+from .pages import PASSWORD
 from .people import word_table
 from .processes import package, program
 
@@ -370,11 +370,12 @@ def test_no_rule_of_a_real_table_is_missing_from_the_covenant_to_sign(enter, ins
     table = shared_file("tables/tien-giang-bang-diem.docx")
     head = enter(installation().start().first_run_link(), "thu-ky").open_bloc("Môi trường", table.name, table.read_bytes())
     head.write("Tên các đơn vị", "Huyện A").press("Lưu")
-    setup = head.page.url
+    setup = head.page.url.partition("setup")[0] + "setup"
 
     def signed():
         head.page.goto(setup.removesuffix("setup") + "papers")
-        return text_of(head.download(head.page.inner_text("a[href$='giao-uoc.docx']")).read_bytes())
+        paper = Document(str(head.download(head.page.inner_text("a[href$='giao-uoc.docx']"))))
+        return " ".join(node.text or "" for node in paper.element.iter() if node.tag.endswith("}t"))
 
     assert "chưa được xác nhận" in signed()
     head.page.goto(setup)
@@ -386,7 +387,8 @@ def test_no_rule_of_a_real_table_is_missing_from_the_covenant_to_sign(enter, ins
 
     assert "Lưu ý:" not in paper
     rows = max(Document(table).tables, key=lambda one: len(one.rows)).rows
-    passages = [paragraph.text for row in rows[2:] for paragraph in row.cells[1].paragraphs]
+    passages = [line for row in rows[2:] for line in row.cells[1].text.splitlines()]
     rules = [passage for passage in passages if re.search(r"(?i)\b(trừ|cộng|thưởng)\b.*\d|\d.*điểm", passage)]
     assert len(rules) > 50
-    assert [rule for rule in rules if letters(re.sub(r"^\w{1,2}[.)] ", "", rule)) not in letters(paper)] == []
+    printed = letters(paper)
+    assert [rule for rule in rules if letters(re.sub(r"^\w{1,2}[.)] ", "", rule)) not in printed] == []
