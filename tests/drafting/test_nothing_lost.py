@@ -4,6 +4,7 @@ import re
 from fractions import Fraction
 from io import BytesIO
 
+import openpyxl
 import pytest
 from docx import Document
 from tests.drafting.drawn_rules import CORE
@@ -15,6 +16,8 @@ from tests.support.shared import shared_file
 import covenant_rules as cr
 from covenant_rules.compiler.rule_text.typed import scored_criteria
 from covenant_rules.drafting.words import number
+from covenant_rules.output.xlsx.form import form
+from covenant_rules.scoring.statement.titles import content_number
 
 HEAD = "TT|Nội dung|Điểm chuẩn|Cách chấm\n"
 PLAIN = "1|Đoàn kết|20|\n2|Báo cáo|10|\n"
@@ -223,3 +226,18 @@ def test_a_typed_rule_takes_the_whole_place_of_a_ready_criterion():
     del criterion["title"]
     with pytest.raises(cr.SpecError, match="no title of its own"):
         cr.apply_wording(covenant, "1", "Mỗi trường hợp trừ 2 điểm")
+
+
+@pytest.mark.slow
+def test_a_section_without_rows_has_its_own_number_on_a_form_that_is_read_back(tmp_path):
+    draft = draft_of("A|Chung|20|\n1|Đoàn kết|20|\nB|Chuyên môn|10|\n2|Báo cáo|10|\nC|Sáng kiến|5|")
+    bloc = bloc_of(draft)
+    path = tmp_path / "a.xlsx"
+    path.write_bytes(form(bloc, unit="a"))
+    rows = [row for page in openpyxl.load_workbook(path) for row in page.values]
+
+    assert [row[0] for row in rows if row[1] == "Sáng kiến" and row[0]] == ["C"]
+    assert [content_number(bloc.covenant, content.id) for content in bloc.covenant.contents] == ["A", "B", "C"]
+    units = {"covenant": "bang", "units": [{"unit": "a", "title": "A"}]}
+    problems = cr.check(draft.definition(), registry=CORE, registrations=units, reports=path)
+    assert [problem.code for problem in problems if problem.code.startswith("E")] == []

@@ -234,11 +234,14 @@ def test_the_readings_of_the_manual_are_read(page):
     text = (DOCS / page).read_text(encoding="utf-8")
     rows = re.search(r"\| (?:reading|cách hiểu) \|.*\n.*\n((?:\|.*\n)+)", text)[1]
     sentences = [row.split("|")[1].strip() for row in rows.splitlines()]
+    # It gives the standard points, as the bands do, so it is read alone.
+    proportion = cr.apply_wording(imported("10", "").definition(), "1", sentences.pop(4))
     covenant = cr.apply_wording(imported("10", "").definition(), "1", "\n".join(sentences))
     levels = next(one["names"] for one in covenant["measures"].values() if "names" in one)
 
     # 6 by the band; 2 + 1 + 2 taken, but at most 4; 1.25 for 2.5 %, and 3 entered.
     assert totals(covenant, [(1, 3, levels[1], 90, 102.5, 0, 3)]) == [Fraction("6.25")]
+    assert totals(proportion, [(47.5,), (100,)]) == [5, 10]
 
 
 def test_an_office_sentence_may_stand_among_those_of_a_reading():
