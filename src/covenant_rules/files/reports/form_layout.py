@@ -69,6 +69,11 @@ ASKED = tuple(Kind)[5:]
 CHOICES = (Kind.NOT_APPLICABLE, Kind.INVALID)  # filled in by choosing one word, and a reason
 
 
+def has_made_up_number(row: Row) -> bool:
+    """Say whether `import` named the section of a row, so that a form prints no number for it."""
+    return row.kind is not Kind.CRITERION and row.number.startswith("muc-")
+
+
 def choice(kind: Kind) -> Text:
     """Return the word that is chosen in a row of *kind*, one of `CHOICES`."""
     return word(f"papers.choice_{kind}")

@@ -24,6 +24,7 @@ from covenant_rules.files.reports.form_layout import (
     Kind,
     Row,
     choice,
+    has_made_up_number,
     kind_of,
     pages,
     task_sums,
@@ -443,7 +444,7 @@ def _changed(row: Row, texts: Sequence[str]) -> list[int]:
     ignored = {HOW, SCORED}  # units add up their self-scores beside the headings
     if row.extra or row.kind in (Kind.SECTION, Kind.REMARK):
         ignored.update(range(PRINTED))
-    if row.kind is Kind.CONTENT and not texts[0]:  # an id that is no number is not printed
+    if has_made_up_number(row) and not texts[0]:  # earlier forms print it
         ignored.add(0)
     if row.is_asked:
         ignored.update(range(PRINTED, len(COLUMNS)))

@@ -25,6 +25,7 @@ from covenant_rules.files.reports.form_layout import (
     Row,
     answers,
     choice,
+    has_made_up_number,
     known_reporter,
     name_of,
     pages,
@@ -41,7 +42,6 @@ from covenant_rules.output.wording.letterhead import body_of
 from covenant_rules.output.xlsx.form_tasks import write_task_sheet
 from covenant_rules.output.xlsx.writer import Book, as_number, fit, page, text
 from covenant_rules.scoring.standing import choose_stage
-from covenant_rules.scoring.statement.titles import printed_number
 from covenant_rules.text.diagnostics import column_letters
 from covenant_rules.text.language import Language, exact_text, key_for_count, say
 from covenant_rules.text.stages import stage_name
@@ -227,7 +227,7 @@ class _Writer:
     def row(self, sheet: Worksheet, row: int, found: Row) -> None:
         """Write one row of the table."""
         texts = tuple(text(one) for one in found.texts)
-        if found.kind is Kind.CONTENT and not printed_number(found.number):
+        if has_made_up_number(found):
             texts = ("", *texts[1:])
         shown = texts[:PRINTED] if found.is_asked else texts
         styles = _ASKED if found.is_asked else _STYLES[found.kind]
