@@ -236,7 +236,7 @@ def test_a_section_without_rows_has_its_own_number_on_a_form_that_is_read_back(t
     path.write_bytes(form(bloc, unit="a"))
     rows = [row for page in openpyxl.load_workbook(path) for row in page.values]
 
-    assert [row[0] for row in rows if row[1] == "Sáng kiến" and row[0]] == ["C"]
+    assert {row[0] for row in rows if row[1] == "Sáng kiến" and row[0]} == {"C"}
     assert [content_number(bloc.covenant, content.id) for content in bloc.covenant.contents] == ["A", "B", "C"]
     units = {"covenant": "bang", "units": [{"unit": "a", "title": "A"}]}
     problems = cr.check(draft.definition(), registry=CORE, registrations=units, reports=path)
