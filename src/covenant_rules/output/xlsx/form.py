@@ -25,6 +25,7 @@ from covenant_rules.files.reports.form_layout import (
     Row,
     answers,
     choice,
+    has_made_up_number,
     known_reporter,
     name_of,
     pages,
@@ -226,6 +227,8 @@ class _Writer:
     def row(self, sheet: Worksheet, row: int, found: Row) -> None:
         """Write one row of the table."""
         texts = tuple(text(one) for one in found.texts)
+        if has_made_up_number(found):
+            texts = ("", *texts[1:])
         shown = texts[:PRINTED] if found.is_asked else texts
         styles = _ASKED if found.is_asked else _STYLES[found.kind]
         for column, (words, style) in enumerate(zip(shown, styles, strict=True)):
