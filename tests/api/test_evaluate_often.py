@@ -241,12 +241,11 @@ def test_an_official_without_subordinates_is_scored_without_the_others(pytestcon
 
 @pytest.mark.slow
 def test_figures_named_by_id_import_no_reader_of_tables():
-    program = f"""
+    program = """
 import sys
 import covenant_rules as cr
 clearance = cr.Registry.discover().ready("police.clearance")
 cr.evaluate(clearance, dict(solved_cases=796, offences=867), points=30, settings=dict(target=75)).text("en")
-cr.score(cr.load({m.to_dict(covenant())!a}, reports=[dict(unit="An B\\u00ecnh", share=96.5)]))
 print(*sys.modules)
 """
     imported = subprocess.run(

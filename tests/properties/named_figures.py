@@ -9,7 +9,7 @@ from attrs import evolve
 
 import covenant_rules as cr
 from covenant_rules import evaluation
-from covenant_rules.files.reports import readers, repeated_figures
+from covenant_rules.files.reports import repeated_figures
 from covenant_rules.formula.quantity import IN_WORDS
 from covenant_rules.output.data.reports_csv import spelt
 
@@ -21,7 +21,6 @@ def as_a_table():
     with (
         patch.object(evaluation, "shortcuts_of", lambda *_: None),
         patch.object(evaluation, "cells_of_figures", lambda *_: None),
-        patch.object(readers, "cells_of_rows", lambda *_: None),
     ):
         yield
 

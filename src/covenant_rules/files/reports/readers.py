@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING
 
 from covenant_rules.compiler.documents.in_memory import Given
 from covenant_rules.compiler.documents.problems import read_data
-from covenant_rules.files.reports.by_id import cells_of_rows
 from covenant_rules.files.tabular.cells import UNIT, Cell
 from covenant_rules.files.tabular.formats import (
     PARQUET,
@@ -182,7 +181,7 @@ def frame_cells(
                 return cells
         frame = table
     grid = read_frame(frame, shown)
-    return cells_of_rows(grid, Vocabulary.of(bloc)) or _search_tables([grid], shown, bloc, problems)
+    return _search_tables([grid], shown, bloc, problems)
 
 
 def _read_long_file(
