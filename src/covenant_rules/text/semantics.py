@@ -24,6 +24,11 @@ def undone(correction: str) -> bool:
     return correction in _UNDONE.get()
 
 
+def is_replay() -> bool:
+    """Say whether any correction is undone."""
+    return bool(_UNDONE.get())
+
+
 @contextmanager
 def undoing(corrections: Iterable[str]) -> Iterator[None]:
     """Load and score as before *corrections*, in this thread or task only."""
