@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from functools import cache
 from importlib.metadata import PackageNotFoundError, version
 
 PACKAGE = "covenant-rules"
 
 
+@cache  # reading the metadata takes longer than scoring a small bloc
 def package_version() -> str:
     """Return the installed version; `0` where the package runs without being installed."""
     try:
