@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import re
 from collections import deque
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Hashable, Iterable, Iterator, Mapping
 from hashlib import file_digest, sha256
 from os import PathLike
 from pathlib import Path
@@ -31,9 +31,11 @@ from covenant_rules.compiler.documents.problems import (
     decoded,
     read_data,
 )
+from covenant_rules.compiler.documents.value_keys import value_key
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, MOST_VALUES, parse_yaml
 from covenant_rules.compiler.policy.ready import expand_awards
 from covenant_rules.compiler.structuring import structure
+from covenant_rules.files.definition_cache import DefinitionCache
 from covenant_rules.files.disk import BACKUPS
 from covenant_rules.files.reports.builder import take_reports
 from covenant_rules.files.reports.readers import TABLE, frame_cells, read_reports, report_files
@@ -57,6 +59,7 @@ from covenant_rules.text.diagnostics import (
 )
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import word
+from covenant_rules.text.semantics import is_replay
 
 if TYPE_CHECKING:
     from covenant_rules.compiled.covenant import Covenant
@@ -177,12 +180,11 @@ def _part(name: str, given: Part | Shape | Iterable[Values] | Frame | None) -> P
         return None
     if name != "reports" and isinstance(given, list | tuple):
         raise TypeError(f"`{name}` is a list; wanted is one `model.{name.title()}`, or its dict")
-    is_object = (
-        name != "reports"
-        and has(type(given))
-        and not isinstance(given, Mapping)
-        and not hasattr(given, "read")
-    )
+    if name != "reports" and hasattr(given, "read") and not isinstance(given, Mapping):
+        return Given(
+            name, given.read()
+        )  # a file can be read once, and the cache needs its text too
+    is_object = name != "reports" and has(type(given)) and not isinstance(given, Mapping)
     content: Any = _unstructure(given) if is_object else given
     return Given(name, content, _unstructure)
 
@@ -385,35 +387,26 @@ def _inspected(
     files: Files, registry: Registry, found: list[Diagnostic], *, concludes: bool, doubts: bool
 ) -> Loaded:
     _check_file_names(files, found)
-    texts: dict[str, str] = {}
-    files = _opened(files, found)
-    document = _document(COVENANT, files.covenant, found, texts)
-    problems = Problems(document.places if document else Places(str(files.covenant), ()), found)
-    read = None if document is None else read_sheet(document, registry, problems)
-    if document is None or read is None:
-        _registrations(files.registrations, None, found, texts)
+    definition = _recent_definition(files, registry, found)
+    if definition is None:
         if files.reports is not None:
-            deque(read_reports(files.reports, None, found, texts), maxlen=0)
+            deque(read_reports(files.reports, None, found, {}), maxlen=0)
         return Loaded(None, in_file_order(found))
-    covenant, scope = read
-    units, text = _registrations(files.registrations, read, found, texts)
-    awards = _EarlyAwards.of(None if _errors(found) else files.awards, scope, found)
-    covenant = _with_later_measures(covenant, scope, _digest(document.text, *text))
-    lints.check_sums(covenant, problems)
-    if not _errors(found):
-        covenant = _with_review(covenant, document, problems)
+    if files.links is None:
+        files = evolve(files, links=definition.links, links_folder=definition.links_folder)
 
+    texts = dict(definition.texts)
     loading = _Loading(
         files,
-        scope,
-        awards,
+        definition,
+        registry,
         found,
         texts,
-        concludes=concludes or awards.takes_from_sectors,
+        concludes=concludes or definition.awards.takes_from_sectors,
         doubts=doubts,
-        has_registrations=bool(units),
+        has_registrations=bool(definition.registrations),
     )
-    bloc = Bloc(covenant, units)
+    bloc = Bloc(definition.covenant, definition.registrations)
     for stage in _STAGES:
         if _errors(found):
             break
@@ -422,7 +415,102 @@ def _inspected(
     ordered = in_file_order(found)
     warnings = tuple(d for d in ordered if d.severity is Severity.WARNING)
     bloc = evolve(bloc, warnings=warnings, texts=FrozenDict(texts))
-    return Loaded(bloc, ordered, document.places, loading.award_places)
+    return Loaded(bloc, ordered, definition.places, loading.award_places)
+
+
+@frozen(eq=False)
+class _Definition:
+    """The part of a bloc-year that no report changes. Loads of the same texts share it, so none may alter it.
+
+    Attributes:
+        used: the ids of the measures that some line takes evidence from.
+        links, links_folder: those of a workbook.
+        problems: the diagnostics of compiling it.
+        lints: the diagnostics of `_lint_covenant`, with and without advice, once a load has asked for them.
+    """
+
+    covenant: Covenant
+    registrations: tuple[Registration, ...]
+    awards: _EarlyAwards
+    has_awards: bool
+    places: Places
+    used: frozenset[str]
+    texts: Mapping[str, str]
+    links: Document | None
+    links_folder: Path | None
+    problems: tuple[Diagnostic, ...]
+    lints: dict[bool, tuple[Diagnostic, ...]] = field(factory=dict)
+
+
+RECENT_DEFINITIONS: DefinitionCache[_Definition] = DefinitionCache()
+
+
+def _recent_definition(
+    files: Files, registry: Registry, found: list[Diagnostic]
+) -> _Definition | None:
+    """Return what `_compile_definition` returns, from the cache if the same texts were compiled lately."""
+    # A covenant keeps its formulas, and those of a replay follow earlier semantics.
+    key = None if is_replay() or _errors(found) else _key_of_definition(files)
+    if key is None:
+        return _compile_definition(files, registry, found)
+    definition = RECENT_DEFINITIONS.get(key, registry)
+    if definition is not None:
+        found += definition.problems
+        return definition
+    definition = _compile_definition(files, registry, found)
+    # A file may have changed while it was read.
+    if definition is not None and not _errors(found) and key == _key_of_definition(files):
+        texts = (*definition.texts.values(), *definition.awards.texts.values())
+        RECENT_DEFINITIONS.put(key, registry, definition, sum(map(len, texts)))
+    return definition
+
+
+def _key_of_definition(files: Files) -> Hashable | None:
+    """Return the names and contents of the parts that `_compile_definition` reads; None if one has no key."""
+    key: list[Hashable] = [str(files.links), files.links_folder]  # a workbook may hold links too
+    for part in (files.covenant, files.registrations, files.spare, files.awards):
+        if part is None:
+            key.append(None)
+        elif isinstance(part, Path):
+            key.append((part, str(part), _fingerprint(part)))  # Windows ignores case in a `Path`
+        elif isinstance(part, Given) and (content := value_key(part.content)) is not None:
+            key.append((part.name, content))
+        else:
+            return None
+    return tuple(key)
+
+
+def _compile_definition(
+    files: Files, registry: Registry, found: list[Diagnostic]
+) -> _Definition | None:
+    """Compile the covenant and the registrations, and read the awards; None if there is no covenant."""
+    earlier = len(found)
+    texts: dict[str, str] = {}
+    opened = _opened(files, found)
+    document = _document(COVENANT, opened.covenant, found, texts)
+    problems = Problems(document.places if document else Places(str(opened.covenant), ()), found)
+    read = None if document is None else read_sheet(document, registry, problems)
+    units, text = _registrations(opened.registrations, read, found, texts)
+    if document is None or read is None:
+        return None
+    covenant, scope = read
+    awards = _EarlyAwards.of(None if _errors(found) else opened.awards, scope, found)
+    covenant = _with_later_measures(covenant, scope, _digest(document.text, *text))
+    lints.check_sums(covenant, problems)
+    if not _errors(found):
+        covenant = _with_review(covenant, document, problems)
+    return _Definition(
+        covenant,
+        units,
+        awards,
+        has_awards=opened.awards is not None,
+        places=document.places,
+        used=frozenset(scope.used),
+        texts=texts,
+        links=opened.links if isinstance(opened.links, Document) else None,
+        links_folder=opened.links_folder,
+        problems=tuple(found[earlier:]),
+    )
 
 
 def _with_review(covenant: Covenant, document: Document, problems: Problems) -> Covenant:
@@ -458,8 +546,8 @@ class _Loading:
     """The inputs of the stages, and the notes that one stage leaves for a later one."""
 
     files: Files
-    scope: LineScope
-    awards: _EarlyAwards
+    definition: _Definition
+    registry: Registry
     found: list[Diagnostic]
     texts: dict[str, str]
     concludes: bool
@@ -467,6 +555,10 @@ class _Loading:
     has_registrations: bool  # without them the units come from the reports
     links: tuple[Links, Problems] | None = None
     award_places: Places | None = None
+
+    @property
+    def covenant_problems(self) -> Problems:
+        return Problems(self.definition.places, self.found)
 
 
 def _link_other_years(bloc: Bloc, loading: _Loading) -> Bloc:
@@ -484,7 +576,7 @@ def _link_other_years(bloc: Bloc, loading: _Loading) -> Bloc:
         loading.concludes = True
     if not loading.concludes:
         loading.texts[LINKS] = builder.text_without_awards(document)
-    finder = source_finder(loading.files, loading.scope.registry)
+    finder = source_finder(loading.files, loading.registry)
     bloc = builder.apply_links(bloc, links, finder, problems, concludes=loading.concludes)
     loading.has_registrations = bool(bloc.registrations)
     return bloc
@@ -498,7 +590,7 @@ def _read_units_from_reports(bloc: Bloc, loading: _Loading) -> Bloc:
 def _compile_awards(bloc: Bloc, loading: _Loading) -> Bloc:
     if not loading.concludes:
         return bloc
-    document = loading.awards.take(loading.found, loading.texts)
+    document = loading.definition.awards.take(loading.found, loading.texts)
     if document is None:
         return bloc
     from covenant_rules.compiler.policy.builder import policy  # noqa: PLC0415  (most of what is read)
@@ -522,10 +614,11 @@ def _lint_measures(bloc: Bloc, loading: _Loading) -> Bloc:
     has_slots = any(criterion.slot is not None for criterion in bloc.covenant.criteria)
     if has_slots and not loading.has_registrations:
         return bloc
-    if loading.files.awards is not None and not loading.concludes:
+    if loading.definition.has_awards and not loading.concludes:
         return bloc
     asked = () if bloc.awards is None else bloc.awards.measures
-    lints.check_measures(bloc.covenant, {*loading.scope.used, *asked}, loading.scope.problems)
+    used = {*loading.definition.used, *asked}
+    lints.check_measures(bloc.covenant, used, loading.covenant_problems)
     return bloc
 
 
@@ -534,12 +627,18 @@ def _read_reports(bloc: Bloc, loading: _Loading) -> Bloc:
 
 
 def _lint_covenant(bloc: Bloc, loading: _Loading) -> Bloc:
-    problems = loading.scope.problems
     if not bloc.registrations:
-        problems.add(NO_UNITS, ("covenant",))
-    lints.check_slips(bloc.covenant, problems)
-    if loading.concludes and loading.doubts:
-        lints.check_sheet(bloc.covenant, loading.scope.registry, problems)
+        loading.covenant_problems.add(NO_UNITS, ("covenant",))
+    definition = loading.definition
+    advises = loading.concludes and loading.doubts
+    known = definition.lints if bloc.covenant is definition.covenant else {}
+    if advises not in known:
+        problems = Problems(definition.places)
+        lints.check_slips(bloc.covenant, problems)
+        if advises:
+            lints.check_sheet(bloc.covenant, loading.registry, problems)
+        known[advises] = tuple(problems.found)
+    loading.found += known[advises]
     return bloc
 
 

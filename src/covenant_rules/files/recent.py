@@ -1,4 +1,7 @@
-"""The criteria and covenants that `evaluate` loaded lately, since a program passes the same one with every call."""
+"""The blocs that `evaluate` loaded lately, since a program passes the same criterion or covenant with every call.
+
+`load` compiles a covenant only once, but even without that work it takes many times as long as scoring a unit.
+"""
 
 from __future__ import annotations
 
@@ -16,14 +19,15 @@ from covenant_rules import model
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiler.documents.value_keys import value_key
 from covenant_rules.compiler.lone_criterion import covenant_around
+from covenant_rules.files.definition_cache import MAX_DEFINITIONS
 from covenant_rules.files.loader import Files, Seen, is_workbook, load
 from covenant_rules.model.converters import ExactNumber
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import ALLOWED, STRICT, Registry
+from covenant_rules.text.semantics import is_replay
 
 # A program may go through all criteria of a covenant for each unit, and one criterion is small.
 MAX_CRITERIA = 512
-MAX_COVENANTS = 16
 
 
 def load_criterion(
@@ -37,7 +41,7 @@ def load_criterion(
     arguments = (criterion, points, settings, measures, registry)
     loader = partial(_load_criterion, *arguments)
     key = value_key(arguments)
-    return loader() if key is None else _recent_criterion(_Request(key, loader))
+    return loader() if key is None or is_replay() else _recent_criterion(_Request(key, loader))
 
 
 def _load_criterion(
@@ -61,6 +65,8 @@ def _load_criterion(
 def load_covenant(covenant: Any, registry: Registry | None) -> Bloc:
     """Return what `load` returns; files are read again as soon as they change."""
     loader = partial(load, covenant, registry=registry)
+    if is_replay():
+        return loader()
     if not isinstance(covenant, str | PathLike):
         key = value_key(covenant)
         if key is None:
@@ -104,6 +110,6 @@ def _recent_criterion(request: _Request) -> Bloc:
     return request.load()
 
 
-@lru_cache(MAX_COVENANTS)
+@lru_cache(MAX_DEFINITIONS)
 def _recent_covenant(request: _Request) -> Bloc:
     return request.load()

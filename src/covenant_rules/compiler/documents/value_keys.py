@@ -50,7 +50,7 @@ def value_key(value: object) -> Hashable | None:
     return _flattened(value)
 
 
-@lru_cache(maxsize=16)
+@lru_cache(maxsize=64)
 def _key_of_covenant(covenant: _Same) -> Hashable | None:
     """Walk a covenant once: it cannot change, and walking it takes longer than scoring a unit."""
     return _flattened(covenant.value)

@@ -1,0 +1,108 @@
+"""The definitions that were compiled lately, since a program loads the same covenant with ever new reports."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Mapping
+from threading import Lock
+from typing import Generic, TypeVar
+
+from attrs import define, field, frozen
+
+from covenant_rules.compiler.documents.value_keys import value_key
+from covenant_rules.rules.loading import Plugin
+from covenant_rules.rules.registry import Registry
+from covenant_rules.rules.rule import Rule
+from covenant_rules.rules.sector import LoadedSector
+from covenant_rules.text.diagnostics import CovenantError
+
+MAX_DEFINITIONS = 64  # a province has about fifty blocs
+MAX_CHARACTERS = 4_000_000  # of all their texts; memory grows in step with them
+
+Definition = TypeVar("Definition")
+
+
+@frozen
+class _Entry(Generic[Definition]):
+    definition: Definition
+    registry: Registry
+    characters: int
+
+
+@define(eq=False)
+class DefinitionCache(Generic[Definition]):
+    """Definitions by a key of their texts, each valid for the sectors that it was compiled with.
+
+    The one that has been unused for the longest time goes first.
+    """
+
+    _entries: dict[Hashable, _Entry[Definition]] = field(factory=dict)
+    _lock: Lock = field(factory=Lock)
+
+    def get(self, key: Hashable, registry: Registry) -> Definition | None:
+        """Return the definition under *key*; None if there is none, or *registry* would give another."""
+        # Registries are equal if their plugins have the same names and versions, whatever these hold.
+        with self._lock:
+            entry = self._entries.pop((key, registry), None)
+            if entry is None:
+                return None
+            self._entries[key, registry] = entry
+        if all(map(_supplies_the_same, entry.registry.plugins, registry.plugins)):
+            return entry.definition
+        return None
+
+    def put(
+        self, key: Hashable, registry: Registry, definition: Definition, characters: int
+    ) -> None:
+        """Keep *definition*, whose texts have so many *characters*, unless it would push out many others."""
+        if characters > MAX_CHARACTERS // 4:
+            return
+        with self._lock:
+            entries = self._entries
+            entries[key, registry] = _Entry(definition, registry, characters)
+            total = sum(entry.characters for entry in entries.values())
+            while len(entries) > MAX_DEFINITIONS or total > MAX_CHARACTERS:
+                total -= entries.pop(next(iter(entries))).characters
+
+    def clear(self) -> None:
+        """Forget all definitions."""
+        with self._lock:
+            self._entries.clear()
+
+
+def _supplies_the_same(earlier: Plugin, plugin: Plugin) -> bool:
+    """Say whether *plugin* can stand in for an *earlier* one of the same name and version."""
+    if plugin is earlier or not _was_asked(earlier):
+        return True
+    old = earlier.outcome.sector
+    new = plugin.outcome.sector
+    if old is None or new is None:
+        return earlier.outcome == plugin.outcome
+    return old is new or _is_same_sector(old, new)
+
+
+def _was_asked(plugin: Plugin) -> bool:
+    """Say whether the cached `outcome` of *plugin* is set; reading it in the usual way would import the package."""
+    try:
+        object.__getattribute__(plugin, "outcome")
+    except AttributeError:
+        return False
+    return True
+
+
+def _is_same_sector(old: LoadedSector, new: LoadedSector) -> bool:
+    """Compare two loadings of a sector; a program's own is loaded anew for every registry."""
+    if not _are_same_rules(old.rules, new.rules) or not _are_same_rules(old.editions, new.editions):
+        return False
+    key = _key_without_rules(old)
+    return key is not None and key == _key_without_rules(new)
+
+
+def _key_without_rules(sector: LoadedSector) -> Hashable | None:
+    return value_key((sector.title, sector.until, sector.measures, sector.profiles, sector.ready))
+
+
+def _are_same_rules(old: Mapping[str, Rule], new: Mapping[str, Rule]) -> bool:
+    try:
+        return list(old) == list(new) and all(old[name] is new[name] for name in old)
+    except CovenantError:  # a faulty rule of a lazy sector, which only its users are told of
+        return False
