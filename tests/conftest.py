@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 from hypothesis import Phase, settings
 
+from covenant_rules.files.loader import RECENT_DEFINITIONS
 from covenant_rules.rules.registry import ALLOWED, STRICT
 
 HERE = Path(__file__).parent
@@ -56,6 +57,12 @@ def pytest_runtest_protocol(item: pytest.Item) -> Iterator[None]:
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--update-golden", action="store_true", help="write golden texts anew")
+
+
+@pytest.fixture(autouse=True)
+def _no_covenant_of_another_test() -> None:
+    """A covenant keeps its formulas, and an earlier test may have built them with a planted fault."""
+    RECENT_DEFINITIONS.clear()
 
 
 @pytest.fixture
