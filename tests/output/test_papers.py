@@ -1,5 +1,6 @@
 """The papers of a year: their figures, their heading, their templates, and the command."""
 
+import gc
 import re
 import shutil
 from functools import cache
@@ -10,6 +11,7 @@ import docx
 import openpyxl
 import pytest
 from attrs import evolve
+from benchmarks.sizes import write_officials
 from tests.output.reading import word_tables, word_text, worksheets
 
 import covenant_rules as cr
@@ -476,3 +478,19 @@ def test_the_minutes_say_why_a_unit_is_classed_under_its_points():
     text = paper("nghi-dinh-335/2026/to-chuc", "bien-ban.docx")
     assert "Tỷ lệ nhiệm vụ vượt mức: ≥ 30 % (thực tế: 25 %)" in text
     assert re.search("Chi cục N.*vi phạm “Kết luận sai phạm", text)
+
+
+@pytest.mark.slow
+def test_the_command_frees_each_document(tmp_path):
+    def count_documents():
+        return sum(type(value) is docx.package.Package for value in gc.get_objects())
+
+    write_officials(tmp_path, 6, "csv")
+    gc.collect()
+    before = count_documents()
+    gc.disable()  # as good as the threshold that commands set
+    try:
+        assert run(["papers", str(tmp_path), "--only", "mau-02", "--out", str(tmp_path / "papers")]) == 0
+        assert count_documents() - before <= 2
+    finally:
+        gc.enable()

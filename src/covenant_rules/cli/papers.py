@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 from pathlib import Path
 
 from covenant_rules.cli.blocs import installed_rules, ready
@@ -96,6 +97,8 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
     with backing_up(language_of(lang)) as backups:
         for name in tracked(names, "writing"):
             _write(out / name, files[name], backups, replace=replace)
+            # A document is full of cycles, and commands seldom collect. Only new objects are visited.
+            gc.collect(0)
     return CLEAN
 
 
