@@ -5,12 +5,13 @@ Nothing is computed here. The figures become the report of one unit, which is re
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
+from decimal import Decimal
 from fractions import Fraction
 from os import PathLike
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TypeAlias
 
-from attrs import evolve, field, frozen
+from attrs import define, evolve, field, frozen
 
 from covenant_rules import model
 from covenant_rules.compiled.bloc import Bloc, Registration, fill, unknown_unit
@@ -18,16 +19,27 @@ from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.links import Links
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiler.documents.in_memory import Text
 from covenant_rules.files.loader import NO_UNITS, with_cells
 from covenant_rules.files.recent import load_covenant, load_criterion
 from covenant_rules.files.reports.by_id import FIGURES, FigureNames, cells_of_figures
 from covenant_rules.files.reports.readers import frame_cells
 from covenant_rules.files.reports.repeated_figures import shortcuts_of
-from covenant_rules.files.tabular.cells import Cell, Origin
+from covenant_rules.files.tabular.cells import (
+    INVALID,
+    MEASURE,
+    NOT_APPLICABLE,
+    NOTE,
+    STAGE,
+    UNIT,
+    VALUE,
+    WAIVER,
+    Cell,
+    Origin,
+)
 from covenant_rules.files.tabular.row_objects import named_rows
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.rationals import Pair
 from covenant_rules.model.converters import ExactNumber
 from covenant_rules.rules.ready import Kind, Ready
 from covenant_rules.rules.registry import Registry
@@ -37,14 +49,15 @@ from covenant_rules.scoring.ledger import explain
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.standing import choose_stage, score_unit
 from covenant_rules.scoring.statement.rows import RowKind, statement
-from covenant_rules.scoring.total import formattable
+from covenant_rules.scoring.total import formattable, printed_decimal
+from covenant_rules.text.added_fields import DeferredField, defer
 from covenant_rules.text.diagnostics import Diagnostic, Findings, UnknownUnitError
 from covenant_rules.text.language import Language, exact_text, word
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import unit_id
 
 ANY_UNIT = "don-vi"
-_DEFERRED = ("card", "_bloc", "_is_criterion")
+_NO_REASON = "—"  # nothing is recorded, so a mark need not say why it holds
 Scored: TypeAlias = (
     model.Criterion
     | Ready
@@ -54,33 +67,12 @@ Scored: TypeAlias = (
     | Mapping[str, object]
     | str
     | PathLike[str]
+    | Text
 )
 
 
-class _DeferredCard:
-    """Has room for points that a shortcut gave; the card is then worked out when it is first read."""
-
-    __slots__ = ("_points", "_score")
-
-    if not TYPE_CHECKING:
-
-        def __getattr__(self, name: str) -> object:
-            if name == "_points":
-                return None
-            if name not in _DEFERRED:
-                message = f"{type(self).__name__!r} object has no attribute {name!r}"
-                raise AttributeError(message, name=name, obj=self)
-            scored = self._score()
-            for deferred in _DEFERRED:
-                object.__setattr__(self, deferred, getattr(scored, deferred))
-            return getattr(scored, name)
-
-    else:
-        _points: Fraction | None
-
-
 @frozen(repr=False)
-class Evaluation(_DeferredCard):
+class Evaluation(DeferredField):
     """What some figures earn.
 
     Attributes:
@@ -107,16 +99,25 @@ class Evaluation(_DeferredCard):
     @property
     def range(self) -> Interval:
         """The least and the most points that are possible; they are equal when no figure is missing."""
-        if self._points is not None:
-            return Interval.point(Fraction(self._points))
         return self.card.unrounded if self._is_criterion else self.card.total
 
     @property
     def points(self) -> Fraction | None:
         """The exact points of a criterion, or the total as the covenant rounds it; None while they are open."""
-        if self._points is not None:
-            return self._points
         return formattable(self.range.exact) if self.card.is_classified else None
+
+    @property
+    def decimal(self) -> Decimal | None:
+        """`points` as tables print them, for a database, a template or a JSON response.
+
+        >>> import covenant_rules as cr
+        >>> on_time = cr.Criterion("1.1", "Hồ sơ đúng hạn", 60, rule="core.percentage")
+        >>> cr.evaluate(on_time, {"value": 96.5}).decimal
+        Decimal('57.90')
+        """
+        if not self.card.is_classified:
+            return None
+        return printed_decimal(self.range, self.card.filled.rounding)
 
     def text(self, language: Language = "vi") -> str:
         """Return the sentence of a criterion, or the account of a unit, followed by any warnings."""
@@ -152,6 +153,7 @@ def evaluate(  # noqa: PLR0913  (keywords for each thing that is scored)
         what: a criterion, also a sector's ready one; or a covenant or a bloc, loaded or in any form that `load` takes.
         figures: the values by name, or a dataclass or pydantic model. A criterion without `from_` takes them
             under the names of its rule's parameters. A sector's measure may be named without the sector.
+            A mark such as `not_applicable:ID` stands among them as in a frame, and `note` may give its reason.
         unit: a registered unit, whose targets then count, and whose report the figures replace.
         stage: the reports of the other units, for a covenant that compares with them.
         measures: the measures of a criterion. Any other has the values that its rule takes; where the rule
@@ -199,40 +201,46 @@ def _evaluation(
     bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object], *, is_criterion: bool
 ) -> Evaluation:
     """Score *figures* by the shortcut for their names, or else in the ordinary way, which may open one."""
-
-    def score() -> Evaluation:
-        reported = with_figures(bloc, unit, stage, figures)
-        card = score_unit(reported, unit, stage=stage)
-        return Evaluation(card, _bearing_on_points(reported.warnings), reported, is_criterion)
-
+    report = _Report(bloc, unit, stage, figures)
     shortcuts = shortcuts_of(bloc, unit, stage)
-    if shortcuts is None:
-        return score()
-    totals = shortcuts.totals(figures)
-    if totals is not None:
-        total, unrounded = totals
-        return _with_card_deferred(unrounded if is_criterion else total, bloc, score)
-    evaluation = score()
-    reported = evaluation._bloc  # noqa: SLF001
-    is_sound = reported.warnings == bloc.warnings
-    if is_sound and evaluation.card.is_classified and evaluation.card.unrounded.exact is not None:
+    card = None if shortcuts is None else shortcuts.card(figures, report.score)
+    if card is not None:
+        evaluation = Evaluation(card, _bearing_on_points(bloc), bloc, is_criterion)
+        defer(evaluation, "_bloc", report.read)
+        return evaluation
+
+    card = report.score()
+    reported = report.read()
+    has_total = card.is_classified and card.unrounded.exact is not None
+    if shortcuts is not None and has_total and reported.warnings == bloc.warnings:
         short_names = _short_names(bloc.covenant)
         keys = [short_names.get(key, key) for key in figures]
-        shortcuts.count(tuple(figures), keys, evidence_of(reported, stage).of(unit))
-    return evaluation
+        shortcuts.count(tuple(figures), keys, evidence_of(reported, stage).of(unit), card.status)
+    return Evaluation(card, _bearing_on_points(reported), reported, is_criterion)
 
 
-def _with_card_deferred(points: Pair, bloc: Bloc, score: Callable[[], Evaluation]) -> Evaluation:
-    """Return the evaluation of sound figures; *score* gives its other fields when one is first read."""
-    evaluation = object.__new__(Evaluation)
-    object.__setattr__(evaluation, "warnings", _bearing_on_points(bloc.warnings))
-    object.__setattr__(evaluation, "_points", formattable(Fraction(*points)))
-    object.__setattr__(evaluation, "_score", score)
-    return evaluation
+@define(eq=False)
+class _Report:
+    """The figures of one call on their ordinary way; they are read once, when they are first needed."""
+
+    bloc: Bloc
+    unit: str
+    stage: str
+    figures: Mapping[str, object]
+    _reported: Bloc | None = None
+
+    def read(self) -> Bloc:
+        if self._reported is None:
+            self._reported = with_figures(self.bloc, self.unit, self.stage, self.figures)
+        return self._reported
+
+    def score(self) -> Scorecard:
+        return score_unit(self.read(), self.unit, stage=self.stage)
 
 
-def _bearing_on_points(warnings: Iterable[Diagnostic]) -> tuple[Diagnostic, ...]:
-    return tuple(warning for warning in warnings if warning.affects_results)
+@once_per_value
+def _bearing_on_points(bloc: Bloc) -> tuple[Diagnostic, ...]:
+    return tuple(warning for warning in bloc.warnings if warning.affects_results)
 
 
 @once_per_value
@@ -305,20 +313,37 @@ def _cells(
     bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object], problems: list[Diagnostic]
 ) -> Iterable[Cell]:
     """Return the cells of *figures*, located at their names. Titles and typed text are read as a table's."""
-    origin = Origin(FigureNames(tuple(figures)))
     short_names = _short_names(bloc.covenant)
+    vocabulary = Vocabulary.of(bloc)
+    note = None
+    if NOTE in figures and NOTE not in vocabulary.measures and NOTE not in short_names:
+        note = figures[NOTE]
+        figures = {name: value for name, value in figures.items() if name != NOTE}
+    origin = Origin(FigureNames(tuple(figures)))
     by_id = figures
     if not short_names.keys().isdisjoint(figures):
         by_id = {short_names.get(name, name): value for name, value in figures.items()}
-    if len(by_id) == len(figures):  # else a measure has two names, which the reader refuses
-        cells = cells_of_figures(unit, stage, by_id, origin, Vocabulary.of(bloc))
+    # With fewer ids a measure has two names, which the reader refuses.
+    if note is None and len(by_id) == len(figures):
+        cells = cells_of_figures(unit, stage, by_id, origin, vocabulary)
         if cells is not None:
             return cells
+    if not figures:
+        return ()
+    shared = {UNIT: unit, STAGE: stage, NOTE: note}
     rows = [
-        {"unit": unit, "stage": stage, "measure": short_names.get(name, name), "value": value}
+        {**shared, MEASURE: short_names.get(name, name), VALUE: value}
         for name, value in figures.items()
     ]
-    return (cell._replace(origin=origin) for cell in frame_cells(rows, FIGURES, bloc, problems))
+    read = frame_cells(rows, FIGURES, bloc, problems)
+    return (_with_reason(cell)._replace(origin=origin) for cell in read)
+
+
+def _with_reason(cell: Cell) -> Cell:
+    """Return *cell* with a stand-in for its reason, if it is a mark that needs none in a frame either."""
+    if cell.note or cell.measure.partition(":")[0] not in (WAIVER, NOT_APPLICABLE, INVALID):
+        return cell
+    return cell._replace(note=_NO_REASON)
 
 
 def _by_name(figures: object) -> Mapping[str, object]:

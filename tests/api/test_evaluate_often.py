@@ -158,9 +158,41 @@ def test_the_shortcut_gives_a_whole_result():
     first, *_, last = [cr.evaluate(bloc, figures) for _ in range(OFTEN)]
     figures["share"] = 0
 
-    assert last._points == Fraction("57.9")
+    assert last.points == Fraction("57.9")
     assert copy.copy(last) == pickle.loads(pickle.dumps(last)) == last == first
     assert (repr(last), last.text("en")) == (repr(first), first.text("en"))
+
+
+def test_the_contents_are_read_without_scoring_again():
+    bloc = cr.load(covenant())
+    for _ in range(MANY_CALLS):
+        cr.evaluate(bloc, {"share": 10})
+
+    with patch.object(evaluation, "with_figures", wraps=evaluation.with_figures) as ordinary:
+        result = cr.evaluate(bloc, {"share": 50})
+        assert (result.card.contents["1"].points.exact, ordinary.call_count) == (30, 0)
+        assert (result.card.criteria["1.1"].points.exact, result.card.stated) == (30, ())
+        assert "30" in result.text("en")
+        assert ordinary.call_count == 1
+
+
+def test_the_shortcut_knows_a_content_of_another_post():
+    written = m.to_dict(covenant())
+    other = {"id": "2.1", "title": "Leading", "points": 40, "rule": "core.percentage", "from": {"value": "share"}}
+    written["contents"].append({"id": "2", "title": "Staff", "points": 40, "not_applicable": "rescale_sheet", "criteria": [other]})
+    written["posts"] = {"head": ["2"], "clerk": []}
+    bloc = cr.load(written, registrations={"covenant": "own", "units": [{"unit": "a", "title": "A", "post": "clerk"}]})
+
+    assert compare_ways(bloc, "a", [{"share": share} for share in (10, 20, 30)]) == 2
+    assert not cr.evaluate(bloc, {"share": 50}, unit="a").card.contents["2"].applies
+
+
+def test_fifty_covenants_in_rotation_are_loaded_once(loads):
+    covenants = [m.to_dict(covenant()) | {"edition": str(number)} for number in range(50)]
+    for written in covenants * 2:
+        cr.evaluate(written, {"share": 50})
+
+    assert loads.call_count == 50
 
 
 def test_units_that_registered_alike_share_the_shortcut():

@@ -33,6 +33,9 @@ def outcome(bloc, figures, unit):
     return (
         result.points,
         result.range,
+        result.decimal,
+        list(result.card.contents.items()),
+        (result.card.status, result.card.total, result.card.unrounded),
         [(warning.span, warning.message("en")) for warning in result.warnings],
     )
 
@@ -45,9 +48,7 @@ def compare_ways(bloc, unit, series):
         assert [outcome(bloc, figures, unit) for figures in series] == expected, (
             "direct cells differ"
         )
-    deferring = patch.object(
-        evaluation, "_with_card_deferred", wraps=evaluation._with_card_deferred
-    )
+    deferring = patch.object(repeated_figures, "computed_card", wraps=repeated_figures.computed_card)
     with patch.object(repeated_figures, "MANY_CALLS", 1), deferring as shortcut:
         assert [outcome(bloc, figures, unit) for figures in series] == expected, "shortcut differs"
     return shortcut.call_count

@@ -7,17 +7,24 @@ from enum import StrEnum
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
-from attrs import evolve, field, fields_dict, frozen
+from attrs import define, evolve, field, fields_dict, frozen
 
 from covenant_rules.compiled.bloc import Bloc, Registration, Report, fill
 from covenant_rules.compiled.covenant import Covenant, Criterion
+from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.formula.interval import Interval, hull
 from covenant_rules.formula.open_ranges import MAX_SHARED_POINTS, point
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Calculation, Node
 from covenant_rules.scoring.compiled import Compiled, compile_covenant
 from covenant_rules.scoring.evaluation import Evaluation, Formulas, Shortcut, values_of
-from covenant_rules.scoring.evidence import BlocEvidence, UnitEvidence, evidence_of, known_values
+from covenant_rules.scoring.evidence import (
+    OFF,
+    BlocEvidence,
+    UnitEvidence,
+    evidence_of,
+    known_values,
+)
 from covenant_rules.scoring.gaps import (
     missing_evidence,
     required_gaps,
@@ -75,9 +82,9 @@ class _LazyDetails(AddedFields):
     if not TYPE_CHECKING:
 
         def __getattr__(self, name: str) -> object:
-            if name not in _DETAILS or not hasattr(self, "_details"):
+            if name not in _FIELDS or not hasattr(self, "_details"):
                 return super().__getattr__(name)
-            value = _DETAILS[name](self._details)
+            value = self._details.field(name)
             object.__setattr__(self, name, value)
             return value
 
@@ -151,7 +158,7 @@ class Scorecard(_LazyDetails):
     def stated(self) -> tuple[str, ...]:
         """The contents and criteria whose points were stated, not derived."""
         details = getattr(self, "_details", None)
-        if details is not None and not details.evidence.report.stated:
+        if isinstance(details, _Details) and not details.evidence.report.stated:
             return ()  # without working out every criterion
         scores = {**self.contents, **self.criteria}
         return tuple(node for node, score in scores.items() if score.stated)
@@ -206,10 +213,19 @@ def reach(bloc: Bloc) -> Interval:
         signed = evidence.registration
         alike = (evidence.participation, signed.signed, signed.bloc, *signed.targets.items())
         if alike not in several:
-            several[alike] = known_values(compiled.covenant, compiled.symbols, evidence)
+            several[alike] = _known_before_reports(compiled, evidence)
     return hull(
         _reach(one.formula.total, list(several.values())) for one, several in sheets.items()
     )
+
+
+def _known_before_reports(compiled: Compiled, evidence: UnitEvidence) -> dict[str, Interval]:
+    """Return the range of every symbol for a unit that has yet to report, and so has forfeited nothing yet."""
+    known = known_values(compiled.covenant, compiled.symbols, evidence)
+    for name, value in known.items():
+        if role_of(name)[0] is Role.ABSENT:
+            known[name] = hull([OFF, value])
+    return known
 
 
 @once_per_value
@@ -273,9 +289,9 @@ def _derived_points(covenant: Covenant, mark: str) -> Formulas:
 
 
 @lru_cache(MAX_SHARED_POINTS)
-def _plainly_earned(points: Pair, bonus: Pair, penalty: Pair) -> Earned:
-    """Return known points of a node without any mark; cards share them."""
-    return Earned(point(points), point(bonus), point(penalty))
+def _plainly_earned(points: Pair, bonus: Pair, penalty: Pair, applies: bool = True) -> Earned:  # noqa: FBT001, FBT002
+    """Return known points of a node that nobody stated; cards share them."""
+    return Earned(point(points), point(bonus), point(penalty), applies=applies)
 
 
 @once_per_value
@@ -300,6 +316,9 @@ class _Details:
         if self._evaluation is None:
             self._evaluation = Evaluation(self.compiled.points[0], self.evidence)
         return self._evaluation
+
+    def field(self, name: str) -> object:
+        return _DETAILS[name](self)
 
     def standing(self) -> list[Interval]:
         shortcut = _standing_shortcut(self.evidence.covenant, self.compiled)
@@ -360,7 +379,55 @@ _DETAILS: Mapping[str, Callable[[_Details], object]] = {
     "periods": _Details.periods,
     "missing": lambda details: missing_evidence(details.compiled, details.evidence),
 }
-_SET_AT_ONCE = ("_details", *(fields_dict(Scorecard).keys() - _DETAILS.keys()))
+_FIELDS = frozenset(fields_dict(Scorecard))
+_SET_AT_ONCE = ("_details", *(_FIELDS - _DETAILS.keys()))
+
+
+@define(eq=False)
+class _ComputedDetails:
+    """The parts of a card whose *contents* a shortcut has computed; any other is that of the ordinary card."""
+
+    contents: Sequence[Pair | None]
+    applies: Mapping[str, bool]
+    score: Callable[[], Scorecard]
+    _ordinary: Scorecard | None = None
+
+    @property
+    def ordinary(self) -> Scorecard:
+        if self._ordinary is None:
+            self._ordinary = self.score()
+        return self._ordinary
+
+    def field(self, name: str) -> object:
+        if name != "contents" or None in self.contents:
+            return getattr(self.ordinary, name)
+        numbers = self.contents
+        earned = map(
+            _plainly_earned, numbers[::3], numbers[1::3], numbers[2::3], self.applies.values()
+        )
+        return FrozenDict(zip(self.applies, earned, strict=True))
+
+
+def computed_card(
+    numbers: Sequence[Pair | None],
+    status: Status,
+    applies: Mapping[str, bool],
+    score: Callable[[], Scorecard],
+) -> Scorecard:
+    """Return the card of a unit without stated points, from numbers that are computed already.
+
+    Args:
+        numbers: the total, the unrounded total, and then points, bonus and penalty of each content in turn.
+        status: that of the card.
+        applies: whether each content applies to the unit, by id.
+        score: gives the same card in the ordinary way; it is called when another field is first read.
+    """
+    card = object.__new__(Scorecard)
+    object.__setattr__(card, "status", status)
+    object.__setattr__(card, "total", point(numbers[0]))
+    object.__setattr__(card, "unrounded", point(numbers[1]))
+    object.__setattr__(card, "_details", _ComputedDetails(numbers[2:], applies, score))
+    return card
 
 
 def _card(evidence: UnitEvidence) -> Scorecard:

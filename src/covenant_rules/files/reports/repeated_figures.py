@@ -1,4 +1,4 @@
-"""A shortcut to the total, for a program that sends figures under the same names again and again.
+"""A shortcut to the total and the contents, for a program that sends figures under the same names again and again.
 
 Which figures a unit gives decides its status and most diagnostics. Their values decide only its points, the conditions
 of `failed_checks`, and whether a per cent looks like a fraction. So after many sound reports with the same names, these
@@ -29,6 +29,7 @@ from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Apply, Calculation, Constant, Node, Op, Symbol
 from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.scoring.evidence import UnitEvidence
+from covenant_rules.scoring.scorecard import Scorecard, Status, computed_card
 from covenant_rules.text.diagnostics import Span
 from covenant_rules.text.language import word
 from covenant_rules.text.memo import MAX_RESULTS, once_per_value
@@ -37,7 +38,7 @@ MANY_CALLS = 40  # compiling costs about as much as so many ordinary calls; meas
 MAX_DECIMALS = 6  # a float with more is read from its digits
 
 Reader = Callable[[object], Pair | None]
-# From the figures to the total, the unrounded total and the conditions of failure; None for what is open.
+# From the figures to the numbers of `computed_card` and the conditions of failure; None for what is open.
 Function = Callable[[Sequence[Pair]], Sequence[Pair | None] | None]
 
 
@@ -45,6 +46,9 @@ Function = Callable[[Sequence[Pair]], Sequence[Pair | None] | None]
 class _Compiled:
     readers: Sequence[Reader]
     function: Function
+    card_numbers: int  # how many of its results come before the conditions of failure
+    status: Status
+    applies: Mapping[str, bool]
 
 
 @define(eq=False)
@@ -57,8 +61,10 @@ class Shortcuts:
     _counts: dict[tuple[str, ...], int] = field(factory=dict)
     _compiled: dict[tuple[str, ...], _Compiled | None] = field(factory=dict)
 
-    def totals(self, figures: Mapping[str, object]) -> tuple[Pair, Pair] | None:
-        """Return the rounded and the unrounded total, or None where *figures* must go the ordinary way."""
+    def card(
+        self, figures: Mapping[str, object], score: Callable[[], Scorecard]
+    ) -> Scorecard | None:
+        """Return the card of *figures*, or None where they must go the ordinary way, which *score* takes."""
         compiled = self._compiled.get(tuple(figures))
         if compiled is None:
             return None
@@ -68,12 +74,14 @@ class Shortcuts:
         results = compiled.function(pairs)
         if results is None:
             return None
-        total, unrounded, *failures = results
-        if total is None or unrounded is None or rationals.ONE in failures:
+        if None in results[:2] or rationals.ONE in results[compiled.card_numbers :]:
             return None
-        return total, unrounded
+        numbers = results[: compiled.card_numbers]
+        return computed_card(numbers, compiled.status, compiled.applies, score)
 
-    def count(self, names: tuple[str, ...], keys: Sequence[str], evidence: UnitEvidence) -> None:
+    def count(
+        self, names: tuple[str, ...], keys: Sequence[str], evidence: UnitEvidence, status: Status
+    ) -> None:
         """Note that the figures *keys* of *evidence*, given under *names*, got a total and no diagnostic."""
         if names in self._compiled:
             return
@@ -83,7 +91,7 @@ class Shortcuts:
         count = self._counts.get(names, 0) + 1
         self._counts[names] = count
         if count >= MANY_CALLS:
-            self._compiled[names] = _compile(keys, evidence)
+            self._compiled[names] = _compile(keys, evidence, status)
 
 
 @once_per_value
@@ -105,24 +113,30 @@ def _shared_shortcuts(_covenant: Covenant, _kind_of_unit: Hashable) -> Shortcuts
     return Shortcuts()
 
 
-def _compile(keys: Sequence[str], example: UnitEvidence) -> _Compiled | None:
+def _compile(keys: Sequence[str], example: UnitEvidence, status: Status) -> _Compiled | None:
     """Return the shortcut for reports with the figures *keys*; None for a title, a mark or a linked figure."""
     vocabulary = Vocabulary.of(example.bloc)
     given = set(keys)
     if not given <= vocabulary.measures.keys() - example.linked.keys():
         return None
-    formula = compile_covenant(example.covenant, frozenset()).formula
+    compiled = compile_covenant(example.covenant, frozenset())
+    formulas, sections = compiled.points
+    formula = compiled.formula
+    numbers = [formula.total, formula.sheet.points, *formulas.roots[sections["contents"]]]
     conditions = failure_conditions(example.covenant).values()
-    roots = _of_figures_alone([formula.total, formula.sheet.points, *conditions], example)
+    roots = _of_figures_alone([*numbers, *conditions], example)
     if roots is None:
         return None
-    total, unrounded, *failures = roots
+    failures = roots[len(numbers) :]
     # What needs a missing figure is never checked, and what no given figure moves is as in the example.
     unchecked = _always_open(failures, given)
     failures = [node for node in failures if node not in unchecked and _names([node]) & given]
     inputs = [Symbol(key, vocabulary.measures[key].quantity) for key in keys]
     readers = [_reader(key, vocabulary) for key in keys]
-    return _Compiled(readers, _function([total, unrounded], failures, inputs))
+    function = _function(roots[: len(numbers)], failures, inputs)
+    exempt = example.participation.exempt_throughout
+    applies = {content: content not in exempt for content in compiled.node_ids["contents"]}
+    return _Compiled(readers, function, len(numbers), status, applies)
 
 
 def _of_figures_alone(roots: Sequence[Node], example: UnitEvidence) -> list[Node] | None:
@@ -169,18 +183,18 @@ def _names(roots: Iterable[Node]) -> set[str]:
 
 
 def _function(
-    totals: Sequence[Node], failures: Sequence[Node], inputs: Sequence[Symbol]
+    points: Sequence[Node], failures: Sequence[Node], inputs: Sequence[Symbol]
 ) -> Function:
     """Return straight-line code or, where a figure is missing or a root is taken, a walk of the formulas."""
     from covenant_rules.formula.program import BeyondError  # noqa: PLC0415  (a few calls never need these)
     from covenant_rules.formula.straight_line import compile_formulas  # noqa: PLC0415
 
     positions = {symbol.name: position for position, symbol in enumerate(inputs)}
-    if _names([*totals, *failures]) <= positions.keys():
+    if _names([*points, *failures]) <= positions.keys():
         with suppress(BeyondError):
-            return compile_formulas([*totals, tree.any_of(*failures)], inputs, {})
+            return compile_formulas([*points, tree.any_of(*failures)], inputs, {})
 
-    calculation = Calculation.of([*totals, *failures])
+    calculation = Calculation.of([*points, *failures])
     given = [(place, positions[name]) for place, name in calculation.symbols if name in positions]
 
     def walk(pairs: Sequence[Pair]) -> list[Pair | None]:
@@ -223,7 +237,9 @@ def _reader(key: str, vocabulary: Vocabulary) -> Reader:
     def read_number(value: Any) -> Pair | None:
         # Writing a new number out and parsing it takes ten times as long. Within the sure digits, a float
         # that equals a whole number over the scale stands for just that decimal.
-        if type(value) in (int, float) and least <= value <= most:
+        if type(value) is int and least <= value <= most and not value * scale % step:
+            return value, 1
+        if type(value) is float and least <= value <= most:
             top = round(value * scale)
             if top / scale == value and not top % step:
                 common = gcd(top, scale)
