@@ -5,12 +5,15 @@ from __future__ import annotations
 import sys
 from argparse import ArgumentParser
 from collections.abc import Sequence
+from importlib.util import find_spec
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from benchmarks import report
 from benchmarks.comparisons import GROUPS, ON_THE_PAGE
 from benchmarks.workloads import ROOT
+
+NEEDED_TO_WRITE = ("matplotlib", "pyspark", "zen")
 
 
 def main(arguments: Sequence[str] | None = None) -> None:
@@ -26,16 +29,19 @@ def main(arguments: Sequence[str] | None = None) -> None:
         help="rewrite the tables and the chart of docs/benchmarks.md",
     )
     options = parser.parse_args(arguments)
-    comparisons = []
+    absent = [package for package in NEEDED_TO_WRITE if not find_spec(package)]
+    if options.write and absent:
+        parser.error(f"the page would lack figures without {', '.join(absent)}")
+    measurements = []
     for name in options.only:
         with TemporaryDirectory() as folder:
-            for comparison in GROUPS[name](Path(folder), options.scale):
-                comparisons.append(comparison)
-                print(report.table_row(comparison), file=sys.stderr)  # noqa: T201
-    print(report.tables(comparisons), report.describe_machine(), sep="\n\n")  # noqa: T201
+            for measurement in GROUPS[name](Path(folder), options.scale):
+                measurements.append(measurement)
+                print(report.table_row(measurement), file=sys.stderr)  # noqa: T201
+    print(report.tables(measurements), report.describe_machine(), sep="\n\n")  # noqa: T201
     if options.write:
-        report.update_page(ROOT / "docs/benchmarks.md", comparisons)
-        report.draw_chart(ROOT / "docs/benchmarks.svg", comparisons)
+        report.update_page(ROOT / "docs/benchmarks.md", measurements)
+        report.draw_chart(ROOT / "docs/benchmarks.svg", measurements)
 
 
 if __name__ == "__main__":

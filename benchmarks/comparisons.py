@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Iterator, Mapping
-from functools import partial
 from importlib import import_module
 from importlib.util import find_spec
 from pathlib import Path
@@ -15,10 +14,12 @@ from attrs import evolve
 
 import covenant_rules as cr
 from benchmarks import workloads
+from benchmarks.officials import officials
+from benchmarks.on_spark import spark
 from benchmarks.peers import queries, script
 from benchmarks.proofs import proofs
 from benchmarks.shipped import COMMUNES, criterion, families
-from benchmarks.sizes import write_communes, write_officials
+from benchmarks.sizes import write_communes
 from benchmarks.timing import (
     Comparison,
     middle_of,
@@ -26,7 +27,6 @@ from benchmarks.timing import (
     scaled,
     time_call,
     time_command,
-    time_once,
     verdict,
 )
 from covenant_rules import model
@@ -69,20 +69,6 @@ def _write_yaml(path: Path, values: dict) -> None:
 
 def _ranked(folder: Path) -> dict[str, tuple[int, int]]:
     return {result.unit: (result.total * 100, result.rank) for result in cr.score(cr.load(folder))}
-
-
-def officials(folder: Path, scale: float) -> Iterator[Comparison]:
-    """A year under Decree 335, beside a script that only reads and sums its two files."""
-    count = scaled(3000, scale)
-    write_officials(folder, count, "csv")
-
-    def measure() -> Comparison:
-        seconds, _ = time_once(partial(_ranked, folder))
-        script_seconds, _ = time_once(partial(script.read_and_sum, folder / "reports"))
-        call = f"{count:,} officials with task lists"
-        return Comparison(call, seconds, "reading and summing", script_seconds, NOT_COMPARED)
-
-    yield middle_of(measure, rounds_for(scale))
 
 
 def records(folder: Path, scale: float) -> Iterator[Comparison]:
@@ -209,6 +195,17 @@ def province(folder: Path, scale: float) -> Iterator[Comparison]:
 
 GROUPS = {
     group.__name__: group
-    for group in (families, criterion, officials, records, folders, tables, gaps, province, proofs)
+    for group in (
+        families,
+        criterion,
+        officials,
+        spark,
+        records,
+        folders,
+        tables,
+        gaps,
+        province,
+        proofs,
+    )
 }
-ON_THE_PAGE = ("families", "criterion", "officials")
+ON_THE_PAGE = ("families", "criterion", "officials", "spark")

@@ -12,14 +12,15 @@ import polars as pl
 from attrs import evolve
 
 import covenant_rules as cr
-from benchmarks.workloads import ROOT, SEED
+from benchmarks.workloads import ROOT, SEED, revenue_bloc
 from covenant_rules.compiled.bloc import facts, fill
 from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.files.loader import RECENT_DEFINITIONS
 from covenant_rules.formula import tree
 from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.text.language import id_of
 
-# The folder or ready scorecard of each, and the unit that all rows resemble; by default the first.
+# The folder, ready scorecard or loader of each, and the unit that all rows resemble; by default the first.
 FAMILIES = {
     "Decree 307": ("covenant_rules_communes.classification:commune", None),
     "Decree 335": ("specs/nghi-dinh-335/2026/cong-chuc", "ong-hung"),
@@ -35,6 +36,7 @@ FAMILIES = {
     "districts": ("plugins/covenant-rules-districts/example", None),
     "military": ("plugins/covenant-rules-military/example", None),
     "police": ("plugins/covenant-rules-police/example", None),
+    "revenue": (revenue_bloc, None),
 }
 PLACES = ("An Biên", "Tân Hòa", "Vĩnh Thuận", "Mỹ Đức", "Định Hóa", "Kỳ Sơn", "Phú Thạnh")
 OF_ONE_UNIT = ("merged_from", "former_names")
@@ -64,6 +66,9 @@ class Family:
         self._spans = self._widest_spans(reports[-1] if reports else {})
 
     def _load(self) -> cr.Bloc:
+        RECENT_DEFINITIONS.clear()  # a first call must find nothing prepared
+        if callable(self._source):
+            return self._source()
         package, _, scorecard = self._source.partition(":")
         return cr.load(getattr(import_module(package), scorecard) if scorecard else ROOT / package)
 

@@ -1,21 +1,37 @@
-"""Officials with task lists on local Spark, in processor time: `python -m benchmarks.on_spark COUNT`."""
+"""Officials with task lists on local Spark, in the processor time of Python and Java together."""
 
 from __future__ import annotations
 
 import os
 import sys
+from collections.abc import Iterator
 from contextlib import suppress
+from importlib.util import find_spec
 from pathlib import Path
-from tempfile import TemporaryDirectory
+from typing import TYPE_CHECKING
 
-from pyspark.sql import SparkSession
+import polars as pl
 
 import covenant_rules as cr
+from benchmarks.officials import DECIMALS, NATION
+from benchmarks.peers import officials_in_polars
+from benchmarks.results import compare
 from benchmarks.sizes import GROUP_SIZE, write_officials
-from covenant_rules import spark
+from benchmarks.timing import Comparison, Timing, scaled, time_once
 
-PARTITIONS = 2
+if TYPE_CHECKING:
+    from pyspark.sql import SparkSession
+
+WARM_UP = 1000
+OFFICIALS = 5000
 NOT_A_LEADER = ("'not_applicable:2.2' as measure", "'yes' as value")
+SETTINGS = {
+    "spark.ui.enabled": "false",
+    "spark.ui.showConsoleProgress": "false",
+    "spark.sql.shuffle.partitions": 2,
+    "spark.driver.bindAddress": "127.0.0.1",
+    "spark.driver.host": "127.0.0.1",
+}
 
 
 def _seconds_of_tree(process: int) -> float:
@@ -29,31 +45,44 @@ def _seconds_of_tree(process: int) -> float:
     return seconds
 
 
-def main(count: int) -> None:
-    """Print the time of the whole job, with the start of Spark."""
+def spark(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
+    """A first job with the start of Java, and then a larger one beside polars."""
+    if not find_spec("pyspark"):
+        return
+    from pyspark.sql import SparkSession  # noqa: PLC0415  (an extra)
+
     os.environ["PYSPARK_PYTHON"] = sys.executable
-    settings = {
-        "spark.ui.enabled": "false",
-        "spark.sql.shuffle.partitions": PARTITIONS,
-        "spark.driver.bindAddress": "127.0.0.1",
-        "spark.driver.host": "127.0.0.1",
-    }
-    with TemporaryDirectory() as temporary:
-        folder = Path(temporary)
-        write_officials(folder, count, "csv")
-        start = _seconds_of_tree(os.getpid())
-        with SparkSession.builder.master("local[1]").config(map=settings).getOrCreate() as session:
-            marks = session.read.csv(str(folder / "reports/marks.csv"), header=True)
-            tasks = session.read.csv(str(folder / "reports/tasks.csv"), header=True)
-            posts = marks.select("unit").distinct().selectExpr("unit", *NOT_A_LEADER)
-            bloc = f"string(int(substr(unit, 2)) div {GROUP_SIZE}) as bloc"
-            evidence = marks.union(posts).selectExpr("*", bloc)
-            covenant = cr.load(folder / "covenant.yaml").covenant
-            scores = spark.score(evidence, covenant, tasks=tasks).collect()
-            seconds = _seconds_of_tree(os.getpid()) - start
-    ranked = sum(row["rank"] is not None for row in scores)
-    print(f"{ranked:,} of {count:,} officials ranked: {seconds:.0f} s")  # noqa: T201
+    few = scaled(WARM_UP, scale)
+    count = scaled(OFFICIALS, scale)
+    first = folder / "first"
+    second = folder / "second"
+    for year, size in ((first, few), (second, count)):
+        year.mkdir()
+        write_officials(year, size, "csv")
+
+    start = _seconds_of_tree(os.getpid())
+    with SparkSession.builder.master("local[1]").config(map=SETTINGS).getOrCreate() as session:
+        _score(session, first)
+        warm = _seconds_of_tree(os.getpid())
+        ours = _score(session, second)
+        seconds = _seconds_of_tree(os.getpid()) - warm
+    peer_seconds, theirs = time_once(
+        lambda: officials_in_polars.scores(second / "reports").collect()
+    )
+    results = compare(ours, theirs, officials_in_polars.RESULTS, DECIMALS)
+    call = f"`spark.score` of {count:,} officials, Java warm"
+    yield Comparison(call, seconds, "polars", peer_seconds, results)
+    yield Timing(f"starting Spark, and a first job of {few:,} officials", warm - start)
+    yield Timing("two million officials to totals on Spark, projected", seconds * NATION / count)
 
 
-if __name__ == "__main__":
-    main(int(sys.argv[1]))
+def _score(session: SparkSession, year: Path) -> pl.DataFrame:
+    from covenant_rules.spark import score  # noqa: PLC0415  (an extra)
+
+    marks = session.read.csv(str(year / "reports/marks.csv"), header=True)
+    tasks = session.read.csv(str(year / "reports/tasks.csv"), header=True)
+    posts = marks.select("unit").distinct().selectExpr("unit", *NOT_A_LEADER)
+    bloc = f"string(int(substr(unit, 2)) div {GROUP_SIZE}) as bloc"
+    evidence = marks.union(posts).selectExpr("*", bloc)
+    covenant = cr.load((year / "covenant.yaml").read_bytes()).covenant
+    return pl.DataFrame(score(evidence, covenant, tasks=tasks, decimals=DECIMALS).toArrow())

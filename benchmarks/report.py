@@ -12,31 +12,50 @@ from operator import attrgetter
 from pathlib import Path
 from statistics import median
 
-from benchmarks.timing import EQUAL, Comparison
+from benchmarks.timing import EQUAL, Comparison, Timing
+
+Measurement = Comparison | Timing
 
 HEADER = "| call | time | against | time | ratio | results |\n|---|---:|---|---:|---:|---|"
 FAMILIES_HEADER = (
-    "| call | our median time | against | median ratio | worst ratio | worst on | we win on | totals |\n"
-    "|---|---:|---|---:|---:|---|---:|---|"
+    "| call | our median time | against | its median time | median ratio | worst ratio | worst on | results |\n"
+    "|---|---:|---|---:|---:|---:|---|---|"
 )
+TIMINGS_HEADER = "| work without a peer | time | longest | longest on |\n|---|---:|---:|---|"
 BEGIN = "<!-- measured: begin -->"
 END = "<!-- measured: end -->"
-PACKAGES = ("covenant-rules", "polars", "duckdb", "zen-engine", "openfisca-core")
+UNITS = {"h": 3600, "min": 60, "s": 1, "ms": 1e-3, "µs": 1e-6}
+PACKAGES = ("covenant-rules", "polars", "duckdb", "zen-engine", "pyspark")
 
 
-def tables(comparisons: Sequence[Comparison]) -> str:
-    """Return the median and the worst of the shipped families, and under them the other comparisons."""
-    families = [_families_row(own) for own in _by_call(comparisons) if own[0].family]
-    others = [table_row(comparison) for comparison in comparisons if not comparison.family]
-    parts = ((FAMILIES_HEADER, families), (HEADER, others))
+def tables(measurements: Sequence[Measurement]) -> str:
+    """Return the median and the worst of the families, then the other comparisons, and then our times alone."""
+    comparisons = _by_call(measurements, Comparison)
+    families = [_families_row(own) for own in comparisons if own[0].family]
+    others = [table_row(own[0]) for own in comparisons if not own[0].family]
+    timings = [_timings_row(own) for own in _by_call(measurements, Timing)]
+    parts = ((FAMILIES_HEADER, families), (HEADER, others), (TIMINGS_HEADER, timings))
     return "\n\n".join("\n".join([header, *rows]) for header, rows in parts if rows)
 
 
-def _by_call(comparisons: Sequence[Comparison]) -> list[list[Comparison]]:
-    groups: dict[tuple[str, str], list[Comparison]] = {}
-    for comparison in comparisons:
-        groups.setdefault((comparison.call, comparison.peer), []).append(comparison)
+def _by_call(measurements: Sequence[Measurement], kind: type) -> list[list]:
+    groups: dict[tuple[str, str], list] = {}
+    for measurement in measurements:
+        if isinstance(measurement, kind):
+            peer = measurement.peer if isinstance(measurement, Comparison) else ""
+            groups.setdefault((measurement.call, peer), []).append(measurement)
     return list(groups.values())
+
+
+def _timings_row(timings: Sequence[Timing]) -> str:
+    longest = max(timings, key=attrgetter("seconds"))
+    cells = (
+        longest.call,
+        _duration(median(own.seconds for own in timings)),
+        _duration(longest.seconds) if longest.family else "",
+        longest.family,
+    )
+    return f"| {' | '.join(cells)} |"
 
 
 def _families_row(comparisons: Sequence[Comparison]) -> str:
@@ -46,17 +65,19 @@ def _families_row(comparisons: Sequence[Comparison]) -> str:
         worst.call,
         _duration(median(own.seconds for own in comparisons)),
         worst.peer,
+        _duration(median(own.peer_seconds for own in comparisons)),
         f"**{median(own.ratio for own in comparisons):.2f}**",
         f"{worst.ratio:.2f}",
         worst.family,
-        f"{sum(own.ratio < 1 for own in comparisons)} of {len(comparisons)}",
         "; ".join(differing) or EQUAL,
     )
     return f"| {' | '.join(cells)} |"
 
 
-def table_row(comparison: Comparison) -> str:
-    """Return one row under `HEADER`."""
+def table_row(comparison: Measurement) -> str:
+    """Return one row under `HEADER`, or that of a timing under `TIMINGS_HEADER`."""
+    if isinstance(comparison, Timing):
+        return _timings_row([comparison])
     cells = (
         f"{comparison.family}: {comparison.call}".removeprefix(": "),
         _duration(comparison.seconds),
@@ -69,7 +90,11 @@ def table_row(comparison: Comparison) -> str:
 
 
 def _duration(seconds: float) -> str:
-    return f"{seconds:.2f} s" if seconds >= 0.1 else f"{seconds * 1000:.2f} ms"
+    """Return a time with three digits, in the largest unit of which it has at least one."""
+    for unit, length in UNITS.items():
+        if seconds >= length:
+            return f"{float(f'{seconds / length:.3g}'):g} {unit}"
+    return f"{seconds * 1e6:.2f} µs"
 
 
 def describe_machine() -> str:
@@ -91,22 +116,22 @@ def describe_machine() -> str:
     return ", ".join(parts) + "."
 
 
-def update_page(page: Path, comparisons: Sequence[Comparison]) -> None:
+def update_page(page: Path, measurements: Sequence[Measurement]) -> None:
     """Replace what stands between `BEGIN` and `END`."""
     before, rest = page.read_text(encoding="utf-8").split(BEGIN)
     _, after = rest.split(END)
-    table = tables(comparisons)
+    table = tables(measurements)
     page.write_text(
         f"{before}{BEGIN}\n\n{table}\n\n{describe_machine()}\n\n{END}{after}", encoding="utf-8"
     )
 
 
-def draw_chart(path: Path, comparisons: Sequence[Comparison]) -> None:
+def draw_chart(path: Path, measurements: Sequence[Measurement]) -> None:
     """Draw each median ratio as a bar from 1, and each family as a dot."""
     from matplotlib import rc_context  # noqa: PLC0415  (only --write needs it)
     from matplotlib.figure import Figure  # noqa: PLC0415
 
-    calls = _by_call(comparisons)
+    calls = _by_call(measurements, Comparison)
     figure = Figure(figsize=(10, 1 + 0.3 * len(calls)), layout="constrained")
     axes = figure.subplots()
     for row, own in enumerate(calls):

@@ -1,4 +1,4 @@
-"""The calls of the README on every shipped family, each beside peers that compute the same formula."""
+"""The calls of the README on every family, each beside peers that compute the same formula."""
 
 from __future__ import annotations
 
@@ -16,27 +16,30 @@ import covenant_rules as cr
 from benchmarks.families import FAMILIES, Family
 from benchmarks.peers.in_floats import DuckDBQuery, PolarsQuery
 from benchmarks.peers.translation import SQL, ZEN, translate
-from benchmarks.timing import Comparison, middle_of, rounds_for, scaled, time_once, verdict
+from benchmarks.results import compare, numbered
+from benchmarks.timing import Comparison, Timing, middle, rounds_for, scaled, time_once
 from benchmarks.workloads import SEED
+from covenant_rules.files.loader import RECENT_DEFINITIONS
 
 COMMUNES = 3321
 LARGE = 30_000
 CALLS = 100
-BLOCS = (30, 300)
-TOLERANCE = 1e-6
-ZEN_ENGINE = "zen-engine"
+ACCOUNTS = 3
+BLOC = 30
+DECIMALS = 2
 
-Totals = pl.DataFrame  # with the columns `unit` and `total`
 Work = Callable[[], object]
+Judge = Callable[[Any, Any], str]  # of our results and those of a peer
 
 
-def families(folder: Path, scale: float) -> Iterator[Comparison]:
+def families(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
     """Every call on every family."""
     for name in FAMILIES:
         family = Family(name)
         gc.freeze()  # each measurement begins with a collection, which need not visit all this again
         if find_spec("zen"):
             yield from _single_units(family, scale)
+        yield from _without_peers(family, scale)
         yield from _tables(family, folder, scale)
     gc.unfreeze()
 
@@ -45,105 +48,140 @@ def criterion(_: Path, scale: float) -> Iterator[Comparison]:
     """The first example of the README: one ready criterion of the police."""
     if not find_spec("zen"):
         return
-    from benchmarks.peers.with_zen import decision_of  # noqa: PLC0415  (an optional peer)
+    from benchmarks.peers.with_zen import scorers  # noqa: PLC0415  (an optional peer)
 
     rule = cr.Registry.discover().ready("police.clearance")
-    decision = decision_of({"total": "100 * solved_cases / offences >= 75 ? 30 : 0"})
     count = scaled(10 * CALLS, scale)
     rows = [{"solved_cases": 500 + row % 367, "offences": 867} for row in range(count)]
 
-    def measure() -> Comparison:
-        seconds, ours = time_once(
-            lambda: [
-                cr.evaluate(rule, row, points=30, settings={"target": 75}).points for row in rows
-            ]
-        )
-        zen_seconds, theirs = time_once(
-            lambda: [decision.evaluate(row)["result"]["total"] for row in rows]
-        )
-        results = _compare(_numbered(ours), _numbered(theirs))
-        call = "`evaluate` of one criterion"
-        return Comparison(call, seconds / count, ZEN_ENGINE, zen_seconds / count, results)
+    def evaluate() -> list[dict]:
+        settings = {"target": 75}
+        return [
+            {"total": cr.evaluate(rule, row, points=30, settings=settings).points} for row in rows
+        ]
 
-    yield middle_of(measure, rounds_for(scale))
+    zen = scorers({}, {"total": "100 * solved_cases / offences >= 75 ? 30 : 0"})
+    peers = {name: partial(scorer, rows) for name, scorer in zen.items()}
+    call = "`evaluate` of one criterion"
+    yield from _beside(call, "", evaluate, peers, _compare_rows, rounds_for(scale), count)
 
 
 def _single_units(family: Family, scale: float) -> Iterator[Comparison]:
-    from benchmarks.peers.with_zen import decision_of  # noqa: PLC0415  (an optional peer)
+    from benchmarks.peers.with_zen import scorers  # noqa: PLC0415  (an optional peer)
 
     keys = {symbol.name: f"f{number}" for number, symbol in enumerate(family.symbols)}
-    zen = translate(family.formulas, ZEN, keys)
-    steps = {name: text for stage in zen.stages for name, text in stage.items()}
-    results = {f"r{number}": text for number, text in enumerate(zen.results.values())}
-    decision = decision_of(steps | results)
-    total = list(results)[-1]
-
-    def by_zen(frame: pl.DataFrame) -> Work:
-        rows = frame.rename(keys).drop("unit").to_dicts()
-        return lambda: [decision.evaluate(row)["result"][total] for row in rows]
+    translation = translate(family.formulas, ZEN, keys)
+    steps = {name: text for stage in translation.stages for name, text in stage.items()}
+    results = {f"r{number}": text for number, text in enumerate(translation.results.values())}
+    zen = scorers(steps, results)
 
     count = scaled(CALLS, scale)
     figures = family.figures(2 * count)
     unit = figures["unit"][0]
     rules = family.rules([unit])
-    for frame, kind in zip(figures.iter_slices(count), ("first", "next"), strict=True):
-        call = f"`evaluate`, the {kind} {count} units"
-        ours = partial(_evaluate, rules, unit, frame.drop("unit").to_dicts())
-        yield from _beside(call, family, ours, {ZEN_ENGINE: by_zen(frame)}, _numbered)
-    for size in BLOCS:
-        frame = family.figures(scaled(size, scale))
-        call = f"`score(load(…))`, {len(frame)} units as dicts"
-        ours = partial(_load_and_score, *family.definition(frame["unit"]), frame.to_dicts())
-        yield from _beside(call, family, ours, {ZEN_ENGINE: by_zen(frame)}, _numbered)
+    first, later = figures.drop("unit").iter_slices(count)
+    for frame, kind, rounds in (
+        (first, f"first {count} calls", 1),
+        (later, "later calls", rounds_for(scale)),
+    ):
+        ours = partial(_evaluate, rules, unit, frame.to_dicts(), list(results))
+        rows = frame.rename(keys).to_dicts()
+        peers = {name: partial(scorer, rows) for name, scorer in zen.items()}
+        call = f"`evaluate` of one unit, {kind}"
+        yield from _beside(call, family.name, ours, peers, _compare_rows, rounds, count)
 
 
-def _evaluate(rules: cr.Bloc, unit: str, rows: Sequence[dict]) -> list[object]:
-    return [cr.evaluate(rules, row, unit=unit).points for row in rows]
+def _evaluate(rules: cr.Bloc, unit: str, rows: Sequence[dict], names: Sequence[str]) -> list[dict]:
+    """Return what the peer returns for each row: its contents and its total, under *names*."""
+    results = []
+    for row in rows:
+        result = cr.evaluate(rules, row, unit=unit)
+        contents = [content.points.exact for content in result.card.contents.values()]
+        results.append(dict(zip(names, [*contents, result.points], strict=True)))
+    return results
 
 
-def _load_and_score(covenant: dict, signed: dict | None, rows: Sequence[dict]) -> list[object]:
-    standings = cr.score(cr.load(covenant, registrations=signed, reports=rows))
-    return [standings[row["unit"]].total for row in rows]
+def _compare_rows(ours: Sequence[dict], theirs: Sequence[dict]) -> str:
+    names = list(ours[0])
+    return compare(numbered(ours, names), numbered(theirs, names), names)
+
+
+def _without_peers(family: Family, scale: float) -> Iterator[Timing]:
+    frame = family.figures(scaled(BLOC, scale))
+    covenant, signed = family.definition(frame["unit"])
+    rows = frame.to_dicts()
+
+    def load_and_score() -> list[object]:
+        standings = cr.score(cr.load(covenant, registrations=signed, reports=rows))
+        return [result.total for result in standings]
+
+    RECENT_DEFINITIONS.clear()
+    for kind in ("a new covenant", "the same covenant again"):
+        seconds, _ = time_once(load_and_score)
+        yield Timing(f"`score(load(…))` of {len(rows)} units, {kind}", seconds, family.name)
+
+    unit = frame["unit"][0]
+    rules = family.rules([unit])
+    figures = frame.drop("unit").head(ACCOUNTS).to_dicts()
+    seconds, _ = time_once(lambda: [cr.evaluate(rules, row, unit=unit).text() for row in figures])
+    yield Timing("the account of one unit", seconds / len(figures), family.name)
 
 
 def _tables(family: Family, folder: Path, scale: float) -> Iterator[Comparison]:
     sql = translate(family.formulas, SQL, {symbol.name: symbol.name for symbol in family.symbols})
-    peers = [PolarsQuery(sql), DuckDBQuery(sql)]
+    peers = [PolarsQuery(sql), PolarsQuery(sql, in_memory=True), DuckDBQuery(sql)]
     small = family.figures(scaled(COMMUNES, scale))
     for peer in peers:  # their threads start before they are timed
         peer.score(small.head(1))
 
-    def on_frame(rules: cr.Bloc, frame: pl.DataFrame, kind: str) -> Iterator[Comparison]:
-        call = f"`score`, frame of {len(frame):,}, {kind}"
-        ours = partial(cr.score, rules, frame)
-        theirs = {peer.name: partial(peer.score, frame) for peer in peers}
-        return _beside(call, family, ours, theirs, partial(_of_whole_rows, frame))
+    def on_frame(
+        rules: cr.Bloc, frame: pl.DataFrame, kind: str, decimals: int | None, rounds: int
+    ) -> Iterator[Comparison]:
+        whole_rows = frame.drop_nulls().select("unit")  # the peers know no ranges
 
-    yield from on_frame(family.rules(small["unit"]), small, "first call")
+        def judge(ours: object, theirs: pl.DataFrame) -> str:
+            tables = (
+                pl.DataFrame(scores).join(whole_rows, on="unit", how="semi")
+                for scores in (ours, theirs)
+            )
+            return compare(*tables, family.formulas, decimals)
+
+        call = f"`score`, frame of {len(frame):,}, {kind}"
+        ours = partial(cr.score, rules, frame, decimals=decimals)
+        theirs = {peer.name: partial(peer.score, frame) for peer in peers}
+        return _beside(call, family.name, ours, theirs, judge, rounds)
+
+    rules = family.rules(small["unit"])
+    yield from on_frame(rules, small, "first call", DECIMALS, 1)
+    yield from on_frame(rules, small, "later calls", DECIMALS, rounds_for(scale))
     large = family.figures(scaled(LARGE, scale))
     rules = family.rules(large["unit"])
-    for frame, kind in ((large, "later calls"), (_with_gaps(large), "with gaps")):
-        cr.score(rules, frame)  # the covenant keeps its plan
-        yield from on_frame(rules, frame, kind)
+    for frame, kind, decimals in (
+        (large, "later calls", DECIMALS),
+        (_with_gaps(large), "with gaps", DECIMALS),
+        (large, "exact contents", None),
+    ):
+        cr.score(rules, frame, decimals=decimals)  # the covenant keeps its plan
+        yield from on_frame(rules, frame, kind, decimals, 1)
 
     source = folder / "figures.csv"
     large.write_csv(source)
 
     def batch() -> Path:
-        return cr.batch(rules, source, folder / "scores.csv").out
+        return cr.batch(rules, source, folder / "scores.csv", decimals=DECIMALS).out
 
     def by_peer(peer: PolarsQuery | DuckDBQuery) -> Path:
         peer.batch(source, folder / f"{peer.name}.csv", large.schema)
         return folder / f"{peer.name}.csv"
 
+    def judge_files(*paths: Path) -> str:
+        tables = (pl.read_csv(path, infer_schema=False) for path in paths)
+        return compare(*tables, family.formulas, DECIMALS)
+
     theirs = {peer.name: partial(by_peer, peer) for peer in peers}
-    read = partial(pl.read_csv, infer_schema=False)
-    yield from _beside(f"`batch`, CSV of {len(large):,}", family, batch, theirs, read)
-
-
-def _of_whole_rows(frame: pl.DataFrame, scores: object) -> Totals:
-    """Return the totals of the rows without a gap; the peers know no ranges."""
-    return pl.DataFrame(scores).join(frame.drop_nulls().select("unit"), on="unit", how="semi")
+    yield from _beside(
+        f"`batch`, CSV of {len(large):,}", family.name, batch, theirs, judge_files, 1
+    )
 
 
 def _with_gaps(frame: pl.DataFrame) -> pl.DataFrame:
@@ -157,22 +195,22 @@ def _with_gaps(frame: pl.DataFrame) -> pl.DataFrame:
 
 
 def _beside(
-    call: str, family: Family, ours: Work, peers: dict[str, Work], totals: Callable[[Any], Totals]
+    call: str,
+    family: str,
+    ours: Work,
+    peers: dict[str, Work],
+    judge: Judge,
+    rounds: int,
+    calls: int = 1,
 ) -> Iterator[Comparison]:
-    """Time our call and then each peer, once: the median is taken over the families."""
-    seconds, scores = time_once(ours)
-    for peer, work in peers.items():
-        peer_seconds, theirs = time_once(work)
-        results = _compare(totals(scores), totals(theirs))
-        yield Comparison(call, seconds, peer, peer_seconds, results, family.name)
-
-
-def _numbered(totals: Sequence[object]) -> Totals:
-    return pl.DataFrame({"unit": range(len(totals)), "total": list(map(float, totals))})
-
-
-def _compare(ours: Totals, theirs: Totals) -> str:
-    left, right = (rows.select("unit", pl.col("total").cast(pl.Float64)) for rows in (ours, theirs))
-    both = left.join(right, on="unit", how="full")
-    is_equal = (both["total"] - both["total_right"]).abs() <= TOLERANCE
-    return verdict(len(both) - is_equal.sum())
+    """Time our work and then each peer's, *rounds* times; each makes so many *calls*, and the time is that of one."""
+    measured: dict[str, list[Comparison]] = {peer: [] for peer in peers}
+    for _ in range(rounds):
+        seconds, scores = time_once(ours)
+        for peer, work in peers.items():
+            peer_seconds, theirs = time_once(work)
+            results = judge(scores, theirs)
+            measured[peer].append(
+                Comparison(call, seconds / calls, peer, peer_seconds / calls, results, family)
+            )
+    yield from map(middle, measured.values())

@@ -46,6 +46,15 @@ class Comparison:
         return self.seconds / self.peer_seconds
 
 
+@frozen
+class Timing:
+    """The seconds of work that no peer does, on a shipped *family* or on a covenant of its own."""
+
+    call: str
+    seconds: float
+    family: str = ""
+
+
 def scaled(size: int, scale: float) -> int:
     """Return a size under `--scale`."""
     return max(3, round(size * scale))
@@ -62,9 +71,13 @@ def verdict(differing: int, agreement: str = EQUAL) -> str:
 
 
 def middle_of(measure: Callable[[], Comparison], rounds: int) -> Comparison:
-    """Return the round with the median ratio. A shared machine changes its pace, so both sides run in each."""
-    measured = sorted((measure() for _ in range(rounds)), key=attrgetter("ratio"))
-    return measured[len(measured) // 2]
+    """Return the middle of some rounds. A shared machine changes its pace, so both sides run in each."""
+    return middle([measure() for _ in range(rounds)])
+
+
+def middle(rounds: Sequence[Comparison]) -> Comparison:
+    """Return the round with the median ratio."""
+    return sorted(rounds, key=attrgetter("ratio"))[len(rounds) // 2]
 
 
 def time_call(call: Callable[..., Result], *arguments: object) -> tuple[float, Result]:

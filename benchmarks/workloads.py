@@ -100,6 +100,23 @@ def decision_covenant() -> dict:
     return _covenant(measures, rules)
 
 
+def revenue_bloc() -> cr.Bloc:
+    """Return a district's usual covenant, ten sums of money against the unit's own plans, with one report."""
+    measures = {}
+    rules = []
+    report = {"unit": "example"}
+    for number in range(10):
+        collected = f"collected{number}"
+        planned = f"planned{number}"
+        for name in (collected, planned):
+            measures[name] = MONEY | {"title": f"Số tiền {name}", "high": 10**13}
+        share = {"ratio": {"of": collected, "to": planned, "if_zero": 100}, "low": 0, "high": 10**5}
+        rules.append({"lines": [proportional(share, 100)]})
+        report |= {collected: 45 * 10**9, planned: 50 * 10**9}
+    rounding = HEAD["rounding"] | {"at": "total"}
+    return cr.load(_covenant(measures, rules) | {"rounding": rounding}, reports=[report])
+
+
 def registrations(units: int, covenant: str = "speed") -> dict:
     """Return the registrations of the units `u0`, `u1`, …."""
     return {

@@ -11,11 +11,11 @@ from benchmarks.peers.translation import Translation
 
 
 class PolarsQuery:
-    """A lazy query, whose expressions are built beforehand."""
+    """A lazy query, whose expressions are built beforehand. At these sizes it is quickest *in_memory*."""
 
-    name = "polars"
-
-    def __init__(self, sql: Translation) -> None:
+    def __init__(self, sql: Translation, *, in_memory: bool = False) -> None:
+        self.name = "polars, in memory" if in_memory else "polars"
+        self._engine = "in-memory" if in_memory else "auto"
         *self._stages, self._results = (
             {name: pl.sql_expr(text) for name, text in stage.items()}
             for stage in (*sql.stages, sql.results)
@@ -23,11 +23,11 @@ class PolarsQuery:
 
     def score(self, frame: pl.DataFrame) -> pl.DataFrame:
         """Return the scores of a frame."""
-        return self._scores(frame.lazy()).collect()
+        return self._scores(frame.lazy()).collect(engine=self._engine)
 
     def batch(self, source: Path, target: Path, schema: pl.Schema) -> None:
         """Score one CSV file into another."""
-        self._scores(pl.scan_csv(source, schema=schema)).sink_csv(target)
+        self._scores(pl.scan_csv(source, schema=schema)).sink_csv(target, engine=self._engine)
 
     def _scores(self, rows: pl.LazyFrame) -> pl.LazyFrame:
         for stage in self._stages:

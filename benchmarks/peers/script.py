@@ -4,10 +4,8 @@ from __future__ import annotations
 
 import csv
 from bisect import bisect_right
-from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
 from fractions import Fraction
-from itertools import islice
 from math import floor
 from pathlib import Path
 
@@ -41,26 +39,6 @@ def _points(row: Mapping[str, str], number: int) -> Fraction | int:
             b = Fraction(row[f"b{number}"])
             return min(10, 100 * a / b / 9) if b else 10
     return max(0, min(10, a / 8) - HALF * Fraction(row[f"b{number}"]))
-
-
-def read_and_sum(folder: Path) -> Counter:
-    """Return the sums of a year's tasks and marks in floats; nothing is checked or scored."""
-    sums = Counter()
-    for unit, period, _, coefficient, *counts in _rows(folder / "tasks.csv"):
-        weight = float(coefficient)
-        assigned, done, defects, late = map(int, counts)
-        sums[unit, period, "assigned"] += weight * assigned
-        sums[unit, period, "done"] += weight * done
-        sums[unit, period, "good"] += weight * max(0, done - defects / 4)
-        sums[unit, period, "timely"] += weight * max(0, done - late / 4)
-    for unit, measure, value in _rows(folder / "marks.csv"):
-        sums[unit, measure] += float(value)
-    return sums
-
-
-def _rows(path: Path) -> Iterable[list[str]]:
-    with path.open(encoding="utf-8", newline="") as file:
-        yield from islice(csv.reader(file), 1, None)
 
 
 def standings(path: Path, score: Callable[[Rows], Totals]) -> dict[str, tuple[int, int]]:

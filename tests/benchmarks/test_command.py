@@ -1,23 +1,26 @@
 """The benchmark runs, its peers compute our results, and it rewrites its page."""
 
+import polars as pl
 import pytest
 from benchmarks import report
 from benchmarks.__main__ import main
 from benchmarks.comparisons import folders
 from benchmarks.peers import script
-from benchmarks.timing import Comparison
+from benchmarks.results import compare
+from benchmarks.timing import Comparison, Timing
 from benchmarks.workloads import ROOT
 
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize("group", ["families", "folders", "tables"])
+@pytest.mark.parametrize("group", ["families", "officials", "folders", "tables"])
 def test_exact_peers_get_our_results(group, capsys, monkeypatch):
     monkeypatch.setattr("benchmarks.timing.MAX_ROUNDS", 1)
     monkeypatch.setattr("benchmarks.comparisons.find_spec", lambda _: None)  # the group `bench` is optional
-    monkeypatch.setattr("benchmarks.shipped.FAMILIES", ["Nam Định", "police"])
+    monkeypatch.setattr("benchmarks.shipped.FAMILIES", ["Nam Định", "revenue"])
     main(["--only", group, "--scale", "0.0002"])
-    results = {row.split("|")[-2].strip() for row in capsys.readouterr().out.splitlines()[2:-2]}
+    comparisons = capsys.readouterr().out.split("\n\n")[0]
+    results = {row.split("|")[-2].strip() for row in comparisons.splitlines()[2:]}
     assert results - {"in range", "—"} == {"equal"}
 
 
@@ -31,11 +34,35 @@ def test_the_families_lead_with_their_median_and_worst():
     families = [Comparison("call", seconds, "peer", 2, "equal", name) for name, seconds in times.items()]
 
     first_row = report.tables([Comparison("other", 3, "peer", 1, "equal"), *families]).splitlines()[2]
-    assert first_row == "| call | 6.00 s | peer | **3.00** | 10.00 | c | 1 of 3 | equal |"
+    assert first_row == "| call | 6 s | peer | 2 s | **3.00** | 10.00 | c | equal |"
+
+
+def test_a_time_without_a_peer_has_its_median_and_longest():
+    timings = [Timing("work", seconds, name) for name, seconds in {"a": 0.00005, "b": 0.01234, "c": 90}.items()]
+
+    assert report.tables(timings).splitlines()[2] == "| work | 12.3 ms | 1.5 min | c |"
+
+
+@pytest.mark.parametrize(
+    ("total", "content", "decimals", "verdict"),
+    [
+        ("7.33", "22/3", None, "equal"),
+        ("7.33", "7.33", 2, "equal"),
+        ("7.33", "7.33", None, "1 differ"),
+        ("7.33", "7.34", 2, "1 differ"),
+        ("7.334", "7.33", 2, "1 differ"),
+        ("7.33", None, 2, "1 differ"),
+    ],
+)
+def test_contents_are_compared_too(total, content, decimals, verdict):
+    ours = pl.DataFrame({"unit": ["a"], "total": [total], "points:1": [content]})
+    theirs = pl.DataFrame({"unit": ["a"], "total": [7.33], "points:1": [22 / 3]})
+
+    assert compare(ours, theirs, ["total", "points:1"], decimals) == verdict
 
 
 def test_the_page_gets_the_table(tmp_path):
     page = tmp_path / "benchmarks.md"
     page.write_bytes((ROOT / "docs/benchmarks.md").read_bytes())
     report.update_page(page, [Comparison("ours", 3, "theirs", 1, "equal")])
-    assert "| ours | 3.00 s | theirs | 1.00 s | 3.00 | equal |\n\n" in page.read_text(encoding="utf-8")
+    assert "| ours | 3 s | theirs | 1 s | 3.00 | equal |\n\n" in page.read_text(encoding="utf-8")
