@@ -137,7 +137,7 @@ def values_are_validated(run, tape):
     """3. One impossible value is put in: reported, merged, computed, agreed, or a part above its whole."""
     possible = reach(run.bloc)
     overruled = {row["unit"] for row in run.year.rows if row["measure"].startswith(("agreed:", "not_applicable:", "waiver:"))}
-    if not overruled and "posts" not in run.year.covenant:  # `reach` assumes no decision
+    if not overruled and "posts" not in run.year.covenant and "'zero'" not in str(run.year):  # `reach` assumes no decision and no forfeit
         for result in run.standings:
             if result.card.is_classified:
                 assert result.card.total.within(possible), f"total outside the covenant: {result} {possible}"
