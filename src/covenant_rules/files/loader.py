@@ -181,9 +181,8 @@ def _part(name: str, given: Part | Shape | Iterable[Values] | Frame | None) -> P
     if name != "reports" and isinstance(given, list | tuple):
         raise TypeError(f"`{name}` is a list; wanted is one `model.{name.title()}`, or its dict")
     if name != "reports" and hasattr(given, "read") and not isinstance(given, Mapping):
-        return Given(
-            name, given.read()
-        )  # a file can be read once, and the cache needs its text too
+        text: Any = given.read()  # a file can be read only once, and the cache needs its text too
+        return Given(name, text)
     is_object = name != "reports" and has(type(given)) and not isinstance(given, Mapping)
     content: Any = _unstructure(given) if is_object else given
     return Given(name, content, _unstructure)

@@ -17,9 +17,9 @@ from typing import Any
 
 from attrs import astuple, field, frozen, has
 
-from covenant_rules import model
 from covenant_rules.compiler.documents.yaml_parser import MOST_VALUES
 from covenant_rules.formula.quantity import Measure
+from covenant_rules.model.covenant import Covenant
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.rule import Rule
@@ -45,7 +45,7 @@ def value_key(value: object) -> Hashable | None:
     >>> value_key({"target": 1}) == value_key({"target": 1}) != value_key({"target": True})
     True
     """
-    if isinstance(value, model.Covenant):
+    if isinstance(value, Covenant):
         return _key_of_covenant(_Same(value))
     return _flattened(value)
 
