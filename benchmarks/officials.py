@@ -13,7 +13,7 @@ from benchmarks.results import compare
 from benchmarks.sizes import write_officials
 from benchmarks.timing import Comparison, Timing, middle_of, rounds_for, scaled, time_once
 
-OFFICIALS = 5000
+OFFICIALS = 3000
 NATION = 2_000_000
 DECIMALS = 2
 

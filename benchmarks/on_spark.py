@@ -22,8 +22,8 @@ from benchmarks.timing import Comparison, Timing, scaled, time_once
 if TYPE_CHECKING:
     from pyspark.sql import SparkSession
 
-WARM_UP = 1000
-OFFICIALS = 5000
+WARM_UP = 500
+OFFICIALS = 3000
 NOT_A_LEADER = ("'not_applicable:2.2' as measure", "'yes' as value")
 SETTINGS = {
     "spark.ui.enabled": "false",
