@@ -9,7 +9,7 @@ from attrs import evolve
 
 import covenant_rules as cr
 from covenant_rules import evaluation
-from covenant_rules.files.reports import readers, repeated_figures
+from covenant_rules.files.reports import repeated_figures
 from covenant_rules.formula.quantity import IN_WORDS
 from covenant_rules.output.data.reports_csv import spelt
 
@@ -21,7 +21,6 @@ def as_a_table():
     with (
         patch.object(evaluation, "shortcuts_of", lambda *_: None),
         patch.object(evaluation, "cells_of_figures", lambda *_: None),
-        patch.object(readers, "cells_of_rows", lambda *_: None),
     ):
         yield
 
@@ -34,6 +33,9 @@ def outcome(bloc, figures, unit):
     return (
         result.points,
         result.range,
+        result.decimal,
+        list(result.card.contents.items()),
+        (result.card.status, result.card.total, result.card.unrounded),
         [(warning.span, warning.message("en")) for warning in result.warnings],
     )
 
@@ -46,9 +48,7 @@ def compare_ways(bloc, unit, series):
         assert [outcome(bloc, figures, unit) for figures in series] == expected, (
             "direct cells differ"
         )
-    deferring = patch.object(
-        evaluation, "_with_card_deferred", wraps=evaluation._with_card_deferred
-    )
+    deferring = patch.object(repeated_figures, "computed_card", wraps=repeated_figures.computed_card)
     with patch.object(repeated_figures, "MANY_CALLS", 1), deferring as shortcut:
         assert [outcome(bloc, figures, unit) for figures in series] == expected, "shortcut differs"
     return shortcut.call_count
