@@ -35,6 +35,7 @@ def score(
     registrations: Sequence[Registration] = (),
     ledger: bool = False,
     all_registered: bool = False,
+    decimals: int | None = None,
     executor: str = "auto",
 ) -> ScoredFrame: ...
 
@@ -48,6 +49,7 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
     registrations: Sequence[Registration] = (),
     ledger: bool = False,
     all_registered: bool = False,
+    decimals: int | None = None,
     executor: str = "auto",  # noqa: ARG001
 ) -> Standings | ScoredFrame:
     """Score the units of a bloc, or every row of a data frame; exact and pure.
@@ -62,6 +64,8 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
         registrations: what the units of a frame signed; by default those of the bloc.
         ledger: whether a frame's result has the points of every line too.
         all_registered: whether registered units without a row are scored and ranked too, as in a folder.
+        decimals: round contents, lines, bonus and penalty to so many places by the covenant's mode, so that
+            they are numeric columns. Totals, statuses and ranks stay the same.
         executor: has no effect; accepted for earlier programs.
 
     Returns:
@@ -77,6 +81,11 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
     Fraction(90, 1)
     """
     if frame is None and isinstance(covenant, Bloc):
+        if decimals is not None:
+            raise TypeError(
+                "`decimals` rounds the columns of a frame, and standings are exact; "
+                "write `score(bloc, frame, decimals=2)`, or leave it out"
+            )
         return standing.score(covenant, stage=stage, period=period)
     if frame is None or not isinstance(covenant, Bloc | Covenant):
         raise TypeError(
@@ -92,6 +101,7 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
         period,
         lines=ledger,
         all_registered=all_registered,
+        decimals=decimals,
     )
     return score_frame(request, frame)
 
@@ -110,6 +120,7 @@ def batch(  # noqa: PLR0913  (each is a decision of the caller)
     language: Language = "vi",
     watch: Watch | Callable[[Progress], None] | None = None,
     all_registered: bool = False,
+    decimals: int | None = None,
     executor: str = "auto",  # noqa: ARG001
 ) -> Batch:
     """Score a file of evidence into a file of scores: Parquet, CSV or Arrow, of any size.
@@ -128,6 +139,8 @@ def batch(  # noqa: PLR0913  (each is a decision of the caller)
         watch: called now and then with the number of rows that were scored, and of all. A function of
             one argument gets them as its `done` and `total`.
         all_registered: whether registered units without a row are scored and ranked too, as in a folder.
+        decimals: round contents, lines, bonus and penalty to so many places by the covenant's mode, so that
+            they are numeric columns. Totals, statuses and ranks stay the same.
         executor: has no effect; accepted for earlier programs.
 
     Raises:
@@ -154,6 +167,7 @@ def batch(  # noqa: PLR0913  (each is a decision of the caller)
         period,
         lines=ledger,
         all_registered=all_registered,
+        decimals=decimals,
         strict=strict,
     )
     return score_file(

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from tests.support.standings import rank
 
 from covenant_rules.columns.ranking import GROUP, HIGH, LOW, RANKED, TIE, ranks
-from covenant_rules.columns.results import folded_column, rounded
+from covenant_rules.columns.results import folded_column, rounded_range
 from covenant_rules.compiled.covenant import Content, Covenant, Ranking, TieBreaker
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.rounding import RoundingMode
@@ -44,9 +44,10 @@ def card(number, ends, bonus, penalty):
 
 def table_of(units, ranking):
     """Return what is compared of units."""
-    ends = [folded_column([ends[n] for _, ends, _, _ in units], None) for n in (0, 1)]
+    totals = [Interval(*ends) for _, ends, _, _ in units]
     if ranking.decimals is not None:
-        ends = [rounded(end, ranking.decimals, RoundingMode.HALF_UP) for end in ends]
+        totals = [rounded_range(total, ranking.decimals, RoundingMode.HALF_UP, if_settled=False) for total in totals]
+    ends = [folded_column([total.low for total in totals], None), folded_column([total.high for total in totals], None)]
     penalties = [None if unit[3] is None else -unit[3] for unit in units]
     ties = [folded_column(values, None) for values in ([unit[2] for unit in units], penalties)]
     blocs = [bloc for bloc, _, _, _ in units]

@@ -141,6 +141,7 @@ ELSEWHERE = {
             "E805",
             "E806",
             "E808",
+            "E812",
             "W809",
         ),
         "speaks of a data frame or a file of columns: made in the tests of columns",

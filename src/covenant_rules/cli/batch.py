@@ -27,6 +27,7 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
     in_: Annotated[Path, Parameter(name="--in")],
     out: Path,
     ledger: bool = False,
+    decimals: int | None = None,
     strict: bool = False,
     bad: Path | None = None,
     stage: str | None = None,
@@ -50,6 +51,8 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
         The output file; it appears only when it is complete.
     ledger
         Write the points of every line too.
+    decimals
+        Round contents, lines, bonus and penalty to so many decimals; totals and ranks stay the same.
     strict
         Stop at the first invalid row and write no output.
     bad
@@ -81,7 +84,7 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
         task = bar.add_task(say("commands.step_score", language), total=None)
         done = batch(
             bloc, in_, out, stage=stage, period=period, ledger=ledger, strict=strict, bad=bad, language=language,
-            all_registered=all_registered,
+            all_registered=all_registered, decimals=decimals,
             watch=lambda read, rows: bar.update(task, completed=read, total=rows),
         )  # fmt: skip
     if done.warnings:

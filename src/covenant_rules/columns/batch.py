@@ -216,7 +216,8 @@ def _score_columns(request: Request, table: Table, watch: Watch, folder: Path | 
     warnings = tuple(scorer.warnings())
     if request.all_registered and any(warning.code == UNITS_WITHOUT_ROW for warning in warnings):
         raise NotPlainError
-    return Outcome(pl.concat(parts), scorer.layout, table.has_blocs, tuple(scorer.bad), warnings)
+    bad = tuple(scorer.bad)
+    return Outcome(pl.concat(parts), scorer.layout, table.has_blocs, bad, warnings, scorer.exact)
 
 
 def _score_path(request: Request, path: Path, watch: Watch, folder: Path) -> Outcome:

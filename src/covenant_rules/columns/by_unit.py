@@ -17,7 +17,7 @@ from covenant_rules.columns.layout import EXACT, TOTAL, VETOES, Layout, layout_o
 from covenant_rules.columns.names import MARKS, OF_A_NAME, Kind, Word
 from covenant_rules.columns.outcome import Outcome, Request, warn_of_absent_units
 from covenant_rules.columns.ranking import GROUP, RANKED, BlocNumbers
-from covenant_rules.columns.results import folded_column
+from covenant_rules.columns.results import folded_column, rounded_range
 from covenant_rules.columns.roll import SIGNED
 from covenant_rules.columns.situations import NO_REASON
 from covenant_rules.columns.tables import pick_stage
@@ -103,7 +103,12 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
     ]
     has_stated = any(report.stated for report in bloc.at(stage).values())
     layout = layout_of(
-        request.roll, {}, lines=request.lines, fractions=request.fractions or has_stated
+        request.roll,
+        {},
+        lines=request.lines,
+        fractions=request.fractions or has_stated,
+        decimals=request.decimals,
+        estimates=False,
     )
     layout, scores = _scores(layout, cards)
     heads = _heads(bloc, stage, named_blocs, members)
@@ -237,6 +242,9 @@ def _scores(layout: Layout, cards: Sequence[Scorecard]) -> tuple[Layout, pl.Data
     ends = {VETOES: pl.Series([" ".join(card.vetoes) for card in cards], dtype=pl.String)}
     for name, decimals in layout.places.items():
         ranges = [_result(card, name) for card in cards]
+        if name in layout.roundings:
+            rounding = layout.roundings[name]
+            ranges = [rounded_range(limit, *rounding, if_settled=name != EXACT) for limit in ranges]
         numbers = (end for limit in ranges for end in (limit.low, limit.high) if end is not None)
         if decimals is not None and any(10**decimals % end.denominator for end in numbers):
             places[name] = None

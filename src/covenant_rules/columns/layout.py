@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from functools import cached_property
 
@@ -11,31 +11,45 @@ from attrs import frozen
 
 from covenant_rules.columns.cells import FINEST
 from covenant_rules.columns.names import Kind, Word
-from covenant_rules.columns.plan import plan
+from covenant_rules.columns.plan import Roundings, places_of, plan
 from covenant_rules.columns.ranking import HIGH, LOW, RANKED, RANKS, TIE
-from covenant_rules.columns.results import DIGITS, only, rounded, settled
+from covenant_rules.columns.results import DIGITS, LARGEST, only, settled
 from covenant_rules.columns.roll import PEER, Roll
 from covenant_rules.compiled.bloc import FACTS, PERIODS_WORKED
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.switches import Role, switch
 from covenant_rules.formula.ends import MOST
+from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.model.terms import rounds_total
 from covenant_rules.scoring.scorecard import Status
 
 TOTAL = "total"
 EXACT = "exact"
+SETTLED = "settled"
 STATUS = "status"
 VETOES = "vetoes"
 VETO = "veto:"
+IS_OPEN = "#open"  # whether the two ends of an estimated total differ
+SHOWN = ("bonus", "penalty", "points:", "line:")  # the results that decide nothing
+# Half up, since a usual total such as 100 is then far from the edges, where floats cannot decide.
+ESTIMATE = (8, RoundingMode.HALF_UP)
 
 
 @frozen(eq=False)
 class Layout:
-    """The results that are needed, each with its decimals; None where it may be a fraction, written as text."""
+    """The results that are needed.
+
+    Attributes:
+        places: the decimals of each; None where it may be a fraction, written as text.
+        roundings: those that are rounded to their places.
+        estimated: those among them that decide ranks, so that equal ones must still be compared exactly.
+    """
 
     covenant: Covenant
     places: Mapping[str, int | None]
     has_vetoes: bool
+    roundings: Roundings
+    estimated: tuple[str, ...]
 
     @cached_property
     def schema(self) -> dict[str, pl.DataType]:
@@ -53,8 +67,8 @@ class Layout:
         schema |= {n: kind for n, kind in kinds.items() if n.startswith("line:")}
         ranking = self.covenant.ranking
         compared = kinds.get(EXACT, kinds[TOTAL])
-        if ranking.decimals is not None:
-            compared = pl.Decimal(DIGITS, ranking.decimals)
+        if SETTLED in kinds:
+            schema[IS_OPEN] = pl.Boolean()
         schema |= {f"{TIE}{n}": kinds[f"tie:{n}"] for n in range(len(ranking.tie_breakers))}
         return schema | {LOW: compared, HIGH: compared, RANKED: pl.Boolean()}
 
@@ -79,10 +93,10 @@ class Layout:
         columns["high"] = ends[TOTAL + MOST]
         ranking = self.covenant.ranking
         compared = TOTAL if ranking.rounded else EXACT
-        for name, end in ((LOW, ends[compared]), (HIGH, ends[compared + MOST])):
-            columns[name] = end
-            if ranking.decimals is not None:
-                columns[name] = rounded(end, ranking.decimals, self.covenant.rounding.mode)
+        columns[LOW] = ends[compared]
+        columns[HIGH] = ends[compared + MOST]
+        if SETTLED in columns:
+            columns[IS_OPEN] = columns[SETTLED].is_null()
         columns |= {f"{TIE}{n}": columns[f"tie:{n}"] for n in range(len(ranking.tie_breakers))}
         if self.has_vetoes:
             columns[VETOES] = ends[VETOES] if VETOES in ends else _struck(ends)
@@ -101,7 +115,15 @@ def _struck(ends: pl.DataFrame) -> pl.Series:
     return ends.with_columns(listed.alias(VETOES))[VETOES]
 
 
-def layout_of(roll: Roll, words: Mapping[str, Word], *, lines: bool, fractions: bool) -> Layout:
+def layout_of(
+    roll: Roll,
+    words: Mapping[str, Word],
+    *,
+    lines: bool,
+    fractions: bool,
+    decimals: int | None,
+    estimates: bool,
+) -> Layout:
     """Return the layout for a table with the columns *words*.
 
     Args:
@@ -109,6 +131,8 @@ def layout_of(roll: Roll, words: Mapping[str, Word], *, lines: bool, fractions: 
         words: the columns of the table.
         lines: whether the points of every line are wanted.
         fractions: whether any number may stand in place of a rounded one, as stated points do.
+        decimals: to how many places the results that decide nothing are rounded, if at all.
+        estimates: whether wide fractions that decide ranks may be estimated.
     """
     covenant = roll.bloc.covenant
     plans = [plan(form, frozenset()) for form in roll.forms]
@@ -123,15 +147,40 @@ def layout_of(roll: Roll, words: Mapping[str, Word], *, lines: bool, fractions: 
         n: value for n, value in _signed_alike(roll).items() if n not in free and n not in words
     }
     places: dict[str, int | None] = dict.fromkeys(names, 0)
+    wide = set()
     for own in plans:
         wanted = [name for name in names if name in own.results]
-        for name, decimals in own.places(wanted, same, {**roll.scales, **free}).items():
+        for name, denominators in own.denominators(wanted, same, {**roll.scales, **free}).items():
             before = places[name]
-            places[name] = None if decimals is None or before is None else max(decimals, before)
+            needed = places_of(denominators)
+            places[name] = None if needed is None or before is None else max(needed, before)
+            if estimates and max(denominators) > LARGEST:
+                wide.add(name)
     if fractions or any(word.kind is Kind.STATED for word in words.values()):
         is_rounded = rounds_total(covenant.rounding)
         places |= {name: None for name in names if name != TOTAL or not is_rounded}
-    return Layout(covenant, places, any(name.startswith(VETO) for name in results))
+    roundings = _roundings(covenant, names, decimals)
+    deciding = [name for name in names if name == EXACT or name.startswith("tie:")]
+    estimated = tuple(name for name in deciding if name in wide and name not in roundings)
+    roundings |= dict.fromkeys(estimated, ESTIMATE)
+    if EXACT in estimated:
+        roundings[SETTLED] = ESTIMATE
+    places |= {name: rounding[0] for name, rounding in roundings.items()}
+    has_vetoes = any(name.startswith(VETO) for name in results)
+    return Layout(covenant, places, has_vetoes, roundings, estimated)
+
+
+def _roundings(
+    covenant: Covenant, names: Sequence[str], decimals: int | None
+) -> dict[str, tuple[int, RoundingMode]]:
+    """Return the roundings that the caller and the covenant's ranking ask for."""
+    mode = covenant.rounding.mode
+    roundings = {}
+    if decimals is not None:
+        roundings = {name: (decimals, mode) for name in names if name.startswith(SHOWN)}
+    if EXACT in names and covenant.ranking.decimals is not None:
+        roundings[EXACT] = (covenant.ranking.decimals, mode)
+    return roundings
 
 
 def _signed_alike(roll: Roll) -> dict[str, Fraction]:

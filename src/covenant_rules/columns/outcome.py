@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from functools import cached_property
+from numbers import Integral
 
 import polars as pl
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 
 from covenant_rules.columns.cells import BadCell
 from covenant_rules.columns.layout import STATUS, Layout
+from covenant_rules.columns.near_ties import Exact, in_exact_order
 from covenant_rules.columns.ranking import ranks
 from covenant_rules.columns.roll import Roll, roll_of
 from covenant_rules.compiled.bloc import Bloc, Registration
@@ -17,11 +19,23 @@ from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.files.tabular.cells import BLOC, UNIT
 from covenant_rules.scoring.periods import for_period
 from covenant_rules.text.arguments import expect
-from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
+from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Span, diagnostic
 
 UNITS_WITHOUT_ROW = "W770"
 UNITS_OF_OTHER_STAGES = "W776"
+WRONG_DECIMALS = "E812"
 MAX_UNITS_NAMED = 10
+MAX_DECIMALS = 12
+
+
+def _checked_decimals(decimals: object) -> int | None:
+    if decimals is None:
+        return None
+    if isinstance(decimals, Integral) and not isinstance(decimals, bool):
+        places = int(decimals)
+        if 0 <= places <= MAX_DECIMALS:
+            return places
+    raise CovenantError(diagnostic(WRONG_DECIMALS, value=repr(decimals), most=MAX_DECIMALS))
 
 
 @frozen(eq=False)
@@ -36,6 +50,10 @@ class Request:
         fractions: whether results are text even where the covenant gives only decimals.
         names_elsewhere: what other parts of a long table report, so that all parts get the same types.
         strict: whether one refused cell ends the run.
+        decimals: to how many places contents, lines, bonus and penalty are rounded, if at all.
+
+    Raises:
+        CovenantError: *decimals* is no number of places.
     """
 
     signed: Bloc
@@ -46,6 +64,7 @@ class Request:
     fractions: bool = False
     names_elsewhere: frozenset[str] = frozenset()
     strict: bool = False
+    decimals: int | None = field(default=None, converter=_checked_decimals)
 
     @property
     def year(self) -> Covenant:
@@ -83,17 +102,25 @@ def signed_bloc(covenant: Bloc | Covenant, registrations: Sequence[Registration]
 
 @frozen(eq=False)
 class Outcome:
-    """Scores before they are ranked; a unit that was refused has no status."""
+    """Scores before they are ranked; a unit that was refused has no status.
+
+    Attributes:
+        exact: gives the exact results of some rows, where the layout has estimates.
+    """
 
     rows: pl.LazyFrame
     layout: Layout
     has_blocs: bool
     bad: tuple[BadCell, ...]
     warnings: tuple[Diagnostic, ...]
+    exact: Exact | None = None
 
     def ranked(self) -> pl.LazyFrame:
         """Return the result as users get it."""
-        places = ranks(self.rows.select("^#.*$").collect(), self.layout.covenant.ranking)
+        compared = self.rows.select("^#.*$").collect()
+        if self.exact is not None and self.layout.estimated:
+            compared = in_exact_order(compared, self.layout.estimated, self.exact)
+        places = ranks(compared, self.layout.covenant.ranking)
         rows = pl.concat([self.rows, places.lazy()], how="horizontal")
         if self.bad:
             rows = rows.with_columns(pl.col(STATUS).fill_null("refused"))

@@ -21,7 +21,14 @@ from covenant_rules.columns.arrays import Ints, Mask
 from covenant_rules.columns.cells import FINEST
 from covenant_rules.columns.known import Known, shape
 from covenant_rules.columns.program import ColumnProgram
-from covenant_rules.columns.results import PLACES, exact_column, folded_column, only, settled
+from covenant_rules.columns.results import (
+    PLACES,
+    exact_column,
+    folded_column,
+    only,
+    rounded_range,
+    settled,
+)
 from covenant_rules.columns.trials import Results, count_of_trials, ends_of, filled
 from covenant_rules.columns.wide_rows import Numbers, is_less
 from covenant_rules.compiled.covenant import Covenant
@@ -33,11 +40,13 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.lowering import COUNT, ENDLESS, Shape, lower
 from covenant_rules.formula.program import BeyondError
 from covenant_rules.formula.ranges import ranges
+from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.tree import Apply, Calculation, Node, Op, Symbol, symbols
 from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.scoring.evaluation import values_of
 from covenant_rules.scoring.scorecard import criteria_under
 from covenant_rules.text.diagnostics import RuleError
+from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import decimal_places
 from covenant_rules.text.memo import once_per_value
 
@@ -46,10 +55,15 @@ WORTH_A_PROGRAM = 2**13  # complete rows that are run apart from those with gaps
 ROWS_FOR_A_TRIAL = 4  # that are folded in the time of one more pass; measured
 MAX_KEPT = 256  # programs and proofs of one plan
 ROW = "#row"
+# After the name of a rounded result: its exact value, and whether the two ends of that differ.
+UNROUNDED = "#unrounded"
+APART = "#apart"
 MAY_BE_MISSING = (None, Role.TARGET, Role.SLOT, Role.BLOC)
 SHAPING = (Role.APPLIES, Role.IN_FORCE, Role.PRESENT)
 Made = TypeVar("Made")
 Places = Mapping[str, int | None]  # how many decimals write a result; None: it may be a fraction
+Roundings = Mapping[str, tuple[int, RoundingMode]]  # the results that are wanted rounded
+NO_ROUNDINGS: Roundings = FrozenDict()
 
 
 @define(eq=False)
@@ -76,16 +90,16 @@ class Plan:
             made = self._made.setdefault(key, build())
         return made
 
-    def places(
+    def denominators(
         self, names: Collection[str], same: Mapping[str, Fraction], scales: Mapping[str, int]
-    ) -> dict[str, int | None]:
-        """Return how many decimals write every value of some results, None where some value has no such end."""
-        key = ("places", tuple(names), tuple(same.items()), tuple(scales.items()))
-        return self._once(key, lambda: self._places(names, same, scales))
+    ) -> dict[str, tuple[int, int]]:
+        """Return the least and the greatest denominator that each of some results is computed with."""
+        key = ("denominators", tuple(names), tuple(same.items()), tuple(scales.items()))
+        return self._once(key, lambda: self._denominators(names, same, scales))
 
-    def _places(
+    def _denominators(
         self, names: Collection[str], same: Mapping[str, Fraction], scales: Mapping[str, int]
-    ) -> dict[str, int | None]:
+    ) -> dict[str, tuple[int, int]]:
         shapes: dict[str, Shape | Fraction] = {}
         for symbol in self.symbols(names):
             name, quantity = symbol.name, symbol.quantity
@@ -97,17 +111,19 @@ class Plan:
             if role is Role.BLOC and key[0] == "mean":
                 shapes[name + COUNT] = Shape((1, ENDLESS))
         program = lower({name: self.results[name] for name in names}, shapes)
-        found: dict[str, int | None] = {}
-        for name, (_, bottom) in program.results.items():
-            least, most = program.bounds[bottom]
-            places = decimal_places(Fraction(1, least)) if least == most else None
-            found[name] = None if places is None or places > PLACES else places
-        return found
+        return {name: program.bounds[bottom] for name, (_, bottom) in program.results.items()}
 
-    def run(self, known: Known, places: Places, if_settled: Collection[str] = ()) -> pl.DataFrame:
+    def run(
+        self,
+        known: Known,
+        places: Places,
+        if_settled: Collection[str] = (),
+        roundings: Roundings = NO_ROUNDINGS,
+    ) -> pl.DataFrame:
         """Return the least value of each result, and under its name with `>` the greatest; null is no limit.
 
         Of the results *if_settled* nobody needs a range: each is one column, null where its ends differ.
+        That is decided before any of the *roundings*.
 
         Raises:
             KeyError: there is no such result.
@@ -116,25 +132,29 @@ class Plan:
         has_gaps = bool(known.gaps(self.symbols(places)))
         self._seen += len(known.table)
         if self._seen <= FEW or known.table.is_empty():
-            return self._folded(known, places, if_settled)
+            return self._folded(known, places, if_settled, roundings)
+        # Within a program a rounding is mostly decided by an estimate, which saves the wide fraction.
+        key = ("rounded", frozenset(if_settled), *roundings.items())
+        rounded = self._once(key, lambda: self._rounded(roundings, if_settled))
         waiting = np.ones(len(known.table), bool)
         parts = []
         with suppress(BeyondError):
             if has_gaps:
                 known = evolve(known, same={**known.same, **self._idle(places, known.same)})
-            for rows, numbers, doubtful in self._passes(places, known, waiting):
-                parts.append((rows[~doubtful], _columns(places, numbers, doubtful, if_settled)))
+            for rows, numbers, doubtful in rounded.passes(places, known, waiting):
+                columns = _columns(places, numbers, doubtful, if_settled)
+                parts.append((rows[~doubtful], columns))
                 waiting[rows[~doubtful]] = False
         if waiting.any():
             rows = np.flatnonzero(waiting)
-            parts.append((rows, self._folded(known.filter(waiting), places, if_settled)))
+            parts.append((rows, self._folded(known.filter(waiting), places, if_settled, roundings)))
         if len(parts) == 1:
             return parts[0][1]
         order = np.empty(len(waiting), np.int64)
         order[np.concatenate([rows for rows, _ in parts])] = np.arange(len(order))
         return pl.concat([columns for _, columns in parts])[order]
 
-    def _passes(
+    def passes(
         self, names: Collection[str], known: Known, waiting: Mask
     ) -> Iterator[tuple[Ints, Results, Mask]]:
         """Yield rows, their results and those of them that stay undecided, the cheapest way first.
@@ -149,6 +169,7 @@ class Plan:
         is_complete = ~is_missing.select(pl.any_horizontal(pl.all())).to_series().to_numpy()
         if np.count_nonzero(is_complete) >= WORTH_A_PROGRAM:
             yield np.flatnonzero(is_complete), *self.values(names, known.filter(is_complete))
+        names = [*names, *(name + UNROUNDED for name in names if name + UNROUNDED in self.results)]
         yield np.flatnonzero(waiting), *self._ranges(names, known.filter(waiting))
         if np.count_nonzero(waiting) <= FEW:
             return
@@ -161,6 +182,16 @@ class Plan:
                 own = evolve(known, table=known.table[alike[ROW]])
                 runs = (self.values(names, tried) for tried in filled(missing, own))
                 yield alike[ROW].to_numpy(), *ends_of(runs)
+
+    def _rounded(self, roundings: Roundings, if_settled: Collection[str]) -> Plan:
+        if not roundings:
+            return self
+        results = dict(self.results)
+        for name in roundings.keys() & self.results.keys():
+            results[name] = tree.rounded(self.results[name], *roundings[name])
+            if name in if_settled:  # rounded ends may meet where the exact ones do not
+                results[name + UNROUNDED] = self.results[name]
+        return Plan(results)
 
     def _idle(self, names: Collection[str], same: Mapping[str, Fraction]) -> dict[str, Fraction]:
         """Return any value for each symbol that cannot count, such as a leader's figure where no row is a leader's."""
@@ -199,7 +230,13 @@ class Plan:
     ) -> Plan:
         roots = {name: self.results[name] for name in names}
         limits = _limits([*roots.values()], same)
-        return Plan(end_formulas(roots, limits, {symbol.name for symbol in opened}))
+        ends = end_formulas(roots, limits, {symbol.name for symbol in opened})
+        for name in names:
+            if name.endswith(UNROUNDED):  # a comparison is estimated, and an end is not
+                differ = tree.apply(Op.MORE, ends.pop(name + MOST), ends.pop(name + LEAST))
+                unbounded = [ends.pop(name + end + UNBOUNDED, tree.ZERO) for end in (LEAST, MOST)]
+                ends[name + APART] = tree.any_of(differ, *unbounded)
+        return Plan(ends)
 
     def _rows_to_try(self, names: Collection[str], known: Known, switches: Sequence[str]) -> Mask:
         """Return the rows that lack something whose values the fold may try one by one.
@@ -225,7 +262,9 @@ class Plan:
                 lacking[rows[ROW].to_numpy()] = self._rows_to_try(names, alike, ())
         return lacking
 
-    def _folded(self, known: Known, places: Places, if_settled: Collection[str]) -> pl.DataFrame:
+    def _folded(
+        self, known: Known, places: Places, if_settled: Collection[str], roundings: Roundings
+    ) -> pl.DataFrame:
         """Return the ends of results row by row, as the exact fold gives them."""
         nodes = [self.results[name] for name in places]
         calculation = self._once(("calculation", *places), lambda: Calculation.of(nodes))
@@ -239,9 +278,21 @@ class Plan:
         results = {}
         for place, (name, decimals) in enumerate(places.items()):
             ends = [row[place] for row in found]
+            if name in roundings:
+                rounding = roundings[name]
+                ends = [
+                    rounded_range(end, *rounding, if_settled=name in if_settled) for end in ends
+                ]
             results[name] = folded_column([end.low for end in ends], decimals, high=False)
             results[name + MOST] = folded_column([end.high for end in ends], decimals, high=True)
         return _with_one_end(results, if_settled)
+
+
+def places_of(denominators: tuple[int, int]) -> int | None:
+    """Return how many decimals write every value of a result; None where some value has no such end."""
+    least, most = denominators
+    places = decimal_places(Fraction(1, least)) if least == most else None
+    return None if places is None or places > PLACES else places
 
 
 def _limits(roots: Sequence[Node], same: Mapping[str, Fraction]) -> dict[Node, Interval]:
@@ -292,14 +343,16 @@ def _columns(
 
     columns = {}
     for name, decimals in places.items():
+        exact = name + UNROUNDED
+        is_rounded = exact + APART in numbers or exact + LEAST in numbers
         if name in numbers:
             columns[name] = column(name, decimals)
-        elif name in if_settled and decimals is None:  # text is dear to write
-            is_settled = _ends_meet(numbers, name) & ~left_out
+        elif is_rounded or (name in if_settled and decimals is None):  # text is dear to write
+            is_settled = _ends_meet(numbers, exact if is_rounded else name) & ~left_out
             positions = only(
                 pl.Series(np.cumsum(is_settled[kept]) - 1), pl.Series(is_settled[kept])
             )
-            columns[name] = column(name + LEAST, None, is_settled).gather(positions)
+            columns[name] = column(name + LEAST, decimals, is_settled).gather(positions)
         else:
             columns[name] = column(name + LEAST, decimals)
             columns[name + MOST] = column(name + MOST, decimals)
@@ -315,6 +368,8 @@ def holds(condition: Numbers) -> Mask:
 
 
 def _ends_meet(numbers: Results, name: str) -> Mask:
+    if name + APART in numbers:
+        return ~holds(numbers[name + APART])
     meet = ~is_less(numbers[name + LEAST], numbers[name + MOST])
     if name + MOST + UNBOUNDED in numbers:
         meet &= ~holds(numbers[name + MOST + UNBOUNDED])
@@ -333,9 +388,10 @@ def _fold(
 def plan(covenant: Covenant, stated: frozenset[str] = frozenset(), /) -> Plan:
     """Return every result of a sheet, its slots filled.
 
-    They are `total` (as the sheet rounds it), `exact` (before rounding), `bonus` and `penalty` of the sheet;
-    `tie:<n>`, what the n-th tie-breaker compares; `points:<id>`, `bonus:<id>`, `penalty:<id>` of a content or
-    criterion; `line:<id>`; `veto:<id>`, 1 where the veto strikes.
+    They are `total` (as the sheet rounds it), `exact` (before rounding), `settled` (the same, for a run that
+    wants it only if it is settled), `bonus` and `penalty` of the sheet; `tie:<n>`, what the n-th tie-breaker
+    compares; `points:<id>`, `bonus:<id>`, `penalty:<id>` of a content or criterion;
+    `line:<id>`; `veto:<id>`, 1 where the veto strikes.
 
     Args:
         covenant: the sheet.
@@ -346,6 +402,7 @@ def plan(covenant: Covenant, stated: frozenset[str] = frozenset(), /) -> Plan:
     results = {
         "total": formula.total,
         "exact": sheet.points,
+        "settled": sheet.points,
         "bonus": sheet.bonus,
         "penalty": sheet.penalty,
     }

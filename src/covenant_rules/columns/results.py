@@ -9,7 +9,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from fractions import Fraction
-from itertools import pairwise
 from math import ceil, floor
 
 import numpy as np
@@ -19,7 +18,9 @@ import pyarrow as pa
 from covenant_rules.columns.arrays import Ints, narrowed
 from covenant_rules.columns.wide_rows import Column, PartlyWide, partly_wide, rows_of
 from covenant_rules.formula.ends import MOST
+from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.program import BeyondError
+from covenant_rules.formula.ranges import EVERY
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.text.language import decimal_places, exact_text
 
@@ -172,13 +173,15 @@ def settled(ends: pl.DataFrame, name: str) -> pl.Series:
     return only(ends[name], ends[name].to_physical().eq_missing(ends[name + MOST].to_physical()))
 
 
-def rounded(column: pl.Series, decimals: int, mode: RoundingMode) -> pl.Series:
-    """Return exact numbers rounded to *decimals*."""
-    texts = column.cast(pl.String)
-    distinct = texts.unique().drop_nulls()
-    found = [exact_text(round_exact(Fraction(text), decimals, mode)) for text in distinct]
-    texts = texts.replace_strict(distinct, found, return_dtype=pl.String)
-    return texts.cast(pl.Decimal(DIGITS, decimals))
+def rounded_range(
+    ends: Interval, decimals: int, mode: RoundingMode, *, if_settled: bool
+) -> Interval:
+    """Return both *ends* rounded. A result that is wanted only *if_settled* stays open where they differ."""
+    if if_settled and ends.exact is None:
+        return EVERY
+    low = None if ends.low is None else round_exact(ends.low, decimals, mode)
+    high = None if ends.high is None else round_exact(ends.high, decimals, mode)
+    return Interval(low, high)
 
 
 def comparable(columns: Sequence[pl.Series]) -> list[pl.Series]:
@@ -192,10 +195,11 @@ def comparable(columns: Sequence[pl.Series]) -> list[pl.Series]:
     sizes = (parts["field_0"] / parts["field_1"].fill_null(1)).to_numpy()
     order = np.argsort(sizes)
     apart = np.diff(sizes[order]) > NEAR * np.maximum(1, np.abs(sizes[order][1:]))
-    for start, end in pairwise([0, *(np.flatnonzero(apart) + 1), len(order)]):
-        if end - start > 1:  # floats cannot tell these apart
-            exact = {row: Fraction(distinct[int(row)]) for row in order[start:end]}
-            order[start:end] = sorted(exact, key=exact.__getitem__)
+    edges = np.concatenate([[0], np.flatnonzero(apart) + 1, [len(order)]])
+    for run in np.flatnonzero(np.diff(edges) > 1):  # floats cannot tell these apart
+        close = slice(edges[run], edges[run + 1])
+        exact = {row: Fraction(distinct[int(row)]) for row in order[close]}
+        order[close] = sorted(exact, key=exact.__getitem__)
     places = np.empty(len(order), np.int64)
     places[order] = np.arange(len(order))
     return [column.replace_strict(distinct, places, return_dtype=pl.Int64) for column in columns]

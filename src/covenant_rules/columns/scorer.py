@@ -17,7 +17,7 @@ from covenant_rules.columns.evidence import AT, Evidence
 from covenant_rules.columns.layout import EXACT, TOTAL, VETO, layout_of
 from covenant_rules.columns.names import MARKS, Kind, NotPlainError, Word
 from covenant_rules.columns.outcome import Request, warn_of_absent_units
-from covenant_rules.columns.plan import plan
+from covenant_rules.columns.plan import Plan, plan
 from covenant_rules.columns.plausibility import ScaleSample, may_be_misscaled
 from covenant_rules.columns.ranking import GROUP, NO_GROUP, RANKED
 from covenant_rules.columns.roll import FORM, ID, MEMBER, PEER, SIGNED, Roll, roll_of
@@ -50,7 +50,12 @@ class Scorer:
         known = self.roll.known.words
         words = {name: known[name] for name in request.names_elsewhere & known.keys()}
         self.layout = layout_of(
-            self.roll, {**words, **table.words}, lines=request.lines, fractions=request.fractions
+            self.roll,
+            {**words, **table.words},
+            lines=request.lines,
+            fractions=request.fractions,
+            decimals=request.decimals,
+            estimates=request.decimals is not None,
         )
         self.bad: list[BadCell] = []
         registrations = self.roll.bloc.registrations
@@ -76,13 +81,7 @@ class Scorer:
             covenant = self._year.bloc.covenant
             self._of_blocs = Aggregates(self._aggregates, covenant, self._compared_parts())
         for chunk in self.table.chunks():
-            numbers, scales, findings = self._read(chunk, self.table.words)
-            if self._of_blocs is not None:
-                of_rows = numbers.select(GROUP).join(
-                    self._of_blocs.blocs, on=GROUP, how="left", maintain_order="left"
-                )
-                numbers = numbers.hstack(of_rows.drop(GROUP))
-                scales = {**scales, **self._of_blocs.scales}
+            numbers, scales, findings = self._read_with_blocs(chunk)
             self._sample(chunk, numbers, scales)
             findings += self._misplaced(numbers)
             parts_of_year = self._parts(numbers, scales, self._year)
@@ -96,6 +95,25 @@ class Scorer:
             )
             rows = self._score(numbers, scored_parts, is_refused)
             yield rows.hstack([chunk[UNIT], chunk[BLOC], numbers[GROUP]])
+
+    def exact(self, is_wanted: Mask) -> pl.DataFrame:
+        """Return both ends of the layout's estimated results as exact text, for some rows that were scored."""
+        places = dict.fromkeys(self.layout.estimated)
+        results = []
+        start = 0
+        for chunk in self.table.chunks():
+            wanted = chunk.filter(is_wanted[start : start + len(chunk)])
+            start += len(chunk)
+            if wanted.is_empty():
+                continue
+            numbers, scales, _ = self._read_with_blocs(wanted)
+            ends = []
+            for part in self._parts(numbers, scales, self.roll):
+                own = _plan_of(part)
+                known = part.known(own.symbols(places))
+                ends.append(own.run(known, places).hstack([part.table[AT]]))
+            results.append(pl.concat(ends, how="diagonal").sort(AT))
+        return pl.concat(results, how="diagonal")
 
     def warnings(self) -> Iterator[Diagnostic]:
         """Yield what is doubtful in the rows that were scored."""
@@ -120,6 +138,18 @@ class Scorer:
         for chunk in self.table.chunks():
             numbers, scales, _ = self._read(chunk, words)
             yield from self._split(numbers, scales, self._year)
+
+    def _read_with_blocs(
+        self, chunk: pl.DataFrame
+    ) -> tuple[pl.DataFrame, Mapping[str, int], list[Wrong]]:
+        """Return all cells of *chunk* like `_read`, beside the aggregates of each row's bloc."""
+        numbers, scales, findings = self._read(chunk, self.table.words)
+        if self._of_blocs is None:
+            return numbers, scales, findings
+        of_rows = numbers.select(GROUP).join(
+            self._of_blocs.blocs, on=GROUP, how="left", maintain_order="left"
+        )
+        return numbers.hstack(of_rows.drop(GROUP)), {**scales, **self._of_blocs.scales}, findings
 
     def _read(
         self, chunk: pl.DataFrame, words: Mapping[str, Word]
@@ -270,15 +300,19 @@ class Scorer:
         return pl.concat([empty, *scores, refused], how="diagonal").sort(AT).drop(AT)
 
     def _score_part(self, part: Evidence) -> pl.DataFrame:
-        own = plan(part.covenant, part.situations[0].evidence.participation.stated)
+        own = _plan_of(part)
         places = {
             name: decimals for name, decimals in self.layout.places.items() if name in own.results
         }
         if_settled = places.keys() - {TOTAL, EXACT}
         places |= {name: 0 for name in own.results if name.startswith(VETO)}
-        ends = own.run(part.known(own.symbols(places)), places, if_settled)
+        ends = own.run(part.known(own.symbols(places)), places, if_settled, self.layout.roundings)
         rows = self.layout.rows(ends, pl.Series(part.unclassified()), part.table[SIGNED])
         return rows.hstack([part.table[AT]])
+
+
+def _plan_of(part: Evidence) -> Plan:
+    return plan(part.covenant, part.situations[0].evidence.participation.stated)
 
 
 def _row_of(chunk: pl.DataFrame, at: int, column: str) -> int:

@@ -52,6 +52,7 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
     period: str | None = None,
     all_registered: bool = False,
     tasks: DataFrame | None = None,
+    decimals: int | None = None,
     executor: str = "auto",  # noqa: ARG001
 ) -> DataFrame:
     """Return the scores of *df*, a row for each unit, with its rank in its bloc.
@@ -67,6 +68,8 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
         period: a part of the year to score alone, such as `q1`, `t3` or `t1..t5`.
         all_registered: whether registered units without a row are scored and ranked too, as in a folder.
         tasks: lists of tasks, a row for each, beside *df* in long form. An invalid task always stops the job.
+        decimals: round contents, lines, bonus and penalty to so many places by the covenant's mode, so that
+            they are numeric columns. Totals, statuses and ranks stay the same.
         executor: has no effect; accepted for earlier programs.
 
     Raises:
@@ -84,6 +87,7 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
         period,
         lines=lines,
         all_registered=all_registered,
+        decimals=decimals,
     )
     if tasks is not None:
         df = with_task_sums(df, tasks, request.signed)
