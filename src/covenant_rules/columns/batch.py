@@ -362,6 +362,7 @@ def as_table(bad: Sequence[BadCell], language: Language) -> pl.DataFrame:
         "value": [None if one.value is None else str(one.value) for one in bad],
         "code": [one.found.code for one in bad],
         "reason": [one.found.message(language) for one in bad],
+        UNIT: [one.unit for one in bad],
     }
     return pl.DataFrame(columns, dict.fromkeys(columns, pl.String()) | {"row": pl.Int64()})
 

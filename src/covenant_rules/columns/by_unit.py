@@ -117,7 +117,7 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
     warnings = [problem for problem in problems if problem.severity is Severity.WARNING]
     absent = pl.Series([unit for unit in members if unit not in named_blocs], dtype=pl.String)
     warnings += warn_of_absent_units(request.roll, absent, str(source))
-    bad = tuple(_bad_cell(cell, error) for cell, error in errors)
+    bad = tuple(_bad_cell(cell, error, units[cell.unit][0]) for cell, error in errors)
     return Outcome(rows.lazy(), layout, rows[BLOC].count() > 0, bad, tuple(warnings))
 
 
@@ -213,11 +213,12 @@ def _on_lines(cells: Iterable[Cell], lines: set[int]) -> Iterator[Cell]:
             yield from (single for single in cell.value.cells() if single.row in lines)
 
 
-def _bad_cell(cell: Cell, error: Diagnostic) -> BadCell:
+def _bad_cell(cell: Cell, error: Diagnostic, unit: str) -> BadCell:
     row = cell.row - (cell.origin.header_row or 0)
     if error.span == cell.who != cell.at:
-        return BadCell(row, UNIT, cell.unit, error)
-    return BadCell(row, cell.measure, None if cell.origin.lists_tasks else cell.value, error)
+        return BadCell(row, UNIT, cell.unit, error, unit or None)
+    value = None if cell.origin.lists_tasks else cell.value
+    return BadCell(row, cell.measure, value, error, unit or None)
 
 
 def _heads(

@@ -27,6 +27,7 @@ from covenant_rules.files.tabular.marks import is_clear_answer, parse_mark
 from covenant_rules.files.tabular.values import may_be_thousands, parse_points, parse_value
 from covenant_rules.formula.quantity import GROUP, Unit, unmistakable_text
 from covenant_rules.text import language
+from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import Diagnostic, NumberError, diagnostic
 from covenant_rules.text.language import exact_text
 
@@ -43,18 +44,20 @@ IN_WORDS = (Unit.YES_NO, Unit.DATE)
 
 
 @frozen
-class BadCell:
+class BadCell(AddedFields):
     """A cell that was refused, so that the unit of its row is not scored.
 
     Attributes:
         row: the row of the frame or file, counted from 1, its header aside.
         column: the name of the column, in long form that of the measure.
+        unit: the unit that is not scored, as the scores name it.
     """
 
     row: int
     column: str
     value: object
     found: Diagnostic
+    unit: str | None = None
 
     @property
     def at(self) -> int:

@@ -266,16 +266,18 @@ class Scorer:
     def _note(self, chunk: pl.DataFrame, findings: Sequence[Wrong]) -> Mask:
         """Keep *findings* with their locations, and return the rows that are refused."""
         is_refused = np.zeros(len(chunk), bool)
-        cells = []
+        units = chunk[UNIT].cast(pl.String)
+        cells: list[BadCell] = []
         if self.table.bad:
             is_refused |= chunk[ROW].is_in(list(self.table.bad)).to_numpy()
-            cells = [cell for row in chunk[ROW].filter(is_refused) for cell in self.table.bad[row]]
+            for at in np.flatnonzero(is_refused).tolist():
+                cells += [evolve(cell, unit=units[at]) for cell in self.table.bad[chunk[ROW][at]]]
         headings = {name: word.heading for name, word in self.table.words.items() if word.is_agreed}
         chunk = chunk.rename(headings)
         for at, name, problem in sorted(findings, key=lambda finding: finding[:2]):
             column = headings.get(name, name)
             value = chunk[column][at] if column in chunk else None
-            cells.append(BadCell(_row_of(chunk, at, column), column, value, problem))
+            cells.append(BadCell(_row_of(chunk, at, column), column, value, problem, units[at]))
             is_refused[at] |= problem.severity is Severity.ERROR
         for cell in cells:
             located = evolve(cell.found, span=self.table.place(cell.row, cell.column))

@@ -76,7 +76,7 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
         ReportError: a column is unknown; while the job runs, Spark reports a cell that is refused.
     """
 
-    def found(_: pa.Table, scores: ScoredFrame) -> pa.Table:
+    def found(scores: ScoredFrame) -> pa.Table:
         if strict and scores.bad:
             raise ReportError([cell.found for cell in scores.bad])
         return pa.table(scores)
@@ -104,21 +104,14 @@ def refused(
 ) -> DataFrame:
     """Return the refused cells of *df*: unit, column, value, code, and the reason in *language*."""
 
-    def found(evidence: pa.Table, scores: ScoredFrame) -> pa.Table:
-        table, rows = pa.table(as_table(scores.bad, language)), [c.row - 1 for c in scores.bad]
-        units = (
-            evidence.column(_column_of(UNIT, evidence.column_names) or 0)
-            .take(pa.array(rows, pa.int64()))
-            .cast(pa.string())
-        )
-        return table.set_column(0, UNIT, units)  # the rows of a part are nobody's
+    def found(scores: ScoredFrame) -> pa.Table:
+        cells = as_table(scores.bad, language).drop("row")  # the rows of a part are nobody's
+        return pa.table(cells.select(UNIT, *cells.drop(UNIT).columns))
 
     return _mapped(df, Request(signed_bloc(covenant, registrations), stage), found)
 
 
-def _mapped(
-    df: DataFrame, request: Request, found: Callable[[pa.Table, ScoredFrame], pa.Table]
-) -> DataFrame:
+def _mapped(df: DataFrame, request: Request, found: Callable[[ScoredFrame], pa.Table]) -> DataFrame:
     """Return what *found* makes of the scores of every partition, in which blocs are whole."""
     from pyspark.sql import functions as F  # noqa: N812, PLC0415
     from pyspark.sql.pandas.types import from_arrow_schema, to_arrow_schema  # noqa: PLC0415
@@ -132,7 +125,7 @@ def _mapped(
     together = df.toDF(*(f"c{number}" for number, _ in enumerate(names)))
 
     def scored(table: pa.Table) -> pa.Table:
-        table = found(table, score_frame(request, table))
+        table = found(score_frame(request, table))
         kinds = {
             f.name: pa.string() if f.type == pa.string_view() else f.type for f in table.schema
         }
