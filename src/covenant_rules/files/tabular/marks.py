@@ -30,6 +30,12 @@ _DOES_NOT_HOLD = {
     WAIVER: re.compile(r"khong (duoc )?mien|van tru|not waived"),
 }
 _DENIES = re.compile(r"(?!khong ap dung$|not applicable$)(khong|chua|ko|no|not)\b")
+# Most reasons for an exemption begin with a no. Words that speak of the exemption itself may deny it.
+_LACKS_SOMETHING = re.compile(
+    r"(?!.*\b(mien|tru|ngoai le|ly do|thong tin|y kien|ket luan|exempt|exception|reason|info))"
+    r"((khong|chua) (phat sinh\b|(co|(duoc )?giao|ap dung|thuoc (dien|doi tuong)) \w)"
+    r"|not applicable[ :,(]+\w|no \w+ \w)"
+)
 _NUMBER = re.compile(r"[+-]?[0-9.,]+")
 
 
@@ -37,7 +43,7 @@ def parse_mark(mark: str, value: object) -> bool:
     """Say whether *value* makes *mark* hold. A word that says by whom or why does.
 
     Raises:
-        NumberError: it is a number but 0 or 1, or unknown words that begin with a no.
+        NumberError: it is a number but 0 or 1, or unknown words that begin with a no and name no lack.
 
     >>> parse_mark("invalid", "hợp lệ"), parse_mark("not_applicable", "Không thuộc diện")
     (False, True)
@@ -56,6 +62,8 @@ def parse_mark(mark: str, value: object) -> bool:
     try:
         return SWITCH.accept(value.shown if isinstance(value, CellNumber) else value) == 1
     except NumberError:
+        if mark == NOT_APPLICABLE and _LACKS_SOMETHING.match(words):
+            return True
         if not _HOLDS[mark].fullmatch(words) and (_NUMBER.fullmatch(words) or _DENIES.match(words)):
             raise
     return True
