@@ -10,8 +10,8 @@ from __future__ import annotations
 import filecmp
 import re
 from collections import Counter
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager, nullcontext
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager, nullcontext, suppress
 from functools import partial
 from pathlib import Path
 from shutil import copyfile
@@ -24,11 +24,13 @@ from attrs import evolve, frozen
 from covenant_rules.columns.by_unit import score_by_unit
 from covenant_rules.columns.cells import BadCell
 from covenant_rules.columns.forks import in_new_process, polars_hangs
+from covenant_rules.columns.joined import folder_with_tasks, joined, lists_tasks
 from covenant_rules.columns.layout import STATUS
 from covenant_rules.columns.names import UNKNOWN_TARGET, NotPlainError
 from covenant_rules.columns.odd_parts import without_odd_parts
 from covenant_rules.columns.outcome import UNITS_WITHOUT_ROW, Outcome, Request
 from covenant_rules.columns.progress import Watch, as_watch
+from covenant_rules.columns.roll import Roll
 from covenant_rules.columns.scorer import Scorer
 from covenant_rules.columns.sources import (
     MANY_ROWS,
@@ -47,9 +49,8 @@ from covenant_rules.columns.tables import Table, has_self_scores, table_of
 from covenant_rules.columns.titles import with_ids
 from covenant_rules.compiler.documents.in_memory import Given, Readable
 from covenant_rules.files.disk import Backups, mode_of, set_mode, temporary_folder
-from covenant_rules.files.tabular.cells import STAGE, TASK, UNIT
+from covenant_rules.files.tabular.cells import STAGE, UNIT
 from covenant_rules.files.tabular.formats import SUFFIXES
-from covenant_rules.files.tabular.labels import column_role
 from covenant_rules.files.tabular.limits import MAX_CELLS
 from covenant_rules.files.tabular.row_objects import holds_rows, named_rows
 from covenant_rules.files.tabular.vocabulary import Vocabulary
@@ -138,10 +139,12 @@ def _score(
     request: Request, source: Source, original: Path | Given, watch: Watch, folder: Path | None
 ) -> Outcome:
     """Score *source* as columns, or its *original* unit by unit where that reads more of it."""
-    if _lists_tasks(source, request):
-        is_frame = isinstance(original, Path) and original.suffix.lower() != ".csv"
-        rows = source.rows.lazy().drop(ROW)
-        return score_by_unit(request, Given(source.file, rows.collect()) if is_frame else original)
+    if request.year.tasks and lists_tasks(source):
+        with suppress(NotPlainError):
+            return _score_tasks(request, partial(joined, [source]), original, watch, folder)
+        if isinstance(original, Path) and original.suffix.lower() != ".csv":
+            original = Given(source.file, source.rows.lazy().drop(ROW).collect())
+        return score_by_unit(request, original)
     has_corrections = request.year.corrects and STAGE in source.header
     if has_corrections or request.signed.links.figures:
         return score_by_unit(request, original)
@@ -157,6 +160,40 @@ def _score(
         return score_by_unit(request, original)
     if source.cells > SMALL_CELLS:
         return outcome
+    return _better_of(request, outcome, table, plain, original)
+
+
+def _score_tasks(
+    request: Request,
+    read: Callable[[Roll], Source],
+    original: Path | Given,
+    watch: Watch,
+    folder: Path | None,
+) -> Outcome:
+    """Score as columns the long table into which *read* sums lists of tasks.
+
+    Raises:
+        NotPlainError: the *original* must be scored unit by unit.
+    """
+    if request.year.corrects or request.signed.links.figures:
+        raise NotPlainError
+    source = read(request.roll)
+    table = table_of(source, request.roll, request.stage)
+    outcome = _score_columns(request, table, watch, folder)
+    better = _better_of(request, outcome, table, source, original)
+    if better.bad is not outcome.bad:
+        return better
+    bad = []
+    for cell in outcome.bad:  # each file counts its own rows
+        part = source.part_of(cell.at)
+        bad.append(evolve(cell, row=cell.row - part.start) if part else cell)
+    return evolve(better, bad=tuple(bad))
+
+
+def _better_of(
+    request: Request, outcome: Outcome, table: Table, plain: Source, original: Path | Given
+) -> Outcome:
+    """Return the *outcome* of columns, or that of the readers of a folder where they take more of the *original*."""
     if not (has_self_scores(table) or _may_be_saved(request, plain, outcome.bad)):
         return outcome
     try:
@@ -169,11 +206,6 @@ def _score(
     if not outcome.bad:
         return evolve(outcome, warnings=second.warnings)
     return second if len(second.bad) < len(outcome.bad) else outcome
-
-
-def _lists_tasks(source: Source, request: Request) -> bool:
-    """Say whether the rows are tasks, which the readers of a folder sum at any size."""
-    return bool(request.year.tasks) and TASK in map(column_role, source.header)
 
 
 def _may_be_saved(request: Request, source: Source, bad: Sequence[BadCell]) -> bool:
@@ -221,6 +253,9 @@ def _score_columns(request: Request, table: Table, watch: Watch, folder: Path | 
 
 
 def _score_path(request: Request, path: Path, watch: Watch, folder: Path) -> Outcome:
+    if path.is_dir() and request.year.tasks:
+        with suppress(NotPlainError):
+            return _score_tasks(request, partial(folder_with_tasks, path), path, watch, folder)
     try:
         source = scan(path, Vocabulary.of(request.roll.bloc))
     except NotPlainError:

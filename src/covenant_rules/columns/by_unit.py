@@ -84,7 +84,7 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
         problems,
     )
     errors = [
-        pair for pair in _cells_at_fault(problems, cells) if stage_key(pair[0].stage) in stages
+        pair for pair in cells_at_fault(problems, cells) if stage_key(pair[0].stage) in stages
     ]
     named_blocs: dict[str, str | None] = {}
     for cell in at_stage:
@@ -117,7 +117,7 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
     warnings = [problem for problem in problems if problem.severity is Severity.WARNING]
     absent = pl.Series([unit for unit in members if unit not in named_blocs], dtype=pl.String)
     warnings += warn_of_absent_units(request.roll, absent, str(source))
-    bad = tuple(_bad_cell(cell, error, units[cell.unit][0]) for cell, error in errors)
+    bad = tuple(bad_cell(cell, error, units[cell.unit][0]) for cell, error in errors)
     return Outcome(rows.lazy(), layout, rows[BLOC].count() > 0, bad, tuple(warnings))
 
 
@@ -168,7 +168,7 @@ def _as_reported(cells: Iterable[Cell], signing: Mapping[str, Word]) -> Iterator
             yield cell
 
 
-def _cells_at_fault(
+def cells_at_fault(
     problems: Iterable[Diagnostic], cells: Iterable[Cell]
 ) -> list[tuple[Cell, Diagnostic]]:
     """Return each error with the cell that it is about.
@@ -213,7 +213,8 @@ def _on_lines(cells: Iterable[Cell], lines: set[int]) -> Iterator[Cell]:
             yield from (single for single in cell.value.cells() if single.row in lines)
 
 
-def _bad_cell(cell: Cell, error: Diagnostic, unit: str) -> BadCell:
+def bad_cell(cell: Cell, error: Diagnostic, unit: str) -> BadCell:
+    """Return the cell that an *error* is about, as one that costs *unit* its score."""
     row = cell.row - (cell.origin.header_row or 0)
     if error.span == cell.who != cell.at:
         return BadCell(row, UNIT, cell.unit, error, unit or None)

@@ -38,6 +38,9 @@ MEANS = 9 * 7 * 11 * 13  # thirds and other means of a few numbers have no decim
 DIGITS = 18  # of a text that surely fits 64 bits
 VIETNAMESE = r"^-?([0-9]{1,18}|[1-9][0-9]{0,2}(\.[0-9]{3}){1,5})(,[0-9]{1,2})?$"
 MAY_BE_THOUSANDS = r"^-?[1-9][0-9]{0,2}\.[0-9]{3}$"
+# A column whose first cells have so few spellings is parsed once for each spelling.
+SAMPLE = 256
+FEW_SPELLINGS = 32
 EPOCH = date(1970, 1, 1).toordinal()
 Wrong = tuple[int, str, Diagnostic]  # a refused cell: its place in the table, its column, and why
 IN_WORDS = (Unit.YES_NO, Unit.DATE)
@@ -271,6 +274,14 @@ def _numbers(cells: pl.Series, unit: Unit, decimals: int) -> pl.Series | None:
 def _from_text(cells: pl.Series, decimals: int) -> pl.Series:
     if not decimals:
         return cells.cast(pl.Int64, strict=False)
+    if len(cells) > SAMPLE and cells.head(SAMPLE).n_unique() <= FEW_SPELLINGS:  # as of marks
+        distinct = cells.drop_nulls().unique()
+        numbers = _decimals_from_text(distinct, decimals)
+        return numbers.gather(cells.cast(pl.Enum(distinct)).to_physical())
+    return _decimals_from_text(cells, decimals)
+
+
+def _decimals_from_text(cells: pl.Series, decimals: int) -> pl.Series:
     if decimals == FINEST:  # mostly whole numbers, of a column that may have any
         whole = cells.cast(pl.Int64, strict=False)
         if whole.null_count() == cells.null_count():

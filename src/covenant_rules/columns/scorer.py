@@ -266,21 +266,26 @@ class Scorer:
     def _note(self, chunk: pl.DataFrame, findings: Sequence[Wrong]) -> Mask:
         """Keep *findings* with their locations, and return the rows that are refused."""
         is_refused = np.zeros(len(chunk), bool)
-        units = chunk[UNIT].cast(pl.String)
+        units = chunk[UNIT].cast(pl.String).replace("", None)
         cells: list[BadCell] = []
         if self.table.bad:
             is_refused |= chunk[ROW].is_in(list(self.table.bad)).to_numpy()
             for at in np.flatnonzero(is_refused).tolist():
                 cells += [evolve(cell, unit=units[at]) for cell in self.table.bad[chunk[ROW][at]]]
+        # The readers of a folder have said already what is wrong with these names.
+        named = {cell.unit for cell in cells if cell.column == UNIT and cell.found.span}
         headings = {name: word.heading for name, word in self.table.words.items() if word.is_agreed}
         chunk = chunk.rename(headings)
         for at, name, problem in sorted(findings, key=lambda finding: finding[:2]):
+            if name == UNIT and units[at] in named:
+                continue
             column = headings.get(name, name)
             value = chunk[column][at] if column in chunk else None
             cells.append(BadCell(_row_of(chunk, at, column), column, value, problem, units[at]))
             is_refused[at] |= problem.severity is Severity.ERROR
         for cell in cells:
-            located = evolve(cell.found, span=self.table.place(cell.row, cell.column))
+            span = cell.found.span or self.table.place(cell.row, cell.column)
+            located = evolve(cell.found, span=span)
             if located.severity is Severity.ERROR:
                 self.bad.append(evolve(cell, found=located))
             else:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import csv
 import re
 import sys
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from inspect import signature
 from itertools import chain, pairwise
@@ -72,6 +72,16 @@ BLOCK_BYTES = 2**22
 Bad = Mapping[int, tuple[BadCell, ...]]  # refused cells, by the `ROW` of their unit
 
 
+@frozen
+class Part:
+    """A file whose rows stand in a table of several, from the `ROW` *start* on."""
+
+    start: int
+    file: str
+    above: int
+    heads: tuple[str, ...]
+
+
 @frozen(eq=False)
 class Source:
     """The rows of a frame or file, numbered under `ROW`.
@@ -82,6 +92,8 @@ class Source:
         bad: the rows of a CSV file that do not fit its header.
         warnings: what was left out of them.
         has_stray_quotes: whether a quote stands inside a cell of such a row, so that only a folder can read it.
+        delimiter: what parts the cells of a CSV file.
+        parts: the tables that it was joined from, if any.
     """
 
     rows: pl.DataFrame | pl.LazyFrame
@@ -91,6 +103,8 @@ class Source:
     bad: Bad = field(factory=dict)
     warnings: tuple[Diagnostic, ...] = ()
     has_stray_quotes: bool = False
+    delimiter: str = ""
+    parts: tuple[Part, ...] = ()
 
     @classmethod
     def of(cls, rows: pl.DataFrame, file: str = "frame") -> Source:
@@ -107,9 +121,26 @@ class Source:
         """How many cells the rows have."""
         return self.count * len(self.header)
 
+    def part_of(self, row: int) -> Part | None:
+        """Return the table that a `ROW` comes from, where several were joined."""
+        return next((part for part in reversed(self.parts) if part.start <= row), None)
+
     def column(self, expression: pl.Expr) -> pl.Series:
         """Return one column of all rows, also of a file that is otherwise read in parts."""
         return self.rows.lazy().select(expression).collect().to_series()
+
+
+def chunks_of(rows: pl.DataFrame | pl.LazyFrame, size: int) -> Iterator[pl.DataFrame]:
+    """Yield *rows* in their order, some at a time; no rows are a chunk too."""
+    chunk = None
+    if isinstance(rows, pl.DataFrame):
+        chunks = rows.iter_slices(size)
+    else:
+        chunks = rows.collect_batches(chunk_size=size, engine="streaming")
+    for chunk in chunks:
+        yield chunk
+    if chunk is None:
+        yield rows.lazy().collect()
 
 
 def as_text(column: str) -> pl.Expr:
@@ -295,7 +326,15 @@ def _scan_csv(path: Path) -> Source:
     if has_blank_rows or not is_regular:  # with this filter, every query must parse all columns
         rows = rows.filter(pl.any_horizontal(pl.exclude(ROW).is_not_null()))
     held = rows.collect() if is_small else rows
-    return Source(held, lines - above, str(path), above, bad, has_stray_quotes=has_stray_quotes)
+    return Source(
+        held,
+        lines - above,
+        str(path),
+        above,
+        bad,
+        has_stray_quotes=has_stray_quotes,
+        delimiter=delimiter,
+    )
 
 
 def _count_lines(path: Path, delimiter: str, width: int) -> tuple[int, bool, bool]:

@@ -14,7 +14,7 @@ from attrs import evolve
 
 from covenant_rules.columns.batch import ScoredFrame, as_table, score_frame
 from covenant_rules.columns.outcome import Request, signed_bloc
-from covenant_rules.columns.spark_tasks import with_task_sums
+from covenant_rules.columns.spark_tasks import numbered, with_task_sums
 from covenant_rules.columns.tables import pick_stage
 from covenant_rules.compiled.bloc import Bloc, Registration
 from covenant_rules.compiled.covenant import Covenant
@@ -28,9 +28,10 @@ from covenant_rules.files.tabular.cells import (
     UNIT,
     VALUE,
 )
-from covenant_rules.files.tabular.labels import column_role
+from covenant_rules.files.tabular.labels import column_role, stage_id
 from covenant_rules.text.diagnostics import ReportError
 from covenant_rules.text.language import Language, normalise
+from covenant_rules.text.names import clean_text
 from covenant_rules.text.stages import stage_key
 
 if TYPE_CHECKING:
@@ -89,9 +90,7 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
         all_registered=all_registered,
         decimals=decimals,
     )
-    if tasks is not None:
-        df = with_task_sums(df, tasks, request.signed)
-    return _mapped(df, request, found)
+    return _mapped(df, request, found, tasks)
 
 
 def refused(
@@ -111,18 +110,27 @@ def refused(
     return _mapped(df, Request(signed_bloc(covenant, registrations), stage), found)
 
 
-def _mapped(df: DataFrame, request: Request, found: Callable[[ScoredFrame], pa.Table]) -> DataFrame:
+def _mapped(
+    df: DataFrame,
+    request: Request,
+    found: Callable[[ScoredFrame], pa.Table],
+    tasks: DataFrame | None = None,
+) -> DataFrame:
     """Return what *found* makes of the scores of every partition, in which blocs are whole."""
     from pyspark.sql import functions as F  # noqa: N812, PLC0415
     from pyspark.sql.pandas.types import from_arrow_schema, to_arrow_schema  # noqa: PLC0415
 
     registrations = request.signed.registrations
+    # What is asked before the job is asked of the tables as given, lest the tasks be summed for each question.
+    given = [df] if tasks is None else [df, tasks]
+    reported = _reported(df, request)
+    if tasks is not None:
+        df = with_task_sums(df, tasks, request.signed)
     names = df.columns
     heads = [name for name in names if name not in request.year.measures]
     bloc = _column_of(BLOC, heads)
     stage = _column_of(STAGE, heads)
-    # Spark takes a dot in the name of a column for a path into a struct.
-    together = df.toDF(*(f"c{number}" for number, _ in enumerate(names)))
+    together = numbered(df)
 
     def scored(table: pa.Table) -> pa.Table:
         table = found(score_frame(request, table))
@@ -140,12 +148,10 @@ def _mapped(df: DataFrame, request: Request, found: Callable[[ScoredFrame], pa.T
         # These are scored unit by unit, within the limits of a folder, and their figures decide the types.
         return df.sparkSession.createDataFrame(scored(df.toArrow()))
     if stage:
-        together, chosen = _at_stage(together, names.index(stage), request.stage)
+        together, chosen = _at_stage(
+            together, names.index(stage), _stages(given, request), request.stage
+        )
         request = evolve(request, stage=chosen)
-    reported = frozenset(names)
-    if (measure := _column_of(MEASURE, heads)) and (value := _column_of(VALUE, heads)):
-        filled = together.where(_text(names.index(value)) != "")
-        reported = frozenset(map(normalise, _distinct(filled, names.index(measure))))
     fractions = any(name.startswith((f"{STATED}:", f"{AGREED}:")) for name in reported)
     request = evolve(request, fractions=fractions, names_elsewhere=reported)
     schema = scored(to_arrow_schema(df.schema).empty_table()).schema
@@ -172,14 +178,40 @@ def _mapped(df: DataFrame, request: Request, found: Callable[[ScoredFrame], pa.T
     )
 
 
-def _at_stage(rows: DataFrame, position: int, wanted: str | None) -> tuple[DataFrame, str]:
+def _reported(df: DataFrame, request: Request) -> frozenset[str]:
+    """Return the names that a table has figures under: its columns, or the measures of a long one."""
+    names = df.columns
+    heads = [name for name in names if name not in request.year.measures]
+    measure = _column_of(MEASURE, heads)
+    value = _column_of(VALUE, heads)
+    if measure is None or value is None:
+        return frozenset(names)
+    filled = numbered(df).where(_text(names.index(value)) != "")
+    return frozenset(map(normalise, _distinct(filled, names.index(measure))))
+
+
+def _stages(tables: Sequence[DataFrame], request: Request) -> list[str]:
+    """Return each spelling of a stage in *tables*; one without that column has the blank one."""
+    spellings = set()
+    for table in tables:
+        names = table.columns
+        stage = _column_of(STAGE, [name for name in names if name not in request.year.measures])
+        spellings.update([""] if stage is None else _distinct(numbered(table), names.index(stage)))
+    return sorted(spellings)
+
+
+def _at_stage(
+    rows: DataFrame, position: int, written: Sequence[str], wanted: str | None
+) -> tuple[DataFrame, str]:
     """Return the rows of one stage, and its name. A partition could not choose: it may lack that stage."""
-    stages = {spelling: spelling or DEFAULT_STAGE for spelling in _distinct(rows, position)}
+    stages = {spelling: spelling or DEFAULT_STAGE for spelling in written}
     chosen = pick_stage(list(stages.values()), wanted)
-    spellings = [
-        spelling for spelling, stage in stages.items() if stage_key(stage) == stage_key(chosen)
-    ]
-    return rows.where(_text(position).isin(spellings)), chosen
+    spellings = set()
+    for spelling, stage in stages.items():
+        if stage_key(stage) == stage_key(chosen):
+            # The sums of tasks have their stage as the readers name it.
+            spellings.update([spelling, clean_text(stage), stage_id(clean_text(stage))])
+    return rows.where(_text(position).isin(sorted(spellings))), chosen
 
 
 def _distinct(rows: DataFrame, position: int) -> list[str]:

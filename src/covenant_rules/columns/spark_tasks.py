@@ -1,4 +1,4 @@
-"""Lists of tasks on Spark: each partition sums those of its units, with the reader of a folder."""
+"""Lists of tasks on Spark: each partition sums those of its units, as one machine does."""
 
 from __future__ import annotations
 
@@ -7,13 +7,17 @@ from typing import TYPE_CHECKING
 
 import pyarrow as pa
 
+from covenant_rules.columns.names import NotPlainError
+from covenant_rules.columns.sources import Source, as_frame
+from covenant_rules.columns.task_sums import sums_read_singly, task_sums
+from covenant_rules.columns.task_tables import TaskTable
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.files.loader import with_frame
+from covenant_rules.files.reports.readers import frame_cells
 from covenant_rules.files.tabular.cells import BLOC, LONG, STAGE, UNIT, VALUE
 from covenant_rules.files.tabular.labels import PERSON, column_role
 from covenant_rules.files.tabular.rows import MISSING_COLUMN
-from covenant_rules.formula.quantity import unmistakable_text
-from covenant_rules.text.diagnostics import ReportError, diagnostic
+from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.text.diagnostics import MOST_PROBLEMS, Diagnostic, ReportError, diagnostic
 
 if TYPE_CHECKING:
     from pyspark.sql import DataFrame
@@ -39,12 +43,12 @@ def with_task_sums(df: DataFrame, tasks: DataFrame, signed: Bloc) -> DataFrame:
 
     def summed(batches: Iterator[pa.RecordBatch]) -> Iterator[pa.RecordBatch]:
         if held := list(batches):
-            yield from task_sums(bloc, pa.Table.from_batches(held).rename_columns(names))
+            yield from summed_tasks(
+                bloc, pa.Table.from_batches(held).rename_columns(names)
+            ).to_batches()
 
-    # Spark takes a dot in the name of a column for a path into a struct.
-    numbered = tasks.toDF(*(f"c{number}" for number, _ in enumerate(names)))
     schema = ", ".join(f"{name} string" for name in SUM_COLUMNS)
-    sums = numbered.repartition(f"c{units[0]}").mapInArrow(summed, schema)
+    sums = numbered(tasks).repartition(f"c{units[0]}").mapInArrow(summed, schema)
     if STAGE not in map(column_role, names):
         sums = sums.drop(STAGE)
     df = df.withColumns({name: F.col(name).cast("string") for name in (UNIT, VALUE)})
@@ -53,17 +57,27 @@ def with_task_sums(df: DataFrame, tasks: DataFrame, signed: Bloc) -> DataFrame:
     return df.unionByName(sums, allowMissingColumns=True)
 
 
-def task_sums(bloc: Bloc, tasks: pa.Table) -> Iterator[pa.RecordBatch]:
-    """Yield the sums of each unit's lists under `SUM_COLUMNS`.
+def numbered(df: DataFrame) -> DataFrame:
+    """Return *df* with the columns `c0`, `c1`, …, since Spark takes a dot in a name for a path into a struct."""
+    return df.toDF(*(f"c{number}" for number, _ in enumerate(df.columns)))
+
+
+def summed_tasks(bloc: Bloc, tasks: pa.Table) -> pa.Table:
+    """Return the sums of each unit's lists under `SUM_COLUMNS`.
 
     Raises:
-        CovenantError: a task is invalid.
+        ReportError: a task is invalid.
     """
-    columns: list[list[str]] = [[] for _ in SUM_COLUMNS]
-    units, measures, values, stages = columns
-    for report in with_frame(bloc, tasks).reports:
-        measures += report.values
-        values += map(unmistakable_text, report.values.values())
-        units += [report.unit] * len(report.values)
-        stages += [report.stage] * len(report.values)
-    yield pa.record_batch([pa.array(column, pa.string()) for column in columns], list(SUM_COLUMNS))
+    vocabulary = Vocabulary.of(bloc)
+    try:
+        table = TaskTable(Source.of(as_frame(tasks, vocabulary)), vocabulary)
+        sums = task_sums({0: table}, vocabulary)
+    except NotPlainError:
+        problems: list[Diagnostic] = []
+        cells = list(frame_cells(tasks, "frame", bloc, problems))
+        sums = sums_read_singly(cells, {"frame": -1}, vocabulary, problems)
+    if sums.bad:
+        errors = [cell.found for cells in sums.bad.values() for cell in cells]
+        raise ReportError(errors[:MOST_PROBLEMS])
+    schema = pa.schema(dict.fromkeys(SUM_COLUMNS, pa.string()))
+    return pa.table(sums.rows.select(SUM_COLUMNS)).cast(schema)

@@ -9,15 +9,25 @@ import numpy as np
 import polars as pl
 from attrs import evolve, frozen
 
-from covenant_rules.columns.arrays import Ints
+from covenant_rules.columns.arrays import Ints, Mask
 from covenant_rules.columns.cells import BadCell, Wrong
 from covenant_rules.columns.names import MARKS, Kind, NotPlainError, Vocabulary, Word, read_header
 from covenant_rules.columns.outcome import warn_of_absent_units
 from covenant_rules.columns.ranking import NO_GROUP, BlocNumbers
 from covenant_rules.columns.roll import ID, Roll
-from covenant_rules.columns.sources import ROW, SERIAL, SKIPPED, Bad, Source, as_text
+from covenant_rules.columns.sources import (
+    ROW,
+    SERIAL,
+    SKIPPED,
+    Bad,
+    Part,
+    Source,
+    as_text,
+    chunks_of,
+)
 from covenant_rules.columns.spellings import one_spelling
 from covenant_rules.files.reports.corrected_stages import NOTHING_TO_CORRECT
+from covenant_rules.files.reports.mark_reader import REPORTED_TWICE
 from covenant_rules.files.tabular.cells import (
     AGREED,
     BLOC,
@@ -73,21 +83,14 @@ class Table:
 
     def place(self, row: int, column: str) -> Span:
         """Return where a cell stands, by its row, counted from 1, and its column or measure."""
-        named = column if column in self.heads else VALUE
-        at = self.heads.index(named) if named in self.heads else 0
-        return Span(self.file, row + self.source.above, at + 1)
+        part = self.source.part_of(row - 1) or Part(0, self.file, self.source.above, self.heads)
+        named = column if column in part.heads else VALUE
+        at = part.heads.index(named) if named in part.heads else 0
+        return Span(part.file, row - part.start + part.above, at + 1)
 
     def chunks(self) -> Iterator[pl.DataFrame]:
-        """Yield the rows in their order, some at a time; no rows are a chunk too."""
-        rows = None
-        if isinstance(self.rows, pl.DataFrame):
-            chunks = self.rows.iter_slices(CHUNK)
-        else:
-            chunks = self.rows.collect_batches(chunk_size=CHUNK, engine="streaming")
-        for rows in chunks:
-            yield rows
-        if rows is None:
-            yield self.rows.lazy().collect()
+        """Yield the rows in their order, some at a time."""
+        return chunks_of(self.rows, CHUNK)
 
     def blocs_of(self, rows: pl.DataFrame) -> Ints:
         """Return the number of the bloc of each of some *rows*."""
@@ -104,7 +107,13 @@ class Table:
 
     @cached_property
     def decimal_mark(self) -> str | None:
-        """The decimal mark of the figures of all stages, where they agree on one."""
+        """The decimal mark of the figures of all stages, where they agree on one.
+
+        Raises:
+            NotPlainError: they come from several files, each of which has its own.
+        """
+        if self.source.parts:
+            raise NotPlainError
         rows = self.source.rows.lazy()
         if MEASURE not in self.heads:
             texts = pl.selectors.string() & pl.selectors.by_name(*self.words)
@@ -145,7 +154,7 @@ def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
     bad = source.bad
     wide: pl.DataFrame | pl.LazyFrame = rows
     if MEASURE in heads:
-        wide, bad = _gathered(rows.collect(), bad, roll.known)
+        wide, bad = _gathered(rows.collect(), source, roll.known)
         words = {name: roll.known.words[name] for name in wide.columns if name in roll.known.words}
     elif isinstance(source.rows, pl.DataFrame):
         wide = rows.collect()
@@ -166,7 +175,9 @@ def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
 
 def _without_torn_cells(source: Source) -> Source:
     """Empty the rows that do not fit the header, except for units and blocs, which mostly stand in front."""
-    if not source.bad:
+    if (
+        not source.bad or source.parts
+    ):  # the refused rows of joined tables are tasks, which are whole
         return source
     is_whole = ~pl.col(ROW).is_in(list(source.bad))
     cells = pl.when(is_whole).then(pl.exclude(ROW, UNIT, BLOC))
@@ -325,34 +336,83 @@ def _said(rows: pl.LazyFrame) -> pl.LazyFrame:
     return text.filter(pl.col(VALUE).str.strip_chars() != "").select(UNIT, MEASURE)
 
 
-def _gathered(rows: pl.DataFrame, before: Bad, known: Vocabulary) -> tuple[pl.DataFrame, Bad]:
-    """Return the units of a long table in the order in which they first appear, and what is wrong."""
-    first = "#first"  # the row in which a unit first appears stands for it
-    measure = pl.col(MEASURE).cast(pl.String).fill_null("").str.strip_chars().str.normalize("NFC")
-    rows = rows.with_columns(measure, pl.col(ROW).first().over(UNIT, BLOC).alias(first))
-    is_own = pl.col(MEASURE).str.starts_with(f"{SELF_SCORE}:")  # which never counts
-    is_blank = pl.col(VALUE).cast(pl.String).fill_null("").str.strip_chars() == ""
+def _gathered(rows: pl.DataFrame, source: Source, known: Vocabulary) -> tuple[pl.DataFrame, Bad]:
+    """Return the units of a long table in the order in which they first appear, and what is wrong.
+
+    Raises:
+        NotPlainError: the readers of a folder have more to say.
+    """
+    is_first, unit_of = _units_of(rows)
+    heads = rows.select(ROW, UNIT, BLOC).filter(is_first)
+    names, name_of = _measures_of(rows)
+    is_blank = rows.select(as_text(VALUE).str.strip_chars() == "").to_series().to_numpy()
     if NOTE in rows:
-        is_mark = pl.col(MEASURE).str.contains(f"^({'|'.join(MARKS)}):")
-        if len(rows.filter(is_mark & is_blank & (pl.col(NOTE).cast(pl.String) != ""))):
+        is_mark = names.str.contains(f"^({'|'.join(MARKS)}):").to_numpy()[name_of]
+        if (is_mark & is_blank & rows.select(as_text(NOTE) != "").to_series().to_numpy()).any():
             raise NotPlainError  # a reason without an answer
-    filled = rows.filter(~is_own & ~is_blank)
-    meanings = {name: known.read(name) for name in filled[MEASURE].unique()}
-    strange = {name: why for name, why in meanings.items() if isinstance(why, Diagnostic)}
-    is_strange = pl.col(MEASURE).is_in(list(strange))
-    once = pl.struct(first, MEASURE).is_first_distinct()
-    bad = {row: list(before[row]) for row in before}
-    for unit, row in rows.filter(pl.col(ROW).is_in(list(before))).select(first, ROW).iter_rows():
-        bad.setdefault(unit, []).extend(bad.pop(row) if row != unit else ())
-    for unit, row, name in filled.filter(is_strange).select(first, ROW, MEASURE).iter_rows():
-        bad.setdefault(unit, []).append(BadCell(row + 1, MEASURE, name, strange[name]))
-    filled = filled.filter(~is_strange)
-    again = filled.filter(~once).select(first, ROW, MEASURE, UNIT)
-    for unit, row, name, shown in again.iter_rows():
-        twice = diagnostic("E511", unit=shown, measure=name)
-        bad.setdefault(unit, []).append(BadCell(row + 1, name, None, twice))
-    cells = filled.filter(once).pivot(MEASURE, index=first, values=[VALUE, ROW], separator=":")
-    cells = cells.rename(lambda name: name.removeprefix(f"{VALUE}:"))
-    heads = rows.filter(pl.col(ROW) == pl.col(first)).select(ROW, UNIT, BLOC)
-    wide = heads.join(cells, left_on=ROW, right_on=first, how="left", maintain_order="left")
-    return wide, {unit: tuple(found) for unit, found in bad.items()}
+    is_own = names.str.starts_with(f"{SELF_SCORE}:").to_numpy()  # which never counts
+    is_filled = ~is_blank & ~is_own[name_of]
+    used = pl.Series(name_of[is_filled]).unique(maintain_order=True)
+    meanings = {number: known.read(names[number]) for number in used}
+    strange = {number: why for number, why in meanings.items() if isinstance(why, Diagnostic)}
+    bad: dict[int, list[BadCell]] = {}
+
+    def refuse(at: int, *cells: BadCell) -> None:
+        bad.setdefault(heads[ROW][int(unit_of[at])], []).extend(cells)
+
+    earlier = dict(source.bad)
+    for at in rows[ROW].is_in(list(source.bad)).arg_true():
+        refuse(at, *earlier.pop(rows[ROW][at], ()))
+    is_strange = is_filled & np.isin(name_of, list(strange))
+    for at in np.flatnonzero(is_strange).tolist():
+        number = int(name_of[at])
+        refuse(at, BadCell(rows[ROW][at] + 1, MEASURE, names[number], strange[number]))
+    sound = np.flatnonzero(is_filled & ~is_strange).astype(np.uint32)
+    numbers = [number for number in used if number not in strange]
+    column_of = np.zeros(len(names), np.uint32)
+    column_of[numbers] = np.arange(len(numbers))
+    cells = (column_of[name_of[sound]], unit_of[sound])
+    # The first row that fills each cell of the wide table; one behind the last row where none does.
+    positions = np.full((len(numbers), len(heads)), len(rows), np.uint32)
+    np.minimum.at(positions, cells, sound)
+    for at in sound[positions[cells] != sound].tolist():
+        name = names[int(name_of[at])]
+        first = int(positions[column_of[name_of[at]], unit_of[at]])
+        if source.part_of(rows[ROW][first]) is not source.part_of(rows[ROW][at]):
+            raise NotPlainError  # they name both files
+        twice = diagnostic(REPORTED_TWICE, unit=rows[UNIT][at], measure=name)
+        refuse(at, BadCell(rows[ROW][at] + 1, name, rows[VALUE][at], twice))
+    given = rows.select(VALUE, ROW)
+    given = pl.concat([given, given.clear(1)], rechunk=True)
+    values, lines = (column.gather(positions.ravel()) for column in given)
+    columns = []
+    for column, number in enumerate(numbers):
+        start = column * len(heads)
+        columns.append(values.slice(start, len(heads)).alias(names[number]))
+        columns.append(lines.slice(start, len(heads)).alias(f"{ROW}:{names[number]}"))
+    return heads.hstack(columns), {row: tuple(own) for row, own in bad.items()}
+
+
+def _units_of(rows: pl.DataFrame) -> tuple[Mask, Ints]:
+    """Return the rows of a long table in which a unit first appears, and the number of each row's unit."""
+    # The rows of a unit mostly follow each other, so only the first of each run is looked up.
+    changes = [pl.col(name).ne_missing(pl.col(name).shift()) for name in (UNIT, BLOC)]
+    starts_run = rows.select(pl.any_horizontal(changes)).to_series().to_numpy(writable=True)
+    starts_run[:1] = True
+    starts = np.flatnonzero(starts_run)
+    runs = rows.select(UNIT, BLOC).filter(starts_run).with_columns(pl.Series(ROW, starts))
+    first_rows = runs.select(pl.col(ROW).first().over(UNIT, BLOC)).to_series().to_numpy()
+    firsts, unit_of_run = np.unique(first_rows, return_inverse=True)
+    is_first = np.zeros(len(rows), bool)
+    is_first[firsts] = True
+    return is_first, np.repeat(unit_of_run.astype(np.uint32), np.diff(starts, append=len(rows)))
+
+
+def _measures_of(rows: pl.DataFrame) -> tuple[pl.Series, Ints]:
+    """Return the distinct names of measures in a long table, and the number of each row's."""
+    written = rows.select(as_text(MEASURE)).to_series()
+    spellings = written.unique()
+    cleaned = spellings.str.strip_chars().str.normalize("NFC")
+    names = cleaned.unique()
+    numbers = cleaned.cast(pl.Enum(names)).to_physical().to_numpy()
+    return names, numbers[written.cast(pl.Enum(spellings)).to_physical().to_numpy()]

@@ -83,15 +83,13 @@ _PARSED_ONCE = (str, CellNumber, int)
 def take_reports(bloc: Bloc, cells: Iterable[Cell], problems: list[Diagnostic]) -> Bloc:
     """Return *bloc* with the reports that *cells* make up, and with their units if it has none."""
     vocabulary = Vocabulary.of(bloc)
-    builder = _Builder(vocabulary, problems)
-    builder.take_all(cells)
-    builder.finish()
-    completed = complete_corrections(builder.drafts, bloc.covenant, problems)
+    gathered = draft_reports(vocabulary, cells, problems)
+    completed = complete_corrections(gathered, bloc.covenant, problems)
     drafts = {(draft.unit, draft.stage): draft for draft in completed}
     taken = tuple(draft.report() for draft in drafts.values())
     bloc = evolve(
         bloc,
-        registrations=bloc.registrations or builder.drafts.new_registrations(),
+        registrations=bloc.registrations or gathered.new_registrations(),
         reports=taken,
         illustrative=bloc.links.illustrative or any(map(is_illustrative, taken)),
     )
@@ -109,6 +107,16 @@ def take_reports(bloc: Bloc, cells: Iterable[Cell], problems: list[Diagnostic]) 
     if not any(problem.severity is Severity.ERROR for problem in problems):
         problems += check_self_scores(bloc, locate)
     return bloc
+
+
+def draft_reports(
+    vocabulary: Vocabulary, cells: Iterable[Cell], problems: list[Diagnostic]
+) -> Drafts:
+    """Return the drafts that *cells* make up, before the figures of a report are held against each other."""
+    builder = _Builder(vocabulary, problems)
+    builder.take_all(cells)
+    builder.finish()
+    return builder.drafts
 
 
 def is_illustrative(report: Report) -> bool:

@@ -73,7 +73,7 @@ def read_reports(
         texts: where the text of a single CSV file in UTF-8 is kept.
     """
     files = (
-        _files_in(path, problems) if isinstance(path, Path) and path.is_dir() else _uploads(path)
+        files_in(path, problems) if isinstance(path, Path) and path.is_dir() else _uploads(path)
     )
     for file in files:
         try:
@@ -94,7 +94,7 @@ def _uploads(source: Path | Given) -> list[Path | Given]:
     return [source]
 
 
-def _files_in(folder: Path, problems: list[Diagnostic]) -> list[Path | Given]:
+def files_in(folder: Path, problems: list[Diagnostic]) -> list[Path | Given]:
     """Return the files of a folder that may be reports, and name the others."""
     files: list[Path | Given] = []
     for path in sorted(folder.iterdir()):

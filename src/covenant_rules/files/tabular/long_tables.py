@@ -66,7 +66,7 @@ class LongTable:
         self._vocabulary = vocabulary
         self.head = self._file.grid(blocks.first_lines()[: MAX_TITLE_ROWS + 5])
         tables = find_tables(self.head, vocabulary)
-        if len(tables) != 1 or not _is_long(tables[0]):
+        if len(tables) != 1 or not is_long(tables[0]):
             raise IrregularError
         if len(self._file) > MAX_PLAIN_LINES:
             raise ReportError(diagnostic(TOO_MANY_VALUES, self._start, limit=MAX_PLAIN_LINES))
@@ -175,7 +175,7 @@ class LongTable:
         lists_tasks = self._bundler.lists_tasks
         return Origin(
             self.head,
-            header_row=None if lists_tasks else self._table.header_end,
+            header_row=self._table.header_end,
             unit_column=roles[UNIT],
             measure_column=roles.get(LIST, roles[TASK]) if lists_tasks else roles[MEASURE],
             lists_tasks=lists_tasks,
@@ -214,7 +214,7 @@ def _runs(columns: Columns, first: int) -> Iterator[slice]:
     return starmap(slice, pairwise(sorted(edges)))
 
 
-def _is_long(table: Table) -> bool:
+def is_long(table: Table) -> bool:
     """Say whether each row names its unit, and is one task, or one figure under the id of its measure."""
     layout = table.layout
     roles = layout.roles.keys()

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from math import lcm
 from operator import itemgetter
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from attrs import evolve
 
@@ -30,6 +30,7 @@ INCOMPLETE_TASK = "W507"
 SUMS = ("assigned", "done", "undone", "good", "timely")
 COEFFICIENT = Quantity(Unit.NUMBER, low=0, high=1_000, decimals=None)
 COUNT = Quantity(Unit.COUNT, low=0, high=1_000_000)
+Count = Any  # a whole number, or a column of them
 
 
 class Task(NamedTuple):
@@ -48,6 +49,7 @@ def task_cells(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic])
     column = roles[TASK]
     origin = Origin(
         table.grid,
+        header_row=table.header_end if UNIT in roles else None,
         unit_column=roles.get(UNIT),
         measure_column=roles.get(LIST, column),
         lists_tasks=True,
@@ -173,17 +175,26 @@ def figures(tasks: Iterable[Task], rules: TaskList) -> dict[str, Fraction]:
 
 
 def counted(
-    assigned: int, done: int, defects: int, late: int, *, rules: TaskList
-) -> tuple[int, ...]:
-    """Return what a task adds to each of `SUMS`, in hundredths over the denominator of `each_fault`."""
+    assigned: Count,
+    done: Count,
+    defects: Count,
+    late: Count,
+    *,
+    rules: TaskList,
+    maximum: Callable[..., Any] = max,
+) -> tuple[Count, ...]:
+    """Return what a task adds to each of `SUMS`, in hundredths over the denominator of `each_fault`.
+
+    The counts may be whole columns, with a *maximum* that takes those.
+    """
     fault, denominator = rules.each_fault.as_integer_ratio()
     whole = denominator * 100
     return (
         assigned * whole,
         done * whole,
-        max(0, assigned - done) * whole,
-        max(0, done * whole - fault * defects),
-        max(0, done * whole - fault * late),
+        maximum(0, assigned - done) * whole,
+        maximum(0, done * whole - fault * defects),
+        maximum(0, done * whole - fault * late),
     )
 
 

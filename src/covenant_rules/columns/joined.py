@@ -1,0 +1,134 @@
+"""Tables of tasks, and the long tables of figures in their folder, as one long table."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+
+import polars as pl
+from attrs import evolve
+
+from covenant_rules.columns.names import HEADS, NotPlainError
+from covenant_rules.columns.odd_parts import without_odd_parts
+from covenant_rules.columns.roll import Roll
+from covenant_rules.columns.sources import ROW, SKIPPED, UNREADABLE, Part, Source, as_text, scan
+from covenant_rules.columns.task_sums import task_sums
+from covenant_rules.columns.task_tables import TaskTable
+from covenant_rules.files.reports.readers import files_in
+from covenant_rules.files.tabular.cells import (
+    BLOC,
+    DEFAULT_STAGE,
+    LONG,
+    MEASURE,
+    STAGE,
+    TASK,
+    UNIT,
+    VALUE,
+)
+from covenant_rules.files.tabular.labels import column_role
+from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.text.diagnostics import Diagnostic
+
+MANY_TASKS = 10_000  # fewer are scored unit by unit sooner than columns are planned; measured
+
+
+def lists_tasks(source: Source) -> bool:
+    """Say whether the rows of a table are tasks."""
+    return TASK in map(column_role, source.header)
+
+
+def folder_with_tasks(folder: Path, roll: Roll) -> Source:
+    """Return the reports in a folder as one long table.
+
+    Raises:
+        NotPlainError: it has few tasks, or a file that only the readers of a folder can read.
+    """
+    warnings: list[Diagnostic] = []
+    try:
+        paths = [Path(str(path)) for path in files_in(folder, warnings)]
+        sources = [scan(path, Vocabulary.of(roll.bloc)) for path in paths]
+        whole = joined(sources, roll)
+    except (*UNREADABLE, OSError) as error:  # those readers name the file
+        raise NotPlainError from error
+    return evolve(whole, file=str(folder), warnings=(*warnings, *whole.warnings))
+
+
+def joined(sources: Sequence[Source], roll: Roll) -> Source:
+    """Return the rows of *sources* one after another, with the sums of each list in place of its tasks.
+
+    Raises:
+        NotPlainError: they have few tasks, or only the readers of a folder can read one of them.
+    """
+    if sum(source.count for source in sources if lists_tasks(source)) < MANY_TASKS:
+        raise NotPlainError
+    vocabulary = Vocabulary.of(roll.bloc)
+    task_tables = {}
+    figures = {}
+    parts = []
+    count = 0
+    for source in sources:
+        heads = source.header
+        if lists_tasks(source):
+            task_tables[count] = TaskTable(source, vocabulary)
+            roles = {name: role for role, name in task_tables[count].columns.items()}
+            roles[task_tables[count].columns[TASK]] = (
+                VALUE  # a sum stands where its first task does
+            )
+            heads = [roles.get(name, name) for name in heads]
+        else:
+            figures[count] = source
+        parts.append(Part(count, source.file, source.above, tuple(heads)))
+        count += source.count
+    if any(not set(LONG) <= set(source.header) for source in figures.values()):
+        raise NotPlainError
+    sums = task_sums(task_tables, vocabulary)
+    named = {head for part in parts for head in part.heads}
+    tables = []
+    warnings = []
+    for part in parts:
+        if part.start in figures:
+            source = _long_table(figures[part.start], roll)
+            rows = source.rows.lazy().with_columns(pl.col(ROW) + part.start)
+            warnings += source.warnings
+        else:
+            end = part.start + task_tables[part.start].source.count
+            rows = sums.rows.lazy().filter(pl.col(ROW).is_between(part.start, end, closed="left"))
+            rows = rows.drop({STAGE, BLOC} - named)
+        if STAGE in named and STAGE not in part.heads:
+            rows = rows.with_columns(pl.lit(DEFAULT_STAGE).alias(STAGE))
+        tables.append(rows.collect())
+    whole = _with_one_bloc(pl.concat(tables, how="diagonal"))
+    return Source(
+        whole,
+        len(whole),
+        sources[0].file,
+        bad=sums.bad,
+        warnings=(*warnings, *sums.warnings),
+        parts=tuple(parts),
+    )
+
+
+def _long_table(source: Source, roll: Roll) -> Source:
+    """Return a table of figures as text, without what a folder would skip."""
+    source = without_odd_parts(evolve(source, rows=source.rows.lazy().collect()), roll)
+    rows = source.rows.drop(pl.selectors.starts_with(SKIPPED))
+    schema = rows.collect_schema()
+    if (
+        source.bad
+        or not schema.keys() <= {ROW, *HEADS, MEASURE, VALUE}
+        or pl.Float32 in schema.values()
+    ):
+        raise NotPlainError
+    return evolve(source, rows=rows.with_columns(pl.exclude(ROW).cast(pl.String)))
+
+
+def _with_one_bloc(rows: pl.DataFrame) -> pl.DataFrame:
+    """Return *rows* with each unit's bloc in all its rows, since one file may name it for the others."""
+    if BLOC not in rows:
+        return rows
+    blocs = rows.select(UNIT, BLOC).unique().filter(as_text(BLOC).str.strip_chars() != "")
+    if blocs.is_empty() or not blocs[UNIT].is_unique().all():
+        raise NotPlainError
+    return rows.with_columns(
+        pl.col(UNIT).replace_strict(blocs[UNIT], blocs[BLOC], default=None).alias(BLOC)
+    )

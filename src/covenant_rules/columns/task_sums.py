@@ -1,0 +1,146 @@
+"""Lists of tasks as rows of a long table, for frames, folders and Spark alike.
+
+Columns sum the lists. A unit with anything odd in them is read by the readers of a folder, which word the diagnostics.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+
+import polars as pl
+from attrs import evolve, frozen
+
+from covenant_rules.columns.by_unit import bad_cell, cells_at_fault
+from covenant_rules.columns.cells import FINEST, BadCell
+from covenant_rules.columns.names import NotPlainError
+from covenant_rules.columns.results import exact_column
+from covenant_rules.columns.sources import ROW, as_text
+from covenant_rules.columns.spellings import one_spelling
+from covenant_rules.columns.task_tables import IS_ODD, LAST_ROW, WRITTEN, TaskTable
+from covenant_rules.compiled.switches import at_period
+from covenant_rules.files.reports.builder import draft_reports
+from covenant_rules.files.tabular.cells import BLOC, MEASURE, STAGE, UNIT, VALUE, Cell
+from covenant_rules.files.tabular.labels import LIST, PERIOD
+from covenant_rules.files.tabular.limits import MAX_ROWS
+from covenant_rules.files.tabular.rows import file_cells
+from covenant_rules.files.tabular.task_lists import SUMS
+from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.formula.quantity import unmistakable_text
+from covenant_rules.text.diagnostics import Diagnostic, Severity
+from covenant_rules.text.names import clean_name
+from covenant_rules.text.stages import stage_key
+
+TABLE = "#table"
+SCHEMA = {ROW: pl.UInt32(), **dict.fromkeys((UNIT, STAGE, BLOC, MEASURE, VALUE), pl.String())}
+
+
+@frozen(eq=False)
+class TaskSums:
+    """The sums of lists of tasks.
+
+    Attributes:
+        rows: under `SCHEMA`, each on the `ROW` of its list's first task. A row without a value stands for a
+            refused task, or for a unit whose lists may all have gaps.
+        bad: the refused cells, by their `ROW`.
+    """
+
+    rows: pl.DataFrame
+    bad: Mapping[int, tuple[BadCell, ...]]
+    warnings: Sequence[Diagnostic]
+
+
+def task_sums(tables: Mapping[int, TaskTable], vocabulary: Vocabulary) -> TaskSums:
+    """Return the sums of the tasks in some *tables*, each of which is given by the `ROW` that it starts on.
+
+    Raises:
+        NotPlainError: too many tasks are odd.
+        ReportError: an error is not of one unit alone.
+    """
+    lists = pl.concat(
+        table.lists().with_columns(pl.col(ROW) + start, pl.lit(start, pl.Int64).alias(TABLE))
+        for start, table in tables.items()
+    )
+    lists = _with_odd_units(lists, vocabulary)
+    problems: list[Diagnostic] = []
+    cells: list[Cell] = []
+    for (start,), odd in lists.filter(IS_ODD).partition_by(TABLE, as_dict=True).items():
+        table = tables[start]
+        is_odd = as_text(table.columns[UNIT]).is_in(odd[WRITTEN].unique().implode())
+        count = odd.select(pl.col(LAST_ROW).max()).item() + 1
+        rows = table.source.rows.lazy().head(count).filter(is_odd).head(MAX_ROWS).collect()
+        if len(cells) + len(rows) >= MAX_ROWS:
+            raise NotPlainError
+        cells += file_cells([table.grid(rows)], table.source.file, vocabulary, problems)
+    shifts = {table.source.file: start - table.source.above - 1 for start, table in tables.items()}
+    singly = sums_read_singly(cells, shifts, vocabulary, problems)
+    plain = _long_rows(lists.filter(~pl.col(IS_ODD)))
+    return evolve(singly, rows=pl.concat([singly.rows, plain]).sort(ROW, maintain_order=True))
+
+
+def _with_odd_units(lists: pl.DataFrame, vocabulary: Vocabulary) -> pl.DataFrame:
+    """Return *lists* with `IS_ODD` in all those of a unit that has an odd one, or one in two places."""
+    if not vocabulary.unit_titles:
+        lists = lists.with_columns(one_spelling(lists[UNIT].fill_null("")).alias(UNIT))
+    keys = {stage: stage_key(stage) for stage in lists[STAGE].drop_nulls().unique()}
+    owners = lists.select(UNIT, pl.col(STAGE).replace(keys), PERIOD, LIST)
+    is_odd = lists[IS_ODD] | owners.hash_rows().is_duplicated()
+    known = [
+        {LIST: name, PERIOD: period or ""}
+        for name in vocabulary.covenant.tasks
+        for period in vocabulary.covenant.period_ids
+    ]
+    # A list lacks its period where the covenant has periods and the row names none.
+    strange = lists.join(pl.DataFrame(known), on=[LIST, PERIOD], how="anti")
+    is_odd |= lists[ROW].is_in(strange[ROW].implode())
+    return lists.with_columns(is_odd).with_columns(pl.col(IS_ODD).any().over(UNIT))
+
+
+def _long_rows(lists: pl.DataFrame) -> pl.DataFrame:
+    parts = []
+    pairs = lists.select(LIST, PERIOD).unique().rows()
+    pair = pl.concat_str(LIST, PERIOD, separator="@")
+    lists = lists.with_columns(pair.alias(MEASURE))
+    for name in SUMS:
+        keys = {
+            f"{own}@{period}": at_period(f"{own}.{name}", period or None) for own, period in pairs
+        }
+        # With all their decimals, no sum can be taken for thousands.
+        values = exact_column(lists[name].to_numpy(), 10**FINEST, FINEST).cast(pl.String)
+        measures = pl.col(MEASURE).replace_strict(keys, return_dtype=pl.String)
+        parts.append(lists.select(ROW, UNIT, STAGE, BLOC, measures, values.alias(VALUE)))
+    return pl.concat(parts).cast(pl.Schema(SCHEMA))
+
+
+def sums_read_singly(
+    cells: Sequence[Cell],
+    shifts: Mapping[str, int],
+    vocabulary: Vocabulary,
+    problems: list[Diagnostic],
+) -> TaskSums:
+    """Return the sums of *cells* as a folder has them; *shifts* turn the line of each file into a `ROW`."""
+    rows = []
+
+    def add(cell: Cell, measure: str = "", value: str | None = None) -> int:
+        row = cell.row + shifts[cell.origin.grid.file]
+        unit = vocabulary.unit(cell.unit) or clean_name(cell.unit)
+        rows.append((row, unit, cell.stage, cell.bloc, measure, value))
+        return row
+
+    for cell in _first_of_each_owner(cells):
+        add(cell)
+    for draft in draft_reports(vocabulary, cells, problems):
+        for measure, value in draft.values.items():
+            add(draft.cells[measure], measure, unmistakable_text(value))
+    bad: dict[int, tuple[BadCell, ...]] = {}
+    for cell, error in cells_at_fault(problems, cells):
+        row = add(cell)
+        bad[row] = (*bad.get(row, ()), evolve(bad_cell(cell, error, cell.unit), row=row + 1))
+    warnings = [problem for problem in problems if problem.severity is Severity.WARNING]
+    return TaskSums(pl.DataFrame(rows, SCHEMA, orient="row"), bad, warnings)
+
+
+def _first_of_each_owner(cells: Iterable[Cell]) -> Iterable[Cell]:
+    firsts: dict[tuple[str, str], Cell] = {}
+    for cell in cells:
+        firsts.setdefault((cell.unit, cell.stage), cell)
+    return firsts.values()

@@ -1,0 +1,234 @@
+"""A table of tasks read as columns: the sums of each list, and whether anything in it is odd.
+
+The readers of a folder say what the header, each unit, each period and each list mean.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from typing import Any
+
+import numpy as np
+import polars as pl
+
+from covenant_rules.columns.cells import FINEST, read_cells
+from covenant_rules.columns.names import Kind, NotPlainError, Word
+from covenant_rules.columns.results import LARGEST
+from covenant_rules.columns.sources import PARTED_NUMBER, ROW, Source, as_text, chunks_of
+from covenant_rules.columns.spellings import bare_names
+from covenant_rules.files.tabular.cells import BLOC, NOTE, STAGE, TASK, UNIT
+from covenant_rules.files.tabular.csv_reader import DIGITS
+from covenant_rules.files.tabular.grid import Grid, cell_text
+from covenant_rules.files.tabular.labels import (
+    LIST,
+    NO_UNIT,
+    PERIOD,
+    TASK_NUMBERS,
+    column_role,
+    is_total,
+    may_be_no_unit,
+)
+from covenant_rules.files.tabular.long_tables import is_long
+from covenant_rules.files.tabular.row_facts import read_facts
+from covenant_rules.files.tabular.tables import MAX_TITLE_ROWS, find_tables
+from covenant_rules.files.tabular.task_lists import COEFFICIENT, COUNT, SUMS, counted, list_named
+from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.model.terms import TaskList
+from covenant_rules.text.names import clean_name
+from covenant_rules.text.unit_names import MAX_NAME_LENGTH
+
+CHUNK = 2**18  # tasks that are read at a time
+WRITTEN = "#written"  # the unit as the table spells it
+LAST_ROW = "#last"
+IS_ODD = "#odd"
+CONTENT = "#content"  # a hash of all that a task says
+SIZE = "#size"  # no sum is greater; a float, which cannot overflow
+MOST_SUMMED = 10**8 * 10**FINEST  # well within the range of a sum, which the readers check
+UNPRINTABLE = r"[[\p{C}\p{Z}]--\x20]"
+WORDS = {
+    name: Word(Kind.MEASURE, name, COEFFICIENT if name == "coefficient" else COUNT)
+    for name in TASK_NUMBERS
+}
+
+
+class TaskTable:
+    """The rows of a frame or file that are tasks.
+
+    Raises:
+        NotPlainError: only the readers of a folder can read it.
+    """
+
+    def __init__(self, source: Source, vocabulary: Vocabulary) -> None:
+        self.source = source
+        self._vocabulary = vocabulary
+        head = source.rows.lazy().head(MAX_TITLE_ROWS).collect()
+        tables = find_tables(self.grid(head), vocabulary)
+        if not vocabulary.covenant.tasks or len(tables) != 1 or not is_long(tables[0]):
+            raise NotPlainError
+        self._table = tables[0]
+        layout = self._table.layout
+        is_whole = len(layout.read_columns) == len(source.header)
+        if TASK not in layout.roles or list(layout.header.rows) != [source.above] or not is_whole:
+            raise NotPlainError
+        is_torn = any(cell.found.code != PARTED_NUMBER for (cell,) in source.bad.values())
+        if is_torn or any(map(_is_unusual, head.schema.values())):
+            raise NotPlainError
+        self.columns = {role: source.header[column - 1] for role, column in layout.roles.items()}
+        self._keys = [role for role in (UNIT, STAGE, BLOC, PERIOD, LIST) if role in self.columns]
+
+    def grid(self, rows: pl.DataFrame) -> Grid:
+        """Return the header and some *rows* for the readers of a folder, on their own lines."""
+        source = self.source
+        cells = rows.select(ROW, *source.header).iter_rows()
+        values = {row + source.above + 1: values for row, *values in cells}
+        return Grid(
+            source.file, {source.above: source.header, **values}, delimiter=source.delimiter
+        )
+
+    def lists(self) -> pl.DataFrame:
+        """Return a row for each list of each unit, stage and period, in the order of the table.
+
+        It has their ids, `WRITTEN`, the first `ROW` and the `LAST_ROW`, and `SUMS` in parts of their last decimal.
+        The sums mean nothing where `IS_ODD` holds.
+        """
+        parts = []
+        contents = []
+        for chunk in chunks_of(self.source.rows, CHUNK):
+            tasks = self._tasks(chunk)
+            contents.append(tasks[CONTENT].to_numpy())
+            parts.append(self._added(tasks))
+        lists = self._added(pl.concat(parts))
+        hashes = np.concatenate(contents)
+        hashes.sort()
+        repeated = hashes[1:][hashes[1:] == hashes[:-1]]
+        if len(repeated):
+            is_repeated = pl.col(ROW).is_in(self._first_rows(lists, repeated).implode())
+            lists = lists.with_columns(pl.col(IS_ODD) | is_repeated)
+        return self._with_ids(self._in_decimals(lists))
+
+    def _tasks(self, chunk: pl.DataFrame) -> pl.DataFrame:
+        """Return what each task adds to the sums of its list."""
+        rows = chunk.select(ROW, **{role: pl.col(name) for role, name in self.columns.items()})
+        cells = read_cells(rows, WORDS, lambda: None)
+        names, is_odd = _names(rows.select(as_text(TASK)).to_series())
+        for role in {STAGE, NOTE} & self.columns.keys():  # a decimal comma may have parted a number
+            is_odd |= rows.select(as_text(role).str.contains(DIGITS)).to_series()
+        weight = pl.col("coefficient") * (10**FINEST // cells.scales["coefficient"])
+        tasks = rows.select(ROW, *self._keys).hstack(cells.numbers.get_columns())
+        tasks = tasks.with_columns(weight, names.alias(TASK), is_odd.alias(IS_ODD))
+        lacks_number = pl.any_horizontal(pl.col(*TASK_NUMBERS).is_null())
+        tasks = tasks.with_columns(
+            pl.col(IS_ODD) | lacks_number,
+            pl.col(ROW).alias(LAST_ROW),
+            tasks.drop(ROW, IS_ODD).hash_rows().alias(CONTENT),
+        )
+        counts: list[Any] = [pl.col(name) for name in TASK_NUMBERS[1:]]
+        parts = []
+        for rules, own in self._by_list(tasks):
+            added = counted(*counts, rules=rules, maximum=pl.max_horizontal)
+            sums = {
+                name: pl.col("coefficient") * part for name, part in zip(SUMS, added, strict=True)
+            }
+            size = pl.col("coefficient").cast(pl.Float64) * pl.max_horizontal("assigned", "done")
+            parts.append(
+                own.select(*self._keys, ROW, LAST_ROW, IS_ODD, CONTENT, size.alias(SIZE), **sums)
+            )
+        return pl.concat(parts)
+
+    def _by_list(self, rows: pl.DataFrame) -> Iterator[tuple[TaskList, pl.DataFrame]]:
+        """Yield the rows of each list with its rules; those of an unknown one get any, and are odd later."""
+        lists = self._vocabulary.covenant.tasks
+        any_rules = next(iter(lists.values()))
+        if LIST not in rows or len(lists) == 1:
+            yield any_rules, rows
+            return
+        for (written,), own in rows.partition_by(LIST, as_dict=True).items():
+            yield lists.get(self._list(written) or "", any_rules), own
+
+    def _added(self, rows: pl.DataFrame) -> pl.DataFrame:
+        return rows.group_by(self._keys).agg(
+            pl.col(ROW).min(),
+            pl.col(LAST_ROW).max(),
+            pl.col(IS_ODD).any(),
+            pl.col(SIZE, *SUMS).sum(),
+        )
+
+    def _first_rows(self, lists: pl.DataFrame, contents: Any) -> pl.Series:
+        """Return the first `ROW` of the *lists* that have a task with one of some *contents*."""
+        is_wanted = pl.col(CONTENT).is_in(pl.Series(contents).implode())
+        keys = [
+            self._tasks(chunk).filter(is_wanted) for chunk in chunks_of(self.source.rows, CHUNK)
+        ]
+        return lists.join(pl.concat(keys), on=self._keys, how="semi", nulls_equal=True)[ROW]
+
+    def _in_decimals(self, lists: pl.DataFrame) -> pl.DataFrame:
+        """Return the sums in parts of their last decimal. One that is finer, or may have overflowed, is odd."""
+        parts = []
+        for rules, own in self._by_list(lists):
+            whole = 100 * rules.each_fault.denominator
+            is_odd = pl.col(IS_ODD) | (pl.col(SIZE) > min(MOST_SUMMED, LARGEST // (2 * whole)))
+            is_odd |= pl.any_horizontal(pl.col(*SUMS) % whole != 0)
+            parts.append(own.with_columns(is_odd, pl.col(*SUMS) // whole).drop(SIZE))
+        return pl.concat(parts).sort(ROW)
+
+    def _with_ids(self, lists: pl.DataFrame) -> pl.DataFrame:
+        absent = {role: pl.lit("") for role in (STAGE, BLOC, PERIOD, LIST) if role not in lists}
+        lists = lists.with_columns(**absent)
+        ids = {
+            WRITTEN: lists[UNIT].cast(pl.String).fill_null(""),
+            UNIT: _each(lists[UNIT], self._unit),
+            STAGE: _each(lists[STAGE], lambda cell: self._fact(STAGE, cell)),
+            BLOC: _each(lists[BLOC], lambda cell: self._fact(BLOC, cell)),
+            PERIOD: _each(lists[PERIOD], lambda cell: self._fact(PERIOD, cell)),
+            LIST: _each(lists[LIST], self._list),
+        }
+        # The readers see the first unit of each stage, and so all that they have to say of the table.
+        is_odd = lists[IS_ODD] | lists[STAGE].is_first_distinct()
+        for column in ids.values():
+            is_odd |= column.is_null()
+        return lists.with_columns(is_odd, **ids)
+
+    def _fact(self, role: str, cell: object) -> str | None:
+        written = {role: cell} if role in self.columns else {}
+        facts = read_facts(self._table, self.source.above, written, self._vocabulary, [])
+        return None if facts is None else str(getattr(facts, role))
+
+    def _unit(self, cell: object) -> str | None:
+        if isinstance(cell, str) and cell in self._vocabulary.unit_titles:
+            return cell
+        name = self._fact(UNIT, cell) or ""
+        if column_role(name) or name == cell_text(self.columns[UNIT]):
+            raise NotPlainError  # another table may begin, whose columns may mean something else
+        if self._vocabulary.unit_titles:
+            return self._vocabulary.unit(name)
+        if may_be_no_unit(name) or len(name) > MAX_NAME_LENGTH:
+            return None
+        return clean_name(name)
+
+    def _list(self, cell: object) -> str | None:
+        return list_named(cell_text(cell), self._vocabulary.covenant.tasks)
+
+
+def _is_unusual(kind: pl.DataType) -> bool:
+    return kind.is_nested() or kind in (pl.Float32, pl.Binary, pl.Object)
+
+
+def _names(names: pl.Series) -> tuple[pl.Series, pl.Series]:
+    """Return the names of tasks as a folder compares them, and those that may be no task or need more cleaning."""
+    distinct = names.unique()
+    doubtful = distinct.filter(bare_names(distinct).str.contains(NO_UNIT))
+    odd = pl.Series([name for name in doubtful if is_total(name)], dtype=pl.String)
+    odd.append(distinct.filter(distinct.str.contains(UNPRINTABLE)))
+    is_odd = names.is_in(odd.implode())
+    clean = distinct.str.strip_chars().str.normalize("NFC")
+    if clean.equals(distinct):
+        return names, is_odd
+    return names.replace_strict(distinct, clean), is_odd
+
+
+def _each(cells: pl.Series, meaning: Callable[[object], str | None]) -> pl.Series:
+    """Return the *meaning* of each cell, which is asked once for each distinct one."""
+    distinct = cells.unique()
+    meanings = pl.Series([meaning(cell) for cell in distinct], dtype=pl.String)
+    texts = cells.cast(pl.String)
+    return texts.replace_strict(distinct.cast(pl.String), meanings, return_dtype=pl.String)
