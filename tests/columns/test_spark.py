@@ -10,11 +10,13 @@ import sys
 from decimal import Decimal
 from pathlib import Path
 
+import polars as pl
 import pyarrow as pa
 import pytest
 from benchmarks.sizes import write_officials
 from pyarrow import csv, parquet
 from tests.columns.frames import frame_of
+from tests.columns.test_task_lists import drawn_rows, officials, write
 from tests.links.years import links_to, year
 from tests.scoring import years
 
@@ -136,7 +138,8 @@ def test_spark_gives_what_one_machine_gives(session, tmp_path, ranking, source, 
     """Points, statuses, ranks and what is compared in a bloc are the same, in the same columns and types."""
     covenant = covenant_of(tmp_path, ranking, "pending", source)
     table = evidence(gaps=True) if blocs else evidence(60).drop_columns(["bloc"])
-    same(spark.score(session.createDataFrame(table), covenant), cr.score(covenant, table))
+    decimals = 2 if ranking == "competition" else None
+    same(spark.score(session.createDataFrame(table), covenant, decimals=decimals), cr.score(covenant, table, decimals=decimals))
 
 
 def test_refused_cells_stop_the_job_or_are_told(session, tmp_path):
@@ -158,13 +161,19 @@ def test_refused_cells_stop_the_job_or_are_told(session, tmp_path):
     ]  # fmt: skip
 
 
+def code_under(heading: str) -> str:
+    """Return the first block of Python under a heading of the manual."""
+    section = Path("docs/large-tables.md").read_text(encoding="utf-8").partition(heading)[2]
+    return section.partition("```python")[2].partition("```")[0]
+
+
 def test_the_page_runs_with_plugin_measures_and_registrations(session, tmp_path):
     """The code of docs/large-tables.md, with local files, gives the real bloc what one machine gives it."""
     bloc = cr.load("specs/kien-giang/khoi-1/2017-illustration")
     table = frame_of(bloc)
     assert any("." in name for name in table.column_names)
     parquet.write_table(table, tmp_path / "reports")
-    code = "".join(part.split("```")[0] for part in Path("docs/large-tables.md").read_text(encoding="utf-8").partition("## Spark")[2].split("```python")[1:])
+    code = code_under("## Spark")
     exec(code.replace("hdfs:///", f"{tmp_path.as_posix()}/").replace("/2026", ""), {"session": session})
     same(session.read.parquet(str(tmp_path / "scores")), cr.score(bloc, table))
 
@@ -225,3 +234,43 @@ def test_task_lists_beside_marks_give_the_totals_of_the_folder(session, tmp_path
     assert {(row["unit"], row["total"], row["rank"]) for row in scores} == {(result.unit, result.total, result.rank) for result in cr.score(bloc)}
     with pytest.raises(ReportError, match="E501"):
         spark.score(tasks, bloc, tasks=tasks)
+
+
+def test_tasks_are_summed_once_and_at_their_stage(session, tmp_path):
+    bloc = officials()
+    marks, tasks = drawn_rows(random.Random(1))
+    tasks = [task | {"stage": ""} for task in tasks] + [tasks[20] | {"stage": "self"}]
+    tasks[40]["done"] = ""
+    write(tmp_path, marks=marks, tasks=tasks)
+    passes = session.sparkContext.accumulator(0)
+
+    # Whatever reads a coefficient must pass here, while a look at the stages need not.
+    from pyspark.sql import functions
+
+    @functions.udf("string")
+    def seen(coefficient):
+        passes.add(1)
+        return coefficient
+
+    listed = session.createDataFrame(pa.Table.from_pylist(tasks)).withColumn("coefficient", seen("coefficient"))
+    scores = spark.score(session.createDataFrame(pa.Table.from_pylist(marks)), bloc, tasks=listed, decimals=2)
+    same(scores, pl.read_parquet(cr.batch(bloc, tmp_path, tmp_path.with_suffix(".parquet"), decimals=2).out))
+    assert passes.value == len(tasks)
+
+
+def test_the_page_gives_each_bloc_the_classes_of_one_machine(session, tmp_path):
+    """The blocs differ in size, and so in their quotas."""
+    expected = set()
+    tables = {"marks": [], "tasks": []}
+    for name, count in (("so-a", 7), ("so-b", 13)):
+        (tmp_path / name).mkdir()
+        write_officials(tmp_path / name, count, "csv")
+        expected |= {(name, *pair) for pair in cr.conclude(cr.score(cr.load(tmp_path / name))).classes.items()}
+        for kind, own in tables.items():
+            own.append(pl.read_csv(tmp_path / name / f"reports/{kind}.csv").with_columns(bloc=pl.lit(name)))
+        shutil.rmtree(tmp_path / name / "reports")
+    names = {kind: session.createDataFrame(pl.concat(own).to_arrow()) for kind, own in tables.items()}
+    exec(code_under("### Classes on Spark").replace("/shared/2026", tmp_path.as_posix()), names)
+
+    assert set(map(tuple, names["classes"].collect())) == expected
+    assert len({named for _, _, named in expected}) > 1

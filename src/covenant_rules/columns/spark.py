@@ -121,16 +121,12 @@ def _mapped(
     from pyspark.sql.pandas.types import from_arrow_schema, to_arrow_schema  # noqa: PLC0415
 
     registrations = request.signed.registrations
-    # What is asked before the job is asked of the tables as given, lest the tasks be summed for each question.
-    given = [df] if tasks is None else [df, tasks]
-    reported = _reported(df, request)
+    figures = df
     if tasks is not None:
         df = with_task_sums(df, tasks, request.signed)
     names = df.columns
-    heads = [name for name in names if name not in request.year.measures]
-    bloc = _column_of(BLOC, heads)
-    stage = _column_of(STAGE, heads)
-    together = numbered(df)
+    bloc = _column_of(BLOC, df, request)
+    stage = _column_of(STAGE, df, request)
 
     def scored(table: pa.Table) -> pa.Table:
         table = found(score_frame(request, table))
@@ -147,11 +143,13 @@ def _mapped(
     ):
         # These are scored unit by unit, within the limits of a folder, and their figures decide the types.
         return df.sparkSession.createDataFrame(scored(df.toArrow()))
+    # Stages and measures are looked up in the tables as given, so that the tasks are summed only once.
     if stage:
-        together, chosen = _at_stage(
-            together, names.index(stage), _stages(given, request), request.stage
-        )
+        chosen, spellings = _stage([figures] if tasks is None else [figures, tasks], request)
         request = evolve(request, stage=chosen)
+        df = _at_stage(df, spellings, request)
+        figures = _at_stage(figures, spellings, request)
+    reported = _reported(figures, request)
     fractions = any(name.startswith((f"{STATED}:", f"{AGREED}:")) for name in reported)
     request = evolve(request, fractions=fractions, names_elsewhere=reported)
     schema = scored(to_arrow_schema(df.schema).empty_table()).schema
@@ -165,7 +163,7 @@ def _mapped(
                 scored(pa.Table.from_batches(held).rename_columns(names)).cast(schema).to_batches()
             )
 
-    together = together.withColumn(ORDER, F.monotonically_increasing_id())
+    together = numbered(df).withColumn(ORDER, F.monotonically_increasing_id())
     if bloc is None or registrations:  # a registered unit has one row, whichever bloc that names
         together = together.repartition(1)
     else:
@@ -181,37 +179,40 @@ def _mapped(
 def _reported(df: DataFrame, request: Request) -> frozenset[str]:
     """Return the names that a table has figures under: its columns, or the measures of a long one."""
     names = df.columns
-    heads = [name for name in names if name not in request.year.measures]
-    measure = _column_of(MEASURE, heads)
-    value = _column_of(VALUE, heads)
+    measure = _column_of(MEASURE, df, request)
+    value = _column_of(VALUE, df, request)
     if measure is None or value is None:
         return frozenset(names)
     filled = numbered(df).where(_text(names.index(value)) != "")
     return frozenset(map(normalise, _distinct(filled, names.index(measure))))
 
 
-def _stages(tables: Sequence[DataFrame], request: Request) -> list[str]:
-    """Return each spelling of a stage in *tables*; one without that column has the blank one."""
-    spellings = set()
+def _stage(tables: Sequence[DataFrame], request: Request) -> tuple[str, list[str]]:
+    """Return the stage to score, and its spellings. A partition could not choose: it may lack that stage."""
+    written = set()
     for table in tables:
-        names = table.columns
-        stage = _column_of(STAGE, [name for name in names if name not in request.year.measures])
-        spellings.update([""] if stage is None else _distinct(numbered(table), names.index(stage)))
-    return sorted(spellings)
-
-
-def _at_stage(
-    rows: DataFrame, position: int, written: Sequence[str], wanted: str | None
-) -> tuple[DataFrame, str]:
-    """Return the rows of one stage, and its name. A partition could not choose: it may lack that stage."""
-    stages = {spelling: spelling or DEFAULT_STAGE for spelling in written}
-    chosen = pick_stage(list(stages.values()), wanted)
-    spellings = set()
+        column = _column_of(STAGE, table, request)
+        if column is None:
+            written.add("")
+        else:
+            written.update(_distinct(numbered(table), table.columns.index(column)))
+    stages = {spelling: spelling or DEFAULT_STAGE for spelling in sorted(written)}
+    chosen = pick_stage(list(stages.values()), request.stage)
+    spellings = []
     for spelling, stage in stages.items():
         if stage_key(stage) == stage_key(chosen):
             # The sums of tasks have their stage as the readers name it.
-            spellings.update([spelling, clean_text(stage), stage_id(clean_text(stage))])
-    return rows.where(_text(position).isin(sorted(spellings))), chosen
+            spellings += [spelling, clean_text(stage), stage_id(clean_text(stage))]
+    return chosen, spellings
+
+
+def _at_stage(df: DataFrame, spellings: list[str], request: Request) -> DataFrame:
+    """Return the rows whose stage has one of the *spellings*; without that column it is blank."""
+    column = _column_of(STAGE, df, request)
+    if column is None:
+        return df if "" in spellings else df.limit(0)
+    rows = numbered(df).where(_text(df.columns.index(column)).isin(spellings))
+    return rows.toDF(*df.columns)
 
 
 def _distinct(rows: DataFrame, position: int) -> list[str]:
@@ -226,5 +227,6 @@ def _text(position: int) -> Column:
     return F.regexp_replace(text, r"(?U)^\s+|\s+$", "")
 
 
-def _column_of(role: str, names: Sequence[str]) -> str | None:
-    return next((name for name in names if column_role(name) == role), None)
+def _column_of(role: str, df: DataFrame, request: Request) -> str | None:
+    heads = (name for name in df.columns if name not in request.year.measures)
+    return next((name for name in heads if column_role(name) == role), None)
