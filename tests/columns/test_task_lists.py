@@ -19,6 +19,7 @@ from tests.support.years import year_of
 
 import covenant_rules as cr
 from covenant_rules.columns import batch, joined, task_tables
+from covenant_rules.columns.cells import read_cells
 from covenant_rules.columns.spark_tasks import summed_tasks
 
 NUMBERS = ("coefficient", "assigned", "done", "defects", "late")
@@ -218,6 +219,16 @@ def test_a_frame_of_tasks_counts_its_rows_without_the_header(years, tmp_path, mo
     monkeypatch.setattr(batch, "score_by_unit", None)
     scores = cr.score(years[True], pl.DataFrame(tasks))
     assert (scores.table.to_dicts(), scores.bad, scores.warnings) == (ordinary.table.to_dicts(), ordinary.bad, ordinary.warnings)
+
+
+@pytest.mark.parametrize(("cells", "numbers"), [
+    (["12.500000", "0.000001", None], [12_500_000, 1, None]),
+    (["1.2.500000", "3.-12345 ", "4.000000"], [None, None, 4_000_000]),
+    (["12.500000", "1.5"], [12_500_000, 1_500_000]),
+])  # fmt: skip
+def test_sums_with_all_their_decimals_are_read_like_any_number(cells, numbers):
+    words = {"coefficient": task_tables.WORDS["coefficient"]}
+    assert read_cells(pl.DataFrame({"coefficient": cells}), words, lambda: None).numbers["coefficient"].to_list() == numbers
 
 
 def compare_year(seed):

@@ -282,6 +282,8 @@ def _from_text(cells: pl.Series, decimals: int) -> pl.Series:
 
 
 def _decimals_from_text(cells: pl.Series, decimals: int) -> pl.Series:
+    if decimals > GROUP and _has_all_decimals(cells, decimals):  # as the sums of tasks have
+        return cells.str.replace(".", "", literal=True).cast(pl.Int64, strict=False)
     if decimals == FINEST:  # mostly whole numbers, of a column that may have any
         whole = cells.cast(pl.Int64, strict=False)
         if whole.null_count() == cells.null_count():
@@ -292,6 +294,15 @@ def _decimals_from_text(cells: pl.Series, decimals: int) -> pl.Series:
     is_plain &= ~cells.str.contains(MAY_BE_THOUSANDS)
     exact = only(cells, is_plain).cast(pl.Decimal(scale=decimals), strict=False)
     return exact.to_physical().cast(pl.Int64, strict=False)
+
+
+def _has_all_decimals(cells: pl.Series, decimals: int) -> bool:
+    """Say whether in every cell a digit and a point stand before the last so many characters."""
+    if len(cells) and len(cells[0] or "") < decimals + 2:
+        return False
+    is_long = cells.str.len_bytes() >= decimals + 2
+    has_point = cells.str.slice(-decimals - 2, 2).is_in([f"{digit}." for digit in range(10)])
+    return bool((is_long & has_point).all())
 
 
 def _from_floats(cells: pl.Series, decimals: int) -> pl.Series:

@@ -352,7 +352,7 @@ def _count_lines(path: Path, delimiter: str, width: int) -> tuple[int, bool, boo
     has_blank_rows = False
     with path.open("rb") as stream:
         while block := stream.read(BLOCK_BYTES) + stream.readline():
-            block.decode()
+            _check_utf8(block)
             marks = block.translate(None, others)
             is_whole_file = not lines and len(block) < BLOCK_BYTES
             if is_whole_file and re.search(f'[{delimiter}] +"[^"{delimiter}\r\n]'.encode(), block):
@@ -364,6 +364,14 @@ def _count_lines(path: Path, delimiter: str, width: int) -> tuple[int, bool, boo
             has_blank_rows |= block.startswith(blank_cells) or b"\n" + blank_cells in block
             is_regular &= len(marks) == len(regular_line) * count and marks == regular_line * count
     return lines, is_regular, has_blank_rows
+
+
+def _check_utf8(block: bytes) -> None:
+    """Raise `UnicodeError` like `block.decode()`, which takes several times as long for Vietnamese."""
+    try:
+        pl.Series([block]).cast(pl.String)
+    except pl.exceptions.ComputeError as error:
+        raise UnicodeError from error
 
 
 def _parted_numbers(rows: pl.LazyFrame, names: Sequence[str]) -> dict[int, tuple[BadCell, ...]]:
