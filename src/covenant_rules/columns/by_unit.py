@@ -17,7 +17,7 @@ from covenant_rules.columns.layout import EXACT, TOTAL, VETOES, Layout, layout_o
 from covenant_rules.columns.names import MARKS, OF_A_NAME, Kind, Word
 from covenant_rules.columns.outcome import Outcome, Request, warn_of_absent_units
 from covenant_rules.columns.ranking import GROUP, RANKED, BlocNumbers
-from covenant_rules.columns.results import folded_column
+from covenant_rules.columns.results import folded_column, rounded_range
 from covenant_rules.columns.roll import SIGNED
 from covenant_rules.columns.situations import NO_REASON
 from covenant_rules.columns.tables import pick_stage
@@ -84,7 +84,7 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
         problems,
     )
     errors = [
-        pair for pair in _cells_at_fault(problems, cells) if stage_key(pair[0].stage) in stages
+        pair for pair in cells_at_fault(problems, cells) if stage_key(pair[0].stage) in stages
     ]
     named_blocs: dict[str, str | None] = {}
     for cell in at_stage:
@@ -103,7 +103,12 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
     ]
     has_stated = any(report.stated for report in bloc.at(stage).values())
     layout = layout_of(
-        request.roll, {}, lines=request.lines, fractions=request.fractions or has_stated
+        request.roll,
+        {},
+        lines=request.lines,
+        fractions=request.fractions or has_stated,
+        decimals=request.decimals,
+        estimates=False,
     )
     layout, scores = _scores(layout, cards)
     heads = _heads(bloc, stage, named_blocs, members)
@@ -112,7 +117,7 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
     warnings = [problem for problem in problems if problem.severity is Severity.WARNING]
     absent = pl.Series([unit for unit in members if unit not in named_blocs], dtype=pl.String)
     warnings += warn_of_absent_units(request.roll, absent, str(source))
-    bad = tuple(_bad_cell(cell, error) for cell, error in errors)
+    bad = tuple(bad_cell(cell, error, units[cell.unit][0]) for cell, error in errors)
     return Outcome(rows.lazy(), layout, rows[BLOC].count() > 0, bad, tuple(warnings))
 
 
@@ -163,7 +168,7 @@ def _as_reported(cells: Iterable[Cell], signing: Mapping[str, Word]) -> Iterator
             yield cell
 
 
-def _cells_at_fault(
+def cells_at_fault(
     problems: Iterable[Diagnostic], cells: Iterable[Cell]
 ) -> list[tuple[Cell, Diagnostic]]:
     """Return each error with the cell that it is about.
@@ -208,11 +213,13 @@ def _on_lines(cells: Iterable[Cell], lines: set[int]) -> Iterator[Cell]:
             yield from (single for single in cell.value.cells() if single.row in lines)
 
 
-def _bad_cell(cell: Cell, error: Diagnostic) -> BadCell:
+def bad_cell(cell: Cell, error: Diagnostic, unit: str) -> BadCell:
+    """Return the cell that an *error* is about, as one that costs *unit* its score."""
     row = cell.row - (cell.origin.header_row or 0)
     if error.span == cell.who != cell.at:
-        return BadCell(row, UNIT, cell.unit, error)
-    return BadCell(row, cell.measure, None if cell.origin.lists_tasks else cell.value, error)
+        return BadCell(row, UNIT, cell.unit, error, unit or None)
+    value = None if cell.origin.lists_tasks else cell.value
+    return BadCell(row, cell.measure, value, error, unit or None)
 
 
 def _heads(
@@ -237,6 +244,9 @@ def _scores(layout: Layout, cards: Sequence[Scorecard]) -> tuple[Layout, pl.Data
     ends = {VETOES: pl.Series([" ".join(card.vetoes) for card in cards], dtype=pl.String)}
     for name, decimals in layout.places.items():
         ranges = [_result(card, name) for card in cards]
+        if name in layout.roundings:
+            rounding = layout.roundings[name]
+            ranges = [rounded_range(limit, *rounding, if_settled=name != EXACT) for limit in ranges]
         numbers = (end for limit in ranges for end in (limit.low, limit.high) if end is not None)
         if decimals is not None and any(10**decimals % end.denominator for end in numbers):
             places[name] = None

@@ -31,6 +31,7 @@ from covenant_rules.files.tabular.marks import is_clear_answer, parse_mark
 from covenant_rules.files.tabular.values import may_be_thousands, parse_points, parse_value
 from covenant_rules.formula.quantity import GROUP, Unit, unmistakable_text
 from covenant_rules.text import language
+from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import Diagnostic, NumberError, diagnostic
 from covenant_rules.text.language import exact_text
 
@@ -42,24 +43,29 @@ DIGITS = 18  # of a text that surely fits 64 bits
 VIETNAMESE = r"^-?([0-9]{1,18}|[1-9][0-9]{0,2}(\.[0-9]{3}){1,5})(,[0-9]{1,2})?$"
 THREE_DIGITS = r"^[^.,]*[.,][0-9]{3}([^.,0-9][^.,]*)?$"  # after its only mark
 MAY_BE_THOUSANDS = r"^-?[1-9][0-9]{0,2}\.[0-9]{3}$"
+# A column whose first cells have so few spellings is parsed once for each spelling.
+SAMPLE = 256
+FEW_SPELLINGS = 32
 EPOCH = date(1970, 1, 1).toordinal()
 Wrong = tuple[int, str, Diagnostic]  # a refused cell: its place in the table, its column, and why
 IN_WORDS = (Unit.YES_NO, Unit.DATE)
 
 
 @frozen
-class BadCell:
+class BadCell(AddedFields):
     """A cell that was refused, so that the unit of its row is not scored.
 
     Attributes:
         row: the row of the frame or file, counted from 1, its header aside.
         column: the name of the column, in long form that of the measure.
+        unit: the unit that is not scored, as the scores name it.
     """
 
     row: int
     column: str
     value: object
     found: Diagnostic
+    unit: str | None = None
 
     @property
     def at(self) -> int:
@@ -306,6 +312,16 @@ def _numbers(cells: pl.Series, unit: Unit, decimals: int) -> pl.Series | None:
 def _from_text(cells: pl.Series, decimals: int) -> pl.Series:
     if not decimals:
         return cells.cast(pl.Int64, strict=False)
+    if len(cells) > SAMPLE and cells.head(SAMPLE).n_unique() <= FEW_SPELLINGS:  # as of marks
+        distinct = cells.drop_nulls().unique()
+        numbers = _decimals_from_text(distinct, decimals)
+        return numbers.gather(cells.cast(pl.Enum(distinct)).to_physical())
+    return _decimals_from_text(cells, decimals)
+
+
+def _decimals_from_text(cells: pl.Series, decimals: int) -> pl.Series:
+    if decimals > GROUP and _has_all_decimals(cells, decimals):  # as the sums of tasks have
+        return cells.str.replace(".", "", literal=True).cast(pl.Int64, strict=False)
     if decimals == FINEST:  # mostly whole numbers, of a column that may have any
         whole = cells.cast(pl.Int64, strict=False)
         if whole.null_count() == cells.null_count():
@@ -316,6 +332,15 @@ def _from_text(cells: pl.Series, decimals: int) -> pl.Series:
     is_plain &= ~cells.str.contains(MAY_BE_THOUSANDS)
     exact = only(cells, is_plain).cast(pl.Decimal(scale=decimals), strict=False)
     return exact.to_physical().cast(pl.Int64, strict=False)
+
+
+def _has_all_decimals(cells: pl.Series, decimals: int) -> bool:
+    """Say whether in every cell a digit and a point stand before the last so many characters."""
+    if len(cells) and len(cells[0] or "") < decimals + 2:
+        return False
+    is_long = cells.str.len_bytes() >= decimals + 2
+    has_point = cells.str.slice(-decimals - 2, 2).is_in([f"{digit}." for digit in range(10)])
+    return bool((is_long & has_point).all())
 
 
 def _from_floats(cells: pl.Series, decimals: int) -> pl.Series:

@@ -14,7 +14,7 @@ from attrs import evolve
 
 from covenant_rules.columns.batch import ScoredFrame, as_table, score_frame
 from covenant_rules.columns.outcome import Request, signed_bloc
-from covenant_rules.columns.spark_tasks import with_task_sums
+from covenant_rules.columns.spark_tasks import numbered, with_task_sums
 from covenant_rules.columns.tables import pick_stage
 from covenant_rules.compiled.bloc import Bloc, Registration
 from covenant_rules.compiled.covenant import Covenant
@@ -28,9 +28,10 @@ from covenant_rules.files.tabular.cells import (
     UNIT,
     VALUE,
 )
-from covenant_rules.files.tabular.labels import column_role
+from covenant_rules.files.tabular.labels import column_role, stage_id
 from covenant_rules.text.diagnostics import ReportError
 from covenant_rules.text.language import Language, normalise
+from covenant_rules.text.names import clean_text
 from covenant_rules.text.stages import stage_key
 
 if TYPE_CHECKING:
@@ -52,6 +53,7 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
     period: str | None = None,
     all_registered: bool = False,
     tasks: DataFrame | None = None,
+    decimals: int | None = None,
     executor: str = "auto",  # noqa: ARG001
 ) -> DataFrame:
     """Return the scores of *df*, a row for each unit, with its rank in its bloc.
@@ -67,13 +69,15 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
         period: a part of the year to score alone, such as `q1`, `t3` or `t1..t5`.
         all_registered: whether registered units without a row are scored and ranked too, as in a folder.
         tasks: lists of tasks, a row for each, beside *df* in long form. An invalid task always stops the job.
+        decimals: round contents, lines, bonus and penalty to so many places by the covenant's mode, so that
+            they are numeric columns. Totals, statuses and ranks stay the same.
         executor: has no effect; accepted for earlier programs.
 
     Raises:
         ReportError: a column is unknown; while the job runs, Spark reports a cell that is refused.
     """
 
-    def found(_: pa.Table, scores: ScoredFrame) -> pa.Table:
+    def found(scores: ScoredFrame) -> pa.Table:
         if strict and scores.bad:
             raise ReportError([cell.found for cell in scores.bad])
         return pa.table(scores)
@@ -84,10 +88,9 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
         period,
         lines=lines,
         all_registered=all_registered,
+        decimals=decimals,
     )
-    if tasks is not None:
-        df = with_task_sums(df, tasks, request.signed)
-    return _mapped(df, request, found)
+    return _mapped(df, request, found, tasks)
 
 
 def refused(
@@ -100,35 +103,33 @@ def refused(
 ) -> DataFrame:
     """Return the refused cells of *df*: unit, column, value, code, and the reason in *language*."""
 
-    def found(evidence: pa.Table, scores: ScoredFrame) -> pa.Table:
-        table, rows = pa.table(as_table(scores.bad, language)), [c.row - 1 for c in scores.bad]
-        units = (
-            evidence.column(_column_of(UNIT, evidence.column_names) or 0)
-            .take(pa.array(rows, pa.int64()))
-            .cast(pa.string())
-        )
-        return table.set_column(0, UNIT, units)  # the rows of a part are nobody's
+    def found(scores: ScoredFrame) -> pa.Table:
+        cells = as_table(scores.bad, language).drop("row")  # the rows of a part are nobody's
+        return pa.table(cells.select(UNIT, *cells.drop(UNIT).columns))
 
     return _mapped(df, Request(signed_bloc(covenant, registrations), stage), found)
 
 
 def _mapped(
-    df: DataFrame, request: Request, found: Callable[[pa.Table, ScoredFrame], pa.Table]
+    df: DataFrame,
+    request: Request,
+    found: Callable[[ScoredFrame], pa.Table],
+    tasks: DataFrame | None = None,
 ) -> DataFrame:
     """Return what *found* makes of the scores of every partition, in which blocs are whole."""
     from pyspark.sql import functions as F  # noqa: N812, PLC0415
     from pyspark.sql.pandas.types import from_arrow_schema, to_arrow_schema  # noqa: PLC0415
 
     registrations = request.signed.registrations
+    figures = df
+    if tasks is not None:
+        df = with_task_sums(df, tasks, request.signed)
     names = df.columns
-    heads = [name for name in names if name not in request.year.measures]
-    bloc = _column_of(BLOC, heads)
-    stage = _column_of(STAGE, heads)
-    # Spark takes a dot in the name of a column for a path into a struct.
-    together = df.toDF(*(f"c{number}" for number, _ in enumerate(names)))
+    bloc = _column_of(BLOC, df, request)
+    stage = _column_of(STAGE, df, request)
 
     def scored(table: pa.Table) -> pa.Table:
-        table = found(table, score_frame(request, table))
+        table = found(score_frame(request, table))
         kinds = {
             f.name: pa.string() if f.type == pa.string_view() else f.type for f in table.schema
         }
@@ -142,13 +143,13 @@ def _mapped(
     ):
         # These are scored unit by unit, within the limits of a folder, and their figures decide the types.
         return df.sparkSession.createDataFrame(scored(df.toArrow()))
+    # Stages and measures are looked up in the tables as given, so that the tasks are summed only once.
     if stage:
-        together, chosen = _at_stage(together, names.index(stage), request.stage)
+        chosen, spellings = _stage([figures] if tasks is None else [figures, tasks], request)
         request = evolve(request, stage=chosen)
-    reported = frozenset(names)
-    if (measure := _column_of(MEASURE, heads)) and (value := _column_of(VALUE, heads)):
-        filled = together.where(_text(names.index(value)) != "")
-        reported = frozenset(map(normalise, _distinct(filled, names.index(measure))))
+        df = _at_stage(df, spellings, request)
+        figures = _at_stage(figures, spellings, request)
+    reported = _reported(figures, request)
     fractions = any(name.startswith((f"{STATED}:", f"{AGREED}:")) for name in reported)
     request = evolve(request, fractions=fractions, names_elsewhere=reported)
     schema = scored(to_arrow_schema(df.schema).empty_table()).schema
@@ -162,7 +163,7 @@ def _mapped(
                 scored(pa.Table.from_batches(held).rename_columns(names)).cast(schema).to_batches()
             )
 
-    together = together.withColumn(ORDER, F.monotonically_increasing_id())
+    together = numbered(df).withColumn(ORDER, F.monotonically_increasing_id())
     if bloc is None or registrations:  # a registered unit has one row, whichever bloc that names
         together = together.repartition(1)
     else:
@@ -175,14 +176,43 @@ def _mapped(
     )
 
 
-def _at_stage(rows: DataFrame, position: int, wanted: str | None) -> tuple[DataFrame, str]:
-    """Return the rows of one stage, and its name. A partition could not choose: it may lack that stage."""
-    stages = {spelling: spelling or DEFAULT_STAGE for spelling in _distinct(rows, position)}
-    chosen = pick_stage(list(stages.values()), wanted)
-    spellings = [
-        spelling for spelling, stage in stages.items() if stage_key(stage) == stage_key(chosen)
-    ]
-    return rows.where(_text(position).isin(spellings)), chosen
+def _reported(df: DataFrame, request: Request) -> frozenset[str]:
+    """Return the names that a table has figures under: its columns, or the measures of a long one."""
+    names = df.columns
+    measure = _column_of(MEASURE, df, request)
+    value = _column_of(VALUE, df, request)
+    if measure is None or value is None:
+        return frozenset(names)
+    filled = numbered(df).where(_text(names.index(value)) != "")
+    return frozenset(map(normalise, _distinct(filled, names.index(measure))))
+
+
+def _stage(tables: Sequence[DataFrame], request: Request) -> tuple[str, list[str]]:
+    """Return the stage to score, and its spellings. A partition could not choose: it may lack that stage."""
+    written = set()
+    for table in tables:
+        column = _column_of(STAGE, table, request)
+        if column is None:
+            written.add("")
+        else:
+            written.update(_distinct(numbered(table), table.columns.index(column)))
+    stages = {spelling: spelling or DEFAULT_STAGE for spelling in sorted(written)}
+    chosen = pick_stage(list(stages.values()), request.stage)
+    spellings = []
+    for spelling, stage in stages.items():
+        if stage_key(stage) == stage_key(chosen):
+            # The sums of tasks have their stage as the readers name it.
+            spellings += [spelling, clean_text(stage), stage_id(clean_text(stage))]
+    return chosen, spellings
+
+
+def _at_stage(df: DataFrame, spellings: list[str], request: Request) -> DataFrame:
+    """Return the rows whose stage has one of the *spellings*; without that column it is blank."""
+    column = _column_of(STAGE, df, request)
+    if column is None:
+        return df if "" in spellings else df.limit(0)
+    rows = numbered(df).where(_text(df.columns.index(column)).isin(spellings))
+    return rows.toDF(*df.columns)
 
 
 def _distinct(rows: DataFrame, position: int) -> list[str]:
@@ -197,5 +227,6 @@ def _text(position: int) -> Column:
     return F.regexp_replace(text, r"(?U)^\s+|\s+$", "")
 
 
-def _column_of(role: str, names: Sequence[str]) -> str | None:
-    return next((name for name in names if column_role(name) == role), None)
+def _column_of(role: str, df: DataFrame, request: Request) -> str | None:
+    heads = (name for name in df.columns if name not in request.year.measures)
+    return next((name for name in heads if column_role(name) == role), None)

@@ -1,0 +1,52 @@
+"""A refused cell names its unit, and a reason in place of a yes is not refused."""
+
+import copyreg
+import pickle
+
+import polars as pl
+import pytest
+from tests.columns.frames import sheet
+
+import covenant_rules as cr
+from covenant_rules.columns.cells import BadCell
+
+
+@pytest.mark.parametrize("text", [
+    "unit,rate\nan,90\nbinh,150\n",
+    "unit,rate\nan,90\nbinh,15,7\n",
+    "unit,measure,value\nan,rate,90\nbinh,late,1\nbinh,rate,150\n",
+    "unit,measure,value\nan,rate,90\nbinh,late,1\nbinh,late,2\n",
+    "Báo cáo năm\nĐơn vị,Tỷ lệ\nan,90\nbinh,150\n",
+])  # fmt: skip
+def test_the_unit_is_the_last_column_of_refused_cells(tmp_path, text):
+    (tmp_path / "in.csv").write_text(text, encoding="utf-8")
+    done = cr.batch(sheet(tmp_path), tmp_path / "in.csv", tmp_path / "out.csv")
+    cells = pl.read_csv(done.bad)
+    assert cells.columns == ["row", "column", "value", "code", "reason", "unit"]
+    assert cells["unit"].to_list() == ["binh"]
+
+
+def test_a_cell_without_a_unit_is_still_made_and_unpickled(tmp_path):
+    (cell,) = cr.score(sheet(tmp_path), {"unit": [7, 8], "rate": [90, 150]}).bad
+    assert cell.unit == "8"
+    state = {"row": 2, "column": "rate", "value": 150, "found": cell.found}
+
+    class Released:
+        def __reduce__(self):
+            return copyreg._reconstructor, (BadCell, object, None), state
+
+    assert pickle.loads(pickle.dumps(Released())) == BadCell(*state.values())
+
+
+@pytest.mark.parametrize("extra", [{}, {"self_score:1.1": [20]}], ids=["columns", "unit by unit"])
+@pytest.mark.parametrize(("reason", "status"), [
+    ("Đơn vị mới thành lập", "final"), ("Không có hồ sơ trong năm", "final"), ("Chưa được giao chỉ tiêu", "final"),
+    ("không phát sinh", "final"), ("Không áp dụng vì mới lập", "final"), ("no cases this year", "final"),
+    ("không có", "pending"), ("không đúng", "refused"), ("không được miễn", "refused"), ("không có miễn trừ", "refused"),
+    ("chưa có thông tin", "refused"), ("no exemption granted", "refused"),
+])  # fmt: skip
+def test_a_reason_exempts_and_a_denial_does_not(tmp_path, reason, status, extra):
+    scores = cr.score(sheet(tmp_path), {"unit": ["a"], "rate": [90], "not_applicable:2.1": [reason], **extra})
+    assert scores.table.select("status", "total").row(0) == (status, 30 if status == "final" else None)
+    if status == "final":
+        assert [warning.code for warning in scores.warnings] == ["W619"]
