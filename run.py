@@ -100,7 +100,7 @@ def suites(library_options: Sequence[str]) -> list[Suite]:
     return [
         Suite("library", ["--quiet", *PARALLEL, *QUICK, *library_options], profile=UNSHRUNK),
         Suite(
-            "the seven invariants and the other properties of scores",
+            "the invariants and the other properties of scores",
             ["--verbose", "--no-header", "-p", "no:randomly", *properties],
             variables={"COVENANT_RULES_FEW_EXAMPLES": "1"},
             profile=UNSHRUNK,

@@ -12,7 +12,8 @@ RELEASE_BY_SEMANTICS = {2: "0.1.0, second release", 3: "0.2.0", 4: "0.2.0", 5: "
 
 
 def section(release):
-    changelog = (ROOT / "CHANGELOG.md").read_text(encoding="utf-8")
+    files = (ROOT / "CHANGELOG.md", ROOT / "release" / "earlier-changes.md")
+    changelog = "\n".join(file.read_text(encoding="utf-8") for file in files)
     return changelog.partition(f"\n## {release}")[2].partition("\n## ")[0]
 
 
