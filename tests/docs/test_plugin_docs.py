@@ -9,7 +9,7 @@ from operator import attrgetter
 
 import pytest
 
-from covenant_rules import Registry, load, plugin, score
+from covenant_rules import load, plugin, score
 from covenant_rules.formula.algebra import WORDS
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.output import formats

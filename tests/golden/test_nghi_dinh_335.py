@@ -175,7 +175,7 @@ def test_check_names_the_gap_of_article_8(capsys: pytest.CaptureFixture[str]) ->
     """A body with 50 points that did 70 % of its tasks belongs to no class."""
     assert run(["check", str(YEAR / "to-chuc"), "--lang", "en"]) == 0
     printed = capsys.readouterr()
-    assert "warning[W874]: a unit like this gets no class: total = 50 and Share of tasks done: 70 %" in printed.out + printed.err
+    assert "warning[W874]: a unit like this gets no class: total 50 points and Share of tasks done: 70 %" in printed.out + printed.err
 
 
 # Hướng dẫn 05-HD/TU of 16 June 2026 (Tỉnh ủy Đắk Lắk), Phụ lục 2: six tasks of a deputy head, as it prints them.

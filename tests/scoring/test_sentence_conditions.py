@@ -28,8 +28,8 @@ from covenant_rules.plugin import (
     when,
 )
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.scoring.statement.phrases import Phrases
 from covenant_rules.scoring.statement.methods import Method
+from covenant_rules.scoring.statement.phrases import Phrases
 
 Percent = Annotated[Number, Quantity("percent", low=0, high=300, decimals=1)]
 PLAN = {"x": SHARE | {"high": 300}}

@@ -71,9 +71,7 @@ def read_reports(
         problems: where diagnostics are added.
         texts: where the text of a single CSV file in UTF-8 is kept.
     """
-    files = (
-        files_in(path, problems) if isinstance(path, Path) and path.is_dir() else _uploads(path)
-    )
+    files = files_in(path, problems) if isinstance(path, Path) and path.is_dir() else _uploads(path)
     for file in files:
         try:
             yield from _read(file, bloc, problems, texts if len(files) == 1 else {})
