@@ -118,6 +118,7 @@ RARE = {
     "strange list": lambda marks, tasks: tasks[42].update(list="khac"),
     "typed sum": lambda marks, tasks: marks.append({"unit": "u3", "measure": "work.done@h1", "value": "3"}),
     "mark twice": lambda marks, tasks: marks.append(marks[3]),
+    "units of measure": lambda marks, tasks: tasks.insert(0, dict.fromkeys(tasks[0], "-")),
     "second header": lambda marks, tasks: tasks.insert(30, {name: name for name in tasks[0]}),
 }
 

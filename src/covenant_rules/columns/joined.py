@@ -84,7 +84,7 @@ def joined(sources: Sequence[Source], roll: Roll) -> Source:
     sums = task_sums(task_tables, vocabulary)
     named = {head for part in parts for head in part.heads}
     tables = []
-    warnings = []
+    warnings: list[Diagnostic] = []
     for part in parts:
         if part.start in figures:
             source = _long_table(figures[part.start], roll)

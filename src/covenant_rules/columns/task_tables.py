@@ -183,7 +183,8 @@ class TaskTable:
             LIST: _each(lists[LIST], self._list),
         }
         # The readers see the first unit of each stage, and so all that they have to say of the table.
-        is_odd = lists[IS_ODD] | lists[STAGE].is_first_distinct()
+        kinds = pl.DataFrame([lists[STAGE], ids[UNIT].is_null().alias(UNIT)])
+        is_odd = lists[IS_ODD] | kinds.to_struct().is_first_distinct()
         for column in ids.values():
             is_odd |= column.is_null()
         return lists.with_columns(is_odd, **ids)
