@@ -57,7 +57,7 @@ KINDS = {
     "total on top": (HEAD + "|TỔNG ĐIỂM|100 / " + PLAIN, USUAL),
     "title with the total": (HEAD + "|THI ĐUA NĂM NAY|100 / " + PLAIN, USUAL),
     "signatures": (HEAD + PLAIN + TOTAL + " / |NGƯỜI LẬP BIỂU|THỦ TRƯỞNG", USUAL),
-    "classes under the total": (HEAD + PLAIN + TOTAL + " / |Xếp loại tốt|90 / |Xếp loại khá|70", USUAL),
+    "classes under the total": (HEAD + PLAIN + TOTAL + " / |Xếp loại tốt|90 / |Xếp loại khá|70", f"{USUAL} 0(0:full)"),
     "one numbering at two levels": (HEAD + PLAIN.replace("II|", "2|").replace("I|", "1|") + TOTAL, USUAL),
     "sections without numbers": (HEAD + PLAIN.replace("II|", "|").replace("I|", "|"), USUAL),
     "no numbers": ("Nội dung|Điểm / Kinh tế|60 / Thu thuế|40 / Giải ngân|20 / Xã hội|40 / Y tế|30 / Giáo dục|10", USUAL),
