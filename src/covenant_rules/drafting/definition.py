@@ -129,7 +129,7 @@ class DefinitionBuilder:
             title = shorten(passage.text, MAX_QUOTE, placeholder="…")
             item = Item(f"{content}-{position}", title)
             writer = Writer(self._free(item.row), item.title, Fraction(), self.measures)
-            lines = [
+            lines: list[Body] = [
                 writer.entered(
                     effect, NO_MAXIMUM, writer.id, _entered_title(passage, effect, title)
                 )
