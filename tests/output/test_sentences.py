@@ -158,7 +158,7 @@ def test_the_formula_of_a_plugin_says_what_it_does_to_the_points():
     ]
     (page, *_) = cr.questions(ledger(lines, {"done": 1}, tourism()).bloc, "a")
     assert (
-        "“Grave” là có: điểm trừ = “Done” × 2; “Grave” là không: điểm trừ = “Done”; mọi trường hợp tối đa 5 điểm"
+        "“Grave” là có: điểm trừ = “Done” × 2; “Grave” là không: điểm trừ = “Done”; mọi trường hợp trừ tối đa 5 điểm"
         in " ".join(row.how for row in page.rows)
     )
 

@@ -112,7 +112,7 @@ def test_only_those_above_their_target_wait_for_the_leader():
     assert points(standings)["c"] == RIGHT["c"]
     assert waiting.exact is None
     assert waiting.contains(RIGHT["b"])
-    assert "the bloc's highest result in result over target in “Vận động”: not known yet" in standings["b"].ledger.text("en")
+    assert "the bloc's highest result in per cent of its unit's target: not known yet" in standings["b"].ledger.text("en")
 
 
 @pytest.mark.parametrize(
@@ -128,7 +128,7 @@ def test_only_those_above_their_target_wait_for_the_leader():
         ),
         (
             "f",
-            "without a target in “Vận động” is 1 or more: 10 × 2 / 8 = 2.5.",
+            "whose target is 0 is 1 or more: 10 × 2 / 8 = 2.5.",
         ),
     ],
 )
@@ -141,7 +141,7 @@ def test_the_form_asks_for_the_plan_and_states_the_formula():
     rows = [row for page in cr.questions(bloc, "a", language="en") for row in page.rows]
 
     assert {"done", "plan"} <= {row.key for row in rows}
-    assert any("the bloc's highest result in result over target" in text for row in rows for text in row.texts)
+    assert any("the bloc's highest result in per cent" in text for row in rows for text in row.texts)
 
 
 @pytest.mark.slow

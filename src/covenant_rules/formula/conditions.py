@@ -9,6 +9,7 @@ from fractions import Fraction
 from attrs import frozen
 
 from covenant_rules.formula import tree
+from covenant_rules.formula.decimals import decimals_of
 from covenant_rules.formula.quantity import ANY, IN_WORDS, Quantity, Unit
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.table import Band
@@ -95,7 +96,7 @@ def in_band(figure: Node, band: Band) -> Condition:
         quantity = figure.quantity
     else:
         limits = range_of(figure)
-        quantity = ANY.within(limits.low, limits.high)
+        quantity = Quantity(Unit.ANY, limits.low, limits.high, decimals_of(figure))
     values = filter(quantity.range.contains, quantity.probes(band.limits))
     answers = set(map(band.holds, values))
     if True not in answers:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve
 
-from covenant_rules.compiled.covenant import Computed, Source
+from covenant_rules.compiled.covenant import Computed, Making, Source
 from covenant_rules.compiled.switches import Role, role_of, switch
 from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import Quantity, Unit
@@ -98,6 +98,7 @@ def of_the_leader(
             return tree.ZERO
         limits = range_of(node)
         quantity = actual.quantity.within(limits.low, limits.high)
+    figure = Source(node, quantity, is_capped=True, making=Making(setting, ()))
     title = word(f"ready.{setting}").filled(_title_of(actual, scope))
-    best = of_unnamed("maximum", Source(node, quantity, is_capped=True), path, scope, title)
+    best = of_unnamed("maximum", figure, path, scope, title)
     return None if best is None else best.node

@@ -38,8 +38,7 @@ from covenant_rules.files.tabular.task_lists import SUMS
 from covenant_rules.formula.quantity import STATED_POINTS, Quantity, Unit
 from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.model.terms import ALWAYS
-from covenant_rules.scoring.statement.methods import Method, stands_alone
-from covenant_rules.scoring.statement.numbers import format_figure
+from covenant_rules.scoring.statement.methods import Method, stands_alone, target_texts
 from covenant_rules.scoring.statement.titles import wording_text
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import ReportError
@@ -412,17 +411,7 @@ class _Unit:
 
     def _targets(self, lines: Iterable[Line]) -> str:
         """Return the targets of *lines* as the unit signed them, each once."""
-        found: dict[str, None] = {}
-        for line in lines:
-            signed = {s: v for (of, s), v in self.registration.targets.items() if of == line.id}
-            fixed = {s: v for s, v in line.settings.items() if s == "target"}
-            for parameter in line.rule.settings:
-                value = {**fixed, **signed}.get(parameter.name)
-                if value is not None:
-                    like = line.sources.get(parameter.like or "")
-                    quantity = parameter.quantity if like is None else like.quantity
-                    found[format_figure(value, quantity, self.language)] = None
-        return "; ".join(found)
+        return "; ".join(target_texts(lines, self.registration.targets, self.language))
 
     def others(self) -> list[Row]:
         """Return the rows for what is seldom needed, and for every further key."""

@@ -6,18 +6,15 @@ import re
 from collections.abc import Iterator
 from fractions import Fraction
 
-from covenant_rules.compiled.bloc import Registration
+from covenant_rules.compiled.bloc import Registration, fill
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect
 from covenant_rules.compiled.switches import Role
-from covenant_rules.model.terms import Combine
+from covenant_rules.model.terms import Combine, NotApplicable
 from covenant_rules.output.docx.tables import Row, number_width, table
 from covenant_rules.output.docx.terms import agreed_terms
 from covenant_rules.output.docx.year import Year
-from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
-from covenant_rules.scoring.statement.indicators import Basis
-from covenant_rules.scoring.statement.methods import Method
-from covenant_rules.scoring.statement.numbers import format_figure, format_points
-from covenant_rules.scoring.statement.outcomes import outcomes_of
+from covenant_rules.scoring.statement.methods import Method, target_texts
+from covenant_rules.scoring.statement.numbers import format_points
 from covenant_rules.scoring.statement.phrases import upper_first
 from covenant_rules.scoring.statement.titles import content_number, printed_number, wording_text
 from covenant_rules.text.language import Text, key_for_count, say
@@ -49,10 +46,9 @@ def write_covenant(year: Year) -> bytes:
         sum((content.points for content in covenant.contents), Fraction(0)), language
     )
     contents.append(Row(["", year.say("sum"), standard, _terms(year, covenant)], bold=True))
-    evidence = evidence_of(year.standings.bloc, year.standings.stage)
     targets = []
     for registration in year.registrations:
-        rows = list(_target_rows(year, evidence.of(registration.unit)))
+        rows = list(_target_rows(year, registration))
         if rows:
             own = table(
                 [number, title, target, how],
@@ -125,8 +121,17 @@ def _terms(year: Year, node: Covenant | Content | Criterion) -> str:
         if node.weight != 1:
             terms.append(year.say("weight", format_points(node.weight, language)))
         if node.not_applicable is not None:
-            terms.append(year.say("if_exempt", year.say(f"exempt_{node.not_applicable}")))
+            terms.append(_exemption_text(year, node))
     return upper_first("; ".join(terms))
+
+
+def _exemption_text(year: Year, node: Content | Criterion) -> str:
+    treatment = node.not_applicable
+    if isinstance(node, Criterion):
+        return year.say("if_exempt", year.say(f"exempt_{treatment}"))
+    if treatment is NotApplicable.RESCALE:  # the parts beside a content are the whole covenant
+        treatment = NotApplicable.RESCALE_SHEET
+    return year.say("if_content_exempt", year.say(f"exempt_{treatment}"))
 
 
 def _rounding_text(year: Year) -> str:
@@ -203,24 +208,24 @@ def _criterion_rows(year: Year) -> Iterator[Row]:
             )
 
 
-def _target_rows(year: Year, evidence: UnitEvidence) -> Iterator[Row]:
-    for criterion in filter(_is_registered, evidence.covenant.criteria):
-        targets = [
-            "………"
-            if outcome.reference is None
-            else format_figure(outcome.reference, outcome.indicator.quantity, year.language)
-            for outcome in outcomes_of(criterion, evidence, evidence.covenant.period_ids[0])
-            if outcome.indicator.basis is Basis.TARGET
-        ]
-        method = _method(year, criterion, evidence.covenant, evidence.registration) or say(
+def _target_rows(year: Year, registration: Registration) -> Iterator[Row]:
+    signed = fill(year.standings.covenant, registration)
+    for criterion in filter(_is_registered, signed.criteria):
+        targets = target_texts(criterion.lines, registration.targets, year.language)
+        roles = (role for line in criterion.lines for role in line.roles)
+        is_open = any(
+            role is Role.TARGET and key not in registration.targets for role, key in roles
+        )
+        if is_open or not criterion.items:
+            targets.append("………")
+        method = _method(year, criterion, signed, registration) or say(
             "papers.unfilled", year.language
         )
         yield Row(
             [
                 printed_number(criterion.id),
                 criterion.title.in_(year.language),
-                "\n".join(targets[:1] if len(set(targets)) == 1 else targets)
-                or (year.say("see_method") if criterion.items else "………"),
+                "\n".join(targets) or year.say("see_method"),
                 f"{method}\n{_terms(year, criterion)}".strip(),
             ]
         )

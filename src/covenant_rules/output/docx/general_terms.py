@@ -152,6 +152,8 @@ class _GeneralTerms:
         yield self.say("no_other_limits")
         if any(len(own) > 1 for own in self.caps):
             yield self.say("order_of_caps")
+        if any("net_high" in own or "net_low" in own for own in self.caps):
+            yield self.say("net")
         for cap, effect in (("ceiling", Effect.BONUS), ("floor", Effect.PENALTY)):
             if any(cap in own for own in self.caps) and self._is_looked_at(effect):
                 yield self.say(f"{cap}_first")
@@ -197,6 +199,8 @@ class _GeneralTerms:
         ]
         if spans:
             yield self.say("periods_dated", "; ".join(spans))
+        if covenant.periods and (covenant.ranking.tie_breakers or self.year.standings.bloc.awards):
+            yield self.say("means_of_periods")
         for stage, corrected in covenant.corrects.items():
             yield self.say("corrects", stage_name(stage), stage_name(corrected))
 
@@ -289,6 +293,9 @@ class _GeneralTerms:
         yield self.say("exempt")
         if any(line.effect is Effect.AWARD and line.valid != ALWAYS for line in self.lines):
             yield self.say("out_of_force")
+        is_compared = covenant.ranking.tie_breakers or self.year.standings.bloc.awards
+        if is_compared and treatments - {None, NotApplicable.FULL, NotApplicable.ZERO}:
+            yield self.say("exempt_compared")
         if NotApplicable.DROP in treatments:
             yield self.say("dropped")
         standard = self._rescaled_standard()

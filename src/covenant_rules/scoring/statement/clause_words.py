@@ -106,10 +106,16 @@ class ClauseWords:
                 return self._cases(clause, gives, is_inner=is_inner)
         text = self._clause(clause.clause, gives, is_inner=is_inner)
         ends = {"least": clause.least, "most": clause.most}
+        is_apart = isinstance(clause.clause, Cases | Limit)
+        # Apart from its amount, a limit could be taken for that of the whole criterion.
+        names_effect = is_apart and gives is None and self.effect in (Effect.BONUS, Effect.PENALTY)
+        suffix = f"_{self.effect}" if names_effect else ""
         limits = ", ".join(
-            self._say(key, self._size(end, gives)) for key, end in ends.items() if end is not None
+            self._say(key + suffix, self._size(end, gives))
+            for key, end in ends.items()
+            if end is not None
         )
-        if isinstance(clause.clause, Cases | Limit):
+        if is_apart:
             return self._say("in_every_case", text, limits)
         return f"{text}, {limits}"
 

@@ -14,6 +14,7 @@ from covenant_rules.formula.conditions import PERCENT
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.formula.words import describe
+from covenant_rules.rules.indicators import OF_THE_LEADER
 from covenant_rules.scoring.statement.arithmetic import TIMES, listed
 from covenant_rules.scoring.statement.numbers import MINUS, format_figure, format_number
 from covenant_rules.scoring.statement.titles import bare_title, measure_title
@@ -87,12 +88,11 @@ class FigureNames:
         if role is not Role.BLOC:
             return name
         computed = self.covenant.computed.get(key[-1])
-        if computed and computed.id.startswith(UNNAMED):
-            name = (
-                self.making(computed.source)
-                if computed.source.making
-                else title[:1].lower() + title[1:]
-            )
+        making = computed.source.making if computed and computed.id.startswith(UNNAMED) else None
+        if making is not None and making.kind in OF_THE_LEADER:
+            return self._say(making.kind)
+        if computed is not None and making is not None:
+            name = self.making(computed.source)
         name = self._say("bloc_in", bloc_name(symbol, self.language), name)
         return self._say(key[0], name) if self.in_full and key[0].startswith("rank") else name
 

@@ -107,6 +107,7 @@ def indicators_of(line: Line, figures: Iterable[Source]) -> tuple[Indicator, ...
             reader.covered.update(
                 name for name in line.sources if line.sources[name] in figure.making.parts
             )
+    indicators += reader.sums()
     for name, source in line.sources.items():
         if name not in reader.covered:
             indicators.append(Indicator(source.node, source.quantity))
@@ -219,6 +220,17 @@ class _Reader:
                     if divisor == setting and self._is_evidence(result):
                         results[result] = operation
         return results
+
+    def sums(self) -> Iterator[Indicator]:
+        """Yield the sums of like figures that nothing else covers, the outermost first."""
+        for operation in reversed(self.operations):
+            if not is_sum(operation) or not self._is_evidence(operation):
+                continue
+            names = [symbol.name for symbol in symbols(operation)]
+            quantities = [self.line.sources[name].quantity for name in names]
+            units = {quantity.unit for quantity in quantities}
+            if self.covered.isdisjoint(names) and units in ({Unit.COUNT}, {Unit.MONEY}):
+                yield Indicator(self._over_measures(operation), quantities[0])
 
     def _is_evidence(self, node: Node) -> bool:
         names = {symbol.name for symbol in symbols(node)}

@@ -21,6 +21,7 @@ from covenant_rules.scoring.statement.figure_methods import (
     words_for,
 )
 from covenant_rules.scoring.statement.figure_names import FigureNames
+from covenant_rules.scoring.statement.indicators import TARGET_NAMES
 from covenant_rules.scoring.statement.line_clauses import (
     GRADED,
     NO_TARGETS,
@@ -177,6 +178,8 @@ class Method:
             return ""
         standard = Constant(line.points)
         if rule.clause == Amount(standard):
+            if not line.points:  # a row that only carries words of the office's table
+                return self._say("no_points")
             return self._say("standard", format_number(line.points, self.language))
         if (
             line.rule.id == GRADED
@@ -253,6 +256,19 @@ def stands_alone(line: Line, criterion: Criterion) -> bool:
     is_combined = len(awards) > 1 and criterion.combine is not Combine.SUM
     is_own_item = any(item is line for item in criterion.items)
     return is_own_item and not (is_combined and line.effect is Effect.AWARD)
+
+
+def target_texts(lines: Iterable[Line], targets: Targets, language: Language) -> list[str]:
+    """Return the targets of *lines* that a unit registered or that the covenant fixes, each once."""
+    texts = []
+    for line in lines:
+        for setting in line.rule.settings:
+            fixed = line.settings.get(setting.name) if setting.name in TARGET_NAMES else None
+            target = targets.get((line.id, setting.name), fixed)
+            if target is not None:
+                quantity = line.sources.get(setting.like or "", setting).quantity
+                texts.append(format_figure(target, quantity, language))
+    return list(dict.fromkeys(texts))
 
 
 def _under(subject: str, rule: str) -> str:
