@@ -22,7 +22,7 @@ PINNED = ("--constraint", "constraints.txt")
 QUICK = ("-m", "not slow and not external")
 PARALLEL = ("--numprocesses=auto", "--dist=worksteal")
 # The properties of scores. CI runs them again with more examples, beside those of readers and writers.
-PROPERTIES = ("invariants", "scoring", "standing", "ledger", "formula")
+PROPERTIES = ("invariants", "scoring", "standing", "ledger", "formula", "words")
 PACKAGES = {
     "demo": ["--editable=./server"],
     "test": ["--editable=./server", "--group=test"],

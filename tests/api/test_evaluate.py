@@ -22,7 +22,7 @@ def test_a_criterion_gives_exact_points_and_its_sentence():
     result = cr.evaluate(ON_TIME, {"value": 96.555})
 
     assert result.points == 60 * Fraction("96.555") / 100
-    assert result.text("en") == "Result: 96.555 %; earns 57.93 points."
+    assert result.text("en").startswith("Result: 96.555 %; earns 57.93 points. Working: 60 × 96.555 / 100 ≈ 57.93.")
 
 
 @pytest.mark.parametrize("figures", [{}, {"value": None}])

@@ -44,7 +44,7 @@ def test_a_name_comes_before_a_position(names, limits, passing, is_doubtful):
 def test_the_limit_is_printed_by_its_name():
     awards = year(["1", "2", "3"], asking(">= 2")).awards
 
-    assert condition_text(awards, awards.awards[0].when[0]).en == "Figure level: ≥ 2"
+    assert condition_text(awards, awards.awards[0].when[0]).en == "Figure level: 2 or 3"
 
 
 def test_objects_and_records_keep_the_name():

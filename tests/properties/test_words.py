@@ -28,6 +28,8 @@ from .paper_reader import BANDS, NUMBER, Reader, calculate, plain_numbers
 from .rule_source import HEADER, Writer, function_of
 from .test_rule_source import covenant_of
 
+pytestmark = pytest.mark.slow
+
 REPORTS = 12  # tried for each line of a drawn covenant
 
 

@@ -13,4 +13,5 @@ def test_engine(monkeypatch):
         raise PackageNotFoundError
 
     monkeypatch.setattr(module, "version", absent)
+    monkeypatch.setattr(module, "package_version", module.package_version.__wrapped__)
     assert module.engine() == "covenant-rules 0"

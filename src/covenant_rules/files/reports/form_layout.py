@@ -35,10 +35,10 @@ from covenant_rules.compiled.covenant import (
 from covenant_rules.compiled.switches import at_period, role_of
 from covenant_rules.files.tabular.cells import AGREED, SELF_SCORE
 from covenant_rules.files.tabular.task_lists import SUMS
-from covenant_rules.formula.quantity import STATED_POINTS, Quantity, Unit
+from covenant_rules.formula.quantity import BARE, STATED_POINTS, Quantity, Unit
 from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.model.terms import ALWAYS
-from covenant_rules.scoring.statement.methods import Method, stands_alone, target_texts
+from covenant_rules.scoring.statement.methods import Method, stands_alone
 from covenant_rules.scoring.statement.titles import wording_text
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import ReportError
@@ -357,9 +357,9 @@ class _Unit:
         return self._row(f"{SAYS}{node.id}", kind, node.id, node.title, points, target, how)
 
     def _criterion(self, criterion: Criterion) -> Iterator[Row]:
-        alone = {line.id: _only(line) for line in criterion.lines if stands_alone(line, criterion)}
-        shared = [line for line in criterion.lines if alone.get(line.id) is None]
-        line_texts, other_texts = self._rule_texts(criterion, shared)
+        alone = {line.id: _only(line) for line in criterion.lines}
+        shared = [line for line in criterion.lines if alone[line.id] is None]
+        line_texts, other_texts = self._rule_texts(criterion)
         how = [*wording_text(criterion, self.language), *other_texts]
         told = "\n".join(filter(None, how))
         yield self._node(criterion, Kind.CRITERION, self._targets(shared), told)
@@ -370,22 +370,24 @@ class _Unit:
             m for line in criterion.lines for m in _measures(line, self.sheet)
         ):
             if measure in self.sheet.measures:
-                lines = [line for line in criterion.lines if alone.get(line.id) == measure]
-                how_here = "\n".join(line_texts[line.id] for line in lines)
+                lines = [line for line in criterion.lines if alone[line.id] == measure]
+                how_here = "\n".join(line_texts[line.id] for line in lines if line.id in line_texts)
                 how_above = say("papers.how_above", self.language, criterion.id)
                 for period in self.sheet.period_ids:
                     key, targets = at_period(measure, period), self._targets(lines)
                     row = self._measure(key, criterion.id, targets, how_here or how_above)
                     yield evolve(row, shared=not how_here)
 
-    def _rule_texts(self, criterion: Criterion, shared: Sequence[Line]) -> RuleTexts:
+    def _rule_texts(self, criterion: Criterion) -> RuleTexts:
         """Word a criterion once for all units that signed it with the same targets."""
         ids = {line.id for line in criterion.lines}
         targets = {key: value for key, value in self.registration.targets.items() if key[0] in ids}
         alike = (id(criterion), *targets.items())
         if alike not in self.rule_texts:
             method = Method(criterion, self.sheet, self.language, targets)
-            alone = [line for line in criterion.lines if line not in shared]
+            alone = [
+                line for line in criterion.lines if _only(line) and stands_alone(line, criterion)
+            ]
             line_texts = {line.id: method.line_text(line) for line in alone}
             self.rule_texts[alike] = (line_texts, [*method.texts(without=alone), *method.limits()])
         return self.rule_texts[alike]
@@ -410,8 +412,22 @@ class _Unit:
         return f"{title}, {named.get(period, period)}" if period else title
 
     def _targets(self, lines: Iterable[Line]) -> str:
-        """Return the targets of *lines* as the unit signed them, each once."""
-        return "; ".join(target_texts(lines, self.registration.targets, self.language))
+        """Return the targets of *lines* as the unit signed them, each once.
+
+        A form that comes back is compared with this text, so its spelling is part of the file format.
+        """
+        found: dict[str, None] = {}
+        for line in lines:
+            signed = {s: v for (of, s), v in self.registration.targets.items() if of == line.id}
+            fixed = {s: v for s, v in line.settings.items() if s == "target"}
+            for parameter in line.rule.settings:
+                value = {**fixed, **signed}.get(parameter.name)
+                if value is not None:
+                    like = line.sources.get(parameter.like or "")
+                    quantity = parameter.quantity if like is None else like.quantity
+                    unit = "" if quantity.unit in BARE else f" {quantity.name.in_(self.language)}"
+                    found[quantity.format(value, self.language) + unit] = None
+        return "; ".join(found)
 
     def others(self) -> list[Row]:
         """Return the rows for what is seldom needed, and for every further key."""

@@ -28,8 +28,7 @@ from covenant_rules.files.links.history import conditions_of
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.table import Band
 from covenant_rules.model.caps import OF_MEASURES
-from covenant_rules.model.conditions import Measured
-from covenant_rules.model.policy import Policy
+from covenant_rules.model.conditions import Marked, Measured
 from covenant_rules.model.terms import ALWAYS, Combine, Dates, NotApplicable, Unknown, rounds_total
 from covenant_rules.output.docx.year import Year
 from covenant_rules.output.wording.ties import LESS_IS_BETTER, breaker_title
@@ -76,12 +75,6 @@ def total_name(covenant: Covenant, language: Language, *, is_rounded: bool) -> s
 def day_text(day: date, language: Language) -> str:
     """Return a day as figures print it."""
     return format_figure(Fraction(day.toordinal()), DAY, language)
-
-
-def _asks_months(policy: Policy) -> bool:
-    return any(
-        isinstance(part, Measured) and part.what == "months" for part in conditions_of(policy)
-    )
 
 
 def _span_text(days: Dates, language: Language) -> str:
@@ -182,8 +175,12 @@ class _GeneralTerms:
         yield from (
             text for text in figure_texts(sources, covenant, self.year.language) if text not in told
         )
-        if policy is not None and _asks_months(policy):
+        conditions = conditions_of(policy) if policy else ()
+        asked = {part.what for part in conditions if isinstance(part, Measured | Marked)}
+        if "months" in asked:
             yield self.say("months")
+        if "violation" in asked:
+            yield self.say("violations")
 
     def dates(self) -> Iterator[str]:
         covenant = self.covenant
