@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
+from functools import cached_property
 from itertools import combinations
 
 from attrs import evolve, field, frozen
@@ -69,6 +70,10 @@ class Each:
 
     def spelt_out(self) -> Clause:
         """Return the same clause as arithmetic."""
+        return self._arithmetic
+
+    @cached_property
+    def _arithmetic(self) -> Clause:
         count = self.figure
         if self.start is not None and self.is_downwards:
             count = Apply(Op.SUBTRACT, (self.start, self.figure))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
-from functools import lru_cache
+from functools import lru_cache, partial
 from itertools import pairwise
 
 from attrs import field, frozen
@@ -25,7 +25,7 @@ from covenant_rules.scoring.evidence import UnitEvidence, evidence_of, known_val
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.subtotals import subtotals
 from covenant_rules.scoring.whole import SHEET, Step, whole
-from covenant_rules.text.added_fields import AddedFields
+from covenant_rules.text.added_fields import AddedFields, DeferredField, defer
 from covenant_rules.text.language import Language, Text, environment_language, word
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.reprs import brief_repr
@@ -43,7 +43,7 @@ class Figure:
 
 
 @frozen
-class Entry:
+class Entry(DeferredField):
     """One signed step of the account.
 
     Attributes:
@@ -370,12 +370,14 @@ class _Writer:
             kind = next(s.kind for s, v in zip(way, values, strict=True) if v == values[-1])
             yield self._step(here, kind, values[-1])
             return
-        text, facts, steps = (
-            self.sheet.titles[line.id],
-            tuple(self._facts(line)),
-            self._worked(line),
-        )
-        yield Entry(line.id, here, str(line.effect), values[0], text, facts, steps)
+        facts = tuple(self._facts(line))
+        entry = Entry(line.id, here, str(line.effect), values[0], self.sheet.titles[line.id], facts)
+        order = self.sheet.orders[line.id]
+        known = tuple(self.known[node.name].exact for node in order if isinstance(node, Symbol))
+        if None not in known:
+            # The arithmetic is a quarter of the work of an account, and is printed only on request.
+            defer(entry, "steps", partial(self.sheet.worked, line.id, known))
+        yield entry
         for step, change in _changes(way, values):
             if change is not NOTHING or (step.kind == "waived" and line.id in self.report.waivers):
                 yield self._step(here, step.kind, change)
@@ -396,13 +398,6 @@ class _Writer:
                 place = self.registration.places.get((of, setting))
             value = self.sheet.value_text(self.known[fact.name], symbol)
             yield Figure(fact.name, fact.title, value, place, fact.target)
-
-    def _worked(self, line: Line) -> tuple[Text, ...]:
-        """Return the arithmetic of a line; nothing while evidence is missing."""
-        order = self.sheet.orders[line.id]
-        values = [self.known[s.name].exact for s in order if isinstance(s, Symbol)]
-        exact = tuple(value for value in values if value is not None)
-        return self.sheet.worked(line.id, exact) if len(exact) == len(values) else ()
 
     def _step(self, of: tuple[str, ...], kind: str, points: Interval) -> Entry:
         """Return the entry of what a step did to the points of a line, of a node, or of the sheet."""

@@ -36,9 +36,9 @@ class FigureNames:
     def title(self, source: Source) -> str:
         """Return the title that the covenant gave to a figure, or "" if it has none."""
         node = source.node
-        computed = computed_figure(self.covenant, source)
         if isinstance(node, Symbol) and role_of(node.name)[0] is None:
             return bare_title(measure_title(self.covenant, node.name).in_(self.language))
+        computed = computed_figure(self.covenant, source)
         if computed is not None:
             return bare_title(computed.title.in_(self.language))
         return ""
@@ -132,6 +132,8 @@ def bloc_name(figure: Node | None, language: Language) -> str:
 
 def computed_figure(covenant: Covenant, source: Source) -> Computed | None:
     """Return the computed measure of *covenant* that *source* is, if it is one."""
+    if not covenant.computed:
+        return None
     return _computed_by_node(covenant).get(source.clamped)
 
 

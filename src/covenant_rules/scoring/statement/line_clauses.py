@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from fractions import Fraction
+from functools import cached_property
 
 from attrs import evolve, frozen
 
@@ -44,7 +45,12 @@ class LineClause:
     subject: Symbol | None
     is_stated: bool
 
-    @property
+    @cached_property
+    def nodes(self) -> Mapping[Symbol, Node]:
+        """The formula of each figure, as it counts."""
+        return {symbol: source.clamped for symbol, source in self.figures.items()}
+
+    @cached_property
     def comparisons(self) -> list[InBand | Compared]:
         """Every comparison of its cases, and that of each figure with the start of its steps."""
         clauses = [
@@ -54,7 +60,7 @@ class LineClause:
         cases = (case for clause in clauses if isinstance(clause, Cases) for case in clause.cases)
         return [part for case in cases for part in simple_parts(case.condition)]
 
-    @property
+    @cached_property
     def limits(self) -> tuple[Fraction, ...]:
         """The numbers that it compares figures with."""
         bands = (part.band for part in self.comparisons if isinstance(part, InBand))

@@ -14,6 +14,7 @@ from covenant_rules.text.language import Language, decimal_places, key_for_count
 
 MIN_DECIMALS = 2
 MAX_DECIMALS = 15
+THOUSAND = 1000
 MINUS = "\N{MINUS SIGN}"
 
 
@@ -67,6 +68,8 @@ def format_number(value: Fraction, language: Language, *, exactly: bool = False)
     >>> format_number(Fraction("20802.5"), "vi"), format_number(Fraction(10, 3), "vi", exactly=True)
     ('20.802,5', '10/3')
     """
+    if value.denominator == 1 and 0 <= value.numerator < THOUSAND:  # as most numbers are
+        return str(value.numerator)
     if exactly and decimal_places(value) is None:
         return "/".join(
             format_number(Fraction(part), language) for part in value.as_integer_ratio()
