@@ -300,6 +300,12 @@ class _GeneralTerms:
             standard = self.say("less_dropped", standard)
         if standard:
             yield self.say("rescaled", standard)
+        if standard and (
+            len(treatments) > 1
+            or not rounds_total(covenant.rounding)
+            or covenant.rounding.and_total
+        ):
+            yield self.say("rescaled_in_order")
         posts = [
             f"{post} ({', '.join(self.item(covenant.nodes[node]) for node in nodes) or '—'})"
             for post, nodes in covenant.posts.items()

@@ -74,9 +74,12 @@ class ClauseWords:
 
     def with_letters(self, text: str) -> str:
         """Return *text* with the meaning of each letter; a meaning may bring further letters."""
-        meanings: list[str] = []
-        while len(meanings) < len(self._letters):
-            meanings.append(self._meaning(*list(self._letters.items())[len(meanings)]))
+        explained = 0
+        while explained < len(self._letters):
+            self._meaning(*list(self._letters.items())[explained])
+            explained += 1
+        # Only now is it known which figures stand in a formula, and so need their numbers.
+        meanings = [self._meaning(part, letter) for part, letter in self._letters.items()]
         if not meanings:
             return text
         has_cases = any("; " in meaning for meaning in meanings)
@@ -225,6 +228,12 @@ class ClauseWords:
     def _condition(self, condition: Condition, subject: Node | None) -> str:
         if condition == ALWAYS:
             return self._say("otherwise")
+        if isinstance(condition, Joined) and _lists_names(condition):
+            figure = next(simple_parts(condition)).figure
+            names = self._say("or").join(
+                self._condition(member, figure) for member in condition.members
+            )
+            return names if figure == subject else self._say("is", self.operand(figure), names)
         if isinstance(condition, Joined):
             members = self._members(condition, subject)
             return self._say("and" if condition.is_all else "or").join(members)
@@ -241,7 +250,7 @@ class ClauseWords:
     def _members(self, joined: Joined, subject: Node | None) -> Iterator[str]:
         for member in joined.members:
             text = self._condition(member, subject)
-            if not isinstance(member, Joined):
+            if not isinstance(member, Joined) or _lists_names(member):
                 yield text
             elif "(" in text:
                 yield self._say("condition_holds", self._letter(member))
@@ -251,7 +260,6 @@ class ClauseWords:
     def _formula(self, node: Node) -> str:
         """Return a formula with the names of its figures where it is short, and else with letters."""
         shape = arithmetic(node, lambda part: "" if isinstance(part, Constant) else "#", _divides)
-        self._in_formulas.update(symbols(node))
         others = [symbol for symbol in symbols(node) if symbol != self.rule.subject]
         has_names = not others or ("(" not in shape and shape.count("#") <= MOST_TITLES)
         if any(symbol in self._letters for symbol in others):
@@ -263,6 +271,7 @@ class ClauseWords:
                 return self.operand(part, PERCENT if is_per_cent else ANY)
             if not isinstance(part, Symbol):
                 return self._letter(part)
+            self._in_formulas.add(part)
             is_subject = part == self.rule.subject
             if is_subject and part.quantity.unit is Unit.PERCENT and not self.rule.is_stated:
                 return self._say("percentage")
@@ -356,6 +365,17 @@ def band_words(band: Band, quantity: Quantity, language: Language) -> str:
 def stated(figure: str, where: str, quantity: Quantity, language: Language) -> str:
     """Return that a figure lies in a band or on a side of another, which is given in words."""
     return say("clauses.is" if is_named(quantity) else "clauses.in_band", language, figure, where)
+
+
+def _lists_names(condition: Joined) -> bool:
+    """Return whether *condition* only says that one figure has one of several levels."""
+    figures = {
+        member.figure if isinstance(member, InBand) else None for member in condition.members
+    }
+    if condition.is_all or len(figures) != 1:
+        return False
+    (figure,) = figures
+    return figure is not None and is_named(quantity_of(figure))
 
 
 def _divides(ratio: Apply) -> bool:
