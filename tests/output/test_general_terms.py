@@ -215,7 +215,7 @@ def test_an_exemption_is_scaled_as_the_paper_says(treatment, standard, total):
     rows = [{"measure": "rate", "value": 50, "note": ""}, {"measure": "not_applicable:1.1", "value": "yes", "note": "none"}]
     bloc = small_year([], [{"unit": "xa-an", **row} for row in rows], contents=contents, measures=RATE)
 
-    assert f"by a/(a − b), where b is the exempt standard points and a is the standard points {standard}" in terms_of(bloc)
+    assert f"by a/(a − b), where b is all standard points that are exempt in that way and a is the standard points {standard}" in terms_of(bloc)
     assert cr.score(bloc)["xa-an"].total == total
 
 

@@ -10,7 +10,6 @@ from collections.abc import Iterable, Iterator
 from fractions import Fraction
 from functools import partial
 from itertools import combinations, pairwise
-from math import ceil, floor
 
 from attrs import evolve, frozen
 
@@ -86,24 +85,6 @@ def worth(root: Node) -> Worth | None:
     except (SpecError, _NotStraight):
         return None
     return Worth(of, answer.quantity, tuple(pieces))
-
-
-def with_whole_ends(found: Worth) -> Iterator[Piece]:
-    """Yield the pieces; for whole answers, each from the first to the last that it holds, if it holds any."""
-    if found.quantity.grain != 1:
-        yield from found.pieces
-        return
-    for piece in found.pieces:
-        low = piece.band.low
-        high = piece.band.high
-        if low is not None:
-            low = Fraction(ceil(low) if piece.band.with_low else floor(low) + 1)
-        if high is not None:
-            high = Fraction(floor(high) if piece.band.with_high else ceil(high) - 1)
-        if low is None or high is None or low < high:
-            yield evolve(piece, band=Band(low, high))
-        elif low == high:
-            yield Piece(Band(low, high), piece.worth(low))
 
 
 class _NotStraight(Exception):  # noqa: N818  (no error: it ends the search)

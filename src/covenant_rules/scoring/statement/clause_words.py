@@ -74,12 +74,13 @@ class ClauseWords:
 
     def with_letters(self, text: str) -> str:
         """Return *text* with the meaning of each letter; a meaning may bring further letters."""
-        explained = 0
-        while explained < len(self._letters):
-            self._meaning(*list(self._letters.items())[explained])
-            explained += 1
+        meanings: list[str] = []
+        while len(meanings) < len(self._letters):
+            meanings.append(self._meaning(*list(self._letters.items())[len(meanings)]))
         # Only now is it known which figures stand in a formula, and so need their numbers.
-        meanings = [self._meaning(part, letter) for part, letter in self._letters.items()]
+        for place, (part, letter) in enumerate(self._letters.items()):
+            if isinstance(part, Symbol):
+                meanings[place] = self._meaning(part, letter)
         if not meanings:
             return text
         has_cases = any("; " in meaning for meaning in meanings)
