@@ -63,11 +63,11 @@ SAID = {  # the line, its measure and effect, and what a person would say of it
         {"unit": "yes_no", "effect": "penalty"}, "không: trừ 1,5 điểm", "no: minus 1.5 points",
     ),
     "core.exceed_points, with: {target: 80, per: 5, each: 1, better: higher, steps_of: part}, from: {actual: x}": (
-        {"effect": "bonus"}, "trên 80% thì cứ thêm 5 điểm phần trăm cộng 1 điểm, phần lẻ tính theo tỷ lệ",
+        {"effect": "bonus"}, "với phần vượt quá 80%, cứ 5 điểm phần trăm thì cộng 1 điểm, phần lẻ tính theo tỷ lệ",
         "plus 1 point for each 5 percentage points above 80 %, a part of a step counting in proportion",
     ),
     "core.exceed_relative, with: {target: 20, per: 3, each: 1, better: lower, steps_of: whole}, from: {actual: x}": (
-        {"effect": "bonus"}, "dưới 20% thì cứ giảm 3% của mức đó cộng 1 điểm, phần lẻ không tính",
+        {"effect": "bonus"}, "với phần thấp hơn 20%, cứ 3% của mức đó thì cộng 1 điểm, phần lẻ không tính",
         "plus 1 point for each 3 % of that mark below 20 %, a part of a step counting for nothing",
     ),
     "core.graded, with: {step: 0.5}, from: {given: x}": (

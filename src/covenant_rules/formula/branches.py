@@ -16,6 +16,7 @@ from covenant_rules.formula.clauses import (
     Case,
     Cases,
     Clause,
+    Limit,
     clauses_in,
     first_of,
     limited,
@@ -149,7 +150,10 @@ def _cases_under(case: Case, formula: Node, *, is_inner: bool) -> Iterator[Case]
         yield case
         return
     clause = branches(formula, is_inner=True)
-    if not any(isinstance(inner, Cases) for inner in clauses_in(clause)):
+    is_limited_twice = isinstance(clause, Limit) and isinstance(clause.clause, Limit)
+    if is_limited_twice:  # its outer limit would seem to hold for the other cases too
+        yield case
+    elif not any(isinstance(inner, Cases) for inner in clauses_in(clause)):
         yield evolve(case, clause=clause)
     elif isinstance(clause, Cases) and len(clause.cases) <= MOST_INNER_CASES:
         for inner in clause.cases:

@@ -140,7 +140,8 @@ class _GeneralTerms:
         yield self.say("sum", "" if is_summed else self.say("unless_combined"))
         if self._is_looked_at(Effect.BONUS) or self._is_looked_at(Effect.PENALTY):
             yield self.say("sides")
-        if any(node.weight != 1 for node in covenant.nodes.values()):
+        has_mean = any(parent.combine is Combine.MEAN for parent in parents)
+        if has_mean or any(node.weight != 1 for node in covenant.nodes.values()):
             yield self.say("weights")
         yield self.say("no_other_limits")
         if any(len(own) > 1 for own in self.caps):

@@ -60,7 +60,7 @@ class FigureNames:
             return self._ratio(making, names)
         if making.kind == "days" and sorted(making.numbers) == [-1, 1]:
             later_first = names if making.numbers[0] > 0 else names[::-1]
-            return self._say("days", self._say("days_between", *later_first))
+            return self._say("days_late", *later_first)
         if making.kind == "sum" and min(making.numbers) < 0:
             return self._say("difference", self._weighted(names, making.numbers))
         if making.kind in ("sum", "days"):

@@ -14,6 +14,7 @@ from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.table import Band
 from covenant_rules.formula.tree import Constant
 from covenant_rules.model.terms import ALWAYS, NO_MAXIMUM, Combine
+from covenant_rules.scoring.statement.arithmetic import listed
 from covenant_rules.scoring.statement.figure_methods import (
     figure_texts,
     open_settings,
@@ -194,6 +195,14 @@ class Method:
         terms = terms_text(
             line, open_settings(line, self.covenant, self.language, self.targets), self.language
         )
+        rule = self._clause(line)
+        if terms and rule.figures and (rule.subject is None or len(rule.figures) > 1):
+            # An author's words need not say which of the covenant's figures they are about.
+            names = FigureNames(self.covenant, self.language)
+            figures = listed(
+                [names.name(source) for source in rule.figures.values()], self.language
+            )
+            terms = self._say("on_figures", terms, figures)
         if terms and line.rule.takes_points:
             terms = self._say("terms", terms, format_number(line.points, self.language))
         if terms and line.effect is not Effect.AWARD:
