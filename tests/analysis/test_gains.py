@@ -397,7 +397,7 @@ def test_a_figure_that_gains_only_with_another_is_not_said_to_be_at_its_best(tmp
 @pytest.mark.parametrize(
     ("limits", "cap", "reason"),
     [
-        ("{}", ", at_most: 0.5", "what exceeds the cap of “1.1. One (line 2, bonus)” does not count"),
+        ("{}", ", at_most: 0.5", "the bonus for it in criterion 1.1 is at most 0.5 points"),
         ("{bonus: 0.5}", "", "bonus above the cap of criterion 1.1 does not count"),
         ("{ceiling: 5.5}", "", "points above the ceiling of criterion 1.1 do not count"),
     ],

@@ -4,6 +4,7 @@ import random
 import re
 from datetime import date
 from fractions import Fraction
+from types import SimpleNamespace
 from typing import Annotated
 
 import pytest
@@ -15,7 +16,7 @@ from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.requirements import Requirement, requirement_of
 from covenant_rules.scoring.statement.rows import statement
 from covenant_rules.testing import told_checks
-from covenant_rules.testing.subject import subject
+from covenant_rules.testing.subject import LAST_CHECK, subject
 
 Count = Annotated[Number, Quantity("count", low=0, high=1000)]
 FITNESS = {
@@ -259,16 +260,19 @@ def test_the_kit_finds_an_account_without_a_reason(monkeypatch):
     assert "does not say what was missed" in next(told_checks.told(subject("core"), ready))
 
 
+@pytest.mark.parametrize("committed", [{}, {LAST_CHECK: "K18"}])
 @pytest.mark.parametrize(("returned", "is_true"), [(93, True), (92, False), (1001, False)])
-def test_the_kit_follows_the_advice_of_an_account(returned, is_true, monkeypatch):
+def test_the_kit_follows_the_advice_of_an_account_from_the_next_commit(returned, is_true, committed, monkeypatch):
     registry = library()
     advice = Requirement({"library.returned": Fraction(returned), "library.lost": Fraction(3)}, Fraction(10), None)
     monkeypatch.setattr(told_checks, "registry_with", lambda _: registry)
     monkeypatch.setattr(told_checks, "requirement_of", lambda *_: advice)
 
-    failures = list(told_checks.told(subject("core"), registry.ready("library.standard")))
+    plugin = SimpleNamespace(name="library", committed=committed)
 
-    assert failures == ([] if is_true else ["case 1 does not earn more with the figures that its account asks for"])
+    failures = list(told_checks.told(plugin, registry.ready("library.standard")))
+
+    assert failures == ([] if is_true or not committed else ["case 1 does not earn more with the figures that its account asks for"])
 
 
 @pytest.mark.slow

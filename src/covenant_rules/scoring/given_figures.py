@@ -130,7 +130,17 @@ def _divisors(line: Line, standards: frozenset[str]) -> set[str]:
             divisors = _measures(node.args[1])
             if _measures(node.args[0]) - divisors - standards:
                 wholes |= divisors
+        elif isinstance(node, Apply) and node.op in _COMPARISONS:
+            # `100 * done < 93 * due` is a per cent of `due`, written without a division.
+            for part, whole in (node.args, node.args[::-1]):
+                is_per_cent = _is_hundredfold(part) and not _is_hundredfold(whole)
+                if is_per_cent and _measures(part) - _measures(whole) - standards:
+                    wholes |= _measures(whole)
     return wholes
+
+
+def _is_hundredfold(node: Node) -> bool:
+    return isinstance(node, Apply) and node.op is Op.MULTIPLY and tree.constant(100) in node.args
 
 
 def _parts_and_wholes(line: Line, covenant: Covenant) -> Iterator[tuple[str, str]]:

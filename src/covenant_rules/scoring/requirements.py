@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from functools import cached_property
+from itertools import pairwise
 from operator import itemgetter
 
 from attrs import frozen
@@ -27,11 +28,24 @@ MOST_COMPARED = 200
 
 @frozen
 class Requirement:
-    """The *values* of measures that together give a criterion more *points*, in one period or in the year."""
+    """The *values* of measures that together give a criterion more *points*, in one period or in the year.
+
+    Attributes:
+        is_rounded_up: whether rounding adds to what the values earn.
+        has_alternative: whether other figures could give the points too.
+    """
 
     values: Mapping[str, Fraction]
     points: Fraction
     period: str | None
+    is_rounded_up: bool = False
+    has_alternative: bool = False
+
+
+def period_points(criterion: Criterion, evidence: UnitEvidence) -> dict[str | None, Fraction]:
+    """Return the points of *criterion* in each period in which they are known."""
+    search = _searches(evidence.covenant, frozenset(evidence.report.stated))[criterion.id]
+    return search.period_points(evidence)
 
 
 def requirement_of(criterion: Criterion, evidence: UnitEvidence) -> Requirement | None:
@@ -52,7 +66,44 @@ def requirement_of(criterion: Criterion, evidence: UnitEvidence) -> Requirement 
     if moved is None or not _gains_overall(bench, moved):
         return None
     values = {name: moved.changes[name] for name in bench.measures if name in moved.changes}
-    return Requirement(values, moved.points, periods[0])
+    has_alternative = len(values) == 1 and _has_alternative(bench, levers, moved, criterion)
+    is_rounded_up = _is_rounded_up(moved, criterion)
+    return Requirement(values, moved.points, periods[0], is_rounded_up, has_alternative)
+
+
+def _has_alternative(
+    bench: Bench, levers: Sequence[Lever], moved: Bench, criterion: Criterion
+) -> bool:
+    """Say whether a figure that is not *moved* earns as much, or may stand in for one that is, in the same line."""
+    changed = {name.partition("@")[0] for name in moved.changes}
+    lines = [line for line in criterion.lines if changed.intersection(line.measures)]
+    partners = {measure for line in lines for measure in line.measures}
+    for lever in levers:
+        if lever.measure not in moved.changes:
+            most = lever.most()
+            is_partner = lever.measure.partition("@")[0] in partners
+            if most >= moved.points or (is_partner and most > bench.points):
+                return True
+    # These are never tried, so nothing is claimed against them.
+    return any(bench.moves_others(name) and not bench.is_given(name) for name in bench.measures)
+
+
+def _is_rounded_up(bench: Bench, criterion: Criterion) -> bool:
+    """Say whether rounding raises the points of *criterion*, or of one of its award lines."""
+    steps = bench.frame.compiled.formula.steps
+    ways = [("line", line.id) for line in criterion.lines if line.effect == "award"]
+    for way in (*ways, ("node", criterion.id)):
+        for before, step in pairwise(steps.get(way, ())):
+            places = [bench.frame.places.get(one.points) for one in (before, step)]
+            exact, rounded = (None if place is None else bench.numbers[place] for place in places)
+            if (
+                step.kind == "rounding"
+                and exact
+                and rounded
+                and Fraction(*rounded) > Fraction(*exact)
+            ):
+                return True
+    return False
 
 
 def _best_change(bench: Bench, levers: Sequence[Lever], standard: Fraction) -> Bench | None:
@@ -115,11 +166,15 @@ class _CriterionSearch:
         periods = [one for one in self._periods if self._criterion in derived.get(one, ())]
         if len(self._periods) == 1:
             return periods
-        numbers = Evaluation(self._points, evidence).numbers(slice(None))
-        known = zip(self._periods, numbers, strict=True)
-        points = {period: Fraction(*number) for period, number in known if number}
+        points = self.period_points(evidence)
         short = [one for one in periods if one in points and points[one] < self._criterion.points]
         return sorted(short, key=points.__getitem__)
+
+    def period_points(self, evidence: UnitEvidence) -> dict[str | None, Fraction]:
+        """Return the points of each period in which they are known."""
+        numbers = Evaluation(self._points, evidence).numbers(slice(None))
+        known = zip(self._periods, numbers, strict=True)
+        return {period: Fraction(*number) for period, number in known if number}
 
     def frame(self, period: str | None) -> Frame:
         """Return the frame of the criterion's points in *period*."""

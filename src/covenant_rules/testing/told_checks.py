@@ -20,7 +20,7 @@ from covenant_rules.rules.ready import Kind, Ready
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.requirements import Requirement, requirement_of
 from covenant_rules.scoring.statement.computed_figures import applications_in
-from covenant_rules.testing.subject import Subject, registry_with
+from covenant_rules.testing.subject import LAST_CHECK, Subject, registry_with
 from covenant_rules.testing.worked_cases import COVENANT, UNIT, Case, points_of, row_of
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Language, exact_text
@@ -42,7 +42,9 @@ def told(subject: Subject, ready: Ready) -> Iterator[str]:
         requirement = requirement_of(criterion, evidence_of(bloc, card.stage).of(UNIT))
         if requirement is not None:
             reload = partial(_load_case, subject, ready, ready.cases[number - 1])
-            if not _is_borne_out(requirement, points, bloc, reload):
+            # The kit of 0.4.0 did not ask this, so it binds from the plugin's next `--commit`.
+            is_bound = LAST_CHECK in subject.committed
+            if is_bound and not _is_borne_out(requirement, points, bloc, reload):
                 yield f"case {number} does not earn more with the figures that its account asks for"
         elif _needs_terms(bloc.covenant):
             yield f"the account of case {number} does not say what was missed; give its rule `terms`"

@@ -9,7 +9,6 @@ from covenant_rules.files.office import BLANK_OFFICE, Body, Office
 from covenant_rules.output.docx.ranking import ranking_values
 from covenant_rules.output.docx.tables import Row, table
 from covenant_rules.output.docx.year import Year
-from covenant_rules.output.wording.standings import MAX_NOTED
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.scoring.statement.numbers import format_share
 from covenant_rules.text.language import Language
@@ -29,10 +28,6 @@ def write_minutes(year: Year) -> bytes:
         member = year.member(registration.unit)
         person = ", ".join(text.in_(year.language) for text in (member.name, member.title) if text)
         rows.append(Row([str(number), year.names[registration.unit], person]))
-    classes = year.decisions("class")
-    for unit, name in year.classes.items():
-        if unit in year.standings and (name is None or len(year.standings) <= MAX_NOTED):
-            classes += [f"{year.names[unit]}: {reason}" for reason in year.class_reasons(unit)]
     return year.write(
         "bien-ban",
         attendance=table(
@@ -40,7 +35,7 @@ def write_minutes(year: Year) -> bytes:
         ),
         council=year.body is Body.COUNCIL and not year.office.members,
         ballots=[*_ballots(year), *year.decisions("election")],
-        classes=classes,
+        classes=year.decisions("class"),
         awards=year.decisions("award"),
         **year.signatures(MAX_UNDER_TEXT),
         **ranking_values(year),

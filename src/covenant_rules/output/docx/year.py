@@ -9,20 +9,20 @@ from functools import cached_property
 from attrs import field, frozen
 
 from covenant_rules.awards.conclude import Conclusions, conclude
+from covenant_rules.awards.evaluate import State
 from covenant_rules.compiled.bloc import Registration
 from covenant_rules.files.office import BLANK_OFFICE, Body, Member, Office
 from covenant_rules.model.policy import AwardRule, ClassRule
 from covenant_rules.output.docx.tables import MAX_KEPT_TOGETHER, Row, signature_grid, table
 from covenant_rules.output.docx.template_builder import default_template
 from covenant_rules.output.docx.template_renderer import fill_template
-from covenant_rules.output.wording.awards import receivers
+from covenant_rules.output.wording.awards import receivers, share_remark
 from covenant_rules.output.wording.grounds import Grounds
 from covenant_rules.output.wording.letterhead import body_of, letterhead, text_or
-from covenant_rules.output.wording.standings import check_code, total_text
+from covenant_rules.output.wording.standings import MAX_NOTED, check_code, total_text
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.scoring.statement.phrases import upper_first
-from covenant_rules.scoring.statement.titles import status_reason
-from covenant_rules.text.language import Language, Text, say
+from covenant_rules.text.language import Language, say
 from covenant_rules.text.stages import stage_name
 
 HALF_YEAR = ("half_year", "half-year")
@@ -136,37 +136,36 @@ class Year:
                     else rule.title.in_(self.language)
                 )
                 lines.append(f"{title}: {'; '.join(given) or self.say('nobody')}")
-        return lines
+            if kind != "class" and len(self.standings) <= MAX_NOTED:
+                lines += self._passed_over(rule)
+        return [*lines, *self._remarks(kind)]
+
+    def _passed_over(self, rule: ClassRule | AwardRule) -> Iterator[str]:
+        """Yield who withdrew from an award, or meets its conditions and loses it to no rival."""
+        for verdict in self.grounds.conclusions.verdicts:
+            if (verdict.sort, verdict.name) == (rule.sort, rule.id) and verdict.who in self.names:
+                cause = self.grounds.passed_over(verdict)
+                if cause is not None:
+                    yield self.say("passed_over", self.names[verdict.who], rule.title, cause)
+
+    def _remarks(self, kind: str) -> Iterator[str]:
+        """Yield the reasons of unexpected classes, or the shares that the awards do not meet."""
+        if self.conclusions is None:
+            return
+        if kind == "class":
+            for unit, name in self.classes.items():
+                if unit in self.standings and (name is None or len(self.standings) <= MAX_NOTED):
+                    yield from (f"{self.names[unit]}: {text}" for text in self.class_reasons(unit))
+        elif kind == "award" and self.whole is None:  # a share is about all blocs together
+            for share in self.conclusions.shares:
+                if share.state is State.REFUSED:
+                    yield share_remark(share).in_(self.language)
 
     def class_reasons(self, unit: str) -> list[str]:
         """Return why a unit has no class, or not the one that its points reach."""
         if self.conclusions is None:
             return []
-        policy = self.conclusions.policy
-        card = self.standings[unit].card
-        because = status_reason(card)
-        if not card.is_classified and because is not None:
-            return [because.in_(self.language)]
-        total = (card.total if policy.rounded else card.unrounded).exact
-        reasons = []
-        for rule in policy.classes:
-            if total is not None and rule.points.holds(total) and rule.id != self.classes[unit]:
-                verdict = self.conclusions.verdict(rule.id, unit)
-                if self.grounds.is_below_own_class(verdict):
-                    continue
-                unmet = [reason for reason in verdict.reasons if reason.state is verdict.state]
-                bars = {bar.title for bar in policy.unclassified}
-                barring = [
-                    reason.says.in_(self.language) for reason in unmet if reason.says in bars
-                ]
-                if barring:
-                    return [self.say(f"unrated_{verdict.state}", "; ".join(barring))]
-                causes = [self.grounds.obstacle(reason) for reason in unmet]
-                if causes:
-                    reasons.append(
-                        self.say(f"class_{verdict.state}", rule.title, Text.joined("; ", causes))
-                    )
-        return reasons
+        return [reason.in_(self.language) for reason in self.grounds.class_reasons(unit)]
 
     def registered_awards(self) -> Iterator[tuple[str, list[str]]]:
         """Yield each award that somebody of this bloc registered for, with their names."""

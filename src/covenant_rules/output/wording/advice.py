@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
 from functools import partial
@@ -58,11 +59,38 @@ def gains_section(found: Gains, card: Scorecard) -> Section:
     """Return what each measure would bring the unit of *card*."""
     if found.printed is None:
         return Section(_say("gains"), (_pending(card),))
-    lines = [_gain(card.filled, gain, found.printed) for gain in found.gains]
+    # A gain that the total does not show is left out where a line says more about its figure.
+    answers = Counter(gain.measure for gain in found.gains)
+    answers.update(stopped.measure for stopped in found.stopped)
+    lines = [
+        _gain(card.filled, gain, found.printed)
+        for gain in found.gains
+        if gain.printed or gain.exact >= 1 or answers[gain.measure] == 1
+    ]
     lines += [_stopped(one, card) for one in found.stopped]
     for measure, (title, why) in found.unproved.items():
-        lines.append(_say("unproved", _named(card.filled, measure, title), _say(f"unproved_{why}")))
+        lines.append(
+            _say("unproved", _named(card.filled, measure, title), _doubt(card, measure, why))
+        )
     return Section(_say("gains"), tuple(lines) or (_say("none"),))
+
+
+def _doubt(card: Scorecard, measure: str, why: str) -> Text:
+    """Return why there is no advice; that no points were lost by a figure says more than a search in vain."""
+    name = measure.partition("@")[0]
+    criteria = [
+        criterion
+        for criterion in card.filled.criteria
+        if any(name in line.measures for line in criterion.lines)
+    ]
+    is_full = all(
+        0 < criterion.points <= (card.criteria[criterion.id].points.exact or 0)
+        for criterion in criteria
+    )
+    if criteria and is_full and why in ("direction", "grain", "compared", "veto"):
+        names = node_names(card.filled, (criterion.id for criterion in criteria))
+        return _say("unproved_full", names)
+    return _say(f"unproved_{why}")
 
 
 def goal_section(found: Seeking, bloc: Bloc) -> Section:
@@ -184,6 +212,11 @@ def _stopped(stopped: Stopped, card: Scorecard) -> Text:
         reason = word(f"caps.{stopped.kind}_stops").filled(where)
     else:
         reason = _say(key if key in words("advice") else "stop_other", where)
+    for criterion in card.filled.criteria if stopped.kind == "cap" else ():
+        for line in criterion.lines:
+            if line.id == stopped.node and line.effect == "bonus" and line.at_most is not None:
+                where = node_names(card.filled, [criterion.id])
+                reason = _say("stop_bonus_cap", where, _points(line.at_most))
     title = _named(card.filled, stopped.measure, stopped.title)
     return (
         _say("most", title, _points(stopped.most), reason)

@@ -10,12 +10,13 @@ from covenant_rules.awards.evaluate import State
 from covenant_rules.awards.reasons import POINTS_ABOVE
 from covenant_rules.awards.words import share_text
 from covenant_rules.output.wording.grounds import Grounds, names_of
+from covenant_rules.output.wording.standings import MAX_NOTED
 from covenant_rules.text.language import Language, Text, say, word
 from covenant_rules.text.stages import stage_name
 
 if TYPE_CHECKING:
     from covenant_rules.awards.conclude import Conclusions
-    from covenant_rules.awards.reasons import Verdict
+    from covenant_rules.awards.reasons import ShareFound, Verdict
     from covenant_rules.model.policy import AwardRule, ClassRule
 
 SIGNS: Mapping[State, str] = {State.GIVEN: "✓", State.REFUSED: "✗", State.OPEN: "?"}
@@ -35,12 +36,16 @@ def remarks(found: Conclusions) -> Iterator[Text]:
         units = Text.joined(", ", (names[unit] for unit in one.registered))
         title = policy.title(one.award)
         yield word("awards.conflict").filled(len(one.registered), title, one.places, units)
-    for share in found.shares:
-        needed = Text.each(partial(share_text, share.rule.non_leaders))
-        state = word(f"awards.share_{share.state}")
-        yield word("awards.share").filled(share.rule.title, share.part, share.whole, needed, state)
+    yield from map(share_remark, found.shares)
     if policy.year.illustrative or any(one.illustrative for one in policy.year.ballots.values()):
         yield word("awards.illustrative")
+
+
+def share_remark(share: ShareFound) -> Text:
+    """Return a share as it came out, beside the one that is asked for."""
+    needed = Text.each(partial(share_text, share.rule.non_leaders))
+    state = word(f"awards.share_{share.state}")
+    return word("awards.share").filled(share.rule.title, share.part, share.whole, needed, state)
 
 
 def lines(found: Conclusions, language: Language) -> list[str]:
@@ -81,6 +86,8 @@ def _lines(found: Conclusions, language: Language) -> Iterator[str]:
             missing = word("awards.open" if unit in undecided else "awards.none")
             title = missing if name is None else policy.title(name)
             yield f"  {names[unit].in_(language)}: {title.in_(language)}"
+            if len(found.standings) <= MAX_NOTED and unit in found.standings:
+                yield from (f"    - {text.in_(language)}" for text in grounds.class_reasons(unit))
     yield from (remark.in_(language) for remark in remarks(found))
 
 
@@ -97,6 +104,10 @@ def _award(
     for one in given:
         yield f"  {title}: {names[one.who].in_(language)}"
         yield from (f"    - {text.in_(language)}" for text in grounds.of(one).values())
+    for one in mine if len(found.standings) <= MAX_NOTED else ():
+        cause = grounds.passed_over(one)
+        if cause is not None:
+            yield f"    {say('minutes.passed_over', language, names[one.who], title, cause)}"
     for one in undecided:
         asked = grounds.awaited(one).in_(language)
         yield f"    ? {names[one.who].in_(language)}: {say('awards.open', language)} ({asked})"

@@ -27,8 +27,9 @@ from covenant_rules.awards.reasons import POINTS_ABOVE
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.formula.interval import Interval
 from covenant_rules.model.conditions import Marked
+from covenant_rules.output.wording.standings import vetoes_text
 from covenant_rules.scoring.statement.numbers import format_figure, format_points, rounded_beside
-from covenant_rules.scoring.statement.titles import printed_number, status_reason
+from covenant_rules.scoring.statement.titles import line_titles, printed_number, status_reason
 from covenant_rules.text.language import Language, Text, decimal_places, id_of, word
 
 if TYPE_CHECKING:
@@ -37,6 +38,16 @@ if TYPE_CHECKING:
     from covenant_rules.awards.reasons import Reason, Verdict
 
 MAX_ORIGINS = 3
+_VETOES = ("awards.vetoed", "awards.not_vetoed")
+_DEPARTURES = ("awards.withdrawn", "awards.disqualified")
+_PLACES_LOST = ("awards.equal_none", "awards.no_place", "awards.gives_way")
+# What is the case where a condition fails for want of any fact.
+_LACKS = {
+    "awards.asks_rank": "awards.no_rank",
+    "awards.running": "awards.never_held",
+    "awards.within": "awards.never_held",
+    "awards.times_within": "awards.never_held",
+}
 
 
 def names_of(conclusions: Conclusions) -> dict[str, Text]:
@@ -69,10 +80,10 @@ class Grounds:
     @cached_property
     def quoted_titles(self) -> Mapping[str, Text]:
         """What stands for the id of a veto line or of a linked group."""
-        lines = self.conclusions.standings.covenant.lines
+        covenant = self.conclusions.standings.covenant
         titles: dict[str, Text] = {
-            line.id: Text.same("“{}”").filled(line.title)
-            for line in lines
+            line.id: line_titles(covenant, [line.id])
+            for line in covenant.lines
             if line.effect is Effect.VETO
         }
         if self.defines_groups:
@@ -104,6 +115,65 @@ class Grounds:
             return True
         return any(reason.phrase == POINTS_ABOVE for reason in verdict.reasons)
 
+    def class_reasons(self, unit: str) -> list[Text]:
+        """Return why a unit has no class, or not the one that its points reach, and any veto against it."""
+        policy = self.conclusions.policy
+        card = self.conclusions.standings[unit].card
+        because = status_reason(card)
+        if not card.is_classified and because is not None:
+            return [because]
+        total = (card.total if policy.rounded else card.unrounded).exact
+        reasons = []
+        for rule in policy.classes:
+            if total is not None and rule.points.holds(total) and rule.id != self.classes[unit]:
+                verdict = self.conclusions.verdict(rule.id, unit)
+                if self.is_below_own_class(verdict):
+                    continue
+                unmet = [reason for reason in verdict.reasons if reason.state is verdict.state]
+                bars = {bar.title for bar in policy.unclassified}
+                barring = [reason.says for reason in unmet if reason.says in bars]
+                if barring:
+                    sentence = word(f"minutes.unrated_{verdict.state}")
+                    return [sentence.filled(Text.joined("; ", barring))]
+                if unmet:
+                    causes = Text.joined("; ", map(self.obstacle, unmet))
+                    sentence = word(f"minutes.class_{verdict.state}")
+                    reasons.append(sentence.filled(rule.title, causes))
+        veto = self._veto(unit)
+        return reasons if veto is None else [veto]
+
+    def _veto(self, unit: str) -> Text | None:
+        """Return what a veto does to a unit, with the facts that bring it; None where none surely strikes."""
+        policy = self.conclusions.policy
+        rules = policy.classes or [rule for rule in policy.awards if not rule.to_people]
+        if not rules:
+            return None
+        for reason in self.conclusions.verdict(rules[0].id, unit).reasons:
+            if _key_of(reason) in _VETOES and reason.state is not State.OPEN and reason.facts:
+                causes = Text.joined("; ", (self._cause(fact, reason) for fact in reason.facts))
+                own_class = self.classes[unit]
+                if own_class is not None:
+                    return word("minutes.vetoed_into").filled(policy.title(own_class), causes)
+                key = "vetoed_unrated" if policy.classes and policy.vetoed is None else "vetoed"
+                return word(f"minutes.{key}").filled(causes)
+        return None
+
+    def _cause(self, fact: Fact, reason: Reason) -> Text:
+        """Return a fact that brings a veto."""
+        if fact.what != "struck":
+            return self._fact(fact, reason)
+        standings = self.conclusions.standings
+        return vetoes_text(standings, standings[fact.who].card, [fact.name])
+
+    def passed_over(self, verdict: Verdict) -> Text | None:
+        """Return why an award is refused although neither its conditions nor a rival are the cause."""
+        if verdict.state is not State.REFUSED:
+            return None
+        for reason in verdict.blockers:
+            if _key_of(reason) in (*_DEPARTURES, *_PLACES_LOST):
+                return self.titled(reason.phrase)
+        return None
+
     def titled(self, part: Part) -> Text:
         """Return *part* with names and titles in place of ids."""
         return _TitledWording(self).text(part)
@@ -112,11 +182,18 @@ class Grounds:
         """Return what a reason asks for."""
         for fact in reason.facts:
             if fact.phrase == reason.phrase:
-                return self._fact(fact, reason)
+                text = self._fact(fact, reason)
+                # A cross beside the bare fact would seem to deny it.
+                return word("awards.barred_by").filled(text) if _is_bar(reason) else text
+        rival = _rival_award(reason)
+        if rival is not None:
+            return word("awards.not_with").filled(self.titled(rival))
         return self.titled(reason.phrase)
 
     def change(self, reason: Reason) -> Text:
         """Return what would change a reason that is not met."""
+        if reason.state is State.REFUSED and _rival_award(reason) is not None:
+            return word("awards.has_other")
         return self.titled(reason.remedy or reason.phrase)
 
     def obstacle(self, reason: Reason) -> Text:
@@ -131,7 +208,7 @@ class Grounds:
         is_met = reason.state is State.GIVEN
         if origins and not is_met and all(fact.what == "group" for fact in reason.facts):
             return word("sentences.bound_by").filled(Text.joined("; ", origins))
-        if self.facts_of(reason) is None:
+        if not reason.facts or self.facts_of(reason) is None:
             return asked
         facts = self._facts(reason, subject=_subject_of(reason.phrase))
         return word("minutes.in_fact").filled(asked, facts)
@@ -151,6 +228,10 @@ class Grounds:
     def facts_of(self, reason: Reason) -> Text | None:
         """Return the facts behind a reason with their sources; None where they say no more than it does."""
         facts = self._facts(reason)
+        if not reason.facts and reason.state is State.REFUSED and _key_of(reason) in _LACKS:
+            return word(_LACKS[_key_of(reason)])
+        if _is_bar(reason) and not reason.facts[0].source:
+            return None
         if not reason.facts or facts == self.reason(reason):
             return None
         return facts
@@ -177,12 +258,32 @@ class Grounds:
         result = self.conclusions.standings.get(fact.who)
         if result is not None and fact.phrase == result.card.because:
             return status_reason(result.card) or fact.says
+        if fact.what == "struck" and fact.value.low:
+            return word("awards.struck").filled(self._cause(fact, reason))
         bands = [part.band for part in parts_of(reason.phrase) if isinstance(part, Limits)]
         limits = tuple(limit for band in bands for limit in band.limits)
         text = _TitledWording(self, limits, subject).text(fact.phrase)
         if fact.what in ("class", "award") and fact.value.exact is None:
             return word("awards.may_yet").filled(text)
         return text
+
+
+def _key_of(reason: Reason) -> str:
+    return reason.phrase.key if isinstance(reason.phrase, Phrase) else ""
+
+
+def _is_bar(reason: Reason) -> bool:
+    """Say whether *reason* is a fact that rules somebody out, and no condition."""
+    is_on_record = any(fact.what in ("barred", "unclassified") for fact in reason.facts)
+    return is_on_record and reason.state is State.REFUSED
+
+
+def _rival_award(reason: Reason) -> Part | None:
+    """Return the awards that *reason* asks somebody not to get."""
+    match reason.phrase:
+        case Phrase("awards.not", (Phrase("awards.asks_award", (awards,)),)):
+            return awards
+    return None
 
 
 def _subject_of(part: Part) -> Part | None:

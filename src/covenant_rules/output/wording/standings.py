@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from fractions import Fraction
+from functools import partial
 from hashlib import sha256
 from typing import TYPE_CHECKING
 
 from covenant_rules.formula.interval import Interval
+from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.gaps import awaited
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.standing import Standings
@@ -86,7 +88,7 @@ def notes(standings: Standings, *, with_advice: bool = False) -> Iterator[Text]:
     for result in standings:
         if with_advice and result.status is Status.PENDING and pending <= MAX_NOTED:
             yield word("standings.pending").filled(result.title, len(result.card.missing))
-        yield from _note(result.card)
+        yield from _note(standings, result.card)
     if any(result.position.broken_by for result in standings):
         from covenant_rules.output.wording.ties import broken_ties  # noqa: PLC0415  (commands start sooner)
 
@@ -124,8 +126,17 @@ def check_code(standings: Standings) -> str:
     return sha256(" ".join(parts).encode()).hexdigest()[:12]
 
 
-def _note(card: Scorecard) -> Iterator[Text]:
+def vetoes_text(standings: Standings, card: Scorecard, lines: Iterable[str]) -> Text:
+    """Return the veto *lines* that strike the unit of *card*, with its figures."""
+    from covenant_rules.scoring.statement.line_workings import veto_text  # noqa: PLC0415  (commands start sooner)
+
+    evidence = evidence_of(standings.bloc, card.stage).of(card.unit)
+    texts = (Text.each(partial(veto_text, line, evidence)) for line in lines)
+    return Text.joined(", ", dict.fromkeys(texts))
+
+
+def _note(standings: Standings, card: Scorecard) -> Iterator[Text]:
     if card.because is not None:
         yield word(f"standings.{card.status}").filled(card.title, status_reason(card))
     if card.vetoes:
-        yield word("standings.veto").filled(card.title, line_titles(card.filled, card.vetoes))
+        yield word("standings.veto").filled(card.title, vetoes_text(standings, card, card.vetoes))

@@ -61,9 +61,9 @@ class FigureNames:
             later_first = names if making.numbers[0] > 0 else names[::-1]
             return self._say("days", self._say("days_between", *later_first))
         if making.kind == "sum" and min(making.numbers) < 0:
-            return self._say("difference", self._weighted(names, making.numbers))
+            return self._say("difference", self.weighted(names, making.numbers))
         if making.kind in ("sum", "days"):
-            return self._say(making.kind, self._weighted(names, making.numbers))
+            return self._say(making.kind, self.weighted(names, making.numbers))
         if making.kind.startswith("jury_"):
             return self._jury(source, making.kind, names)
         return self._say(_LISTS.get(making.kind, making.kind), listed(names, self.language))
@@ -103,7 +103,8 @@ class FigureNames:
             return text
         return self._say("if_zero", text, format_figure(making.numbers[0], PERCENT, self.language))
 
-    def _weighted(self, names: list[str], weights: Iterable[Fraction]) -> str:
+    def weighted(self, names: list[str], weights: Iterable[Fraction]) -> str:
+        """Return the sum of *names*, each times its weight."""
         text = ""
         for name, weight in zip(names, weights, strict=True):
             factor = format_number(abs(weight), self.language, exactly=True)

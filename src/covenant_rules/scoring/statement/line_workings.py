@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from fractions import Fraction
 from functools import partial
 
@@ -16,9 +16,10 @@ from covenant_rules.formula.rounding import round_exact
 from covenant_rules.formula.tree import Apply, Constant, Node, Symbol
 from covenant_rules.model.terms import Rounding
 from covenant_rules.scoring.evidence import ON, UnitEvidence
+from covenant_rules.scoring.statement.clause_words import amount_text
 from covenant_rules.scoring.statement.computed_figures import applications_in
 from covenant_rules.scoring.statement.figure_methods import terms_text
-from covenant_rules.scoring.statement.figure_names import FigureNames, bloc_name
+from covenant_rules.scoring.statement.figure_names import FigureNames, bloc_name, computed_under
 from covenant_rules.scoring.statement.indicators import Basis
 from covenant_rules.scoring.statement.line_clauses import GRADED, LineClause, clause_in
 from covenant_rules.scoring.statement.methods import Method
@@ -30,8 +31,9 @@ from covenant_rules.scoring.statement.numbers import (
     rounded_beside,
 )
 from covenant_rules.scoring.statement.outcomes import reading_of, value_at
+from covenant_rules.scoring.statement.titles import line_titles, with_period
 from covenant_rules.scoring.statement.workings import Working
-from covenant_rules.text.language import Language, say
+from covenant_rules.text.language import Language, Text, decimal_places, say
 
 MET_OR_MISSED = 2  # cases
 
@@ -48,12 +50,20 @@ def workings_of(
         text = _working(line, evidence, period, language, figure.source.quantity)
         if text:
             yield f"{say('clauses.working_value', language, figure.title)}: {text}."
+    yield from _hidden_sums(lines, evidence, period, language)
+    bonuses = [line for line in lines if line.effect is Effect.BONUS]
+    has_no_bonus = all(value_at(line.formula, evidence, period) == 0 for line in bonuses)
+    nothing = f": {amount_text(Fraction(0), Effect.BONUS, language)}"
     missed = []
     for line in lines:
         text = _working(line, evidence, period, language, None)
-        if text:
+        if line.effect is Effect.BONUS and has_no_bonus and text.endswith(nothing):
+            # "Up to 100 %: 0 points" would be read as a cap.
+            heading = _heading("no_bonus", line, criterion, evidence, language)
+            yield say("clauses.working_case", language, heading, text.removesuffix(nothing))
+        elif text:
             gate = Method(criterion, covenant, language).gate(line)
-            heading = _heading(line, criterion, evidence, language)
+            heading = _heading(line.effect, line, criterion, evidence, language)
             yield f"{heading}: {text} ({gate})." if gate else f"{heading}: {text}."
         points = value_at(line.formula, evidence, period)
         if line.effect is Effect.AWARD and points is not None and points < line.points:
@@ -69,14 +79,73 @@ def workings_of(
                 yield say("clauses.the_rule", language, terms)
 
 
+def veto_text(name: str, evidence: UnitEvidence, language: Language) -> str:
+    """Return a veto that strikes: its own title, or else the unit's figures and the case that they fall in."""
+    covenant = evidence.covenant
+    line = evidence.participation.lines.get(name)
+    titles = [criterion.title for criterion in covenant.criteria if line in criterion.lines]
+    texts = []
+    if line is not None and line.title in titles:
+        rule = clause_in(covenant, line)
+        names = FigureNames(covenant, language, in_full=False)
+        for period in evidence.participation.counting:
+            values = _values(rule, evidence, period)
+            if not values or not value_at(line.formula, evidence, period):
+                continue
+            figures = []
+            for symbol, source in rule.figures.items():
+                value = values[symbol]
+                if decimal_places(value) is None:
+                    value = rounded_beside(value, *rule.limits)
+                title = with_period(covenant, Text.same(names.name(source)), period or "")
+                figure = format_figure(value, symbol.quantity, language)
+                figures.append(f"{title.in_(language)}: {figure}")
+            text = ", ".join(figures)
+            case = _working(line, evidence, period, language, None)
+            texts.append(f"{text} ({case})" if case else text)
+    return "; ".join(texts) or line_titles(covenant, [name]).in_(language)
+
+
+def _hidden_sums(
+    lines: Sequence[Line], evidence: UnitEvidence, period: str | None, language: Language
+) -> Iterator[str]:
+    """Yield each sum behind *lines* that has weights, or whose value the results do not show."""
+    covenant = evidence.covenant
+    if not covenant.computed:
+        return
+    sources = [source for line in lines for source in line.sources.values()]
+    shown = {source.clamped for source in sources}
+    for figure in computed_under(sources, covenant):
+        making = figure.source.making
+        if making is None or making.kind != "sum":
+            continue
+        if set(making.numbers) == {1} and figure.source.clamped in shown:
+            continue
+        parts = [value_at(part.clamped, evidence, period) for part in making.parts]
+        known = [part for part in parts if part is not None]
+        value = value_at(figure.source.node, evidence, period)
+        if value is None or len(known) < len(parts):
+            continue
+        names = FigureNames(covenant, language, in_full=False)
+        terms = [
+            f"{names.name(source)} ({format_number(part, language, exactly=True)})"
+            for source, part in zip(making.parts, known, strict=True)
+        ]
+        heading = say("clauses.working_value", language, figure.title)
+        total = format_number(value, language, exactly=True)
+        yield f"{heading}: {names.weighted(terms, making.numbers)} = {total}."
+
+
 def _counts(line: Line, evidence: UnitEvidence, period: str | None) -> bool:
     is_waived = evidence.of_symbol(Role.WAIVED, (at_period(line.id, period),)) == ON
     return evidence.participation.in_force(line.valid) and not is_waived
 
 
-def _heading(line: Line, criterion: Criterion, evidence: UnitEvidence, language: Language) -> str:
+def _heading(
+    kind: str, line: Line, criterion: Criterion, evidence: UnitEvidence, language: Language
+) -> str:
     """Return what a working is of; it names its figure where the criterion has several."""
-    heading = say(f"clauses.working_{line.effect}", language)
+    heading = say(f"clauses.working_{kind}", language)
     covenant = evidence.covenant
     rule = clause_in(covenant, line)
     figures = {source.node for other in criterion.lines for source in other.sources.values()}

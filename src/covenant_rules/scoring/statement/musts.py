@@ -25,8 +25,16 @@ def must_sentence(criterion: Criterion, evidence: UnitEvidence, language: Langua
     if points == criterion.points == 0:
         text = say("needs.for_no_loss", language, clauses)
     else:
-        key = "needs.for_points" if len(requirement.values) == 1 else "needs.for_points_together"
-        text = say(key, language, format_figure(points, POINTS, language), clauses)
+        if len(requirement.values) > 1:
+            key = "needs.for_points_together"
+        elif requirement.has_alternative:
+            key = "needs.one_way"
+        else:
+            key = "needs.for_points"
+        aim = format_figure(points, POINTS, language)
+        if requirement.is_rounded_up:
+            aim = say("needs.by_rounding", language, aim)
+        text = say(key, language, aim, clauses)
     for period in evidence.covenant.periods:
         if period.id == requirement.period:
             return f"{period.title.in_(language)}: {lower_first(text)}"

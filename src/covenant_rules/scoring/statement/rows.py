@@ -16,7 +16,12 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.model.terms import NotApplicable
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.periods import terms_of
-from covenant_rules.scoring.statement.numbers import MIN_DECIMALS, format_points, printed_points
+from covenant_rules.scoring.statement.numbers import (
+    MIN_DECIMALS,
+    format_number,
+    format_points,
+    printed_points,
+)
 from covenant_rules.scoring.statement.phrases import upper_first
 from covenant_rules.scoring.statement.sentences import Sentences
 from covenant_rules.scoring.statement.sums import balance
@@ -235,13 +240,20 @@ def _total(card: Scorecard, language: Language) -> StatementRow:
     if reason is not None:
         status = upper_first(say(f"standings.status_{card.status}", language))
         remarks.append(f"{status}: {reason.in_(language)}.")
-    periods = [
-        f"{term.title.in_(language)}: {format_points(printed_points(points, rounding), language)}"
-        for name, term in terms_of(card.filled).items()
-        if (points := card.periods.get(name)) is not None
-    ]
+    weights = {str(period.id): period.weight for period in card.filled.periods if period.weight}
+    periods = []
+    for name, term in terms_of(card.filled).items():
+        points = card.periods.get(name)
+        if points is None:
+            continue
+        total_text = format_points(printed_points(points, rounding), language)
+        text = f"{term.title.in_(language)}: {total_text}"
+        if name in weights and len(set(weights.values())) > 1:
+            weight = format_number(weights[name], language, exactly=True)
+            text = say("clauses.period_weight", language, text, weight)
+        periods.append(text)
     if periods:
-        remarks.append("; ".join(periods) + ".")
+        remarks.append(say("clauses.period_totals", language, "; ".join(periods)))
     if card.is_classified and any(earned.points.exact is None for earned in card.contents.values()):
         remarks.append(say("sentences.ranges", language))
     total = printed_points(card.total, rounding) if card.is_classified else None

@@ -123,6 +123,12 @@ class Sentences:
         if lines and max(map(len, lines)) <= MAX_RUN_ON:
             lines = ["; ".join(lines)]
         yield from (f"{line}." for line in lines)
+        total = self.card.criteria[criterion.id].points.exact
+        if total is not None and len(participation.counting) > 1:
+            from covenant_rules.scoring.statement.period_means import mean_working  # noqa: PLC0415  (commands start sooner)
+
+            if working := mean_working(criterion, total, evidence, self.language):
+                yield working
 
     def step(
         self, kind: str, node: Covenant | Content | Criterion, entries: Sequence[Entry]

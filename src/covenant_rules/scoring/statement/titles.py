@@ -127,6 +127,12 @@ def line_titles(covenant: Covenant, ids: Iterable[str]) -> Text:
     """Return the titles of lines, or of the slots that stand for them."""
     titles = {criterion.id: criterion.title for criterion in covenant.criteria}
     titles |= {line.id: line.title for line in covenant.lines}
+    for criterion in covenant.criteria:
+        for line in criterion.lines:
+            # The title of the criterion would blame figures that the veto does not look at.
+            if line.effect == "veto" and line.title == criterion.title and line.measures:
+                figures = (measure_title(covenant, measure) for measure in line.measures)
+                titles[line.id] = Text.joined("”, “", figures)
     quoted = (Text.same("“{}”").filled(titles.get(name, name)) for name in ids)
     return Text.joined(", ", dict.fromkeys(quoted))
 
