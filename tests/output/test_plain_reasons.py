@@ -5,7 +5,15 @@ from typing import Annotated
 
 import pytest
 from tests.support.one_criterion import covenant_of, scored
-from tests.support.small_covenants import COUNT, SHARE, banded, covenant, criterion, per_case, percentage
+from tests.support.small_covenants import (
+    COUNT,
+    SHARE,
+    banded,
+    covenant,
+    criterion,
+    per_case,
+    percentage,
+)
 
 import covenant_rules as cr
 from covenant_rules.analysis.gains import gains

@@ -83,7 +83,11 @@ def veto_text(name: str, evidence: UnitEvidence, language: Language) -> str:
     """Return a veto that strikes: its own title, or else the unit's figures and the case that they fall in."""
     covenant = evidence.covenant
     line = evidence.participation.lines.get(name)
-    titles = [criterion.title for criterion in covenant.criteria if line in criterion.lines]
+    titles = [
+        criterion.title
+        for criterion in covenant.criteria
+        if any(own is line for own in criterion.lines)
+    ]
     texts = []
     if line is not None and line.title in titles:
         rule = clause_in(covenant, line)
