@@ -56,6 +56,7 @@ OWN_RULES = (
     "points if done <= 10 else max(points - 1.5 * (done - 10), 0)",
     "points if done <= 10 else points * max(2 - done / 10, 0)",
     "points * bands(share, {'>= 95': 1, '80 ..< 95': 0.75, 'otherwise': 0})",
+    "points * ((0.9 if done < 5 else 0.6) if level == 'poor' else (0.8 if done < 7 else 0.5) if level == 'fair' else 0.4 if done < 9 else 0.1)",
     "points if 100 * done >= 90 * due else 0",
     "points if 100 * done > 20 * due else points / 2",
     "0 if 20 * due > 100 * done or hard else points",
@@ -248,6 +249,14 @@ def test_a_limit_that_only_the_tracer_put_in_is_not_printed():
     (text,) = Method(next(signed.criteria), signed, "en").texts()
 
     assert text == "Done: 10 or less: 10 points; more than 10: points = 10 − 1.5 × (the result − 10), at least 0 points"
+
+
+def test_the_level_of_a_last_branch_is_named():
+    covenants = [signed for signed, _ in usual_rules()]
+
+    texts = [Method(next(signed.criteria), signed, "en").listed() for signed in covenants]
+
+    assert any("is good and" in text for text in texts)
 
 
 EQUATION = re.compile(rf"((?:[\d()./]|−| [×/+−] )+) ([=≈]) ({NUMBER})")

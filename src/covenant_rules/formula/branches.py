@@ -25,11 +25,15 @@ from covenant_rules.formula.clauses import (
 from covenant_rules.formula.conditions import (
     ALWAYS,
     NEVER,
+    Condition,
+    InBand,
     Side,
     compared,
     condition_of,
+    holds,
     in_band,
     joined,
+    simple_parts,
 )
 from covenant_rules.formula.narrowing import as_written
 from covenant_rules.formula.ranges import range_of
@@ -134,13 +138,41 @@ def _is_held_figure(node: Node) -> bool:
 
 def _ladder(formula: Node, *, is_inner: bool) -> Clause:
     cases: list[Case] = []
+    passed: list[Condition] = []
     while isinstance(formula, Apply) and formula.op is Op.WHEN:
         test, then, formula = formula.args
         condition = condition_of(test)
         if condition != NEVER:
-            cases += _cases_under(Case(condition, Amount(then)), then, is_inner=is_inner)
-    rest = _cases_under(Case(ALWAYS, Amount(formula)), formula, is_inner=is_inner)
-    return first_of([*cases, *rest], None)
+            case = Case(_with_levels_left(condition, passed), Amount(then))
+            cases += _cases_under(case, then, is_inner=is_inner)
+            passed.append(condition)
+    last = Case(_with_levels_left(ALWAYS, passed), Amount(formula))
+    return first_of([*cases, *_cases_under(last, formula, is_inner=is_inner)], None)
+
+
+def _with_levels_left(condition: Condition, passed: Sequence[Condition]) -> Condition:
+    """Return *condition* with the levels that the *passed* ones leave, since these would be named nowhere."""
+    level = _level_of(passed[0]) if passed else None
+    if level is None or _level_of(condition) == level:
+        return condition
+    on_level = [earlier for earlier in passed if _level_of(earlier) == level]
+    values = map(Fraction, range(len(level.quantity.names)))
+    left = (
+        value for value in values if not any(holds(earlier, {level: value}) for earlier in on_level)
+    )
+    is_left = joined((InBand(level, Band(value, value)) for value in left), is_all=False)
+    return joined([is_left, condition], is_all=True)
+
+
+def _level_of(condition: Condition) -> Symbol | None:
+    """Return the level of which *condition* asks for some names and nothing else, if it does."""
+    figures = {
+        part.figure if isinstance(part, InBand) else None for part in simple_parts(condition)
+    }
+    figure = figures.pop() if len(figures) == 1 else None
+    if isinstance(figure, Symbol) and figure.quantity.names and figure.quantity.grain == 1:
+        return figure
+    return None
 
 
 def _cases_under(case: Case, formula: Node, *, is_inner: bool) -> Iterator[Case]:
