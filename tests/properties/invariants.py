@@ -1,4 +1,4 @@
-"""The invariants of docs/evidence.md, each a check of one complete bloc-year.
+"""The invariants of tests/README.md, each a check of one complete bloc-year.
 
 A check changes the year in a way that it takes from a tape, and compares the two results.
 """

@@ -1,4 +1,4 @@
-"""The invariants of docs/evidence.md that only a year with a source has."""
+"""The invariants of tests/README.md that only a year with a source has."""
 
 from copy import deepcopy
 
