@@ -3,6 +3,7 @@
 import json
 import shutil
 import subprocess
+from pathlib import Path
 
 import pytest
 from tests.docs.pages import DOCS, blocks
@@ -108,9 +109,9 @@ export function total({ done, late }) {
 
 @pytest.mark.skipif(shutil.which("node") is None, reason="node is not installed")
 def test_a_program_with_doubles_finds_its_errors(small, tmp_path):
-    """Half up, 9.995 is 10; in JavaScript it is 9.99, which the program of the page tells, and nothing else."""
-    (page,) = (block.text for block in blocks(DOCS / "python.md") if block.mark == "compare.mjs")
-    files = {"compare.mjs": page, "ours.mjs": OURS, "cases.json": json.dumps(small)}
+    """Half up, 9.995 is 10; in JavaScript it is 9.99, which the program that the page names tells, and nothing else."""
+    program = Path(__file__).with_name("compare.mjs").read_text(encoding="utf-8")
+    files = {"compare.mjs": program, "ours.mjs": OURS, "cases.json": json.dumps(small)}
     for name, text in files.items():
         (tmp_path / name).write_text(text, encoding="utf-8")
     done = subprocess.run(["node", "compare.mjs"], cwd=tmp_path, capture_output=True, text=True, check=False)
