@@ -178,3 +178,12 @@ def test_a_frame_breaks_ties_alike(part, span):
     rows += [{"unit": "an", "measure": f"not_applicable:{mark}", "value": "yes"} for mark in bloc.reports[0].not_applicable]
 
     assert pl.DataFrame(cr.score(bloc, pl.DataFrame(rows)))["rank"].to_list() == [1, 1]
+
+
+@pytest.mark.parametrize("treatment", LEAVING)
+def test_the_report_does_not_count_an_exempt_criterion_as_reached(treatment):
+    standings = cr.score(year(treatment, "year", {"an": 100, "binh": 100, "chi": 90}))
+
+    text = Overview(standings, "en").of_content(standings.covenant.contents[0])
+
+    assert "2/3 units reached them in every criterion that applies to the unit." in text

@@ -239,3 +239,13 @@ def test_a_stored_template_gets_the_terms_through_its_old_fields(tmp_path, full_
 
     assert full_terms in text
     assert text.endswith("Points are rounded to 1 decimal at each criterion, the total (half up).")
+
+
+@pytest.mark.parametrize(("at", "total"), [("criterion", Fraction(100 + 2 * 99, 3)), ("total", Fraction("99.33"))])
+def test_the_mean_of_periods_is_rounded_as_the_paper_says(at, total):
+    periods = [{"id": "h1", "title": "H1", "weight": 1}, {"id": "h2", "title": "H2", "weight": 2}]
+    rounding = {"decimals": 2, "mode": "half_up", "at": at}
+    bloc = small_year([FULL, per_case("n_late", 1)], [{"n_late@h1": 0, "n_late@h2": 1}], periods=periods, rounding=rounding)
+
+    assert cr.score(bloc)["xa-an"].total == total
+    assert ("are not rounded again" in terms_of(bloc)) == (total != round(total, 2))

@@ -194,3 +194,16 @@ def test_a_whole_that_is_only_cross_multiplied_is_not_lowered():
     found = gains(standings.bloc, standings["a"].card)
 
     assert [(gain.measure, gain.after) for gain in found.gains] == [("back", 19)]
+
+
+def test_what_is_lacking_does_not_read_as_a_verdict():
+    text = why(year_of((90, 80), debts=3, awards=[FLAG]), "flag", "en")
+
+    arrows = [line.strip() for line in text.splitlines() if "→" in line]
+
+    assert arrows
+    assert all(arrow.startswith("→ needed: ") for arrow in arrows)
+
+
+def test_a_unit_without_the_better_award_is_told_so():
+    assert "✓ does not get “Flag”" in why(year_of((80, 90), awards=[FLAG, MERIT]), "merit", "en")

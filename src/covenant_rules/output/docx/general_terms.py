@@ -190,6 +190,8 @@ class _GeneralTerms:
             yield self.say("year", _span_text(covenant.year, language))
         if covenant.periods:
             yield self.say("periods")
+        if covenant.periods and not rounds_total(covenant.rounding):
+            yield self.say("year_not_rounded")
         spans = [
             f"{period.title.in_(language)} {_span_text(period.valid, language)}"
             for period in covenant.periods

@@ -186,6 +186,8 @@ class Grounds:
                 # A cross beside the bare fact would seem to deny it.
                 return word("awards.barred_by").filled(text) if _is_bar(reason) else text
         rival = _rival_award(reason)
+        if rival is not None and reason.state is State.GIVEN:
+            return word("awards.without_other").filled(self.titled(rival))
         if rival is not None:
             return word("awards.not_with").filled(self.titled(rival))
         return self.titled(reason.phrase)
@@ -194,7 +196,10 @@ class Grounds:
         """Return what would change a reason that is not met."""
         if reason.state is State.REFUSED and _rival_award(reason) is not None:
             return word("awards.has_other")
-        return self.titled(reason.remedy or reason.phrase)
+        if reason.remedy is None or reason.remedy == reason.phrase:
+            # Said alone, the condition would read as a verdict.
+            return word("awards.needed").filled(self.titled(reason.phrase))
+        return self.titled(reason.remedy)
 
     def obstacle(self, reason: Reason) -> Text:
         """Return a reason with the unit's own number, or what else is the case."""

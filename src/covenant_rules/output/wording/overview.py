@@ -51,7 +51,10 @@ class Overview:
             for card in cards
         )
         if flawless and len(criteria) > 1:
-            sentences.append(self._say("all_criteria", flawless, len(cards), len(criteria)))
+            if all(self._applies(card, criterion) for card in cards for criterion in criteria):
+                sentences.append(self._say("all_criteria", flawless, len(cards), len(criteria)))
+            else:
+                sentences.append(self._say("all_that_apply", flawless, len(cards)))
         sentences += self._distribution(content, cards)
         sentences += self._points_of_units(cards, content)
         return " ".join(sentences)
