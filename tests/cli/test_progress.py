@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from covenant_rules.cli import progress, run
+from covenant_rules.files.loader import RECENT_DEFINITIONS
 from covenant_rules.text.progress import tracked
 
 YEAR = str(Path(__file__).parents[2] / "specs/kien-giang/khoi-1/2017-illustration")
@@ -33,6 +34,7 @@ def test_a_long_command_names_its_steps_and_prints_the_same(screen, capsys):
     assert run(command) == 0
     piped = capsys.readouterr()
     screen()
+    RECENT_DEFINITIONS.clear()  # as in a new process
     assert run(command) == 0
     shown = capsys.readouterr()
 

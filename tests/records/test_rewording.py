@@ -17,7 +17,7 @@ from covenant_rules.text.language import CATALOGUE
 ROOT = Path(__file__).parents[2]
 UNRANKED = ROOT / "specs/tien-giang/moi-truong/mau"
 # Files whose words are also read, such as the heads of a workbook, cannot be reworded freely.
-SENTENCES = ("awards", "files", "ledger", "links", "sentences", "standings", "worth")
+SENTENCES = ("awards", "files", "ledger", "links", "sentences", "standings", "clauses")
 PROGRAM = """
 import lzma, pickle, sys
 from pathlib import Path

@@ -278,4 +278,23 @@ def gain_together(bench: Bench, levers: Sequence[Lever]) -> Bench | None:
     # A part comes before its wholes, which may have to follow it.
     parts = [pair.part for pair in bench.frame.covenant.parts]
     amounts.sort(key=lambda name: -parts.count(name.partition("@")[0]))
-    return search(bench, [*answers, *amounts])
+    found = search(bench, [*answers, *amounts])
+    if found is None:
+        return None
+    for name in list(found.changes):
+        found = _no_further_than_needed(bench, found, name)
+    return found
+
+
+def _no_further_than_needed(bench: Bench, found: Bench, name: str) -> Bench:
+    """Return *found* with one measure at the nearest value that keeps its points; an edge may lie far beyond."""
+    others = bench
+    for other, value in found.changes.items():
+        if other != name:
+            others = others.moved(other, value)
+    lever = Lever(others, name)
+    nearest = lever.first(lambda roots: roots[0] >= found.points)
+    if nearest is None or nearest == lever.value:
+        return found
+    nearer = others.moved(name, nearest)
+    return nearer if nearer.is_accepted else found

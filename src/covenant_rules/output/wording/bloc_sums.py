@@ -16,6 +16,7 @@ from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.output.wording.last_year import former_ids
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.standing import Standings
+from covenant_rules.scoring.statement.figure_names import bloc_name
 from covenant_rules.scoring.statement.indicators import Basis
 from covenant_rules.scoring.statement.numbers import format_number, format_share
 from covenant_rules.scoring.statement.outcomes import Outcome
@@ -38,6 +39,7 @@ class _Comparison:
     basis: Basis | None = None
     reference: Node | None = None
     pace: Fraction = Fraction(1)
+    is_more_better: bool = True
 
 
 @frozen
@@ -84,10 +86,13 @@ class BlocSums:
         if not isinstance(measure, Symbol) or not self._is_additive(measure):
             return
         reference, pace = indicator.paced
+        if bloc_name(reference, self.language):
+            return  # the sum of each unit's copy of a mean is nobody's plan
         is_own_target = indicator.basis is Basis.TARGET and indicator.direction > 0
         if is_own_target or self._is_additive(reference):
+            is_more_better = indicator.basis is Basis.BEFORE or indicator.direction > 0
             yield (
-                _Comparison(measure, indicator.basis, reference, pace),
+                _Comparison(measure, indicator.basis, reference, pace, is_more_better),
                 outcome.result,
                 outcome.reference,
             )
@@ -120,8 +125,13 @@ class BlocSums:
             text = say(
                 "sentences.equals", language, counts, format_share(total, reference, language)
             )
-        elif reference > 0:
+        elif reference > 0 and comparison.is_more_better:
             text += f", {format_plan(total, reference, comparison.pace, language)}"
+        elif reference > 0:
+            # Less than such a goal is no shortfall, so the two sums only stand side by side.
+            basis = say(f"sentences.{comparison.basis}", language)
+            goal = say("sentences.goal", language, basis, format_number(reference, language))
+            text = say("overview.against", language, text, goal)
         name = at_period(comparison.measure.name, self.period)
         title = figure_title(self.standings.covenant, name, language)
         return say("overview.sum", language, len(figures), title, text)

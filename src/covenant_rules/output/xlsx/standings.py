@@ -245,8 +245,6 @@ class _Writer:
         for one in conclusions.verdicts:
             if self.is_large and one.state is State.REFUSED:
                 continue
-            if grounds.is_below_own_class(one):
-                continue
             given, kind = one.state is State.GIVEN, one.sort
             if kind == "award" and one.name in elected:
                 kind = "election"
@@ -255,6 +253,9 @@ class _Writer:
             why = "\n".join(
                 f"{SIGNS[r.state]} {grounds.obstacle(r).in_(self.language)}" for r in reasons
             )
+            # Programs find a decision by its row, so one that is no failure is explained, not left out.
+            if reasons and grounds.is_below_own_class(one):
+                why = say("awards.class_above", self.language)
             style = "strong" if given else "text"
             award, who = conclusions.policy.title(one.name), grounds.names[one.who]
             cells = [award.in_(self.language), who.in_(self.language), state, why]

@@ -5,11 +5,11 @@ These are the parameters with the documented names. What a rule does with them i
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from enum import StrEnum
 from fractions import Fraction
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 from covenant_rules.compiled.covenant import Effect, Line, Source
 from covenant_rules.formula import tree
@@ -48,6 +48,7 @@ class Indicator:
         relative: whether the rule counts an excess in per cent of the reference.
         counted: the result as the rule counts it, where that is held to limits.
         has_zero: whether a share has a value where its whole is zero.
+        wholes: the figures at whose zero the rule never looks at the result that it holds against a target.
     """
 
     result: Node
@@ -59,6 +60,7 @@ class Indicator:
     relative: bool = False
     counted: Node | None = field(default=None, eq=False)
     has_zero: bool = True
+    wholes: tuple[Node, ...] = ()
 
     @property
     def share(self) -> tuple[Symbol, Symbol] | None:
@@ -89,13 +91,13 @@ class Indicator:
         return is_pair and isinstance(base, Symbol) and base.quantity.range.exact in INDEX_BASES
 
 
-def indicators_of(line: Line, figures: Iterable[Source]) -> tuple[Indicator, ...]:
+def indicators_of(line: Line, figures: Collection[Source]) -> tuple[Indicator, ...]:
     """Return the indicators of *line*, whose clauses have *figures*; each piece of its evidence is in one."""
     has_only_terms = line.rule.terms is not None and line.rule.wording is None
     if has_only_terms or line.rule.id == LEADER_RULE:  # their figures are listed, and words follow
         return tuple(Indicator(source.node, source.quantity) for source in line.sources.values())
     reader = _Reader(line)
-    indicators = [*reader.pairs(), *reader.targets()]
+    indicators = [*reader.pairs(), *(_with_wholes(one, figures) for one in reader.targets())]
     told = {symbol for name in reader.covered for symbol in symbols(line.sources[name].node)}
     for figure in figures:
         is_own_share = figure.making is not None and figure not in line.sources.values()
@@ -112,6 +114,18 @@ def indicators_of(line: Line, figures: Iterable[Source]) -> tuple[Indicator, ...
         if name not in reader.covered:
             indicators.append(Indicator(source.node, source.quantity))
     return tuple(dict.fromkeys(indicators))
+
+
+def _with_wholes(indicator: Indicator, figures: Collection[Source]) -> Indicator:
+    """Return *indicator* with the wholes of those shares in it that have no value at zero."""
+    wholes = []
+    used = set(symbols(indicator.result))
+    for figure in figures:
+        making = figure.making
+        is_guarded = making is not None and making.kind == "ratio" and not making.numbers
+        if making is not None and is_guarded and used.issuperset(symbols(figure.node)):
+            wholes.append(making.parts[1].node)
+    return evolve(indicator, wholes=tuple(wholes))
 
 
 def is_sum(node: Node) -> bool:

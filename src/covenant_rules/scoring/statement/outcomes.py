@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from fractions import Fraction
 
 from attrs import evolve, frozen
@@ -69,7 +69,7 @@ def _outcomes(lines: Iterable[Line], evidence: UnitEvidence, period: str | None)
         if not evidence.participation.in_force(line.valid):
             continue
         indicators, limits = reading_of(evidence.covenant, line)
-        for indicator in indicators:
+        for indicator in _with_values(indicators, evidence, period):
             reference = value_at(indicator.reference, evidence, period)
             basis = indicator.basis
             key = (indicator.share or _whatever_of_nothing(indicator.result), basis, reference)
@@ -102,6 +102,19 @@ def _outcomes(lines: Iterable[Line], evidence: UnitEvidence, period: str | None)
         for outcome in outcomes.values()
         if outcome.indicator.basis or outcome.indicator.result not in compared
     ]
+
+
+def _with_values(
+    indicators: Iterable[Indicator], evidence: UnitEvidence, period: str | None
+) -> Iterator[Indicator]:
+    """Yield *indicators*; a share of nothing misses no target, so its figures stand in its place."""
+    for indicator in indicators:
+        if any(value_at(whole, evidence, period) == 0 for whole in indicator.wholes):
+            for symbol in symbols(indicator.result):
+                if role_of(symbol.name)[0] is None:
+                    yield Indicator(symbol, symbol.quantity)
+        else:
+            yield indicator
 
 
 def _whatever_of_nothing(result: Node) -> object:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
 from functools import reduce
 from itertools import groupby
@@ -26,7 +26,6 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.model.caps import CAPS
 from covenant_rules.model.terms import Combine
 from covenant_rules.scoring.evidence import UnitEvidence
-from covenant_rules.scoring.statement.line_workings import workings_of
 from covenant_rules.scoring.statement.numbers import format_points, printed_points, rounded_beside
 from covenant_rules.scoring.statement.phrases import Phrases, figure_title, upper_first
 from covenant_rules.scoring.statement.sums import ROUNDING, balance, step_title
@@ -72,7 +71,14 @@ class Sentences:
         if self.evidence is not None and criterion in self.evidence.participation.derived.get(
             None, ()
         ):
-            yield from workings_of(criterion, self.evidence, None, self.language)
+            yield from self._workings(criterion, self.evidence, None)
+
+    def _workings(
+        self, criterion: Criterion, evidence: UnitEvidence, period: str | None
+    ) -> Iterable[str]:
+        from covenant_rules.scoring.statement.line_workings import workings_of  # noqa: PLC0415  (commands start sooner)
+
+        return workings_of(criterion, evidence, period, self.language)
 
     def _origins(self, criterion: Criterion) -> Iterator[str]:
         """Yield where each figure of *criterion* came from that another year gives."""
@@ -112,7 +118,7 @@ class Sentences:
             if criterion not in participation.derived[period]:
                 return say("ledger.step_stated", self.language)
             text = Phrases(evidence, period, self.language).of(criterion, brief=True)
-            workings = workings_of(criterion, evidence, period, self.language)
+            workings = self._workings(criterion, evidence, period)
             return " ".join([f"{text}.", *workings]).removesuffix(".")
 
         lines = []
