@@ -23,6 +23,7 @@ covenant = m.Covenant(
 bloc = cr.load(covenant, reports=[{"unit": "An Bình", "days": 14}, {"unit": "Hòa Lợi", "days": None}])
 standings = cr.score(bloc)
 
-print(cr.questions(bloc, "An Bình", language="en")[0].rows[-1].how)  # the words that the units sign
+form = cr.questions(bloc, "An Bình", language="en")[0]
+print(*(row.how for row in form.rows if row.how))  # the words that the units sign
 print(standings["An Bình"].ledger.text("en"))
 print("Hòa Lợi, without its figure:", standings["Hòa Lợi"].card.total)
