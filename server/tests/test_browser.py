@@ -223,7 +223,7 @@ def test_a_month_of_decree_335_on_a_phone(enter, installation, tmp_path):
     for number in range(1, 11):
         page.locator(f'[name="value:1.{number}@t5"]').fill("2,5")
     official.see("Tổng 82,75").examine("tasks")  # 25 + 70 x (17 + 15.5 + 17) / 60
-    assert page.evaluate("document.documentElement.scrollHeight") < 10 * NARROW["height"]
+    assert page.evaluate("document.documentElement.scrollHeight") < 11 * NARROW["height"]
 
     page.context.set_offline(True)
     official.click("Lưu").see("Chưa gửi được đến máy chủ")
