@@ -135,6 +135,9 @@ def _borrowed_marks(
     }
     texts = pl.col(list(figures)).cast(pl.String)
     shows_mark = pl.any_horizontal(texts.str.contains("[.,]") & ~texts.str.contains(THREE_DIGITS))
+    has_own_mark = (
+        None  # of each row; it takes a pass over all columns, so it is found at most once
+    )
     for name, word in figures.items():
         limits = word.quantity.range
         holds_thousands = limits.contains(Fraction(10**GROUP)) or limits.contains(
@@ -142,10 +145,14 @@ def _borrowed_marks(
         )
         if word.quantity.decimals == 0 or not holds_thousands:
             continue  # it has one reading
-        cells = pl.col(name).cast(pl.String)
-        is_open = cells.str.contains(THREE_DIGITS) & ~shows_mark.fill_null(value=False)
-        rows = table.select(pl.arg_where(is_open & cells.is_first_distinct().over(is_open)))
-        for row in rows.to_series():
+        cells = table.get_column(name).cast(pl.String)
+        has_three_digits = cells.str.contains(THREE_DIGITS)
+        if not has_three_digits.any():
+            continue
+        if has_own_mark is None:
+            has_own_mark = table.select(shows_mark.fill_null(value=False)).to_series()
+        open_rows = (has_three_digits & ~has_own_mark).arg_true()
+        for row in open_rows.filter(cells.gather(open_rows).is_first_distinct()):
             mark = decimal_mark()
             if mark is None:
                 return
