@@ -80,7 +80,8 @@ def test_no_class_below_the_units_own_is_crossed_out():
 
     reasons = workbook_reasons(conclusions)
 
-    assert set(reasons) == {("Tốt", "a"), ("Tốt", "b"), ("Khá", "b"), ("Tốt", "c"), ("Khá", "c"), ("Yếu", "c")}
+    unmarked = {decision for decision, why in reasons.items() if "✓" not in why and "✗" not in why}
+    assert unmarked == {("Khá", "a"), ("Yếu", "a"), ("Yếu", "b")}
     assert reasons["Khá", "c"] == "✗ tổng điểm từ 65 đến dưới 80 điểm (thực tế: tổng điểm 60 (đã làm tròn))"
     assert "đã đủ số lượng (01 đơn vị): đứng trước là a (thực tế: tổng điểm 90" in reasons["Tốt", "b"]
     assert "65" not in reasons["Khá", "b"]
