@@ -85,7 +85,7 @@ def test_no_class_below_the_units_own_is_crossed_out():
     assert reasons["Khá", "c"] == "✗ tổng điểm từ 65 đến dưới 80 điểm (thực tế: tổng điểm 60 (đã làm tròn))"
     assert "đã đủ số lượng (01 đơn vị): đứng trước là a (thực tế: tổng điểm 90" in reasons["Tốt", "b"]
     assert "65" not in reasons["Khá", "b"]
-    assert cr.render(conclusions.standings, "html").decode().count('class="part decision"') == len(reasons)
+    assert cr.render(conclusions.standings, "html").decode().count('class="part decision"') == len(reasons) - len(unmarked)
 
 
 def test_a_reason_names_only_those_who_are_tied_or_have_the_places():
