@@ -309,8 +309,9 @@ def _lines_by_measure(covenant: Covenant) -> Mapping[str, list[tuple[Content, Cr
     for content in covenant.contents:
         for criterion in content.criteria:
             for line in criterion.lines:
-                for measure in () if line.effect is Effect.VETO else line.measures:
-                    lines[measure].append((content, criterion, line))
+                if line.effect is not Effect.VETO:
+                    for measure in line.measures:
+                        lines[measure].append((content, criterion, line))
     return lines
 
 

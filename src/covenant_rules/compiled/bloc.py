@@ -276,10 +276,11 @@ def deciding_figures(bloc: Bloc) -> tuple[str, ...]:
         if breaker.source is not None:
             for figure in figures_behind(breaker.source.node, covenant):
                 figures += [at_period(figure, period) for period in covenant.period_ids]
-    for name in bloc.awards.measures if bloc.awards else ():
-        # A figure over the year comes with those of its periods.
-        if OVER_THE_YEAR not in name:
-            figures += measures_behind(name, covenant)
+    if bloc.awards:
+        for name in bloc.awards.measures:
+            # A figure over the year comes with those of its periods.
+            if OVER_THE_YEAR not in name:
+                figures += measures_behind(name, covenant)
     return tuple(dict.fromkeys(figures))
 
 

@@ -212,11 +212,12 @@ def _stopped(stopped: Stopped, card: Scorecard) -> Text:
         reason = word(f"caps.{stopped.kind}_stops").filled(where)
     else:
         reason = _say(key if key in words("advice") else "stop_other", where)
-    for criterion in card.filled.criteria if stopped.kind == "cap" else ():
-        for line in criterion.lines:
-            if line.id == stopped.node and line.effect == "bonus" and line.at_most is not None:
-                where = node_names(card.filled, [criterion.id])
-                reason = _say("stop_bonus_cap", where, _points(line.at_most))
+    if stopped.kind == "cap":
+        for criterion in card.filled.criteria:
+            for line in criterion.lines:
+                if line.id == stopped.node and line.effect == "bonus" and line.at_most is not None:
+                    where = node_names(card.filled, [criterion.id])
+                    reason = _say("stop_bonus_cap", where, _points(line.at_most))
     title = _named(card.filled, stopped.measure, stopped.title)
     return (
         _say("most", title, _points(stopped.most), reason)

@@ -104,10 +104,11 @@ def _award(
     for one in given:
         yield f"  {title}: {names[one.who].in_(language)}"
         yield from (f"    - {text.in_(language)}" for text in grounds.of(one).values())
-    for one in mine if len(found.standings) <= MAX_NOTED else ():
-        cause = grounds.passed_over(one)
-        if cause is not None:
-            yield f"    {say('minutes.passed_over', language, names[one.who], title, cause)}"
+    if len(found.standings) <= MAX_NOTED:
+        for one in mine:
+            cause = grounds.passed_over(one)
+            if cause is not None:
+                yield f"    {say('minutes.passed_over', language, names[one.who], title, cause)}"
     for one in undecided:
         asked = grounds.awaited(one).in_(language)
         yield f"    ? {names[one.who].in_(language)}: {say('awards.open', language)} ({asked})"
