@@ -19,7 +19,8 @@ from covenant_rules.output.docx.template_renderer import fill_template
 from covenant_rules.output.wording.awards import receivers, share_remark
 from covenant_rules.output.wording.grounds import Grounds
 from covenant_rules.output.wording.letterhead import body_of, letterhead, text_or
-from covenant_rules.output.wording.standings import MAX_NOTED, check_code, total_text
+from covenant_rules.output.wording.standings import check_code, total_text
+from covenant_rules.output.wording.tables import MAX_ACCOUNTS
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.scoring.statement.phrases import upper_first
 from covenant_rules.text.language import Language, say
@@ -136,7 +137,7 @@ class Year:
                     else rule.title.in_(self.language)
                 )
                 lines.append(f"{title}: {'; '.join(given) or self.say('nobody')}")
-            if kind != "class" and len(self.standings) <= MAX_NOTED:
+            if kind != "class" and len(self.standings) <= MAX_ACCOUNTS:
                 lines += self._passed_over(rule)
         return [*lines, *self._remarks(kind)]
 
@@ -154,7 +155,7 @@ class Year:
             return
         if kind == "class":
             for unit, name in self.classes.items():
-                if unit in self.standings and (name is None or len(self.standings) <= MAX_NOTED):
+                if unit in self.standings and (name is None or len(self.standings) <= MAX_ACCOUNTS):
                     yield from (f"{self.names[unit]}: {text}" for text in self.class_reasons(unit))
         elif kind == "award" and self.whole is None:  # a share is about all blocs together
             for share in self.conclusions.shares:

@@ -10,7 +10,7 @@ from covenant_rules.awards.evaluate import State
 from covenant_rules.awards.reasons import POINTS_ABOVE
 from covenant_rules.awards.words import share_text
 from covenant_rules.output.wording.grounds import Grounds, names_of
-from covenant_rules.output.wording.standings import MAX_NOTED
+from covenant_rules.output.wording.tables import MAX_ACCOUNTS
 from covenant_rules.text.language import Language, Text, say, word
 from covenant_rules.text.stages import stage_name
 
@@ -86,7 +86,7 @@ def _lines(found: Conclusions, language: Language) -> Iterator[str]:
             missing = word("awards.open" if unit in undecided else "awards.none")
             title = missing if name is None else policy.title(name)
             yield f"  {names[unit].in_(language)}: {title.in_(language)}"
-            if len(found.standings) <= MAX_NOTED and unit in found.standings:
+            if len(found.standings) <= MAX_ACCOUNTS and unit in found.standings:
                 yield from (f"    - {text.in_(language)}" for text in grounds.class_reasons(unit))
     yield from (remark.in_(language) for remark in remarks(found))
 
@@ -104,7 +104,7 @@ def _award(
     for one in given:
         yield f"  {title}: {names[one.who].in_(language)}"
         yield from (f"    - {text.in_(language)}" for text in grounds.of(one).values())
-    if len(found.standings) <= MAX_NOTED:
+    if len(found.standings) <= MAX_ACCOUNTS:
         for one in mine:
             cause = grounds.passed_over(one)
             if cause is not None:

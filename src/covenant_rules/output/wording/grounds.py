@@ -27,7 +27,7 @@ from covenant_rules.awards.reasons import POINTS_ABOVE
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.formula.interval import Interval
 from covenant_rules.model.conditions import Marked
-from covenant_rules.output.wording.standings import vetoes_text
+from covenant_rules.scoring.statement.line_workings import vetoes_text
 from covenant_rules.scoring.statement.numbers import format_figure, format_points, rounded_beside
 from covenant_rules.scoring.statement.titles import line_titles, printed_number, status_reason
 from covenant_rules.text.language import Language, Text, decimal_places, id_of, word
@@ -163,7 +163,7 @@ class Grounds:
         if fact.what != "struck":
             return self._fact(fact, reason)
         standings = self.conclusions.standings
-        return vetoes_text(standings, standings[fact.who].card, [fact.name])
+        return vetoes_text(standings.bloc, standings[fact.who].card, [fact.name])
 
     def passed_over(self, verdict: Verdict) -> Text | None:
         """Return why an award is refused although neither its conditions nor a rival are the cause."""

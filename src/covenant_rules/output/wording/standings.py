@@ -5,12 +5,10 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from fractions import Fraction
-from functools import partial
 from hashlib import sha256
 from typing import TYPE_CHECKING
 
 from covenant_rules.formula.interval import Interval
-from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.gaps import awaited
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.standing import Standings
@@ -126,17 +124,11 @@ def check_code(standings: Standings) -> str:
     return sha256(" ".join(parts).encode()).hexdigest()[:12]
 
 
-def vetoes_text(standings: Standings, card: Scorecard, lines: Iterable[str]) -> Text:
-    """Return the veto *lines* that strike the unit of *card*, with its figures."""
-    from covenant_rules.scoring.statement.line_workings import veto_text  # noqa: PLC0415  (commands start sooner)
-
-    evidence = evidence_of(standings.bloc, card.stage).of(card.unit)
-    texts = (Text.each(partial(veto_text, line, evidence)) for line in lines)
-    return Text.joined(", ", dict.fromkeys(texts))
-
-
 def _note(standings: Standings, card: Scorecard) -> Iterator[Text]:
     if card.because is not None:
         yield word(f"standings.{card.status}").filled(card.title, status_reason(card))
     if card.vetoes:
-        yield word("standings.veto").filled(card.title, vetoes_text(standings, card, card.vetoes))
+        from covenant_rules.scoring.statement.line_workings import vetoes_text  # noqa: PLC0415  (commands start sooner)
+
+        vetoes = vetoes_text(standings.bloc, card, card.vetoes)
+        yield word("standings.veto").filled(card.title, vetoes)

@@ -30,7 +30,7 @@ from covenant_rules.scoring.statement.sums import (
 from covenant_rules.scoring.statement.titles import content_number, printed_number
 from covenant_rules.text.language import Language, Text, decimal_places, say, word
 
-MAX_ACCOUNTS = 60  # units whose accounts stand in one page or workbook
+MAX_ACCOUNTS = 60  # units whose accounts and reasons stand in one page, paper or workbook
 STATED = "*"
 GRANTED = "†"
 INCLUDED = "included"  # the kind of a series that is already inside the total

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
 from functools import partial
 
+from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line
 from covenant_rules.compiled.switches import Role, at_period
 from covenant_rules.formula.clauses import Amount, Cases, Each, Limit, points_of
@@ -15,7 +16,8 @@ from covenant_rules.formula.quantity import POINTS, Quantity
 from covenant_rules.formula.rounding import round_exact
 from covenant_rules.formula.tree import Apply, Constant, Node, Symbol
 from covenant_rules.model.terms import Rounding
-from covenant_rules.scoring.evidence import ON, UnitEvidence
+from covenant_rules.scoring.evidence import ON, UnitEvidence, evidence_of
+from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.statement.clause_words import amount_text
 from covenant_rules.scoring.statement.computed_figures import applications_in
 from covenant_rules.scoring.statement.figure_methods import terms_text
@@ -79,7 +81,14 @@ def workings_of(
                 yield say("clauses.the_rule", language, terms)
 
 
-def veto_text(name: str, evidence: UnitEvidence, language: Language) -> str:
+def vetoes_text(bloc: Bloc, card: Scorecard, lines: Iterable[str]) -> Text:
+    """Return the veto *lines* that strike the unit of *card*, with its figures."""
+    evidence = evidence_of(bloc, card.stage).of(card.unit)
+    texts = (Text.each(partial(_veto_text, line, evidence)) for line in lines)
+    return Text.joined(", ", dict.fromkeys(texts))
+
+
+def _veto_text(name: str, evidence: UnitEvidence, language: Language) -> str:
     """Return a veto that strikes: its own title, or else the unit's figures and the case that they fall in."""
     covenant = evidence.covenant
     line = evidence.participation.lines.get(name)
