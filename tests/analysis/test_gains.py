@@ -391,7 +391,7 @@ def test_a_figure_that_gains_only_with_another_is_not_said_to_be_at_its_best(tmp
     line = "award: core.banded, with: {table: {'< 10': 5, '>= 10': 0}}, from: {value: {sum: {n: 1, m: 1}}}"
     sheet = one_criterion(line, measures={"n": COUNT, "m": COUNT})
     told = advice_lines(tmp_path, sheet, "a,final,n,20,\na,final,m,20,")
-    assert told == ["Cases: gains nothing, as long as this figure alone changes"] * 2
+    assert told == ["Cases, now 20: no change of this figure alone gains points"] * 2
 
 
 @pytest.mark.parametrize(
@@ -407,7 +407,33 @@ def test_a_bonus_below_its_cap_is_not_said_to_be_at_it(tmp_path, limits, cap, re
     bonus = "bonus: core.stepped, with: {over: 92, first: 0.1, step: 1, each: 0.1}, from: {value: r}"
     sheet = one_criterion(BANDS, bonus + cap, measures={"r": RATE}, limits=limits)
     told = advice_lines(tmp_path, sheet, "a,final,r,93.4,")
-    assert told[-1] == f"Rate: gains at most 0.3 points, {reason}"
+    assert told[-1] == f"Rate, now 93.4 %: gains at most 0.3 points, since {reason}"
+
+
+def test_a_figure_of_a_full_criterion_says_that_it_is_full(tmp_path):
+    told = advice_lines(tmp_path, one_criterion(BANDS, measures={"r": RATE}), "a,final,r,100,")
+
+    assert told == ["Rate, now 100 %: the standard points of criterion 1.1 are reached, and no change of this figure alone gains more"]
+
+
+def test_a_penalty_beyond_the_cap_of_its_line_is_said_to_exceed_it(tmp_path):
+    """8 cases at 0.5 are 4, capped at 0.5."""
+    penalty = "penalty: core.per_case, with: {each: 0.5}, at_most: 0.5, from: {count: n}"
+    sheet = one_criterion(BANDS, penalty, measures={"r": RATE, "n": COUNT})
+
+    told = advice_lines(tmp_path, sheet, "a,final,r,100,\na,final,n,8,")
+
+    assert told[-1].startswith("Cases, now 8: gains at most 0.5 points, since the penalty for it in criterion 1.1 exceeds its cap of 0.5 points")
+
+
+def test_a_gain_that_the_total_rounds_says_so(tmp_path):
+    """A hundredth of a per cent of 5 points is 0.0005; 5 × 90.09 % is 4.5045, and 5 × 90.1 % is 4.505."""
+    line = "award: core.percentage, from: {value: r}"
+    sheet = one_criterion(line, measures={"r": RATE.replace("decimals: 1", "decimals: 2")})
+
+    told = advice_lines(tmp_path, sheet, "a,final,r,90.09,")
+
+    assert told[0].endswith("gains exactly 0.0005 points; the total as rounded goes from 4.5 to 4.51")
 
 
 def test_a_penalty_that_can_fall_is_not_said_to_stay_at_its_cap(tmp_path):
@@ -415,4 +441,4 @@ def test_a_penalty_that_can_fall_is_not_said_to_stay_at_its_cap(tmp_path):
     penalty = "penalty: core.per_case, with: {each: 0.5}, from: {count: n}"
     sheet = one_criterion(BANDS, penalty, measures={"r": RATE, "n": COUNT}, limits="{penalty: 0.5}")
     told = advice_lines(tmp_path, sheet, "a,final,r,100,\na,final,n,8,")
-    assert "Cases: gains at most 0.5 points, penalty above the cap of criterion 1.1 must be made up first" in told
+    assert "Cases, now 8: gains at most 0.5 points, since penalty above the cap of criterion 1.1 must be made up first" in told

@@ -227,7 +227,7 @@ def test_a_plugin_without_any_wording_is_explained():
     ].ledger.text("en")
 
     assert "returned must reach 93, and is 90, which is 3 short" in text
-    assert "“lost” is more than 3, “returned” in per cent of “lent” is less than 93 %" in text
+    assert "“lost” is 4, which is more than 3, “returned” in per cent of “lent” is 90 %, which is less than 93 %" in text
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ import pytest
 from attrs import evolve
 
 import covenant_rules as cr
-from covenant_rules.plugin import Amount, Number, Points, Quantity, Sector, minimum, when
+from covenant_rules.plugin import Amount, Number, Points, Quantity, Sector, minimum, steps, when
 
 Count = Annotated[Number, Quantity("count", low=0, high=1_000_000)]
 Goal = Annotated[Number, Quantity("count", low=1, high=1_000_000)]
@@ -74,15 +74,15 @@ def target(actual, value, better="higher"):
         (target("sent", "2026-11-15", "lower"), {"sent": "2026-11-18"},
          "Sent: 2026-11-18, which is 3 days after the target of 2026-11-15 and misses it; earns 0 points."),
         ({"award": "core.reduction", "with": {"target": 15}, "from": {"actual": "wait"}}, {"wait": 20},
-         "Wait: 20 min, which is 5 min (33.33 %) above the target of 15 min and misses it; earns 6.67 points. Working: more than 15 min: 10 × (2 − 20 / 15) ≈ 6.67."),
+         "Wait: 20 min, which is 5 min (33.33 %) above the target of 15 min and misses it; earns 6.67 points. Working: the result is 20 min, which is more than 15 min: 10 × (2 − 20 / 15) ≈ 6.67."),
         ({"award": "core.banded", "with": {"table": {">= 90": 10, "< 90": 4}}, "from": {"value": SHARE}}, {"done": 89_999, "due": 100_000},
-         "Done out of due: 89,999/100,000, or 89.999 %; earns 4 points. Working: less than 90 %: 4 points."),
+         "Done out of due: 89,999/100,000, or 89.999 %; earns 4 points. Working: the result is 89.999 %, which is less than 90 %: 4 points."),
         ({"award": "core.stepped", "with": {"over": 5, "first": 1, "step": 1, "each": 1}, "at_most": 10, "from": {"value": "done"}}, {"done": 5},
-         "Done: 5; earns 0 points. Working: 5 or less: 0 points."),
+         "Done: 5; earns 0 points. Working: the result is 5, which is 5 or less: 0 points."),
         ({"award": "core.per_case", "with": {"each": 3}, "at_most": 10, "from": {"count": "done"}}, {"done": 4},
          "Done: 4; earns 10 points (at most 10). Working: 4 × 3 = 12, at most 10 points."),
         ({"award": "core.scaled", "with": {"worst": 20, "best": 60}, "from": {"actual": "done"}}, {"done": 30},
-         "Done: 30; earns 2.5 points. Working: more than 20 and less than 60: 10 × (30 − 20) / (60 − 20) = 2.5."),
+         "Done: 30; earns 2.5 points. Working: the result is 30, which is more than 20 and less than 60: 10 × (30 − 20) / (60 − 20) = 2.5."),
     ],
 )  # fmt: skip
 def test_result_target_difference_and_points(line, figures, expected):
@@ -121,7 +121,7 @@ def tourism(wording=None):
         ("visitors", {"goal": 1000}, None, "Done: 1.200, vượt 200 (20%) so với chỉ tiêu 1.000; được 10 điểm."),
         ("visitors", {"goal": 1000}, {"vi": "đón {guests} khách", "en": "{guests} guests"},
          "Đón 1.200 khách, vượt 200 (20%) so với chỉ tiêu 1.000; được 10 điểm."),
-        ("complaints", {"limit": 1200}, None, "Done: 1.200; được 0 điểm. Cách tính: từ 1.200 trở lên: 0 điểm."),
+        ("complaints", {"limit": 1200}, None, "Done: 1.200; được 0 điểm. Cách tính: kết quả 1.200 thuộc mức từ 1.200 trở lên: 0 điểm."),
         ("groups", {"size": 400}, None, "Done: 1.200; được 3 điểm. Cách tính: 1.200 / 400 = 3."),
     ],
 )  # fmt: skip
@@ -147,8 +147,8 @@ def test_both_ends_of_a_corridor_are_compared_with_the_result():
         "with": {"least": 50, "most": 80},
         "from": {"guests": "done"},
     }
-    assert "Working: more than 80: 5 points." in sentence(ledger(line, {"done": 100}, tourism()))
-    assert "Working: 50 to 80: 10 points." in sentence(ledger(line, {"done": 60}, tourism()))
+    assert "Working: the result is 100, which is more than 80: 5 points." in sentence(ledger(line, {"done": 100}, tourism()))
+    assert "Working: the result is 60, which is 50 to 80: 10 points." in sentence(ledger(line, {"done": 60}, tourism()))
 
 
 def test_the_formula_of_a_plugin_says_what_it_does_to_the_points():
@@ -187,6 +187,60 @@ def test_a_working_ends_on_the_step_of_its_line():
     text = sentence(ledger(line, {"done": 7, "due": 9}))
 
     assert text.endswith("10 × 77.78 / 100 ≈ 7.78; rounded to a multiple of 0.25 points, half up, which gives 7.75.")
+
+
+@pytest.mark.parametrize(
+    ("source", "expected"),
+    [
+        ({"mean": ["done", "due"]}, "Mean: 5 (done: 4, due: 6)"),
+        ({"least": ["done", "due"]}, "Lowest: 4 (done: 4, due: 6)"),
+        ({"sum": {"done": 2, "due": 1}}, "Weighted sum: 14 (done: 4, due: 6)"),
+        ({"sum": {"done": 1, "due": 1}}, "Total: 10 (done: 4, due: 6)"),
+    ],
+)
+def test_a_figure_without_a_title_says_how_it_is_made_and_lists_each_part_once(source, expected):
+    lines = [
+        {"award": "core.banded", "with": {"table": {">= 20": 10, "< 20": 4}}, "from": {"value": source}},
+        {"bonus": "core.per_case", "with": {"each": 0.25}, "at_most": 2, "from": {"count": "done"}},
+    ]
+
+    assert sentence(ledger(lines, {"done": 4, "due": 6})).startswith(f"{expected}; earns 4 points, a bonus of 1;")
+
+
+def own_rules():
+    sector = Sector("own", vi="Riêng", en="Own", api=1)
+
+    @sector.rule(vi="Bậc", en="Steps")
+    def stepped(done: Count, /, *, points: Points) -> Points:
+        return points * (1 if done <= 18 else max(1 - steps(done, 18, 2) / 10, 0))
+
+    @sector.rule(vi="Phần vượt", en="Excess")
+    def excess(done: Count, due: Count, /, *, points: Points) -> Points:
+        return min(done + min(due, 4) / 2 + max(done - due, 0) * 2, points)
+
+    return cr.Registry.of(sector)
+
+
+@pytest.mark.parametrize(
+    ("rule", "figures", "expected"),
+    [
+        ("stepped", {"done": 7}, "the result is 7, which is 18 or less: 10 points."),
+        ("stepped", {"done": 22}, "the result is 22, which is more than 18: (22 − 18) / 2 = 2; 10 × (1 − 2 / 10) = 8."),
+        ("stepped", {"done": 23}, "(23 − 18) / 2 = 2.5, of which the whole steps are 2; 10 × (1 − 2 / 10) = 8."),
+        ("excess", {"done": 1, "due": 2}, "1 + 2 / 2 = 2."),
+        ("excess", {"done": 3, "due": 9}, "9, counted as at most 4; 3 + 4 / 2 = 5."),
+    ],
+)
+def test_a_working_leaves_out_what_changes_nothing(rule, figures, expected):
+    line = {"award": f"own.{rule}", "from": {name: name for name in figures}}
+
+    assert sentence(ledger(line, figures, own_rules())).endswith(f": {expected}")
+
+
+def test_a_must_beyond_the_standard_says_that_it_includes_the_bonus():
+    lines = [target("done", 1), {"bonus": "core.per_case", "with": {"each": 0.5}, "at_most": 2, "from": {"count": "done"}}]
+
+    assert "For 10.5 points (with the bonus): done must reach 1" in ledger(lines, {"done": 0}).text("en")
 
 
 def test_a_stored_ledger_still_speaks():

@@ -1,5 +1,6 @@
 """What is printed of a rule is what the engine computes: its clauses, its words, its limits and its working."""
 
+import math
 import re
 from fractions import Fraction
 from random import Random
@@ -24,7 +25,7 @@ from covenant_rules.scoring.statement.numbers import is_named, rounded_beside
 from covenant_rules.scoring.statement.workings import Working
 
 from .effort import examples
-from .paper_reader import BANDS, NUMBER, Reader, calculate, plain_numbers
+from .paper_reader import BANDS, DAY_WORDS, NUMBER, Reader, calculate, plain_numbers
 from .rule_source import HEADER, Writer, function_of
 from .test_rule_source import covenant_of
 
@@ -266,7 +267,19 @@ def test_a_working_comes_out_as_printed_and_ends_in_the_points(covenants):
     equations = 0
     for line, rule, values, points in trials(covenants):
         working = Working(rule, names_of(rule), values, line.effect, "en", rounded_beside)
-        text = re.sub(r"X\d+ \(([^)]+)\)", r"\1", plain_numbers(working.text()))
+        text = plain_numbers(working.text())
+        figures = {name: values[symbol] for symbol, name in names_of(rule).items()}
+        for name, shown in re.findall(rf"(X\d+|the result)(?: is| \() ?({NUMBER})(?:, which|\))", text):
+            figure = values[rule.subject] if name == "the result" else figures[name]
+            assert abs(calculate(shown) - figure) <= Fraction(1, 200), text
+        for count, whole in re.findall(rf"({NUMBER}), of which the whole steps are (\d+)", text):
+            assert max(math.floor(calculate(count)), 0) == int(whole), text
+        for number, side, held in re.findall(rf"({NUMBER}), counted as at (most|least) ({NUMBER})", text):
+            assert (calculate(number) > calculate(held)) == (side == "most"), text
+        text = re.sub(r"(X\d+|the result) \(([^)]+)\) is", r"\1 is \2, which is", text)
+        text = re.sub(r"X\d+ \(([^)]+)\)", r"\1", text)
+        for day_words, number_words in DAY_WORDS.items():
+            text = re.sub(day_words, number_words, text)
         for arithmetic, sign, result in EQUATION.findall(text):
             decimals = max(len(result.partition(".")[2]), 2)
             error = abs(calculate(arithmetic) - calculate(result))

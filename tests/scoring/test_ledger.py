@@ -74,7 +74,7 @@ a,final,waiver:lifted,Ban TĐKT,khách quan
 a,final,not_applicable:2.1,có,không có đoàn
 """
 
-# 1.1: up to 10 cases, of which at most 3 points count. 1.2: whatever they are, 8 points.
+# 1.1: up to 10, of which at most 3 points count. 1.2: whatever they are, 8 points.
 # 2.1 is not filled yet; the points of 3 and 4 were stated.
 OPEN = """
 measures:
@@ -280,11 +280,11 @@ Unit A
             90 / 80 = 1.125
             smallest(1.125; 1) = 1
         Penalty: Late cases                                                  − 6
-            Cases: 3 cases (reports.csv:2)
+            Cases: 3 (reports.csv:2)
             3 × 2 = 6
         cap of the line                                                      + 1
         Bonus: New ideas                                                     + 4
-            Initiatives: 4 cases (reports.csv:3)
+            Initiatives: 4 (reports.csv:3)
         the condition for it is not met                                      − 4
         penalty above its cap is not taken                                   + 1
     1.2 Files: 6 of 10 points
@@ -293,13 +293,13 @@ Unit A
             yes > 0: true
             the condition holds: 10
         Penalty: Old debts                                                   − 3
-            Cases: 3 cases (reports.csv:2)
+            Cases: 3 (reports.csv:2)
         not in force for the unit                                            + 3
         Penalty: Slips                                                       − 3
-            Cases: 3 cases (reports.csv:2)
+            Cases: 3 (reports.csv:2)
         waived (Ban TĐKT: khách quan)                                        + 3
         Penalty: Other                                                       − 4
-            Initiatives: 4 cases (reports.csv:3)
+            Initiatives: 4 (reports.csv:3)
     1.3 Own choice: 0 of 10 points
         the slot is not filled                                               + 0
 
@@ -308,7 +308,7 @@ Unit A
         does not apply (không có đoàn)                                       + 0
     2.2 Sports: 7 of 10 points
         Award: Less for every case                                           + 7
-            Initiatives: 4 cases (reports.csv:3)
+            Initiatives: 4 (reports.csv:3)
             0.75 × 4 = 3
             10 − 3 = 7
     scaled up for what does not apply                                        + 7
@@ -330,7 +330,7 @@ A
     1.1 Án: 7–10 trên 10 điểm
         Điểm đạt: Đủ điểm chuẩn                                             + 10
         Điểm trừ: Vụ chậm                                                  −10–0
-            Số vụ: 0–10 trường hợp
+            Số vụ: 0–10
         giới hạn của dòng                                                  −3–10
         thiếu số liệu, dòng không tính điểm                                  + 0
     1.2 Sàn: 8 trên 10 điểm
@@ -363,7 +363,7 @@ A
 1 One: ≈ 12.1481 of 20 points
     1.1 Target: ≈ 4.8148 of 10 points
         Award: Met                                                    ≈ + 4.8148
-            Cases, H1: 3 cases (reports.csv:2) · registered target: 9 cases (registrations.yaml:4) · Cases, H2: 5 cases (reports.csv:3)
+            Cases, H1: 3 (reports.csv:2) · registered target: 9 (registrations.yaml:4) · Cases, H2: 5 (reports.csv:3)
             3 / 9 = 1/3
             10 × 1/3 = 3 1/3
             3 1/3 × 1/3 = 1 1/9
@@ -372,7 +372,7 @@ A
             5 5/9 × 2/3 ≈ 3.7037
             1 1/9 + 3.7037 ≈ 4.8148
         Award: Half                                                      + 2 1/6
-            Cases, H1: 3 cases (reports.csv:2) · Cases, H2: 5 cases (reports.csv:3)
+            Cases, H1: 3 (reports.csv:2) · Cases, H2: 5 (reports.csv:3)
             3 / 20 = 0.15
             10 × 0.15 = 1.5
             1.5 × 1/3 = 0.5
@@ -384,7 +384,7 @@ A
     1.2 Common: 7 1/3 of 10 points
         Award: Standard points                                               + 3
         Bonus: Whole bloc                                                + 4 1/3
-            the maximum of n in the bloc: 3 cases · the maximum of n in the bloc: 5 cases
+            the maximum of Cases in the bloc: 3 · the maximum of Cases in the bloc: 5
             3 × 1/3 = 1
             5 × 2/3 = 3 1/3
             1 + 3 1/3 = 4 1/3
@@ -409,15 +409,15 @@ Bản thử
 1 Nhiệm vụ chính: 22 trên 40 điểm
     1.1 Án: 16 trên 20 điểm
         Điểm đạt: Theo tỷ lệ hoàn thành                                     + 20
-            Tỷ lệ: 90 % (reports.csv:4)
+            Tỷ lệ: 90% (reports.csv:4)
             90 / 80 = 1,125
             nhỏ nhất(1,125; 1) = 1
         Điểm trừ: Vụ chậm                                                    − 6
-            Số vụ: 3 trường hợp (reports.csv:2)
+            Số vụ: 3 (reports.csv:2)
             3 × 2 = 6
         giới hạn của dòng                                                    + 1
         Điểm thưởng: Sáng kiến mới                                           + 4
-            Sáng kiến: 4 trường hợp (reports.csv:3)
+            Sáng kiến: 4 (reports.csv:3)
         chưa đạt điều kiện để tính                                           − 4
         điểm trừ vượt mức tối đa, không trừ thêm                             + 1
 """
@@ -430,7 +430,7 @@ Unit A
         does not apply (không có đoàn)                                       + 0
     2.2 Sports: 7 of 10 points
         Award: Less for every case                                           + 7
-            Initiatives: 4 cases (reports.csv:3)
+            Initiatives: 4 (reports.csv:3)
             0.75 × 4 = 3
             10 − 3 = 7
     scaled up for what does not apply                                        + 7
@@ -454,7 +454,7 @@ Bản thử
     - không áp dụng (không có đoàn) **+ 0**
   - **2.2 Thể thao: 7 trên 10 điểm**
     - Điểm đạt: Giảm dần theo từng trường hợp **+ 7**
-      - Sáng kiến: 4 trường hợp (reports.csv:3)
+      - Sáng kiến: 4 (reports.csv:3)
       - 0,75 × 4 = 3
       - 10 − 3 = 7
   - quy đổi cho phần không áp dụng **+ 7**
@@ -478,7 +478,7 @@ HTML = """\
 <tr><td style="padding-left:48px">does not apply (không có đoàn)</td><td class="amount">+ 0</td></tr>
 <tr><th scope="row" style="padding-left:24px">2.2 Sports: 7 of 10 points</th><td class="amount"></td></tr>
 <tr><td style="padding-left:48px">Award: Less for every case</td><td class="amount">+ 7</td></tr>
-<tr><td style="padding-left:72px">Initiatives: 4 cases (reports.csv:3)</td><td class="amount"></td></tr>
+<tr><td style="padding-left:72px">Initiatives: 4 (reports.csv:3)</td><td class="amount"></td></tr>
 <tr><td style="padding-left:72px">0.75 × 4 = 3</td><td class="amount"></td></tr>
 <tr><td style="padding-left:72px">10 − 3 = 7</td><td class="amount"></td></tr>
 <tr><td style="padding-left:24px">scaled up for what does not apply</td><td class="amount">+ 7</td></tr>
@@ -512,17 +512,17 @@ DATA = {"unit": "a",
               "text": {"vi": "Điểm đạt: Đạt", "en": "Award: Met"},
               "facts": [{"name": "n@h1",
                          "title": {"vi": "Số vụ, Đầu năm", "en": "Cases, H1"},
-                         "value": {"vi": "3 trường hợp", "en": "3 cases"},
+                         "value": {"vi": "3", "en": "3"},
                          "place": "reports.csv:2",
                          "target": False},
                         {"name": "target:met:target",
                          "title": {"vi": "chỉ tiêu đăng ký", "en": "registered target"},
-                         "value": {"vi": "9 trường hợp", "en": "9 cases"},
+                         "value": {"vi": "9", "en": "9"},
                          "place": "registrations.yaml:4",
                          "target": True},
                         {"name": "n@h2",
                          "title": {"vi": "Số vụ, Cuối năm", "en": "Cases, H2"},
-                         "value": {"vi": "5 trường hợp", "en": "5 cases"},
+                         "value": {"vi": "5", "en": "5"},
                          "place": "reports.csv:3",
                          "target": False}],
               "steps": [{"vi": "3 / 9 = 1/3", "en": "3 / 9 = 1/3"},
@@ -533,13 +533,13 @@ DATA = {"unit": "a",
               "points": "13/3",
               "text": {"vi": "Điểm thưởng: Cả khối", "en": "Bonus: Whole bloc"},
               "facts": [{"name": "bloc:maximum:n@h1",
-                         "title": {"vi": "giá trị lớn nhất của n trong khối", "en": "the maximum of n in the bloc"},
-                         "value": {"vi": "3 trường hợp", "en": "3 cases"},
+                         "title": {"vi": "giá trị lớn nhất của Số vụ trong khối", "en": "the maximum of Cases in the bloc"},
+                         "value": {"vi": "3", "en": "3"},
                          "place": None,
                          "target": False},
                         {"name": "bloc:maximum:n@h2",
-                         "title": {"vi": "giá trị lớn nhất của n trong khối", "en": "the maximum of n in the bloc"},
-                         "value": {"vi": "5 trường hợp", "en": "5 cases"},
+                         "title": {"vi": "giá trị lớn nhất của Số vụ trong khối", "en": "the maximum of Cases in the bloc"},
+                         "value": {"vi": "5", "en": "5"},
                          "place": None,
                          "target": False}],
               "steps": [{"vi": "3 × 1/3 = 1", "en": "3 × 1/3 = 1"},
@@ -559,7 +559,7 @@ OPEN_DATA = [{"id": "slow",
   "text": {"vi": "Điểm trừ: Vụ chậm", "en": "Penalty: Slow"},
   "facts": [{"name": "n",
              "title": {"vi": "Số vụ", "en": "Cases"},
-             "value": {"vi": "0–10 trường hợp", "en": "0–10 cases"},
+             "value": {"vi": "0–10", "en": "0–10"},
              "place": None,
              "target": False}],
   "steps": []},
@@ -581,7 +581,7 @@ def test_a_unit_without_a_report_still_sees_the_bloc(tmp_path):
     (bonus,) = [e for e in found.ledger.entries if e.id == "shared"]
     # The most in the bloc: 3 of b, or up to 20 of a, which has not reported.
     assert bonus.points == Interval.of(3, 20)
-    assert [str(fact.value.en) for fact in bonus.facts] == ["3–20 cases"]
+    assert [str(fact.value.en) for fact in bonus.facts] == ["3–20"]
 
 
 def test_the_whole_sheet_in_vietnamese(halves):
@@ -652,9 +652,9 @@ def test_spans_and_standards_have_the_decimals_of_the_language(unknown):
 UNKNOWN_TEXT = """\
     1.1 Án: −51,421875–11 trên 12,5 điểm
         Điểm đạt: Theo tỷ lệ hoàn thành                            0,078125–12,5
-            Tỷ lệ: 0,5–99,5 %
+            Tỷ lệ: 0,5%–99,5%
         Điểm trừ: Vụ việc để quá hạn giải quyết mà không có lý do chính đáng được chấp nhận  −50–0
-            Vụ *nổi cộm* [X]: 0–100 trường hợp
+            Vụ *nổi cộm* [X]: 0–100
         được miễn trừ (Ban TĐKT: khách quan)                                 + 0
         thiếu số liệu, dòng không tính điểm                                  + 0
         Điểm trừ: Trễ                                                      − 1,5
@@ -667,7 +667,7 @@ Cả bản giao ước: làm tròn                                       −62,4
 def test_markdown_takes_texts_as_they_are(unknown):
     """What means something to Markdown stands behind a backslash, what means nothing stands alone."""
     lines = unknown.markdown("vi", arithmetic=True).splitlines()
-    assert "      - Vụ \\*nổi cộm\\* \\[X\\]: 0–100 trường hợp" in lines
+    assert "      - Vụ \\*nổi cộm\\* \\[X\\]: 0–100" in lines
     assert "    - Điểm trừ: Trễ **− 1,5**" in lines
 
 

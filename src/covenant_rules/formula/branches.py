@@ -125,6 +125,24 @@ def _around_choice(formula: Node) -> Clause | None:
     return evolve(inner, cases=tuple(cases))
 
 
+def with_choice_outside(formula: Node) -> Node:
+    """Return `10 × (a if test else b)` as `10 × a if test else 10 × b`, where all other choices lie inside that one."""
+    choices = [node for node in arrange([formula]) if _is_branch(node)]
+    outermost = choices[-1] if choices else None
+    if not isinstance(outermost, Apply) or outermost.op is not Op.WHEN:
+        return formula
+    if not set(arrange([outermost])).issuperset(choices):
+        return formula
+    test, *amounts = outermost.args
+    try:
+        chosen = [
+            rewrite(formula, partial(_with_choice_made, outermost, amount)) for amount in amounts
+        ]
+    except ZeroDivisionError:
+        return formula
+    return Apply(Op.WHEN, (test, *chosen))
+
+
 def _with_choice_made(choice: Node, chosen: Node, node: Node) -> Node:
     return chosen if node == choice else _folded(node)
 

@@ -44,12 +44,17 @@ class Side(StrEnum):
 _OPPOSITE: Mapping[Side, Side] = FrozenDict(
     {Side.FROM: Side.BELOW, Side.ABOVE: Side.TO, Side.TO: Side.ABOVE, Side.BELOW: Side.FROM}
 )
-_SIDES: Mapping[Op, tuple[Side, Side]] = FrozenDict(
+_MIRRORED: Mapping[Side, Side] = FrozenDict(
     {
-        Op.AT_LEAST: (Side.FROM, Side.TO),
-        Op.MORE: (Side.ABOVE, Side.BELOW),
-        Op.EQUAL: (Side.EQUAL, Side.EQUAL),
+        Side.FROM: Side.TO,
+        Side.ABOVE: Side.BELOW,
+        Side.TO: Side.FROM,
+        Side.BELOW: Side.ABOVE,
+        Side.EQUAL: Side.EQUAL,
     }
+)
+_SIDES: Mapping[Op, Side] = FrozenDict(
+    {Op.AT_LEAST: Side.FROM, Op.MORE: Side.ABOVE, Op.EQUAL: Side.EQUAL}
 )
 
 
@@ -68,6 +73,10 @@ class Compared:
     figure: Node
     side: Side
     other: Node
+
+    def mirrored(self) -> Compared:
+        """Return the same condition, said of the other figure."""
+        return Compared(self.other, _MIRRORED[self.side], self.figure)
 
 
 @frozen
@@ -162,10 +171,10 @@ def condition_of(node: Node) -> Condition:
     if node.op not in _SIDES:
         return joined(map(condition_of, node.args), is_all=node.op is Op.ALL)
     figure, other = node.args
-    side, mirrored = _SIDES[node.op]
+    side = _SIDES[node.op]
     if isinstance(figure, Constant):
         figure, other = other, figure
-        side = mirrored
+        side = _MIRRORED[side]
     return compared(figure, side, other)
 
 

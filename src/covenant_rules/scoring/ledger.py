@@ -14,7 +14,6 @@ from covenant_rules.compiled.bloc import FACTS, Bloc
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect, Line
 from covenant_rules.compiled.switches import Role, at_period, role_of
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import BARE
 from covenant_rules.formula.tree import Calculation, Symbol, arrange, symbols
 from covenant_rules.formula.words import arithmetic
 from covenant_rules.model.caps import CAPS
@@ -23,6 +22,7 @@ from covenant_rules.scoring import text as render
 from covenant_rules.scoring.evaluation import values_of
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of, known_values
 from covenant_rules.scoring.scorecard import Scorecard
+from covenant_rules.scoring.statement.numbers import format_figure
 from covenant_rules.scoring.subtotals import subtotals
 from covenant_rules.scoring.whole import SHEET, Step, whole
 from covenant_rules.text.added_fields import AddedFields, DeferredField, defer
@@ -262,8 +262,8 @@ class _Steps:
                 elif role is Role.TARGET:
                     title = word("ledger.target")
                 elif role is Role.BLOC:
-                    computed = self.covenant.computed.get(key[1])
-                    figure = key[1] if computed is None else computed.title
+                    named = self.covenant.computed.get(key[1]) or measures.get(key[1])
+                    figure = key[1] if named is None else named.title
                     title = word("ledger.of_bloc").filled(word(f"ledger.{key[0]}"), figure)
                 else:
                     continue
@@ -449,8 +449,6 @@ def _value_text(value: Interval, symbol: Symbol) -> Text:
 
     def one(language: Language) -> str:
         ends = [value.exact] if value.exact is not None else [value.low, value.high]
-        shown = "–".join("…" if e is None else quantity.format(e, language) for e in ends)
-        unit = quantity.name.in_(language)
-        return shown if quantity.unit in BARE else f"{shown} {unit}"
+        return "–".join("…" if e is None else format_figure(e, quantity, language) for e in ends)
 
     return Text.each(one)

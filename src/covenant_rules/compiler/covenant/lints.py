@@ -517,6 +517,8 @@ def check_results(bloc: Bloc, places: Places) -> list[Diagnostic]:
         path = problems.places.nodes[content.id]
         if content.id in wide and len(wide) < len(contents):
             low, high, least, most = ends[content.id]
+            low = round(low, 2)
+            high = round(high, 2)
             problems.add(
                 "W421", (*path, "points"), node=content.id, spread=high - low, points=content.points,
                 least=least, most=most, at_least=low, at_most=high,

@@ -10,8 +10,10 @@ from typing import TYPE_CHECKING
 
 from attrs import frozen
 
+from covenant_rules.compiled.covenant import Covenant, Criterion, groups_of
 from covenant_rules.formula.quantity import IN_WORDS, POINTS, Quantity, Unit
 from covenant_rules.model.caps import CAPS
+from covenant_rules.model.terms import Combine
 from covenant_rules.output.wording.missing import missing
 from covenant_rules.output.wording.standings import node_names
 from covenant_rules.scoring.statement.musts import format_difference
@@ -20,6 +22,7 @@ from covenant_rules.scoring.statement.numbers import (
     format_figure,
     format_number,
     format_points,
+    is_named,
 )
 from covenant_rules.scoring.statement.phrases import lower_first
 from covenant_rules.scoring.statement.titles import item_title, printed_number, with_period
@@ -30,7 +33,6 @@ if TYPE_CHECKING:
     from covenant_rules.analysis.goals import Seeking, Way
     from covenant_rules.analysis.reasons import Reason, Reasons
     from covenant_rules.compiled.bloc import Bloc
-    from covenant_rules.compiled.covenant import Covenant
     from covenant_rules.scoring.scorecard import Scorecard
 
 MOST_NAMED = 10  # units that have the most points of a node; of more it is said how many they are
@@ -77,6 +79,14 @@ def gains_section(found: Gains, card: Scorecard) -> Section:
 
 def _doubt(card: Scorecard, measure: str, why: str) -> Text:
     """Return why there is no advice; that no points were lost by a figure says more than a search in vain."""
+    full = _full_criteria(card, measure)
+    if full is not None and why in ("direction", "grain", "compared", "veto"):
+        return _say("unproved_full", full)
+    return _say(f"unproved_{why}")
+
+
+def _full_criteria(card: Scorecard, measure: str) -> Text | None:
+    """Return the criteria that use *measure*, if the unit has the standard points of them all."""
     name = measure.partition("@")[0]
     criteria = [
         criterion
@@ -87,10 +97,9 @@ def _doubt(card: Scorecard, measure: str, why: str) -> Text:
         0 < criterion.points <= (card.criteria[criterion.id].points.exact or 0)
         for criterion in criteria
     )
-    if criteria and is_full and why in ("direction", "grain", "compared", "veto"):
-        names = node_names(card.filled, (criterion.id for criterion in criteria))
-        return _say("unproved_full", names)
-    return _say(f"unproved_{why}")
+    if not criteria or not is_full:
+        return None
+    return node_names(card.filled, (criterion.id for criterion in criteria))
 
 
 def goal_section(found: Seeking, bloc: Bloc) -> Section:
@@ -174,13 +183,14 @@ def _gain(covenant: Covenant, gain: Gain, now: Fraction) -> Text:
         "gained_about" if decimal_places(gain.exact) is None else "gained", _points(gain.exact)
     )
     title = _named(covenant, gain.measure, gain.title)
+    total = "total" if gain.printed == gain.exact else "rounded_total"
     return _say(
         "gain",
         _say(f"wish_{gain.wish}"),
         Text.each(lambda at: lower_first(title.in_(at))),
         _move(gain.quantity, gain.before, gain.after),
         gained,
-        _say("total" if gain.printed else "same_total", now, now + gain.printed),
+        _say(total if gain.printed else "same_total", now, now + gain.printed),
     )
 
 
@@ -201,29 +211,56 @@ def _move(quantity: Quantity, before: Fraction, after: Fraction) -> Text:
 
 def _stopped(stopped: Stopped, card: Scorecard) -> Text:
     """Return how much a measure brings at most, and what takes the rest."""
-    key = f"stop_{stopped.kind}"
+    figure = Text.each(partial(format_figure, stopped.value, stopped.quantity))
+    if is_named(stopped.quantity):
+        figure = Text.same("“{}”").filled(figure)
+    title = _say("as_reported", _named(card.filled, stopped.measure, stopped.title), figure)
+    if stopped.kind != "most":
+        cause = _cause(stopped, card.filled)
+        if stopped.most:
+            return _say("most", title, _points(stopped.most), cause)
+        return _say("no_gain", title, cause)
+    if stopped.most:
+        return _say("most_alone", title, _points(stopped.most))
+    full = _full_criteria(card, stopped.measure)
+    if full is None:
+        return _say("no_gain_alone", title)
+    return _say("no_gain_full", title, full)
+
+
+def _cause(stopped: Stopped, covenant: Covenant) -> Text:
+    """Return the cap, gate or other step that takes what a measure would bring."""
+    if stopped.kind == "cap":
+        for criterion in covenant.criteria:
+            for line in criterion.lines:
+                if line.id == stopped.node and line.at_most is not None:
+                    where = node_names(covenant, [criterion.id])
+                    return _say(f"stop_{line.effect}_cap", where, _points(line.at_most))
     if not stopped.node:
         where = _say("sheet")
-    elif stopped.node in card.filled.nodes:
-        where = node_names(card.filled, [stopped.node])
+    elif stopped.node in covenant.nodes:
+        where = node_names(covenant, [stopped.node])
     else:
-        where = Text.same("“{}”").filled(item_title([card.filled], stopped.node))
+        where = Text.same("“{}”").filled(item_title([covenant], stopped.node))
     if stopped.kind in CAPS:
-        reason = word(f"caps.{stopped.kind}_stops").filled(where)
-    else:
-        reason = _say(key if key in words("advice") else "stop_other", where)
-    if stopped.kind == "cap":
-        for criterion in card.filled.criteria:
-            for line in criterion.lines:
-                if line.id == stopped.node and line.effect == "bonus" and line.at_most is not None:
-                    where = node_names(card.filled, [criterion.id])
-                    reason = _say("stop_bonus_cap", where, _points(line.at_most))
-    title = _named(card.filled, stopped.measure, stopped.title)
-    return (
-        _say("most", title, _points(stopped.most), reason)
-        if stopped.most
-        else _say("no_gain", title, reason)
-    )
+        return word(f"caps.{stopped.kind}_stops").filled(where)
+    key = f"stop_{stopped.kind}"
+    node = covenant.nodes.get(stopped.node)
+    if stopped.kind == "combine" and isinstance(node, Criterion):
+        key = _combining(node)
+    return _say(key if key in words("advice") else "stop_other", where)
+
+
+def _combining(criterion: Criterion) -> str:
+    """Return the key of the words for how *criterion* takes a gain when it combines its parts."""
+    groups = list(groups_of(criterion.items))
+    takes_best = Combine.BEST_OF in (criterion.combine, *(group.combine for group in groups))
+    has_cap = any(group.at_most is not None for group in groups)
+    if takes_best and has_cap:
+        return "stop_combine"
+    if takes_best:
+        return "stop_best_of"
+    return "stop_group_cap" if has_cap else "stop_other"
 
 
 def _reason(key: str, reason: Reason, points: Fraction | None, *more: object) -> Text:

@@ -18,7 +18,7 @@ from covenant_rules.rules.indicators import OF_THE_LEADER
 from covenant_rules.scoring.statement.arithmetic import TIMES, listed
 from covenant_rules.scoring.statement.numbers import MINUS, format_figure, format_number
 from covenant_rules.scoring.statement.titles import bare_title, measure_title
-from covenant_rules.text.language import Language, say
+from covenant_rules.text.language import Language, say, words
 from covenant_rules.text.memo import once_per_value
 
 UNNAMED = "figure/"  # before the number of a figure that only a comparison with the bloc has
@@ -68,6 +68,20 @@ class FigureNames:
         if making.kind.startswith("jury_"):
             return self._jury(source, making.kind, names)
         return self._say(_LISTS.get(making.kind, making.kind), listed(names, self.language))
+
+    def kind(self, source: Source) -> str:
+        """Return what a figure without a title is, such as a mean, for a sentence that lists its parts."""
+        making = source.making
+        if making is None:
+            return self._say("result")
+        if making.kind == "days" or making.kind.startswith("jury_"):
+            return self.making(source)
+        key = f"made_{making.kind}"
+        if making.kind == "sum" and set(making.numbers) == {1}:
+            key = "made_total"
+        elif making.kind == "sum" and set(making.numbers) == {1, -1}:
+            key = "made_difference"
+        return self._say(key if key in words("clauses") else "result")
 
     def _say(self, key: str, *values: object) -> str:
         return say(f"clauses.{key}", self.language, *values)

@@ -114,7 +114,7 @@ def _veto_text(name: str, evidence: UnitEvidence, language: Language) -> str:
                 figure = format_figure(value, symbol.quantity, language)
                 figures.append(f"{title.in_(language)}: {figure}")
             text = ", ".join(figures)
-            case = _working(line, evidence, period, language, None)
+            case = _working(line, evidence, period, language, None, repeats_figures=False)
             texts.append(f"{text} ({case})" if case else text)
     return "; ".join(texts) or line_titles(covenant, [name]).in_(language)
 
@@ -188,6 +188,8 @@ def _working(
     period: str | None,
     language: Language,
     gives: Quantity | None,
+    *,
+    repeats_figures: bool = True,
 ) -> str:
     covenant = evidence.covenant
     rule = clause_in(covenant, line)
@@ -200,7 +202,10 @@ def _working(
     names = {symbol: figure_names.name(source) for symbol, source in rule.figures.items()}
     rounded = partial(_printed, line.points, covenant.rounding) if gives is None else rounded_beside
     if line.round_to is None:
-        return Working(rule, names, values, line.effect, language, rounded, gives).text()
+        working = Working(
+            rule, names, values, line.effect, language, rounded, gives, repeats_figures
+        )
+        return working.text()
     mode = covenant.rounding.mode
     points = points_of(rule.clause, values)
     multiple = line.round_to * round_exact(points / line.round_to, 0, mode)

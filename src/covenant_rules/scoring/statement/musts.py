@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from fractions import Fraction
 
-from covenant_rules.compiled.covenant import Criterion
+from covenant_rules.compiled.covenant import Criterion, Effect
 from covenant_rules.formula.quantity import IN_WORDS, POINTS, Quantity, Unit
 from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.scoring.requirements import requirement_of
@@ -32,13 +32,21 @@ def must_sentence(criterion: Criterion, evidence: UnitEvidence, language: Langua
         else:
             key = "needs.for_points"
         aim = format_figure(points, POINTS, language)
+        if requirement.period is not None:
+            aim = say("needs.in_period", language, aim)
         if requirement.is_rounded_up:
             aim = say("needs.by_rounding", language, aim)
+        elif points > criterion.points and _has_bonus(criterion):
+            aim = say("needs.with_bonus", language, aim)
         text = say(key, language, aim, clauses)
     for period in evidence.covenant.periods:
         if period.id == requirement.period:
             return f"{period.title.in_(language)}: {lower_first(text)}"
     return text
+
+
+def _has_bonus(criterion: Criterion) -> bool:
+    return any(line.effect is Effect.BONUS for line in criterion.lines)
 
 
 def format_difference(

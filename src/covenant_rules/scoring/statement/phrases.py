@@ -14,7 +14,7 @@ from covenant_rules.formula.labels import figure_at
 from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit
 from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.scoring.evidence import UnitEvidence
-from covenant_rules.scoring.statement.figure_names import bloc_name
+from covenant_rules.scoring.statement.figure_names import FigureNames, bloc_name
 from covenant_rules.scoring.statement.indicators import Basis, is_sum
 from covenant_rules.scoring.statement.line_clauses import GRADED
 from covenant_rules.scoring.statement.numbers import (
@@ -42,7 +42,8 @@ def lower_first(title: str) -> str:
     is_name = (
         rest[:1].isalpha() and rest.partition(" ")[0].istitle() and first not in ("Số", "Điểm")
     )
-    return title[0].lower() + title[1:] if first[1:].islower() and not is_name else title
+    is_word = first[1:].islower() or (len(first) == 1 and not first.isascii())
+    return title[0].lower() + title[1:] if is_word and not is_name else title
 
 
 def upper_first(text: str) -> str:
@@ -148,6 +149,19 @@ def _continues(outcome: Outcome, earlier: Outcome) -> bool:
     return _is_change_of(outcome, earlier)
 
 
+def _is_listed(outcome: Outcome, before: Sequence[Outcome]) -> bool:
+    """Say whether an outcome is a bare figure that an earlier one lists among its parts."""
+    if outcome.indicator.basis is not None or outcome.line.rule.wording is not None:
+        return False
+    return any(
+        outcome.indicator.result in earlier.figures
+        and earlier.indicator.share is None
+        and earlier.line.rule.wording is None
+        and not isinstance(earlier.indicator.result, Symbol)
+        for earlier in before
+    )
+
+
 def _is_one_index(outcomes: Sequence[Outcome]) -> bool:
     """Say whether all is about one index, against its plan or the period before, which then needs no name."""
     indicators = [
@@ -190,6 +204,11 @@ class Phrases:
             idle = []
         outcomes = [outcome for outcome in outcomes if outcome not in idle]
         outcomes, computed = self._with_computed(outcomes, brief=brief)
+        outcomes = [
+            outcome
+            for place, outcome in enumerate(outcomes)
+            if not _is_listed(outcome, outcomes[:place])
+        ]
         is_one_index = _is_one_index(outcomes)
         clauses: dict[str, list[str]] = {}
         shown: set[Node | None] = {symbol for outcome in computed for symbol in outcome.figures}
@@ -354,11 +373,20 @@ class Phrases:
                 key = "reaches" if indicator.direction > 0 else "equals"
                 is_plain = whole != 0 and HUNDRED.value * part / whole == outcome.result
                 return self._say(key if is_plain else "counts_as", own_wording or counts, figure)
-        title = computed or self._say("sum" if is_sum(indicator.result) else "result")
+        title = computed or self._made_title(outcome)
         text = f"{title}: {figure}"
         if shown.issuperset(outcome.figures):
             return text
         return f"{text} ({own_wording or self._figures(outcome)})"
+
+    def _made_title(self, outcome: Outcome) -> str:
+        """Return what a figure without a title is, such as a mean, before the figures that it is made of."""
+        result = outcome.indicator.result
+        names = FigureNames(self.evidence.covenant, self.language, in_full=False)
+        for source in outcome.line.sources.values():
+            if source.node == result and source.making is not None:
+                return names.kind(source)
+        return self._say("sum" if is_sum(result) else "result")
 
     def _computed_title(self, node: Node) -> str:
         for computed in self.evidence.covenant.computed.values():

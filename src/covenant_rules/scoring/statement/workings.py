@@ -9,15 +9,17 @@ from functools import partial
 from attrs import define, field
 
 from covenant_rules.compiled.covenant import Effect
-from covenant_rules.formula.branches import BRANCHING, branches
-from covenant_rules.formula.clauses import Amount, Cases, Clause, Each, Limit, points_of
+from covenant_rules.formula.branches import BRANCHING, branches, with_choice_outside
+from covenant_rules.formula.clauses import Amount, Cases, Clause, Each, Limit, points_of, quotient
 from covenant_rules.formula.conditions import (
     ALWAYS,
+    DAYS,
     Compared,
     Condition,
     InBand,
     Joined,
     holds,
+    in_band,
     is_day,
     joined,
     negated,
@@ -27,7 +29,8 @@ from covenant_rules.formula.conditions import (
 )
 from covenant_rules.formula.quantity import ANY, IN_WORDS, POINTS, Quantity, Unit
 from covenant_rules.formula.rounding import RoundingMode, round_exact
-from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol
+from covenant_rules.formula.table import Band
+from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol, arrange, rewrite
 from covenant_rules.scoring.statement.arithmetic import (
     arithmetic,
     is_arithmetic,
@@ -41,11 +44,13 @@ from covenant_rules.scoring.statement.numbers import (
     MIN_DECIMALS,
     format_figure,
     format_number,
+    is_named,
     rounded_beside,
 )
 from covenant_rules.text.language import Language, decimal_places, say
 
 ABOUT = "\N{ALMOST EQUAL TO}"
+_STEPPED = (Op.MINIMUM, Op.MAXIMUM, Op.ROUND, Op.STEPS)
 Rounded = Callable[[Fraction], Fraction]
 
 
@@ -57,6 +62,7 @@ class Working:
         known: the value of each symbol of the rule.
         rounded: gives points as the account prints them.
         gives: the values that the rule computes, where these are no points.
+        repeats_figures: whether a case shows the figure that falls in it.
     """
 
     rule: LineClause
@@ -66,6 +72,7 @@ class Working:
     language: Language
     rounded: Rounded
     gives: Quantity | None = None
+    repeats_figures: bool = True
     _steps: list[str] = field(factory=list, init=False)
     _worked: set[Node] = field(factory=set, init=False)
 
@@ -82,7 +89,7 @@ class Working:
     ) -> str:
         match clause:
             case Amount(formula):
-                return self._amount(formula, gives, rounded)
+                return self._amount(formula, gives, rounded, subject)
             case Each():
                 return self._clause(clause.spelt_out(), gives, rounded, subject)
             case Limit():
@@ -112,7 +119,13 @@ class Working:
         size = format_figure(after, gives or POINTS, self.language, exactly=True)
         return f"{text}, {self._say('least' if after > before else 'most', size)}"
 
-    def _amount(self, formula: Node, gives: Quantity | None, rounded: Rounded) -> str:
+    def _amount(
+        self, formula: Node, gives: Quantity | None, rounded: Rounded, subject: Node | None
+    ) -> str:
+        choice = with_choice_outside(formula)
+        if isinstance(choice, Apply) and choice.op in BRANCHING:
+            return self._clause(branches(choice), gives, rounded, subject)
+        formula = rewrite(formula, self._without_idle_parts)
         if is_arithmetic(formula, self._divides):
             return self._equation(formula, rounded)
         value = value_of(formula, self.known)
@@ -122,6 +135,28 @@ class Working:
         if gives is None:
             return amount_text(value, self.effect, self.language)
         return format_figure(value, gives, self.language, exactly=True)
+
+    def _without_idle_parts(self, node: Node) -> Node:
+        """Return *node* without a limit or a worked term that changes nothing for this unit."""
+        if not isinstance(node, Apply) or node.op not in (Op.MINIMUM, Op.MAXIMUM, Op.ADD):
+            return node
+        try:
+            values = [value_of(arg, self.known) for arg in node.args]
+        except ZeroDivisionError:  # it lies in a branch that is not taken
+            return node
+        if node.op is Op.ADD:
+            terms = [
+                term
+                for term, value in zip(node.args, values, strict=True)
+                if value or not _needs_steps(term)
+            ]
+            if not any(values):
+                return node
+            return terms[0] if len(terms) == 1 else Apply(Op.ADD, tuple(terms))
+        free = [arg for arg in node.args if not isinstance(arg, Constant)]
+        if len(free) == 1 and value_of(free[0], self.known) == value_of(node, self.known):
+            return free[0]
+        return node
 
     def _reasons(self, cases: Cases, place: int, subject: Node | None) -> Iterator[str]:
         """Yield why the case at *place* applies: what is true of the unit in it, and in those that it missed."""
@@ -134,8 +169,24 @@ class Working:
                 found += lacking if place == 1 else lacking[:1]
         facts = joined(found, is_all=True)
         parts = list(simple_parts(facts))
+        parts = [fact for fact in parts if not self._only_allows_a_share(fact)] or parts
         for fact in parts:
-            yield self._fact(fact, is_subject=len(parts) == 1 and fact.figure == subject)
+            if isinstance(fact, Compared) and fact.other == self.rule.subject:
+                yield self._fact(
+                    fact.mirrored(), is_subject=len(parts) == 1 and fact.other == subject
+                )
+            else:
+                yield self._fact(fact, is_subject=len(parts) == 1 and fact.figure == subject)
+
+    def _only_allows_a_share(self, fact: InBand | Compared) -> bool:
+        """Return whether *fact* says no more than that the whole of a share is above zero."""
+        if not isinstance(fact, InBand) or not isinstance(fact.figure, Symbol):
+            return False
+        if fact != in_band(fact.figure, Band(Fraction(0), with_low=False)):
+            return False
+        makings = (source.making for source in self.rule.figures.values())
+        wholes = [making.parts[1].node for making in makings if making and making.kind == "ratio"]
+        return self.rule.figures[fact.figure].node in wholes
 
     def _facts(self, condition: Condition) -> Iterator[Condition]:
         """Yield the comparisons by which a true *condition* holds."""
@@ -163,11 +214,7 @@ class Working:
             other = format_figure(band.limits[0], quantity, self.language, exactly=True)
             where = self._say(f"{fact.side}{day}", f"{self.names[fact.other]} ({other})")
         if isinstance(fact.figure, Symbol):
-            return (
-                where
-                if is_subject
-                else stated(self.names[fact.figure], where, quantity, self.language)
-            )
+            return self._placed(fact, band, where, is_subject=is_subject)
         if is_arithmetic(fact.figure, self._divides):
             figure = self._equation(fact.figure, lambda result: _short(result, *band.limits))
         else:
@@ -176,6 +223,26 @@ class Working:
                 _short(value, *band.limits), quantity, self.language, exactly=True
             )
         return self._say("which_is", figure, where)
+
+    def _placed(self, fact: InBand | Compared, band: Band, where: str, *, is_subject: bool) -> str:
+        """Return that the figure of *fact* lies *where*, with its value unless those words give it."""
+        assert isinstance(fact.figure, Symbol)
+        quantity = fact.figure.quantity
+        if is_subject and not self.repeats_figures:
+            return where
+        name = self._say("result") if is_subject else self.names[fact.figure]
+        value = self.known[fact.figure]
+        if decimal_places(value) is None:
+            value = _short(value, *band.limits)
+        shown = format_figure(value, quantity, self.language, exactly=True)
+        is_told = is_named(quantity) or where in (shown, self._say("exactly", shown))
+        if is_told or not self.repeats_figures:
+            return stated(name, where, quantity, self.language)
+        if isinstance(fact, Compared):
+            return stated(f"{name} ({shown})", where, quantity, self.language)
+        if is_subject and quantity.unit is not Unit.DATE:
+            return self._say("result_in_band", shown, where)
+        return self._say("figure_in_band", name, shown, where)
 
     def _divides(self, ratio: Apply) -> bool:
         return value_of(ratio.args[1], self.known) != 0
@@ -236,9 +303,21 @@ class Working:
             step = self._equation(part, _short)
         elif part.op in BRANCHING:
             step = self._clause(branches(part), ANY, _short, None)
+        elif part.op is Op.STEPS:
+            step = self._whole_steps(part)
         else:
             step = self._operation(part)
-        self._steps.append(step)
+        if step != format_number(value_of(part, self.known), self.language, exactly=True):
+            self._steps.append(step)
+
+    def _whole_steps(self, node: Apply) -> str:
+        figure, start, step = node.args
+        count = quotient(Apply(Op.SUBTRACT, (figure, start)), step)
+        whole = value_of(node, self.known)
+        text = self._equation(count, lambda value: _short(value, whole, whole + 1))
+        if value_of(count, self.known) == whole:
+            return text
+        return self._say("whole_count", text, format_number(whole, self.language))
 
     def _operation(self, node: Apply) -> str:
         for arg in node.args:
@@ -248,6 +327,7 @@ class Working:
         result = _short(value)
         printed, _ = self._as_printed(node, list(node.args), lambda other: _short(other) == result)
         beside = next((quantity_of(arg) for arg in node.args if is_day(arg)), ANY)
+        free = [arg for arg in node.args if not isinstance(arg, Constant)]
         operands = []
         for arg in node.args:
             shown = value_of(arg, printed)
@@ -257,13 +337,28 @@ class Working:
             )
             if is_arithmetic(arg, self._divides):
                 equation = self._equation(arg, partial(_rounded_like, shown))
-                if len(node.args) == 1:
+                if len(free) == 1:
                     text = equation
                 else:
                     self._steps.append(equation)
             operands.append(text)
         shown_result = format_figure(result, beside if is_day(node) else ANY, self.language)
+        if node.op in (Op.MINIMUM, Op.MAXIMUM, Op.ROUND) and len(free) == 1:
+            operand = operands[node.args.index(free[0])]
+            if value_of(free[0], self.known) == value:
+                return operand
+            if node.op is not Op.ROUND:
+                return self._say(f"held_{node.op}", operand, shown_result)
+        if node.op is Op.SUBTRACT and not is_day(node) and value >= 0:
+            days = format_figure(result, DAYS, self.language)
+            return self._say("days_counted", *operands, days)
         return self._say("gives", operation_text(node, operands, self.language), shown_result)
+
+
+def _needs_steps(term: Node) -> bool:
+    """Return whether *term* takes steps of its own, none of which says what the unit missed."""
+    operators = {node.op for node in arrange([term]) if isinstance(node, Apply)}
+    return operators.isdisjoint(BRANCHING) and not operators.isdisjoint(_STEPPED)
 
 
 def _to_decimals(value: Fraction, decimals: int) -> Fraction:
