@@ -11,7 +11,7 @@ from covenant_rules.output.docx.tables import Row, table
 from covenant_rules.output.docx.year import Year
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.scoring.statement.numbers import format_share
-from covenant_rules.text.language import Language
+from covenant_rules.text.language import Language, word
 
 MAX_UNDER_TEXT = 7  # more signatures take the proposals to a third page, and leave the second empty
 
@@ -47,7 +47,8 @@ def _ballots(year: Year) -> Iterator[str]:
     if policy is None:
         return
     for name, count in policy.year.ballots.items():
-        whole = policy.ballot[name].whole(count)
+        ballot = policy.ballot[name]
+        whole = ballot.whole(count)
         results = [year.say("passed", year.names[who]) for who in count.stated if who in year.names]
         for who, votes in (count.votes or {}).items():
             if who in year.names:
@@ -59,5 +60,7 @@ def _ballots(year: Year) -> Iterator[str]:
             continue  # a ballot of another bloc
         papers = {"written": count.written, "spoilt": count.spoilt}
         counts = [year.say(key, number) for key, number in papers.items() if number]
+        if count.votes:
+            counts.append(year.say("ballot_base", word(f"terms.whole_{ballot.denominator}"), whole))
         present = "……" if count.present is None else count.present
         yield "; ".join([year.say("ballot", policy.title(name), present), *counts, *results])

@@ -121,12 +121,7 @@ def _grounds(year: Year, rule: AwardRule, who: str) -> Iterator[str]:
         if fact.what == "proposed" or (is_rank and fact.value.exact == year.standings[who].rank):
             continue
         yes = say("links.member", year.language, "")
-        ground = lower_first(text.in_(year.language)).removeprefix(yes)
-        yield (
-            ground.replace(": ", " ", 1)
-            if fact.what in ("award", "class", "registered")
-            else ground
-        )
+        yield lower_first(text.in_(year.language)).removeprefix(yes)
 
 
 def _nominee(

@@ -3,21 +3,31 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from fractions import Fraction
 from typing import TYPE_CHECKING
 
 from covenant_rules.files.office import Body
 from covenant_rules.output.docx.tables import TEXT_WIDTH, Row, bar_chart, table
 from covenant_rules.output.docx.year import Year
-from covenant_rules.output.wording.standings import notes, total_text
-from covenant_rules.output.wording.tables import INCLUDED, by_bloc, ranking_table
+from covenant_rules.output.wording.standings import MAX_NOTED, notes, total_text
+from covenant_rules.output.wording.tables import (
+    INCLUDED,
+    PointsTable,
+    by_bloc,
+    content_table,
+    ranking_table,
+)
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.scoring.statement.numbers import format_points
+from covenant_rules.scoring.statement.rows import RowKind
+from covenant_rules.scoring.statement.sums import ROUNDING
 from covenant_rules.scoring.statement.titles import content_number
 from covenant_rules.text.language import say
 
 if TYPE_CHECKING:
     from markupsafe import Markup
 
+RESCALE = "rescale"
 RANK_WIDTH = 13
 MIN_NAME_WIDTH = 34
 NAME_WIDTH = 76
@@ -27,23 +37,46 @@ MAX_RANGE = 8  # characters of a range on one line
 
 def ranking_values(year: Year) -> dict[str, object]:
     """Return `rankings`, each a caption and a table, and the `notes` under them."""
-    language = year.language
-    covenant = year.standings.covenant
     rankings = []
-    remarks = [
-        f"{say('papers.content', language, content_number(covenant, content.id))}: {content.title.in_(language)}"
-        for content in covenant.contents
-    ]
     for name, standings in by_bloc(year.standings).items():
         for number, part in enumerate(_tables(year, standings)):
             rankings.append({"caption": year.say("continued") if number else name, "table": part})
     points = ranking_table(year.standings)
-    included = [series.head.in_(language) for series in points.series if series.kind == INCLUDED]
-    if included:
-        remarks.append(year.say("included", "”, “".join(included)))
-    legend = points.legend()
-    remarks += [note.in_(language) for note in (*legend, *notes(year.standings))]
+    remarks = [*_column_notes(year, points), *_rescaled_contents(year)]
+    remarks += [note.in_(year.language) for note in (*points.marks(), *notes(year.standings))]
     return {"rankings": rankings, "notes": remarks}
+
+
+def _column_notes(year: Year, points: PointsTable) -> Iterator[str]:
+    """Yield what each column holds, and which of them add up to the total."""
+    language = year.language
+    contents = [series for series in points.series if series.kind == RowKind.CONTENT]
+    for series in contents:
+        standard = format_points(series.standard or Fraction(0), language)
+        yield year.say("content_note", series.head, series.title, standard)
+    steps = [series for series in points.series if series.step]
+    if steps:
+        yield year.say("adds_up", contents[0].head, steps[-1].title)
+    for series in steps:
+        kind = series.step if series.step in (ROUNDING, RESCALE) else "step"
+        yield year.say(f"column_{kind}", series.title)
+    included = [series.title.in_(language) for series in points.series if series.kind == INCLUDED]
+    if included:
+        yield year.say("included", "”, “".join(included))
+
+
+def _rescaled_contents(year: Year) -> Iterator[str]:
+    """Yield the points of scaling that are inside a content, and so in no column."""
+    standings = year.standings
+    if len(standings) > MAX_NOTED:
+        return
+    for content in standings.covenant.contents:
+        number = content_number(standings.covenant, content.id)
+        for series in content_table(standings, content).series:
+            for result, cell in zip(standings, series.cells, strict=True):
+                if series.step == RESCALE and cell.points is not None:
+                    amount = format_points(cell.points, year.language)
+                    yield year.say("content_rescaled", result.title, number, amount)
 
 
 def chart(year: Year) -> str:
@@ -67,7 +100,7 @@ def _tables(year: Year, standings: Standings) -> Iterator[Markup]:
             text if len(text) <= MAX_RANGE else text.replace("–", "–\n")
             for text in points.texts(series, language)
         ]
-        head = series.head.in_(language)
+        head = (series.head if series.kind == RowKind.CONTENT else series.title).in_(language)
         if series.standard is not None:
             head += f" ({format_points(series.standard, language)})"
         digits = max((len(piece) for text in cells for piece in text.split()), default=0)

@@ -16,13 +16,13 @@ from covenant_rules.model.policy import AwardRule, ClassRule
 from covenant_rules.output.docx.tables import MAX_KEPT_TOGETHER, Row, signature_grid, table
 from covenant_rules.output.docx.template_builder import default_template
 from covenant_rules.output.docx.template_renderer import fill_template
-from covenant_rules.output.wording.awards import receivers, share_remark
+from covenant_rules.output.wording.awards import is_illustrative, receivers, share_remark
 from covenant_rules.output.wording.grounds import Grounds
 from covenant_rules.output.wording.letterhead import body_of, letterhead, text_or
 from covenant_rules.output.wording.standings import MAX_NOTED, check_code, total_text
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.scoring.statement.phrases import upper_first
-from covenant_rules.text.language import Language, say
+from covenant_rules.text.language import Language, Text, say
 from covenant_rules.text.stages import stage_name
 
 HALF_YEAR = ("half_year", "half-year")
@@ -68,6 +68,12 @@ class Year:
     def is_interim(self) -> bool:
         """Whether the year is not over."""
         return self.is_partial or self.standings.stage in HALF_YEAR
+
+    @property
+    def is_illustrative(self) -> bool:
+        """Whether figures, facts or ballots are made up."""
+        bloc = self.standings.bloc
+        return bloc.illustrative or (bloc.awards is not None and is_illustrative(bloc.awards))
 
     @cached_property
     def conclusions(self) -> Conclusions | None:
@@ -137,8 +143,22 @@ class Year:
                 )
                 lines.append(f"{title}: {'; '.join(given) or self.say('nobody')}")
             if kind != "class" and len(self.standings) <= MAX_NOTED:
+                lines += self._grounds_of_people(rule)
                 lines += self._passed_over(rule)
         return [*lines, *self._remarks(kind)]
+
+    def _grounds_of_people(self, rule: ClassRule | AwardRule) -> Iterator[str]:
+        """Yield why each person gets an award; no table of the paper shows it."""
+        conclusions = self.grounds.conclusions
+        given, _ = self.receivers(rule)
+        if len(given) > MAX_NOTED:
+            return
+        for person in conclusions.policy.year.people:
+            if person.person in given:
+                facts = self.grounds.of(conclusions.verdict(rule.id, person.person))
+                grounds = Text.joined("; ", facts.values())
+                unit = self.names[person.unit]
+                yield self.say("person_grounds", person.title, unit, rule.title, grounds)
 
     def _passed_over(self, rule: ClassRule | AwardRule) -> Iterator[str]:
         """Yield who withdrew from an award, or meets its conditions and loses it to no rival."""
@@ -196,7 +216,7 @@ class Year:
     def provenance(self, blocs: Sequence[Year]) -> dict[str, str]:
         """Return the footer of a paper about *blocs*, and the notice that figures are made up."""
         codes = dict.fromkeys(check_code(bloc.standings) for bloc in blocs)
-        is_made_up = any(bloc.standings.bloc.illustrative for bloc in blocs)
+        is_made_up = any(bloc.is_illustrative for bloc in blocs)
         return {
             "illustrative": self.say("made_up") if is_made_up else "",
             "receipt": self.say("computed", self.standings.receipt.engine, ", ".join(codes)),

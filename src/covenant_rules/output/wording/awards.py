@@ -7,7 +7,6 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from covenant_rules.awards.evaluate import State
-from covenant_rules.awards.reasons import POINTS_ABOVE
 from covenant_rules.awards.words import share_text
 from covenant_rules.output.wording.grounds import Grounds, names_of
 from covenant_rules.output.wording.standings import MAX_NOTED
@@ -17,7 +16,7 @@ from covenant_rules.text.stages import stage_name
 if TYPE_CHECKING:
     from covenant_rules.awards.conclude import Conclusions
     from covenant_rules.awards.reasons import ShareFound, Verdict
-    from covenant_rules.model.policy import AwardRule, ClassRule
+    from covenant_rules.model.policy import AwardRule, ClassRule, Policy
 
 SIGNS: Mapping[State, str] = {State.GIVEN: "✓", State.REFUSED: "✗", State.OPEN: "?"}
 
@@ -37,8 +36,14 @@ def remarks(found: Conclusions) -> Iterator[Text]:
         title = policy.title(one.award)
         yield word("awards.conflict").filled(len(one.registered), title, one.places, units)
     yield from map(share_remark, found.shares)
-    if policy.year.illustrative or any(one.illustrative for one in policy.year.ballots.values()):
+    if is_illustrative(policy):
         yield word("awards.illustrative")
+
+
+def is_illustrative(policy: Policy) -> bool:
+    """Say whether facts or ballots of the year are made up."""
+    year = policy.year
+    return year.illustrative or any(count.illustrative for count in year.ballots.values())
 
 
 def share_remark(share: ShareFound) -> Text:
@@ -111,7 +116,7 @@ def _award(
                 yield f"    {say('minutes.passed_over', language, names[one.who], title, cause)}"
     for one in undecided:
         asked = grounds.awaited(one).in_(language)
-        yield f"    ? {names[one.who].in_(language)}: {say('awards.open', language)} ({asked})"
+        yield f"    ? {names[one.who].in_(language)}: {say('awards.open', language)}. {asked}"
 
 
 def why_lines(found: Conclusions, verdict: Verdict, language: Language) -> list[str]:
@@ -120,16 +125,13 @@ def why_lines(found: Conclusions, verdict: Verdict, language: Language) -> list[
     state = say(f"awards.{verdict.state}", language).upper()
     told = [f"{title.in_(language)} — {who.in_(language)}: {state}"]
     grounds = Grounds(found)
-    reasons = verdict.reasons
     if grounds.is_below_own_class(verdict):
         told.append(f"  {say('awards.class_above', language)}")
-        reasons = tuple(reason for reason in reasons if reason.phrase != POINTS_ABOVE)
-    for reason in reasons:
-        facts = grounds.facts_of(reason)
-        behind = "" if facts is None else f" — {facts.in_(language)}"
-        told.append(f"  {SIGNS[reason.state]} {grounds.reason(reason).in_(language)}{behind}")
-        if reason.state is not State.GIVEN and reason.change is not None:
-            told.append(f"      → {grounds.change(reason).in_(language)}")
+    for reason in grounds.reasons(verdict):
+        told.append(f"  {SIGNS[reason.state]} {grounds.obstacle(reason).in_(language)}.")
+        change = grounds.change(reason)
+        if change is not None:
+            told.append(f"      → {change.in_(language)}")
     told.append(_figures(found, language))
     return [*told, say("awards.source", language, verdict.source)] if verdict.source else told
 

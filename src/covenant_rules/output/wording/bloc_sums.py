@@ -134,6 +134,9 @@ class BlocSums:
             text = say("overview.against", language, text, goal)
         name = at_period(comparison.measure.name, self.period)
         title = figure_title(self.standings.covenant, name, language)
+        if comparison.basis is None and isinstance(comparison.reference, Symbol) and reference > 0:
+            whole = figure_title(self.standings.covenant, comparison.reference.name, language)
+            title = say("sentences.part_of", language, title, whole)
         return say("overview.sum", language, len(figures), title, text)
 
     def _change(self, measure: Symbol, figures: Figures) -> str:

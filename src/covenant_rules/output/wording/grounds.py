@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from fractions import Fraction
 from functools import cached_property
 from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
-from covenant_rules.awards.evaluate import State
+from covenant_rules.awards.evaluate import Evaluator, State
+from covenant_rules.awards.facts import Fact, Facts
 from covenant_rules.awards.phrases import (
     Figure,
     InPeriod,
     Item,
+    Joined,
     Limits,
     Part,
     Phrase,
@@ -24,20 +26,28 @@ from covenant_rules.awards.phrases import (
     parts_of,
 )
 from covenant_rules.awards.reasons import POINTS_ABOVE
+from covenant_rules.awards.words import condition_phrase
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.formula.interval import Interval
-from covenant_rules.model.conditions import Marked
+from covenant_rules.formula.table import Band
+from covenant_rules.model.conditions import AllOf, Marked, Measured
 from covenant_rules.output.wording.standings import vetoes_text
 from covenant_rules.scoring.statement.numbers import format_figure, format_points, rounded_beside
-from covenant_rules.scoring.statement.titles import line_titles, printed_number, status_reason
+from covenant_rules.scoring.statement.phrases import upper_first
+from covenant_rules.scoring.statement.titles import (
+    line_titles,
+    numbered,
+    printed_number,
+    status_reason,
+)
 from covenant_rules.text.language import Language, Text, decimal_places, id_of, word
 
 if TYPE_CHECKING:
     from covenant_rules.awards.conclude import Conclusions
-    from covenant_rules.awards.facts import Fact
     from covenant_rules.awards.reasons import Reason, Verdict
 
 MAX_ORIGINS = 3
+MAX_TITLED = 3  # parts in one list; more go by their numbers
 _VETOES = ("awards.vetoed", "awards.not_vetoed")
 _DEPARTURES = ("awards.withdrawn", "awards.disqualified")
 _PLACES_LOST = ("awards.equal_none", "awards.no_place", "awards.gives_way")
@@ -47,7 +57,26 @@ _LACKS = {
     "awards.running": "awards.never_held",
     "awards.within": "awards.never_held",
     "awards.times_within": "awards.never_held",
+    "awards.asks_registered": "awards.not_registered",
+    "awards.asks_passed": "awards.no_votes",
 }
+_PLACES = (
+    *_PLACES_LOST,
+    "awards.full",
+    "awards.full_people",
+    "awards.out_of_reach",
+    "awards.no_quota",
+    "awards.within_quota",
+    "awards.order_open",
+    "awards.conditions_open",
+    "awards.equal_all",
+    "awards.equal_undecided",
+    "awards.may_give_way",
+    "awards.groups_overlap",
+    "awards.group_open",
+)
+# Reasons that say what happened; all others say what is required.
+_EVENTS = ("awards.vetoed", "awards.put_down", "awards.moved_down", "awards.points_above")
 
 
 def names_of(conclusions: Conclusions) -> dict[str, Text]:
@@ -106,6 +135,11 @@ class Grounds:
                     titles.setdefault(kind, veto.title)
         return titles
 
+    @cached_property
+    def _evaluator(self) -> Evaluator:
+        """What was known before any decision; a verdict keeps neither its rivals' numbers nor its veto."""
+        return Evaluator(Facts.of(self.conclusions.policy, self.conclusions.standings))
+
     def is_below_own_class(self, verdict: Verdict) -> bool:
         """Say whether *verdict* refuses a class only because the unit has, or has the points for, a higher one."""
         if verdict.sort != "class" or verdict.state is not State.REFUSED:
@@ -136,7 +170,7 @@ class Grounds:
                     sentence = word(f"minutes.unrated_{verdict.state}")
                     return [sentence.filled(Text.joined("; ", barring))]
                 if unmet:
-                    causes = Text.joined("; ", map(self.obstacle, unmet))
+                    causes = Text.joined(". ", map(self.obstacle, unmet))
                     sentence = word(f"minutes.class_{verdict.state}")
                     reasons.append(sentence.filled(rule.title, causes))
         veto = self._veto(unit)
@@ -150,20 +184,13 @@ class Grounds:
             return None
         for reason in self.conclusions.verdict(rules[0].id, unit).reasons:
             if _key_of(reason) in _VETOES and reason.state is not State.OPEN and reason.facts:
-                causes = Text.joined("; ", (self._cause(fact, reason) for fact in reason.facts))
+                causes = self._facts(reason)
                 own_class = self.classes[unit]
                 if own_class is not None:
                     return word("minutes.vetoed_into").filled(policy.title(own_class), causes)
                 key = "vetoed_unrated" if policy.classes and policy.vetoed is None else "vetoed"
                 return word(f"minutes.{key}").filled(causes)
         return None
-
-    def _cause(self, fact: Fact, reason: Reason) -> Text:
-        """Return a fact that brings a veto."""
-        if fact.what != "struck":
-            return self._fact(fact, reason)
-        standings = self.conclusions.standings
-        return vetoes_text(standings, standings[fact.who].card, [fact.name])
 
     def passed_over(self, verdict: Verdict) -> Text | None:
         """Return why an award is refused although neither its conditions nor a rival are the cause."""
@@ -178,68 +205,99 @@ class Grounds:
         """Return *part* with names and titles in place of ids."""
         return _TitledWording(self).text(part)
 
-    def reason(self, reason: Reason) -> Text:
-        """Return what a reason asks for."""
-        for fact in reason.facts:
-            if fact.phrase == reason.phrase:
-                text = self._fact(fact, reason)
-                # A cross beside the bare fact would seem to deny it.
-                return word("awards.barred_by").filled(text) if _is_bar(reason) else text
-        rival = _rival_award(reason)
-        if rival is not None and reason.state is State.GIVEN:
-            return word("awards.without_other").filled(self.titled(rival))
-        if rival is not None:
-            return word("awards.not_with").filled(self.titled(rival))
-        return self.titled(reason.phrase)
+    def reasons(self, verdict: Verdict) -> list[Reason]:
+        """Return the reasons of a verdict that tell a reader something."""
+        idle = ["awards.no_quota"] if len(verdict.reasons) > 1 else []
+        if self.is_below_own_class(verdict):
+            idle.append("awards.points_above")
+        return [reason for reason in verdict.reasons if _key_of(reason) not in idle]
 
-    def change(self, reason: Reason) -> Text:
-        """Return what would change a reason that is not met."""
-        if reason.state is State.REFUSED and _rival_award(reason) is not None:
-            return word("awards.has_other")
+    def change(self, reason: Reason) -> Text | None:
+        """Return what would win a place; a condition says by itself what it needs."""
+        if reason.state is State.GIVEN or _key_of(reason) not in _PLACES:
+            return None
         if reason.remedy is None or reason.remedy == reason.phrase:
-            # Said alone, the condition would read as a verdict.
-            return word("awards.needed").filled(self.titled(reason.phrase))
+            return None
         return self.titled(reason.remedy)
 
     def obstacle(self, reason: Reason) -> Text:
-        """Return a reason with the unit's own number, or what else is the case."""
-        asked = self.reason(reason)
+        """Return a reason as sentences without the last full stop: what is required, and what is the case."""
+        text = self._sentence(reason)
+        return Text(vi=upper_first(text.vi), en=upper_first(text.en))
+
+    def _sentence(self, reason: Reason) -> Text:
+        key = _key_of(reason)
+        asked = self.titled(reason.phrase)
+        if key in _PLACES:
+            numbers = Text.joined("; ", self._order(reason))
+            return word("awards.ordered_by").filled(asked, numbers) if reason.facts else asked
+        if key in _EVENTS:
+            facts = self._facts(reason)
+            return word("awards.with_facts").filled(asked, facts) if reason.facts else asked
+        if _is_bar(reason):
+            # A cross beside the bare fact would seem to deny it.
+            return word("awards.barred_by").filled(self._facts(reason))
+        if key == "awards.was_proposed" or any(map(_is_record, reason.facts)):
+            return self._facts(reason)
+        rival = _rival_award(reason)
+        if rival is not None:
+            if reason.state is State.GIVEN:
+                return word("awards.without_other").filled(self.titled(rival))
+            if reason.state is State.REFUSED:
+                return word("awards.has_other").filled(self._facts(reason))
+            asked = word("awards.not_with").filled(self.titled(rival))
+        origins = self._limiting_results(reason)
+        if origins:
+            return word("sentences.bound_by").filled(Text.joined("; ", origins))
+        return word("awards.asked_and_found").filled(asked, self._found(reason))
+
+    def _limiting_results(self, reason: Reason) -> list[Text]:
+        """Return the results of other years that alone keep a condition from being met."""
+        if reason.state is State.GIVEN or any(fact.what != "group" for fact in reason.facts):
+            return []
         linked = self.conclusions.standings.bloc.links.groups
-        origins = [
+        return [
             linked[fact.name][fact.who].origin
             for fact in reason.facts
-            if fact.what == "group" and fact.value.low and fact.who in linked.get(fact.name, ())
+            if fact.value.low and fact.who in linked.get(fact.name, ())
         ]
-        is_met = reason.state is State.GIVEN
-        if origins and not is_met and all(fact.what == "group" for fact in reason.facts):
-            return word("sentences.bound_by").filled(Text.joined("; ", origins))
-        if not reason.facts or self.facts_of(reason) is None:
-            return asked
-        facts = self._facts(reason, subject=_subject_of(reason.phrase))
-        return word("minutes.in_fact").filled(asked, facts)
+
+    def _found(self, reason: Reason) -> Text:
+        """Return what is the case of a condition."""
+        if reason.facts:
+            return self._facts(reason, subject=_subject_of(reason.phrase))
+        if reason.state is State.REFUSED and _key_of(reason) in _LACKS:
+            return word(_LACKS[_key_of(reason)])
+        return word(f"awards.found_{reason.state}")
+
+    def _order(self, reason: Reason) -> Iterator[Text]:
+        """Yield the numbers by which a quota orders the rivals and the candidate, each after its owner."""
+        rivals = [
+            who
+            for part in parts_of(reason.phrase)
+            if isinstance(part, Subjects)
+            for who in part.ids
+        ]
+        for own in reason.facts:
+            facts = [fact for who in rivals for fact in self._same_of(who, own)]
+            for fact in dict.fromkeys([*facts, own]):
+                yield word("awards.owned").filled(self.names[fact.who], self._fact(fact, reason))
+
+    def _same_of(self, who: str, like: Fact) -> Iterable[Fact]:
+        facts = self._evaluator.facts
+        if like.what == "passed":
+            return [fact for fact in facts.on_record(who, "passed") if fact.name == like.name]
+        return facts.measured(Measured(like.what, Band()), "", facts.units[who])
 
     def awaited(self, verdict: Verdict) -> Text:
-        """Return the reasons of a verdict that are open, and then each of their facts once."""
+        """Return the reasons of a verdict that are open; a quota does not repeat the numbers before it."""
         reasons = [reason for reason in verdict.reasons if reason.state is State.OPEN]
-        asked = Text.joined("; ", map(self.reason, reasons))
-        facts = {
-            self._fact(fact, reason): None
-            for reason in reasons
-            if self.facts_of(reason) is not None
-            for fact in reason.facts
-        }
-        return Text.joined(" — ", [asked, Text.joined("; ", facts)]) if facts else asked
-
-    def facts_of(self, reason: Reason) -> Text | None:
-        """Return the facts behind a reason with their sources; None where they say no more than it does."""
-        facts = self._facts(reason)
-        if not reason.facts and reason.state is State.REFUSED and _key_of(reason) in _LACKS:
-            return word(_LACKS[_key_of(reason)])
-        if _is_bar(reason) and not reason.facts[0].source:
-            return None
-        if not reason.facts or facts == self.reason(reason):
-            return None
-        return facts
+        if (
+            any(reason.facts for reason in reasons[:-1])
+            and _key_of(reasons[-1]) == "awards.order_open"
+        ):
+            reasons[-1] = evolve(reasons[-1], facts=())
+        return Text.joined(". ", map(self.obstacle, reasons))
 
     def of(self, verdict: Verdict) -> dict[Fact, Text]:
         """Return each fact of a verdict in words; one about a person's unit says so."""
@@ -256,25 +314,73 @@ class Grounds:
         texts = []
         for fact in reason.facts:
             text = self._fact(fact, reason, subject)
+            if _key_of(reason) in _VETOES:
+                text = self._with_veto(fact, text, reason)
             texts.append(Text.same("{} [{}]").filled(text, fact.source) if fact.source else text)
         return Text.joined("; ", texts)
 
+    def _with_veto(self, fact: Fact, text: Text, reason: Reason) -> Text:
+        """Return a fact with the veto of the policy that it brings; violations and lines name their own."""
+        if fact.what in ("struck", "violation"):
+            return text
+        policy = self.conclusions.policy
+        for veto in policy.vetoes:
+            condition = AllOf(veto.when)
+            truth = self._evaluator.truth(condition)
+            if fact.who in truth.possible and fact in truth.grounds(fact.who):
+                case = evolve(reason, phrase=condition_phrase(policy, condition))
+                return word("awards.veto_case").filled(
+                    self._fact(fact, case), self.titled(case.phrase)
+                )
+        return text
+
     def _fact(self, fact: Fact, reason: Reason, subject: Part | None = None) -> Text:
-        result = self.conclusions.standings.get(fact.who)
+        standings = self.conclusions.standings
+        result = standings.get(fact.who)
         if result is not None and fact.phrase == result.card.because:
             return status_reason(result.card) or fact.says
         if fact.what == "struck" and fact.value.low:
-            return word("awards.struck").filled(self._cause(fact, reason))
+            return vetoes_text(standings, standings[fact.who].card, [fact.name])
+        says = fact.phrase
+        match says:
+            case Phrase("awards.total_rounded") if result and result.card.unrounded == fact.value:
+                says = evolve(says, key="awards.total_plain")
         bands = [part.band for part in parts_of(reason.phrase) if isinstance(part, Limits)]
         limits = tuple(limit for band in bands for limit in band.limits)
-        text = _TitledWording(self, limits, subject).text(fact.phrase)
-        if fact.what in ("class", "award") and fact.value.exact is None:
+        text = _TitledWording(self, limits, subject, names_parts=True).text(says)
+        if fact.what == "passed":
+            return self._with_base(fact, text)
+        if fact.value.exact is None and fact.what in ("class", "award"):
             return word("awards.may_yet").filled(text)
+        if fact.value.exact is None and fact.what in ("rank", "points", "percent", "weakest"):
+            return word("awards.not_settled").filled(text)
+        return text
+
+    def _with_base(self, fact: Fact, text: Text) -> Text:
+        """Return votes with what they are counted out of, and why enough of them did not pass."""
+        policy = self.conclusions.policy
+        count = policy.year.ballots.get(fact.name)
+        votes = None if count is None else (count.votes or {}).get(fact.who)
+        if count is None or votes is None:
+            return text
+        ballot = policy.ballot[fact.name]
+        text = word("awards.counted_of").filled(text, word(f"terms.whole_{ballot.denominator}"))
+        if (
+            votes
+            and ballot.passes.met(votes, ballot.whole(count))
+            and not ballot.passed(count, votes)
+        ):
+            return word("awards.no_quorum").filled(text)
         return text
 
 
 def _key_of(reason: Reason) -> str:
     return reason.phrase.key if isinstance(reason.phrase, Phrase) else ""
+
+
+def _is_record(fact: Fact) -> bool:
+    """Say whether a fact is a reason by itself."""
+    return fact.what in ("barred", "unclassified", "decided")
 
 
 def _is_bar(reason: Reason) -> bool:
@@ -308,11 +414,13 @@ class _TitledWording(Wording):
     Attributes:
         limits: the thresholds beside which numbers are read; 89.9967 must not be printed as the 90 that it misses.
         subject: what the sentence has named already, so that its number stands alone.
+        names_parts: whether contents and criteria have their titles beside their numbers.
     """
 
     grounds: Grounds
     limits: tuple[Fraction, ...] = ()
     subject: Part | None = None
+    names_parts: bool = False
 
     def words(self, part: Part, language: Language) -> str:
         grounds = self.grounds
@@ -322,14 +430,20 @@ class _TitledWording(Wording):
                 return Text.joined("; ", names).in_(language)
             case Item(node):
                 title = grounds.conclusions.standings.covenant.nodes[node].title
+                if self.names_parts:
+                    return f"“{numbered(node, title).in_(language)}”"
                 return printed_number(node) or f"“{title.in_(language)}”"
+            case Joined(_, parts) if self.names_parts and len(parts) > MAX_TITLED:
+                return evolve(self, names_parts=False).words(part, language)
             case InPeriod(name):
                 periods = grounds.conclusions.standings.covenant.periods
                 return next(period.title for period in periods if period.id == name).in_(language)
             case Quoted(name, title) if title == Text.same(name) and name in grounds.quoted_titles:
                 return grounds.quoted_titles[name].in_(language)
-            case ViolationKind(kind) if kind in grounds.violation_titles:
-                return f"“{grounds.violation_titles[kind].in_(language)}”"
+            case ViolationKind(kind):
+                return f"“{grounds.violation_titles.get(kind, Text.same(kind)).in_(language)}”"
+            case Phrase("awards.number", (_, Limits())):
+                return self.words(evolve(part, key="awards.asks_measure"), language)
             case Phrase("awards.number", (subject, value)) if subject == self.subject:
                 return self.words(value, language)
             case Phrase("awards.total_exact", (Interval() as total,)) if _is_shortened(total):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from fractions import Fraction
 from itertools import groupby
 
 from attrs import frozen
@@ -16,11 +17,16 @@ from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.scoring.statement.line_clauses import GRADED
-from covenant_rules.scoring.statement.numbers import MINUS, format_points, printed_points
+from covenant_rules.scoring.statement.numbers import (
+    MINUS,
+    format_points,
+    printed_points,
+    rounded_beside,
+)
 from covenant_rules.scoring.statement.outcomes import Outcome, outcomes_of
 from covenant_rules.scoring.statement.phrases import Phrases
 from covenant_rules.scoring.statement.titles import bare_title, measure_title, states_points
-from covenant_rules.text.language import Language, say
+from covenant_rules.text.language import Language, Text, say
 
 MAX_LISTED = 15  # units whose results are all named
 HIGHEST_LISTED = 5  # in a larger bloc
@@ -40,6 +46,8 @@ class Overview:
         """Return how many units reached the standard points, and the points of each."""
         cards = self._taking_part(content)
         sentences = [*self._at_standard(content, cards)]
+        if cards:
+            sentences += self._exempt(content)
         criteria = [criterion for criterion in content.criteria if criterion.points]
         flawless = sum(
             not card.contents[content.id].stated
@@ -67,8 +75,11 @@ class Overview:
         cards = [card for card in taking_part if not card.contents[content.id].stated]
         outcomes = {card.unit: self._outcomes(card, criterion) for card in cards}
         sentences = [*self._against_target(list(outcomes.values()))]
-        if not sentences and (cards or not taking_part):
+        by_points = not sentences
+        if by_points and (cards or not taking_part):
             sentences += self._at_standard(criterion, cards)
+        if cards:
+            sentences += self._exempt(criterion)
         if len(cards) < len(taking_part):
             sentences.append(self._say("stated", len(taking_part) - len(cards)))
         has_goals = any(map(_goals, outcomes.values()))
@@ -85,7 +96,8 @@ class Overview:
         ]
         if len(reporting) > MAX_LISTED:
             sentences.append(self._say("highest_follow", HIGHEST_LISTED))
-        return " ".join(sentences), sums + self._results(_listed(reporting, criterion), criterion)
+        results = self._results(_listed(reporting, criterion), criterion, with_points=by_points)
+        return " ".join(sentences), sums + results
 
     def achievements(self, card: Scorecard) -> Iterator[str]:
         """Yield the criteria in which a unit met all its targets."""
@@ -118,10 +130,34 @@ class Overview:
         low = self._comparable(card, node).low
         return low is not None and low >= node.points
 
+    def _portion(self, card: Scorecard, node: Content | Criterion) -> Fraction:
+        return standards_of(self._evidence(card.unit))[node.id].portion
+
+    def _exempt(self, node: Content | Criterion) -> Iterator[str]:
+        """Yield the units that the counts leave out."""
+        cards = (result.card for result in self.standings if result.card.is_classified)
+        names = [card.title for card in cards if not self._applies(card, node)]
+        if 0 < len(names) <= MAX_LISTED:
+            yield self._say("exempt", Text.joined("; ", names))
+
     def _points(self, card: Scorecard, node: Content | Criterion) -> str:
-        return format_points(
-            printed_points(card.score(node.id).points, card.filled.rounding), self.language
-        )
+        """Return the points as tables print them, unless they would seem to reach a mark that they miss."""
+        points = card.score(node.id).points
+        printed = printed_points(points, card.filled.rounding)
+        if points.exact is not None and printed.exact is not None:
+            marks = [node.points * self._portion(card, node)]
+            if isinstance(node, Content):
+                marks += _marks(node)
+            if any((points.exact >= mark) != (printed.exact >= mark) for mark in marks):
+                return format_points(rounded_beside(points.exact, *marks), self.language)
+        return format_points(printed, self.language)
+
+    def _with_standard(self, text: str, portion: Fraction, node: Content | Criterion) -> str:
+        """Return *text* with the standard of a unit that is exempt in part."""
+        if portion == 1 or not node.points:
+            return text
+        standard = rounded_beside(node.points * portion)
+        return self._say("own_standard", text, format_points(standard, self.language))
 
     def _points_of_units(
         self, cards: Sequence[Scorecard], node: Content | Criterion
@@ -134,7 +170,8 @@ class Overview:
             return
         listed = _listed(scored, node)
         clauses = []
-        for amount, equals in groupby(listed, lambda card: self._points(card, node)):
+        groups = groupby(listed, lambda card: (self._points(card, node), self._portion(card, node)))
+        for (amount, portion), equals in groups:
             names = [card.title.in_(self.language) for card in equals]
             key = "unit_points" if len(names) == 1 else "equal_points"
             if amount.startswith(MINUS) and not node.points:
@@ -142,7 +179,8 @@ class Overview:
                     self._say("lost_points", ", ".join(names), amount.removeprefix(MINUS))
                 )
             else:
-                clauses.append(self._say(key, ", ".join(names), amount))
+                clause = self._say(key, ", ".join(names), amount)
+                clauses.append(self._with_standard(clause, portion, node))
         if clauses:
             yield self._say(
                 "points" if len(listed) == len(scored) else "highest", "; ".join(clauses)
@@ -173,7 +211,7 @@ class Overview:
             return self._say("mean_points", self._points(card, criterion))
         evidence = self._evidence(card.unit)
         results = {
-            period: Phrases(evidence, period, self.language).of(signed, brief=True)
+            period: _named_result(Phrases(evidence, period, self.language), signed)
             for period, signed in periods.items()
         }
         if None in results:
@@ -184,11 +222,18 @@ class Overview:
             if period.id in results
         )
 
-    def _results(self, cards: Sequence[Scorecard], criterion: Criterion) -> list[str]:
+    def _results(
+        self, cards: Sequence[Scorecard], criterion: Criterion, *, with_points: bool
+    ) -> list[str]:
         """Return a line for each different result, after the units that have it."""
         units = defaultdict[str, list[str]](list)
         for card in cards:
             result = self._result(card, criterion)
+            if with_points and self._adds_points(card, criterion):
+                result = self._say(
+                    "earned", result.removesuffix("."), self._points(card, criterion)
+                )
+                result = self._with_standard(result, self._portion(card, criterion), criterion)
             title = card.filled.nodes[criterion.id].title
             if title != criterion.title:
                 result = f"{title.in_(self.language)}: {result}"
@@ -200,6 +245,13 @@ class Overview:
             f"{', '.join(names)}{mark} {result.removesuffix('.')}."
             for result, names in units.items()
         ]
+
+    def _adds_points(self, card: Scorecard, criterion: Criterion) -> bool:
+        """Say whether the points of a unit are known, and are not its result already."""
+        if not criterion.points or card.score(criterion.id).points.exact is None:
+            return False
+        is_mark = [line.rule.id for line in criterion.lines] == [GRADED]
+        return not is_mark and len(self._periods(card, criterion)) <= MAX_PERIODS_LISTED
 
     def _at_standard(self, node: Content | Criterion, cards: Sequence[Scorecard]) -> Iterator[str]:
         if not cards:
@@ -227,8 +279,7 @@ class Overview:
             sentence = " ".join(moved) or self._say("unmoved")
         if undecided < len(cards):
             yield sentence
-        portions = [standards_of(self._evidence(card.unit))[node.id].portion for card in cards]
-        partly_exempt = sum(portion != 1 for portion in portions)
+        partly_exempt = sum(self._portion(card, node) != 1 for card in cards)
         if partly_exempt and node.points:
             yield self._say("less_applies", partly_exempt, len(cards))
         if undecided:
@@ -266,24 +317,32 @@ class Overview:
 
     def _distribution(self, content: Content, cards: Sequence[Scorecard]) -> Iterator[str]:
         """Yield how many units reached round shares of the standard; a share that adds nobody is left out."""
-        ranges = [self._comparable(card, content) for card in cards]
+        whole = [card for card in cards if self._portion(card, content) == 1]
+        ranges = [card.score(content.id).points for card in whole]
         points = [earned.exact for earned in ranges if earned.exact is not None]
-        if len(points) < len(cards) or content.points <= 0:
+        if len(points) < len(whole) or content.points <= 0:
             return
         counts = []
         counted = sum(value >= content.points for value in points)
-        for percent in ROUND_SHARES:
-            limit = content.points * percent / 100
-            reached = sum(value >= limit for value in points)
+        for mark in _marks(content):
+            reached = sum(value >= mark for value in points)
             if reached > counted:
-                counts.append(
-                    self._say(
-                        "from_points", reached, len(cards), format_points(limit, self.language)
-                    )
-                )
+                least = format_points(mark, self.language)
+                counts.append(self._say("from_points", reached, len(whole), least))
             counted = reached
         if counts:
-            yield self._say("distribution", "; ".join(counts))
+            key = "distribution" if len(whole) == len(cards) else "distribution_of_rest"
+            yield self._say(key, "; ".join(counts))
+
+
+def _marks(content: Content) -> list[Fraction]:
+    return [content.points * percent / 100 for percent in ROUND_SHARES]
+
+
+def _named_result(phrases: Phrases, criterion: Criterion) -> str:
+    """Return a result in brief, but never as a number that does not say what it measures."""
+    brief = phrases.of(criterion, brief=True)
+    return brief if brief[:1].isalpha() else phrases.of(criterion)
 
 
 def _listed(cards: Sequence[Scorecard], node: Content | Criterion) -> list[Scorecard]:

@@ -57,7 +57,7 @@ class Cell:
 class Series:
     """One cell for each unit: a part, a step, the sum, or what the sum includes.
 
-    *head* is short enough for a column, and *title* says it in full.
+    *head* is short enough for a column, and *title* says it in full. *step* is the kind of a step.
     """
 
     kind: str
@@ -66,6 +66,7 @@ class Series:
     title: Text
     cells: tuple[Cell, ...]
     standard: Fraction | None = None
+    step: str = ""
 
 
 @frozen
@@ -103,6 +104,10 @@ class PointsTable:
         for series in self.series:
             if series.kind == RowKind.STEP and series.head != series.title:
                 yield Text.joined(": ", [series.head, series.title])
+        yield from self.marks()
+
+    def marks(self) -> Iterator[Text]:
+        """Yield what the signs in the cells mean."""
         cells = [cell for series in self.series for cell in series.cells]
         if any(cell.points is None and not cell.applies for cell in cells):
             yield word("standings.exempt_means")
@@ -149,7 +154,7 @@ def ranking_table(standings: Standings) -> PointsTable:
         if key == "total":
             series.append(Series(RowKind.TOTAL, "", head, head, cells))
         elif any(cell.points and cell.points.exact != 0 for cell in cells):
-            series.append(Series(INCLUDED, "", head, head, cells))
+            series.append(Series(INCLUDED, "", head, word(f"standings.{key}_title"), cells))
     return PointsTable(tuple(series), covenant.rounding.decimals)
 
 
@@ -269,4 +274,4 @@ def _step_series(
         cells = tuple(
             Cell(Interval.point(unit[kind]) if kind in unit else None) for unit in changes
         )
-        yield Series(RowKind.STEP, "", head, title, cells)
+        yield Series(RowKind.STEP, "", head, title, cells, step=kind)

@@ -249,12 +249,12 @@ class _Writer:
             if kind == "award" and one.name in elected:
                 kind = "election"
             state = self(f"given_{kind}") if given else say(f"awards.{one.state}", self.language)
-            reasons = () if self.is_large else one.reasons
+            reasons = () if self.is_large else grounds.reasons(one)
             why = "\n".join(
                 f"{SIGNS[r.state]} {grounds.obstacle(r).in_(self.language)}" for r in reasons
             )
             # Programs find a decision by its row, so one that is no failure is explained, not left out.
-            if reasons and grounds.is_below_own_class(one):
+            if not self.is_large and grounds.is_below_own_class(one):
                 why = say("awards.class_above", self.language)
             style = "strong" if given else "text"
             award, who = conclusions.policy.title(one.name), grounds.names[one.who]
