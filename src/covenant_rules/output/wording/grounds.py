@@ -163,7 +163,9 @@ class Grounds:
                 verdict = self.conclusions.verdict(rule.id, unit)
                 if self.is_below_own_class(verdict):
                     continue
-                unmet = [reason for reason in verdict.reasons if reason.state is verdict.state]
+                unmet = [
+                    reason for reason in self.reasons(verdict) if reason.state is verdict.state
+                ]
                 bars = {bar.title for bar in policy.unclassified}
                 barring = [reason.says for reason in unmet if reason.says in bars]
                 if barring:
@@ -207,7 +209,13 @@ class Grounds:
 
     def reasons(self, verdict: Verdict) -> list[Reason]:
         """Return the reasons of a verdict that tell a reader something."""
-        idle = ["awards.no_quota"] if len(verdict.reasons) > 1 else []
+        idle = []
+        if len(verdict.reasons) > 1:
+            idle.append("awards.no_quota")
+        if "awards.vetoed" in map(_key_of, verdict.reasons):
+            idle.append("awards.put_down")
+        if sum(reason.state is State.OPEN for reason in verdict.reasons) > 1:
+            idle.append("awards.conditions_open")
         if self.is_below_own_class(verdict):
             idle.append("awards.points_above")
         return [reason for reason in verdict.reasons if _key_of(reason) not in idle]
@@ -231,6 +239,8 @@ class Grounds:
         if key in _PLACES:
             numbers = Text.joined("; ", self._order(reason))
             return word("awards.ordered_by").filled(asked, numbers) if reason.facts else asked
+        if key == "awards.moved_down" and reason.state is State.OPEN:
+            asked = word("awards.may_move_down")
         if key in _EVENTS:
             facts = self._facts(reason)
             return word("awards.with_facts").filled(asked, facts) if reason.facts else asked
@@ -291,7 +301,7 @@ class Grounds:
 
     def awaited(self, verdict: Verdict) -> Text:
         """Return the reasons of a verdict that are open; a quota does not repeat the numbers before it."""
-        reasons = [reason for reason in verdict.reasons if reason.state is State.OPEN]
+        reasons = [reason for reason in self.reasons(verdict) if reason.state is State.OPEN]
         if (
             any(reason.facts for reason in reasons[:-1])
             and _key_of(reasons[-1]) == "awards.order_open"

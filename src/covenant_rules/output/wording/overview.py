@@ -230,9 +230,8 @@ class Overview:
         for card in cards:
             result = self._result(card, criterion)
             if with_points and self._adds_points(card, criterion):
-                result = self._say(
-                    "earned", result.removesuffix("."), self._points(card, criterion)
-                )
+                key = "earned_in_all" if self.standings.covenant.periods else "earned"
+                result = self._say(key, result.removesuffix("."), self._points(card, criterion))
                 result = self._with_standard(result, self._portion(card, criterion), criterion)
             title = card.filled.nodes[criterion.id].title
             if title != criterion.title:
@@ -342,7 +341,9 @@ def _marks(content: Content) -> list[Fraction]:
 def _named_result(phrases: Phrases, criterion: Criterion) -> str:
     """Return a result in brief, but never as a number that does not say what it measures."""
     brief = phrases.of(criterion, brief=True)
-    return brief if brief[:1].isalpha() else phrases.of(criterion)
+    if brief[:1].isalpha() and "/" not in brief:  # in brief, a fraction does not name its whole
+        return brief
+    return phrases.of(criterion)
 
 
 def _listed(cards: Sequence[Scorecard], node: Content | Criterion) -> list[Scorecard]:
