@@ -216,7 +216,7 @@ def own_rules():
 
     @sector.rule(vi="Phần vượt", en="Excess")
     def excess(done: Count, due: Count, /, *, points: Points) -> Points:
-        return min(done + min(due, 4) / 2 + max(done - due, 0) * 2, points)
+        return min(min(done, 6) + min(due, 4) / 2 + max(done - due, 0) * 2, points)
 
     return cr.Registry.of(sector)
 
