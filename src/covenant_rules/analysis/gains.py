@@ -149,8 +149,8 @@ def gains(bloc: Bloc, card: Scorecard) -> Gains:
         card.unit,
         card.stage,
         card.total.exact,
-        tuple(one for one in answers if isinstance(one, Gain)),
-        tuple(one for one in answers if isinstance(one, Stopped)),
+        tuple(answer for answer in answers if isinstance(answer, Gain)),
+        tuple(answer for answer in answers if isinstance(answer, Stopped)),
         unproved,
     )
 
@@ -214,7 +214,7 @@ def _why_unproved(lever: Lever, formulas: Sequence[Node]) -> Unproved | None:
         doubt = Unproved.GRAIN
     else:
         moves = directions(ranges(formulas))
-        if any(moves[one].get(lever.measure) is Direction.UNKNOWN for one in formulas):
+        if any(moves[formula].get(lever.measure) is Direction.UNKNOWN for formula in formulas):
             doubt = Unproved.DIRECTION
     if doubt is not None and lever.try_every_value(MOST_VALUES):
         doubt = None
@@ -262,12 +262,16 @@ def _is_doubted(lever: Lever, value: Fraction) -> bool:
     evidence = lever.bench.evidence
     if value == 1:
         bloc = with_figures(evidence.bloc, evidence.report, {lever.measure: value})
-        before, after = (list(find_outliers(one, lambda *_: None)) for one in (evidence.bloc, bloc))
+        before, after = (
+            list(find_outliers(version, lambda *_: None)) for version in (evidence.bloc, bloc)
+        )
         return len(after) > len(before)
     if 0 < lever.value < 1:
         return False
-    others = (one for one in evidence.every.reports.values() if one is not evidence.report)
-    large = [one.values[lever.measure] for one in others if one.values.get(lever.measure, 0) > 1]
+    others = (report for report in evidence.every.reports.values() if report is not evidence.report)
+    large = [
+        report.values[lever.measure] for report in others if report.values.get(lever.measure, 0) > 1
+    ]
     small = [(value, evidence.report.unit, Span("", 1, 1))]
     return any(held_as_fractions(lever.measure, lever.quantity.high, small, large))
 
@@ -275,7 +279,9 @@ def _is_doubted(lever: Lever, value: Fraction) -> bool:
 def with_figures(bloc: Bloc, report: Report, values: Mapping[str, Fraction]) -> Bloc:
     """Return *bloc* with other *values* in one of its reports."""
     changed = evolve(report, values={**report.values, **values})
-    return evolve(bloc, reports=tuple(changed if one is report else one for one in bloc.reports))
+    return evolve(
+        bloc, reports=tuple(changed if other is report else other for other in bloc.reports)
+    )
 
 
 def _what_stops(lever: Lever) -> tuple[str, str]:

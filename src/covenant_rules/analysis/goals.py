@@ -169,7 +169,7 @@ class _Seeker:
     @cached_property
     def levers(self) -> list[Lever]:
         """The measures that may still be moved."""
-        return [one for one in levers_of(self.bench) if one.measure not in self.bench.changes]
+        return [lever for lever in levers_of(self.bench) if lever.measure not in self.bench.changes]
 
     def singles(self) -> tuple[Way, ...]:
         """Return for each measure the nearest change that, after those made, reaches the goal."""

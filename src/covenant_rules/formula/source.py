@@ -23,8 +23,14 @@ KEPT_SOURCES = "_covenant_rules_sources"
 def keep_source(function: Callable[..., object]) -> None:
     """Let a rule that is being declared keep the text of its file, which may change before the rule is read."""
     if isinstance(function, FunctionType):
-        written = [one for one in (function, inspect.unwrap(function)) if type(one) is FunctionType]
-        sources = {one.__code__.co_filename: _present_source(one) for one in written}
+        written = [
+            candidate
+            for candidate in (function, inspect.unwrap(function))
+            if type(candidate) is FunctionType
+        ]
+        sources = {
+            candidate.__code__.co_filename: _present_source(candidate) for candidate in written
+        }
         # A rule that another sector declares again keeps the text of its first declaration.
         setattr(function, KEPT_SOURCES, sources | getattr(function, KEPT_SOURCES, {}))
 

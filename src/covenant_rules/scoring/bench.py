@@ -114,7 +114,9 @@ class Frame:
             role, key = role_of(symbol.name)
             if role in (None, Role.BLOC):
                 names = measures_behind(key[-1], self.covenant)
-                yield from (one for one in names if one.partition("@")[0] in self.covenant.measures)
+                yield from (
+                    figure for figure in names if figure.partition("@")[0] in self.covenant.measures
+                )
 
     def dependents(self, name: str) -> Dependents:
         """Return all that depends on one of `measures`."""
@@ -208,7 +210,7 @@ def _checks_by_measure(_: Covenant, compiled: Compiled) -> Mapping[str, Sequence
     checks = defaultdict(list)
     for check in (*checks_of(covenant)[0], *vetoes):
         names = (role_of(symbol.name)[1][-1] for symbol in symbols(check.node))
-        for measure in {one for name in names for one in measures_behind(name, covenant)}:
+        for measure in {behind for name in names for behind in measures_behind(name, covenant)}:
             checks[measure].append(check)
     return checks
 
@@ -280,7 +282,9 @@ class Bench:
     def is_accepted(self) -> bool:
         """Whether the changed report has known roots, and fails no check that the real one passed."""
         changed = map(self.frame.dependents, self.changes)
-        return self.is_known and not any(self.refusals(one, self.numbers) for one in changed)
+        return self.is_known and not any(
+            self.refusals(measure, self.numbers) for measure in changed
+        )
 
     def refusals(self, dependents: Dependents, numbers: Numbers) -> set[int]:
         """Return the places of the checks of one measure that *numbers* fail and the real report passed."""
@@ -351,7 +355,9 @@ class Bench:
             if isinstance(node, Symbol):
                 ranges[place] = node.quantity.range
             elif isinstance(node, Apply) and len(arguments) == len(node.args):
-                ranges[place] = range_of_operator(node, [range_at(one) for one in arguments])
+                ranges[place] = range_of_operator(
+                    node, [range_at(argument) for argument in arguments]
+                )
             else:  # a choice that is made
                 ranges[place] = range_at(arguments[0])
         most = range_at(self.frame.roots[0]).high

@@ -88,7 +88,7 @@ def _named_as_given(line: Line) -> Iterator[str]:
         if others and _is_given_name(name):
             yield from _measures(source.node) - _measures(*others)
     figures = [symbol for symbol in symbols(line.formula) if symbol.name in line.measures]
-    result_units = {one.quantity.unit for one in figures if not _is_given_name(one.name)}
+    result_units = {figure.quantity.unit for figure in figures if not _is_given_name(figure.name)}
     for symbol in figures:
         if _is_given_name(symbol.name) and symbol.quantity.unit in result_units - {Unit.YES_NO}:
             yield symbol.name
@@ -161,7 +161,7 @@ def _parts_and_wholes(line: Line, covenant: Covenant) -> Iterator[tuple[str, str
 
 def _compared_days(line: Line) -> set[str]:
     """Return the dates of a line that has several; the one that is better when later is the deadline."""
-    days = {one.name for one in symbols(line.formula) if one.quantity.unit is Unit.DATE}
+    days = {symbol.name for symbol in symbols(line.formula) if symbol.quantity.unit is Unit.DATE}
     return days if len(days) > 1 else set()
 
 

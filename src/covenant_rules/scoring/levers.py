@@ -82,7 +82,9 @@ class Lever:
         """Return the most points found, the present ones included, at *advisable* values or at any."""
         trials = map(self._trial, self._stops)
         found = [
-            one.roots[0] for one in trials if one.roots and (one.is_advisable or not advisable)
+            trial.roots[0]
+            for trial in trials
+            if trial.roots and (trial.is_advisable or not advisable)
         ]
         return max([self.bench.points, *found])
 
@@ -145,7 +147,9 @@ class Lever:
     def _stops(self) -> list[int]:
         """The positions of the ends, of the reported value, and on both sides of each edge."""
         stops = {self._lowest, self._highest}
-        stops |= {one for one in (self._below, self._above) if self._lowest <= one <= self._highest}
+        stops |= {
+            stop for stop in (self._below, self._above) if self._lowest <= stop <= self._highest
+        }
         # Inner comparisons come first, and cut an outer one into stretches on which it mostly runs one way.
         for turn in range(len(self.dependents.turns)):
             for low, high in pairwise(sorted(stops)):

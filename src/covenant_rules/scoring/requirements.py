@@ -94,7 +94,7 @@ def _is_rounded_up(bench: Bench, criterion: Criterion) -> bool:
     ways = [("line", line.id) for line in criterion.lines if line.effect == "award"]
     for way in (*ways, ("node", criterion.id)):
         for before, step in pairwise(steps.get(way, ())):
-            places = [bench.frame.places.get(one.points) for one in (before, step)]
+            places = [bench.frame.places.get(end.points) for end in (before, step)]
             exact, rounded = (None if place is None else bench.numbers[place] for place in places)
             if (
                 step.kind == "rounding"
@@ -163,11 +163,15 @@ class _CriterionSearch:
         if self._measures <= self._judged:
             return []
         derived = evidence.participation.derived
-        periods = [one for one in self._periods if self._criterion in derived.get(one, ())]
+        periods = [period for period in self._periods if self._criterion in derived.get(period, ())]
         if len(self._periods) == 1:
             return periods
         points = self.period_points(evidence)
-        short = [one for one in periods if one in points and points[one] < self._criterion.points]
+        short = [
+            period
+            for period in periods
+            if period in points and points[period] < self._criterion.points
+        ]
         return sorted(short, key=points.__getitem__)
 
     def period_points(self, evidence: UnitEvidence) -> dict[str | None, Fraction]:
@@ -190,7 +194,7 @@ class _CriterionSearch:
 
     @cached_property
     def _points(self) -> Formulas:
-        return Formulas(one.nodes[self._criterion.id].points for one in self._periods.values())
+        return Formulas(sheet.nodes[self._criterion.id].points for sheet in self._periods.values())
 
     @cached_property
     def _measures(self) -> set[str]:
@@ -217,4 +221,7 @@ class _CriterionSearch:
 @once_per_value
 def _searches(covenant: Covenant, stated: frozenset[str]) -> Mapping[str, _CriterionSearch]:
     compiled = compile_covenant(covenant, stated)
-    return {one.id: _CriterionSearch(compiled, one) for one in compiled.covenant.criteria}
+    return {
+        criterion.id: _CriterionSearch(compiled, criterion)
+        for criterion in compiled.covenant.criteria
+    }

@@ -75,7 +75,9 @@ def _is_borne_out(
     except CovenantError:
         return False
     (earned,) = score(advised)[UNIT].card.criteria.values()
-    is_quiet = {one.code for one in advised.warnings} <= {one.code for one in bloc.warnings}
+    is_quiet = {warning.code for warning in advised.warnings} <= {
+        warning.code for warning in bloc.warnings
+    }
     return is_quiet and earned.points.exact == requirement.points > before
 
 

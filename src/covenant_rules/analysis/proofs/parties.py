@@ -86,7 +86,7 @@ def parties_of(bloc: Bloc, *, with_links: bool) -> list[Party]:
         bloc = evolve(bloc, links=Links())
     stage = stage_of(bloc)
     every = evidence_of(bloc, stage)
-    sizes = Counter(name_key(one.bloc or "") for one in bloc.registrations)
+    sizes = Counter(name_key(registration.bloc or "") for registration in bloc.registrations)
 
     firsts: dict[object, Party] = {}
     units: dict[object, list[str]] = {}
@@ -117,10 +117,14 @@ def _awaiting_slots(covenant: Covenant) -> Covenant:
             return criterion
         return evolve(criterion, slot=evolve(criterion.slot, unfilled=Unknown.PENDING))
 
-    if all(one.slot is None or one.slot.unfilled is Unknown.PENDING for one in covenant.criteria):
+    if all(
+        criterion.slot is None or criterion.slot.unfilled is Unknown.PENDING
+        for criterion in covenant.criteria
+    ):
         return covenant
     contents = (
-        evolve(one, criteria=tuple(map(awaited, one.criteria))) for one in covenant.contents
+        evolve(content, criteria=tuple(map(awaited, content.criteria)))
+        for content in covenant.contents
     )
     return evolve(covenant, contents=tuple(contents))
 

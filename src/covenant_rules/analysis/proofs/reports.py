@@ -221,7 +221,9 @@ class Reports:
             measure = figure.partition("@")[0]
             for line in self._users.get(figure, []):
                 aggregated = (key[-1] for role, key in line.roles if role is Role.BLOC)
-                is_behind = any(measure in measures_behind(one, covenant) for one in aggregated)
+                is_behind = any(
+                    measure in measures_behind(aggregate, covenant) for aggregate in aggregated
+                )
                 if is_behind and _when_rejected(line) is not Unknown.PENDING:
                     compared.add(figure)
         return compared
@@ -307,7 +309,7 @@ class Reports:
             return []
         measure, _, period = figure.partition("@")
         behind = measures_behind(measure, self.party.covenant)
-        names = (at_period(one, period or None) for one in behind)
+        names = (at_period(source, period or None) for source in behind)
         return [self._mark(Mark.INVALID, name) for name in names if name in self._compared]
 
     def _own_share(self, figure: str) -> Node | None:

@@ -41,14 +41,20 @@ def proved_claims(answers: Sequence[Answer], bloc: Bloc) -> Iterator[Text]:
 def _proved_limits(answers: Sequence[Answer], bloc: Bloc) -> Iterator[Text]:
     titles = {registration.unit: registration.title for registration in bloc.registrations}
     assessed = {unit for answer in answers for unit in answer.units}
-    proved = [one for one in answers if one.question in LIMITS and one.verdict is Verdict.PROVED]
-    with_marks = {(one.question, one.limit, one.units) for one in proved if one.with_marks}
+    proved = [
+        answer
+        for answer in answers
+        if answer.question in LIMITS and answer.verdict is Verdict.PROVED
+    ]
+    with_marks = {
+        (answer.question, answer.limit, answer.units) for answer in proved if answer.with_marks
+    }
     claims = []
     for answer in proved:
         claim = phrase(str(answer.question), limit=number(answer.limit))
         if (answer.question, answer.limit, answer.units) in with_marks:
             claim = phrase("with_marks", sentence=claim)
-        elif any(one.with_marks for one in answers):
+        elif any(answer.with_marks for answer in answers):
             claim = phrase("without_marks", sentence=claim)
         if len(answer.units) < len(assessed):
             units = listed([titles[unit] for unit in answer.units])
@@ -141,8 +147,12 @@ def reports_meant(answers: Sequence[Answer], bloc: Bloc) -> Iterator[Text]:
 
 def _signed_covenants(bloc: Bloc) -> list[Covenant]:
     """Return the covenant once for each way in which units have filled its slots."""
-    fillings = {tuple(one.slots.items()): one for one in bloc.registrations}
-    return [fill(bloc.covenant, one) for one in fillings.values()] or [bloc.covenant]
+    fillings = {
+        tuple(registration.slots.items()): registration for registration in bloc.registrations
+    }
+    return [fill(bloc.covenant, registration) for registration in fillings.values()] or [
+        bloc.covenant
+    ]
 
 
 def _indented(line: Text) -> Text:

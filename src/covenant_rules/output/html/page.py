@@ -222,10 +222,10 @@ def advice(
         apart = word("page.gains_apart").filled(card.unit)
         return [*told, Section(word("advice.gains"), (apart,))], None
     found = gains(bloc, card)
-    limited = tuple(one for one in found.stopped if one.most)
+    limited = tuple(stop for stop in found.stopped if stop.most)
     if found.gains:
         told.append(gains_section(evolve(found, stopped=limited, unproved={}), card))
-    idle = tuple(one for one in found.stopped if not one.most)
+    idle = tuple(stop for stop in found.stopped if not stop.most)
     if not idle and not found.unproved:
         return told, None
     others = gains_section(evolve(found, gains=(), stopped=idle), card)

@@ -97,7 +97,7 @@ def indicators_of(line: Line, figures: Collection[Source]) -> tuple[Indicator, .
     if has_only_terms or line.rule.id == LEADER_RULE:  # their figures are listed, and words follow
         return tuple(Indicator(source.node, source.quantity) for source in line.sources.values())
     reader = _Reader(line)
-    indicators = [*reader.pairs(), *(_with_wholes(one, figures) for one in reader.targets())]
+    indicators = [*reader.pairs(), *(_with_wholes(target, figures) for target in reader.targets())]
     told = {symbol for name in reader.covered for symbol in symbols(line.sources[name].node)}
     for figure in figures:
         is_own_share = figure.making is not None and figure not in line.sources.values()

@@ -29,7 +29,9 @@ def mean_working(
 ) -> str:
     """Return the points of each period and their mean; "" unless that mean is the criterion's *total*."""
     covenant = evidence.covenant
-    periods = [one for one in covenant.periods if one.id in evidence.participation.counting]
+    periods = [
+        period for period in covenant.periods if period.id in evidence.participation.counting
+    ]
     known = period_points(criterion, evidence)
     exact = [known[period.id] for period in periods if period.id in known]
     if len(exact) < len(periods) or _mean(exact, periods) != total:
