@@ -194,7 +194,7 @@ def test_a_working_ends_on_the_step_of_its_line():
     [
         ({"mean": ["done", "due"]}, "Mean: 5 (done: 4, due: 6)"),
         ({"least": ["done", "due"]}, "Lowest: 4 (done: 4, due: 6)"),
-        ({"sum": {"done": 2, "due": 1}}, "Weighted sum: 14 (done: 4, due: 6)"),
+        ({"sum": {"done": 2, "due": 1}}, "The sum 2 × “Done” + “Due”: 14 (done: 4, due: 6)"),
         ({"sum": {"done": 1, "due": 1}}, "Total: 10 (done: 4, due: 6)"),
     ],
 )
@@ -235,6 +235,14 @@ def test_a_working_leaves_out_what_changes_nothing(rule, figures, expected):
     line = {"award": f"own.{rule}", "from": {name: name for name in figures}}
 
     assert sentence(ledger(line, figures, own_rules())).endswith(f": {expected}")
+
+
+def test_steps_of_a_per_cent_of_the_standard_are_turned_into_points():
+    line = {"award": "core.percent_deduction", "with": {"each": 15}, "from": {"count": "done"}}
+
+    text = sentence(ledger(line, {"done": 4}))
+
+    assert text.endswith("Working: each step is 15 % of 10 points, that is 1.5 points; 10 − 4 × 1.5 = 4.")
 
 
 def test_a_must_beyond_the_standard_says_that_it_includes_the_bonus():

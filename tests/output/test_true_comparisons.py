@@ -2,10 +2,13 @@
 
 from typing import Annotated
 
-from tests.support.one_criterion import scored
+from tests.support.one_criterion import covenant_of, scored
 from tests.support.small_covenants import COUNT, SHARE, banded, covenant, criterion
 
 import covenant_rules as cr
+from covenant_rules.analysis.gains import gains
+from covenant_rules.analysis.goals import Goal, seek
+from covenant_rules.output.wording.advice import gains_section, goal_section
 from covenant_rules.output.wording.overview import Overview
 from covenant_rules.plugin import Number, Points, Quantity, Sector
 
@@ -61,3 +64,44 @@ def test_a_share_of_nothing_misses_no_target():
     assert standings["a"].total == 10
     assert "short of" not in standings["a"].ledger.text("en")
     assert "45 percentage points short of the target" in standings["b"].ledger.text("en")
+
+
+def test_a_whole_that_is_also_a_result_is_not_called_a_plan():
+    """From 20 to 19 cases, 18 handled are a greater share; the band of the cases begins only below 10, and 18 are handled."""
+    measures = {"cases": {**COUNT, "title": "Cases"}, "handled": {**COUNT, "title": "Handled", "part_of": "cases"}}
+    share = {"ratio": {"of": "handled", "to": "cases", "if_zero": 100}, "low": 0, "high": 100}
+    lines = [banded("cases", {"< 10": 10, ">= 10": 4}), {"award": "core.percentage", "from": {"value": share}}]
+    sheet = covenant_of(*({"title": "Work", "lines": [line]} for line in lines), measures=measures)
+    standings = scored(sheet, {"a": {"cases": 20, "handled": 18}})
+    card = standings["a"].card
+
+    told = [line.en for line in gains_section(gains(standings.bloc, card), card).lines]
+
+    assert told[-1].startswith("Cases: no advice, it is also a whole or a basis of comparison")
+
+
+def test_a_goal_says_whose_figures_it_waits_for():
+    """At 5 a band, a has 10 points, b 5, and c 0 to 5: a is first whatever c reports."""
+    lines = [banded(name, {">= 5": 5, "< 5": 0}) for name in ("first", "second")]
+    measures = {"first": {**COUNT, "title": "First"}, "second": {**COUNT, "title": "Second"}}
+    sheet = covenant_of(*({"title": "Work", "points": 5, "lines": [line]} for line in lines), measures=measures)
+    standings = scored(sheet, {"a": {"first": 5, "second": 5}, "b": {"first": 5, "second": 0}, "c": {"first": 0}})
+
+    def told(unit):
+        found = seek(standings, unit, Goal(rank=1))
+        return goal_section(found, standings.bloc, standings[unit].card).lines[0].en
+
+    assert told("a") == "Reached already."
+    assert "the unit's total is known" in told("b")
+    assert told("c") == "Not known yet, evidence is missing: Second"
+
+
+def test_a_cap_beside_a_mean_of_periods_is_that_of_each_period():
+    """The bonuses are 3 and 0, of which 2 and 0 count; their mean of 1.5 would seem to lie below the cap."""
+    lines = [{"award": "core.full"}, {"bonus": "core.per_case", "with": {"each": 1}, "from": {"count": "cases"}}]
+    periods = [{"id": name, "title": name, "weight": 1} for name in ("h1", "h2")]
+    sheet = covenant_of({"title": "Work", "lines": lines, "limits": {"bonus": 2}}, measures={"cases": COUNT}, periods=periods)
+
+    text = scored(sheet, {"a": {"cases@h1": 3, "cases@h2": 0}})["a"].ledger.text("en")
+
+    assert "a bonus of 1.5, less 0.5 (bonus above its cap, which is 2 in each period); 11 in all" in text

@@ -91,6 +91,8 @@ def seek(standings: Standings, unit: str, goal: Goal) -> Seeking:
     known = () if policy is None or goal.class_id is None else policy.classes
     last = [str(one.id) for one in known].index(goal.class_id) if goal.class_id else 0
     found = Seeking(unit, goal)
+    if goal.rank is not None and own.position.worst is not None and own.position.worst <= goal.rank:
+        return evolve(found, reached=True)
     if own.card.total.exact is None or (goal.rank is not None and own.position.rank is None):
         return evolve(found, open=True)
     bench = bench_of(standings.bloc, standings.stage, unit, with_ties=goal.rank is not None)

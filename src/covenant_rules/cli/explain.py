@@ -128,7 +128,7 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
         sections.append(gains_section(found, result.card))
         data["gains"] = gains_data(found)
     if sought:
-        sections += (goal_section(goal, bloc) for goal in sought)
+        sections += (goal_section(goal, bloc, result.card) for goal in sought)
         data["goal"] = [goal_data(one) for one in sought]
     if reasons:
         cards = {one.card.unit: one.card for one in standings}

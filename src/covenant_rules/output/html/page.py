@@ -93,7 +93,7 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
             "position": result.position,
             "remarks": list(remarks(card, standings.covenant)),
             "missing": list(missing(card, reports)),
-            "advice": [*told, *(goal_section(goal, bloc) for goal in scope.sought)],
+            "advice": [*told, *(goal_section(goal, bloc, card) for goal in scope.sought)],
             "no_gains": no_gains,
             "changes": list(speaker.notes(reviews[card.unit]))
             if speaker and card.unit in reviews

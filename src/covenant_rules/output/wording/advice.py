@@ -16,6 +16,8 @@ from covenant_rules.model.caps import CAPS
 from covenant_rules.model.terms import Combine
 from covenant_rules.output.wording.missing import missing
 from covenant_rules.output.wording.standings import node_names
+from covenant_rules.scoring.given_figures import restrictions_of
+from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.statement.musts import format_difference
 from covenant_rules.scoring.statement.numbers import (
     as_decimal,
@@ -33,7 +35,6 @@ if TYPE_CHECKING:
     from covenant_rules.analysis.goals import Seeking, Way
     from covenant_rules.analysis.reasons import Reason, Reasons
     from covenant_rules.compiled.bloc import Bloc
-    from covenant_rules.scoring.scorecard import Scorecard
 
 MOST_NAMED = 10  # units that have the most points of a node; of more it is said how many they are
 
@@ -70,10 +71,12 @@ def gains_section(found: Gains, card: Scorecard) -> Section:
         if gain.printed or gain.exact >= 1 or answers[gain.measure] == 1
     ]
     lines += [_stopped(one, card) for one in found.stopped]
+    merits = restrictions_of(list(card.filled.lines), card.filled).merits if found.unproved else {}
     for measure, (title, why) in found.unproved.items():
-        lines.append(
-            _say("unproved", _named(card.filled, measure, title), _doubt(card, measure, why))
-        )
+        doubt = _doubt(card, measure, why)
+        if why == "given" and measure.partition("@")[0] in merits:
+            doubt = _say("unproved_also_given")
+        lines.append(_say("unproved", _named(card.filled, measure, title), doubt))
     return Section(_say("gains"), tuple(lines) or (_say("none"),))
 
 
@@ -102,13 +105,15 @@ def _full_criteria(card: Scorecard, measure: str) -> Text | None:
     return node_names(card.filled, (criterion.id for criterion in criteria))
 
 
-def goal_section(found: Seeking, bloc: Bloc) -> Section:
-    """Return how a goal is reached."""
+def goal_section(found: Seeking, bloc: Bloc, card: Scorecard) -> Section:
+    """Return how the unit of *card* reaches a goal."""
     ways = found.ways or ((found.combined,) if found.combined else ())
     if found.held_back:
         told = _say("held_back", found.unit, found.goal.class_id)
-    elif found.open or found.reached:
-        told = _say("open" if found.open else "reached")
+    elif found.open:
+        told = _why_open(card)
+    elif found.reached:
+        told = _say("reached")
     else:
         told = _say("cheapest" if found.ways else "combined" if ways else "no_way")
     goal = found.goal
@@ -117,6 +122,14 @@ def goal_section(found: Seeking, bloc: Bloc) -> Section:
     aims = {rank: goal.rank, "aim_total": goal.total, "aim_class": rating}
     (aim,) = (_say(key, value) for key, value in aims.items() if value is not None)
     return Section(aim, (told, *(_way(bloc.covenant, way) for way in ways)))
+
+
+def _why_open(card: Scorecard) -> Text:
+    if card.status in (Status.NOT_CLASSIFIED, Status.EXCLUDED):
+        return _say("open_unranked")
+    if card.total.exact is None:
+        return _pending(card)
+    return _say("open")
 
 
 def _way(covenant: Covenant, way: Way) -> Text:

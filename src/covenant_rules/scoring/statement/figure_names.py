@@ -74,13 +74,11 @@ class FigureNames:
         making = source.making
         if making is None:
             return self._say("result")
-        if making.kind == "days" or making.kind.startswith("jury_"):
+        if making.kind == "sum" and set(making.numbers) == {1}:
+            return self._say("made_total")
+        if making.kind in ("sum", "days") or making.kind.startswith("jury_"):
             return self.making(source)
         key = f"made_{making.kind}"
-        if making.kind == "sum" and set(making.numbers) == {1}:
-            key = "made_total"
-        elif making.kind == "sum" and set(making.numbers) == {1, -1}:
-            key = "made_difference"
         return self._say(key if key in words("clauses") else "result")
 
     def _say(self, key: str, *values: object) -> str:

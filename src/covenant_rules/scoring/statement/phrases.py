@@ -314,7 +314,9 @@ class Phrases:
         return self._say("rejected", self._title(symbol), reason)
 
     def _figures(self, outcome: Outcome) -> str:
-        return ", ".join(self._figure(symbol, value) for symbol, value in outcome.figures.items())
+        figures = [self._figure(symbol, value) for symbol, value in outcome.figures.items()]
+        has_commas = any(", " in figure for figure in figures)
+        return ("; " if has_commas else ", ").join(figures)
 
     def _missing(self, outcome: Outcome) -> str:
         if outcome.reference is None or not outcome.has_goal:
@@ -330,7 +332,9 @@ class Phrases:
     def _goal(self, outcome: Outcome, reference: Fraction) -> str:
         figure = format_figure(reference, outcome.indicator.quantity, self.language)
         of_bloc = bloc_name(outcome.indicator.reference, self.language)
-        return self._say("goal", of_bloc or self._say(str(outcome.indicator.basis)), figure)
+        if of_bloc:
+            return self._say("goal_of_bloc", of_bloc, figure)
+        return self._say("goal", self._say(str(outcome.indicator.basis)), figure)
 
     def _lead(
         self,

@@ -140,7 +140,9 @@ class Sentences:
         self, kind: str, node: Covenant | Content | Criterion, entries: Sequence[Entry]
     ) -> str:
         """Return what a step did, with the reason where somebody gave one."""
-        if kind in (*CAPS, "combine", ROUNDING):
+        if kind in CAPS:
+            return self._in_each_period(step_title(kind, node, self.language))
+        if kind in ("combine", ROUNDING):
             return step_title(kind, node, self.language)
         text = next(entry.text for entry in entries if entry.kind == kind).in_(self.language)
         # A ledger puts the id of its period before each reason.
@@ -153,6 +155,10 @@ class Sentences:
 
     def _say(self, key: str, *values: object) -> str:
         return say(f"sentences.{key}", self.language, *values)
+
+    def _in_each_period(self, cap: str) -> str:
+        """Return a *cap*; a mean of periods may lie below it, although it took points in one of them."""
+        return self._say("in_each_period", cap) if self.card.filled.periods else cap
 
     def _format(self, points: Interval) -> str:
         return format_points(printed_points(points, self.card.filled.rounding), self.language)
@@ -199,7 +205,7 @@ class Sentences:
             reason = self.step(kind, criterion, own)
             if kind in ("penalty", "net_low"):
                 cap = format_points(abs(getattr(criterion.limits, kind)), self.language)
-                clauses.append(self._say(f"returned_{kind}", amount, cap))
+                clauses.append(self._in_each_period(self._say(f"returned_{kind}", amount, cap)))
                 continue
             clauses.append(self._say("more" if change > 0 else "less", amount, reason))
         yield ", ".join(clauses)
@@ -246,14 +252,15 @@ class Sentences:
         """Return a cap; beside a sum that has further lines, it says what it is the cap of."""
         points = format_points(cap, self.language)
         if sum(line.effect is capped[0].effect for line in criterion.lines) == len(capped):
-            return self._say("at_most", points)
+            return self._in_each_period(self._say("at_most", points))
         titles = []
         for line in capped:
             if line.title == criterion.title and line.measures:
                 titles.append(figure_title(self.card.filled, line.measures[0], self.language))
             else:
                 titles.append(line_title(self.card.filled, line.id).in_(self.language))
-        return self._say("part_at_most", "”, “".join(dict.fromkeys(titles)), points)
+        names = "”, “".join(dict.fromkeys(titles))
+        return self._in_each_period(self._say("part_at_most", names, points))
 
     def _combination(self, criterion: Criterion, effect: Effect) -> Iterator[str]:
         if effect is Effect.AWARD and criterion.combine is not Combine.SUM:

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Mapping
 from fractions import Fraction
 from functools import partial
 
-from attrs import define, field
+from attrs import define, evolve, field
 
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.formula.branches import BRANCHING, branches, with_choice_outside
@@ -14,6 +14,7 @@ from covenant_rules.formula.clauses import Amount, Cases, Clause, Each, Limit, p
 from covenant_rules.formula.conditions import (
     ALWAYS,
     DAYS,
+    PERCENT,
     Compared,
     Condition,
     InBand,
@@ -90,6 +91,8 @@ class Working:
         match clause:
             case Amount(formula):
                 return self._amount(formula, gives, rounded, subject)
+            case Each(rate=Constant(rate), base=Constant(base), is_of_base=True):
+                return self._clause(self._in_points(clause, rate, base), gives, rounded, subject)
             case Each():
                 return self._clause(clause.spelt_out(), gives, rounded, subject)
             case Limit():
@@ -105,6 +108,17 @@ class Working:
             return case
         reason = listed(reasons, self.language)
         return case if case.startswith(f"{reason}: ") else f"{reason}: {case}"
+
+    def _in_points(self, each: Each, rate: Fraction, base: Fraction) -> Each:
+        """Return steps of a per cent of the *base* as steps of points, and add how these follow."""
+        points = base * rate / 100
+        amounts = [
+            format_figure(value, quantity, self.language, exactly=True)
+            for value, quantity in ((rate, PERCENT), (base, POINTS), (points, POINTS))
+        ]
+        if points_of(each, self.known) != base:
+            self._steps.append(self._say("rate_of_base", *amounts))
+        return evolve(each, rate=Constant(points), is_of_base=False)
 
     def _limited(
         self, limit: Limit, gives: Quantity | None, rounded: Rounded, subject: Node | None
@@ -215,14 +229,21 @@ class Working:
             where = self._say(f"{fact.side}{day}", f"{self.names[fact.other]} ({other})")
         if isinstance(fact.figure, Symbol):
             return self._placed(fact, band, where, is_subject=is_subject)
-        if is_arithmetic(fact.figure, self._divides):
-            figure = self._equation(fact.figure, lambda result: _short(result, *band.limits))
+        formula = rewrite(fact.figure, self._without_idle_parts)
+        if is_arithmetic(formula, self._divides):
+            figure = self._equation(formula, lambda result: _short(result, *band.limits))
         else:
-            self._work(fact.figure)
-            figure = format_figure(
-                _short(value, *band.limits), quantity, self.language, exactly=True
-            )
+            figure = self._worked_figure(fact.figure, _short(value, *band.limits))
         return self._say("which_is", figure, where)
+
+    def _worked_figure(self, figure: Node, shown: Fraction) -> str:
+        """Return the value of a computed *figure*; its last step stands for it where that ends on the same number."""
+        before = len(self._steps)
+        self._work(figure)
+        is_operation = isinstance(figure, Apply) and figure.op not in BRANCHING
+        if is_operation and len(self._steps) > before and self.known[figure].denominator == 1:
+            return self._steps.pop()
+        return format_figure(shown, quantity_of(figure), self.language, exactly=True)
 
     def _placed(self, fact: InBand | Compared, band: Band, where: str, *, is_subject: bool) -> str:
         """Return that the figure of *fact* lies *where*, with its value unless those words give it."""
@@ -349,9 +370,9 @@ class Working:
                 return operand
             if node.op is not Op.ROUND:
                 return self._say(f"held_{node.op}", operand, shown_result)
-        if node.op is Op.SUBTRACT and not is_day(node) and value >= 0:
+        if node.op is Op.SUBTRACT and not is_day(node):
             days = format_figure(result, DAYS, self.language)
-            return self._say("days_counted", *operands, days)
+            return self._say("days_counted" if value >= 0 else "days_before", *operands, days)
         return self._say("gives", operation_text(node, operands, self.language), shown_result)
 
 
