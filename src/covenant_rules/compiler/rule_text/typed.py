@@ -123,50 +123,36 @@ def replace_rule(
         SpecError: some of the text was not understood.
     """
     text = unicodedata.normalize("NFC", text).strip()
-    lines = list(criterion.get("lines") or ())
-    kept = [other for other in lines if other is not line] if line is not None else []
-    is_beside_ready = line is not None and bool(criterion.get("use"))
-    replaced = {key: criterion.get(key) for key in SCORING_KEYS}
-    if line is not None and (kept or is_beside_ready):
-        replaced = line
     measures = covenant.get("measures") or {}
     try:
-        if line is None and is_untitled_ready(criterion):
-            raise NotUnderstoodError(Origin(), "ready_untitled")  # noqa: TRY301  (the same message as for any other)
-        writer = _new_writer(criterion, {*measures})
-
-        def read_words(words: str) -> Writer:
-            return _read_in_reading(criterion, words, {*measures, *writer.measures})
-
-        is_reading = len(text) <= MAX_TEXT and read_back(
-            writer, text, criterion, measures, read_words
-        )
-        if not is_reading:
-            writer = _read(criterion, text, {*measures}, lines if line is None else [line])
+        writer, is_reading = _read_typed(criterion, text, line, measures)
     except NotUnderstoodError as error:
         problem = diagnostic(
             RULE_NOT_READ, span, criterion=criterion.get("id"), reason=error.note.reason
         )
         raise SpecError(problem) from None
+
+    before, after = _lines_around(criterion, line)
+    kept = [*before, *after]
+    is_beside_ready = line is not None and bool(criterion.get("use"))
     has_award = is_beside_ready or any("award" in other for other in kept)
-    stated = [one for one in writer.lines if one.clauses or (is_reading and one.body != _BASE)]
-    new = [_as_text(one.body) for one in (stated if has_award else writer.lines)]
-    position = next((index for index, other in enumerate(lines) if other is line), 0)
-    for key in () if is_beside_ready else (*SCORING_KEYS, "use"):
-        if key != "combine" or not kept:
-            criterion.pop(key, None)
+    new = _new_lines(writer, has_award=has_award, is_reading=is_reading)
+    replaced = {key: criterion.get(key) for key in SCORING_KEYS}
+    if line is not None and (kept or is_beside_ready):
+        replaced = line
+
+    if not is_beside_ready:
+        _remove_scoring(criterion, keeps_combine=bool(kept))
     if is_reading and line is None:  # a reading states these too
         criterion.pop("limits", None)
         criterion.pop("not_applicable", None)
-    criterion["lines"] = [*kept[:position], *new, *kept[position:]]
-    keys = _as_text(writer.keys())
+    criterion["lines"] = [*before, *new, *after]
+    _add_keys(criterion, writer)
     if has_award and any("award" in body for body in new):
-        keys["combine"] = "sum"
-    if "limits" in keys:
-        keys["limits"] = {**(criterion.get("limits") or {}), **keys["limits"]}
-    criterion |= keys
+        criterion["combine"] = "sum"
     if not keeps_words:
         criterion["wording"] = _amended(criterion.get("wording"), text, kept)
+
     used = set(_strings(new))
     added = {name: measure for name, measure in writer.measures.items() if name in used}
     covenant["measures"] = {**measures, **_as_text(added)}
@@ -175,6 +161,57 @@ def replace_rule(
     return [
         diagnostic(RULE_ASSUMES, span, criterion=writer.id, reason=reason) for reason in reasons
     ]
+
+
+def _read_typed(
+    criterion: Document, text: str, line: Document | None, measures: Document
+) -> tuple[Writer, bool]:
+    """Return what *text* says, and whether it is a reading and not an office's words."""
+    if line is None and is_untitled_ready(criterion):
+        raise NotUnderstoodError(Origin(), "ready_untitled")
+    writer = _new_writer(criterion, {*measures})
+
+    def read_words(words: str) -> Writer:
+        return _read_in_reading(criterion, words, {*measures, *writer.measures})
+
+    if len(text) <= MAX_TEXT and read_back(writer, text, criterion, measures, read_words):
+        return writer, True
+    replaced = list(criterion.get("lines") or ()) if line is None else [line]
+    return _read(criterion, text, {*measures}, replaced), False
+
+
+def _lines_around(
+    criterion: Document, line: Document | None
+) -> tuple[list[Document], list[Document]]:
+    """Return the lines that stay before and after *line*; without one, none stays."""
+    if line is None:
+        return [], []
+    lines = criterion.get("lines") or ()
+    kept = [other for other in lines if other is not line]
+    position = next((index for index, other in enumerate(lines) if other is line), 0)
+    return kept[:position], kept[position:]
+
+
+def _new_lines(writer: Writer, *, has_award: bool, is_reading: bool) -> list[Document]:
+    """Return the lines that were read; beside an award that stays, only those that the text states."""
+    lines = writer.lines
+    if has_award:
+        lines = [one for one in lines if one.clauses or (is_reading and one.body != _BASE)]
+    return [_as_text(one.body) for one in lines]
+
+
+def _remove_scoring(criterion: Document, *, keeps_combine: bool) -> None:
+    for key in (*SCORING_KEYS, "use"):
+        if key != "combine" or not keeps_combine:
+            criterion.pop(key, None)
+
+
+def _add_keys(criterion: Document, writer: Writer) -> None:
+    """Add what was read besides the lines; limits that it does not name stay."""
+    keys = _as_text(writer.keys())
+    if "limits" in keys:
+        keys["limits"] = {**(criterion.get("limits") or {}), **keys["limits"]}
+    criterion |= keys
 
 
 def is_untitled_ready(criterion: Document) -> bool:
