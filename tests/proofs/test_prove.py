@@ -21,6 +21,7 @@ from tests.support.small_covenants import (
 import covenant_rules as cr
 from covenant_rules.analysis.proofs import smtlib, solver
 from covenant_rules.formula.tree import Op
+from covenant_rules.testing.checks import may_move_either_way
 
 XY = {"x": SHARE, "y": SHARE, "n": COUNT}
 FILES = {name: {**COUNT, "high": 100_000} for name in ("done", "due", "good")}
@@ -217,6 +218,24 @@ def test_a_waiver_lifts_a_penalty_that_always_strikes():
     assert [("waiver:fee",)] == [
         one.witnesses[0].marks for one in asked(proof, "at_most") if one.witnesses
     ]
+
+
+def test_steps_of_days_late_as_a_penalty_favour_no_worse_result():
+    steps = {"over": 0, "first": 0.5, "step": 3, "each": 0.5}
+    fine = {"penalty": "core.stepped", "with": steps, "at_most": 4, "from": {"value": "late"}}
+    late = {"title": "Days late", "unit": "day", "low": 0, "high": 30}
+    definition = covenant([criterion(5, {"award": "core.full"}, fine)], {"late": late})
+
+    assert "W310" not in [warning.code for warning in cr.check(definition)]
+    assert cr.prove(definition)
+
+
+def test_a_core_rule_of_a_bare_amount_calls_no_side_better():
+    """It shares out no standard, so only its line says whether the amount is a gain or a loss."""
+    rules = cr.Registry.of().rules.values()
+    amounts = [rule for rule in rules if may_move_either_way(rule) and "points" not in {one.name for one in rule.parameters}]
+
+    assert {rule.better for rule in amounts} == {None}
 
 
 def test_each_distinct_registration_has_its_answers():

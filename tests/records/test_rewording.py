@@ -10,8 +10,11 @@ import sys
 from pathlib import Path
 
 import pytest
+from attrs import evolve
 
 import covenant_rules as cr
+from covenant_rules.rules.registry import Plugin
+from covenant_rules.rules.rule import Better
 from covenant_rules.text.language import CATALOGUE
 
 ROOT = Path(__file__).parents[2]
@@ -65,3 +68,16 @@ def test_the_status_and_the_offices_own_reason_are_still_compared():
     assert compared(because=other_words) == compared()
     assert compared(status="final") != compared()
     assert compared(status="excluded", because=other_words) != compared(status="excluded")
+
+
+def test_a_rule_that_called_another_side_better_is_still_the_same_rule():
+    """`better` bears on warnings and proofs, and on no points; `core.stepped` once had `higher`."""
+    folder = ROOT / "specs/rule-forms/R07"
+    core = cr.Registry.of().sector("core")
+    stepped = evolve(core.rules["core.stepped"], better=Better.HIGHER)
+    editions = {name: stepped if rule.id == stepped.id else rule for name, rule in core.editions.items()}
+    earlier = cr.Registry((Plugin.of(evolve(core, rules={**core.rules, stepped.id: stepped}, editions=editions)),))
+    kept = cr.load(folder, registry=earlier)
+
+    for stored in (cr.record(kept, registry=earlier), cr.record(pickle.loads(pickle.dumps(kept)))):
+        assert not cr.verify(stored).warnings

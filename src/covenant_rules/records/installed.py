@@ -73,7 +73,6 @@ def _definitions(sector: LoadedSector) -> dict[str, object]:
             rule.parameters,
             rule.reading.promise,
             rule.reading.result,
-            rule.better,
             rule.formerly,
         )
     for name, measure in sector.measures.items():

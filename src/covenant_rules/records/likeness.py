@@ -19,7 +19,7 @@ WORDED_BY_US = (Computed, LinkedValue, Measure, Rule)
 
 
 def is_alike(kept: Any, loaded: Any, *, is_ours: bool = False) -> bool:
-    """Return whether two values are equal but for our own wording."""
+    """Return whether two values are equal but for our own wording, and the side that a rule calls better."""
     if kept == loaded:
         return True
     if isinstance(kept, Mapping) and isinstance(loaded, Mapping):
@@ -39,6 +39,8 @@ def is_alike(kept: Any, loaded: Any, *, is_ours: bool = False) -> bool:
         names = [
             field.name for field in fields(type(kept)) if field.eq and _holds(kept, field.name)
         ]
+        if isinstance(kept, Rule):
+            names.remove("better")  # it bears on warnings and proofs, and on no points
         pairs = [(getattr(kept, name), getattr(loaded, name)) for name in names]
     else:
         return False

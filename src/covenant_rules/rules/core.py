@@ -195,7 +195,7 @@ def declining(count: Whatever, /, *, each: Value, points: Points) -> Points:
     return clamp(points - each * count, 0, points)
 
 
-@core.rule(vi="Theo bước vượt ngưỡng", en="Steps above a threshold", better="higher")
+@core.rule(vi="Theo bước vượt ngưỡng", en="Steps above a threshold")
 def stepped(
     value: Whatever, /, *, over: LikeValue, first: Value, step: Divisor, each: Value
 ) -> Amount:
