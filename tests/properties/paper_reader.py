@@ -177,7 +177,7 @@ class Reader:
         meaning = self.meanings[name]
         if meaning.startswith("is found so: "):
             return self.clause(meaning.removeprefix("is found so: "), None)
-        meaning = re.sub(r"^(is|=) |, in per cent$|, counting .*|; 0 for a number that is not positive", "", meaning)
+        meaning = re.sub(r"^(is|=) |, counting .*|; 0 for a number that is not positive", "", meaning)
         return self.operation(meaning)
 
     def operation(self, text):

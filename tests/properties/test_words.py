@@ -3,6 +3,7 @@
 import re
 from fractions import Fraction
 from random import Random
+from typing import Annotated
 
 import pytest
 from tests.support.small_covenants import covenant, criterion
@@ -15,7 +16,7 @@ from covenant_rules.formula.clauses import points_of
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Constant, arrange, evaluate, symbols
-from covenant_rules.plugin import Sector
+from covenant_rules.plugin import Number, Points, Quantity, Sector
 from covenant_rules.rules.core_clauses import CORE_CLAUSES
 from covenant_rules.scoring.statement.clause_words import ClauseWords
 from covenant_rules.scoring.statement.line_clauses import line_clause
@@ -30,6 +31,7 @@ from .test_rule_source import covenant_of
 
 pytestmark = pytest.mark.slow
 
+Percent = Annotated[Number, Quantity("percent", low=0, high=100, decimals=None)]
 REPORTS = 12  # tried for each line of a drawn covenant
 
 
@@ -194,6 +196,21 @@ def names_of(rule):
 
 def test_every_core_rule_states_its_clauses():
     assert set(CORE_CLAUSES) == {rule.id for rule in cr.Registry.of().rules.values()}
+
+
+def test_a_share_in_a_formula_says_per_cent_once():
+    sector = Sector("own", vi="Riêng", en="Own", api=1)
+
+    @sector.rule(vi="Quy tắc", en="Rule")
+    def product(rate: Percent, share: Percent, /, *, points: Points) -> Points:
+        return points * rate * share / 10_000
+
+    line = {"award": "own.product", "from": {"rate": {**RATIO, "high": 100}, "share": {**RATIO, "ratio": {"of": "plan", "to": "whole", "if_zero": 0}, "high": 100}}}
+    signed = cr.load(covenant([criterion(10, line)], SOURCES), registry=cr.Registry.of(sector)).covenant
+    (text,) = Method(next(signed.criteria), signed, "en").texts()
+
+    assert all(part.count("per cent") <= 1 for part in text.split("; "))
+    assert "counting 100 % as 100" in text
 
 
 def test_the_clauses_give_the_points_of_the_line(covenants):
