@@ -241,3 +241,8 @@ def test_a_section_without_rows_has_its_own_number_on_a_form_that_is_read_back(t
     units = {"covenant": "bang", "units": [{"unit": "a", "title": "A"}]}
     problems = cr.check(draft.definition(), registry=CORE, registrations=units, reports=path)
     assert [problem.code for problem in problems if problem.code.startswith("E")] == []
+
+
+@pytest.mark.parametrize("method", ["(a+b+c)/3", "Tính theo (a + b + c) : 3", "(A+B)/2"])
+def test_a_formula_of_letters_stays_open_without_the_word_for_a_formula(method):
+    assert open_titles(draft_of(f"{PLAIN}3|Dự họp|10|{method}\n")) == ["Dự họp"]

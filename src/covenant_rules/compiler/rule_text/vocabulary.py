@@ -176,6 +176,7 @@ ABOUT_POINTS = (
     r"|(?<!bài )\btrừ (?:từ |đến )?\d|công thức|hệ số|nhân đôi|gấp đôi|quy đổi"
     rf"|[\d)%] ?{TIMES}|{TIMES} ?\d|×|(?<![<>])=|không (?:được )?(?:xếp loại|xếp hạng|xét thi đua)|\bhạ (?:\w+ )?bậc"
     r"|\báp dụng mức\b|\bkhông (?:được |cho |tính |chấm )điểm|\bkhông (?:chấm|tính)$"
+    r"|\([a-z](?: ?\+ ?[a-z])+\)"
 )
 CONDITIONAL = r"^(?:nếu|trường hợp|riêng)\b|\bthì\b"
 # A condition with some consequence, although neither a figure nor points are named.
