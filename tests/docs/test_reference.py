@@ -41,7 +41,7 @@ LIMITS = {
     "pages of a PDF": "files.tabular.pdf_reader:MAX_PAGES",
     "paths through a rule": "formula.paths:MAX_PATHS",
     "conditions on one path": "formula.paths:MAX_DECISIONS",
-    "values of one assumption": "analysis.assumptions:MOST_VALUES",
+    "steps of one assumption": "analysis.assumptions:MOST_VALUES",
     "scenarios": "analysis.whatif:MAX_SCENARIOS",
     "scenarios times units": "analysis.whatif:MOST_RESULTS",
     "record, MB": "records.record:LARGEST",
