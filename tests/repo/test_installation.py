@@ -1,7 +1,8 @@
-"""The message about a missing sector has a command for the way that the library was installed."""
+"""The message about a missing sector or extra has a command for the way that the library was installed."""
 
 import re
 import shlex
+import subprocess
 import sys
 import tomllib
 from pathlib import Path
@@ -89,3 +90,48 @@ def test_the_lists_of_sectors_are_those_of_the_source():
 
     assert dict(installation.BUNDLED) == needs
     assert set(re.findall(r"^\./plugins/covenant-rules-(\w+)$", listed, re.MULTILINE)) == set(needs)
+
+
+def packages_of(extra):
+    """Return the packages that pyproject.toml gives an extra, with those of the extras that it names."""
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
+    packages = set()
+    for requirement in project["optional-dependencies"][extra]:
+        if inner := re.fullmatch(r"covenant-rules\[(.+)\]", requirement):
+            packages.update(*map(packages_of, inner[1].split(",")))
+        else:
+            packages.add(re.match(r"[\w-]+", requirement)[0])
+    return packages
+
+
+BLOC = "cr.load('specs/nghe-an/du-thao/2025')"
+
+
+@pytest.mark.parametrize(
+    ("extra", "module", "program"),
+    [
+        ("prove", "z3", f"cr.prove({BLOC})"),
+        ("columns", "polars", f"cr.batch({BLOC}, 'in.csv', 'out.csv')"),
+        ("columns", "pyarrow", "from covenant_rules.files.tabular import frame_reader; frame_reader.parquet_table(b'', 'a.parquet')"),
+        ("pdf", "pdfplumber", "from covenant_rules.files.tabular import pdf_reader; pdf_reader.read_pdf(b'', 'a.pdf')"),
+        ("sign", "cryptography", "from covenant_rules.records import signing; signing._library()"),
+        ("spark", "polars", "import covenant_rules.spark"),
+        ("testing", "hypothesis", "from covenant_rules.cli import plugins; plugins.check_command('police')"),
+    ],
+    ids=["prove", "batch", "parquet", "pdf", "sign", "spark", "testing"],
+)
+def test_a_missing_extra_is_named_with_the_commands_that_install_it(extra, module, program):
+    script = (
+        f"import sys; sys.modules['{module}'] = None\n"
+        "import covenant_rules as cr\n"
+        f"try: {program}\n"
+        "except cr.CovenantError as error: print(*map(error.diagnostics[0].help, ('vi', 'en')), sep='\\n')"
+    )
+
+    done = subprocess.run([sys.executable, "-X", "utf8", "-c", script], cwd=ROOT, capture_output=True, encoding="utf-8", check=False)
+
+    vietnamese, english = done.stdout.splitlines()
+    for help_ in (vietnamese, english):
+        from_source, by_name = map(shlex.split, re.findall("`pip install (.+?)`", help_))
+        assert from_source == [f".[{extra}]"]
+        assert set(by_name) == packages_of(extra)

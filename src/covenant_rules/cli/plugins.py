@@ -21,7 +21,13 @@ from covenant_rules.output.data.standings import json_document, plain
 from covenant_rules.rules.loading import PluginStatus, find_claims
 from covenant_rules.rules.rule import Rule
 from covenant_rules.rules.sector import API, IDENTIFIER, LoadedSector
-from covenant_rules.text.diagnostics import CovenantError, PluginError, diagnostic, did_you_mean
+from covenant_rules.text.diagnostics import (
+    CovenantError,
+    PluginError,
+    diagnostic,
+    did_you_mean,
+    extra_advice,
+)
 from covenant_rules.text.language import Language, Text, say, word
 
 plugins = App(
@@ -169,7 +175,7 @@ def check_command(
         from covenant_rules.testing import kit  # noqa: PLC0415  (an extra)
         from covenant_rules.testing.subject import ConformanceFailure, subject  # noqa: PLC0415
     except ModuleNotFoundError as error:
-        raise PluginError(diagnostic("P153")) from error
+        raise PluginError(diagnostic("P153", advice=extra_advice("testing"))) from error
     here, language = str(Path.cwd()), language_of(lang)
     if (
         here not in sys.path

@@ -531,8 +531,20 @@ class PluginError(CovenantError, ImportError):
     """A plugin could not be loaded."""
 
 
-# Advice names dependencies and not our extra: this package is on no index.
-_NEEDED_TOGETHER = {"columns": "numpy polars pyarrow", "prove": "z3-solver"}
+# This package is on no index, so whoever lacks its source folder installs the packages of an extra by name.
+_PACKAGES_OF_EXTRAS = {
+    "columns": "numpy polars pyarrow",
+    "pdf": "pdfplumber",
+    "prove": "z3-solver",
+    "sign": "cryptography",
+    "spark": "numpy polars pyarrow pandas pyspark",
+    "testing": "numpy polars pyarrow z3-solver hypothesis jsonschema pytest",
+}
+
+
+def extra_advice(extra: str) -> Text:
+    """Return how to install *extra*, with the source folder and without it."""
+    return word("installation.extra").filled(extra, extra, _PACKAGES_OF_EXTRAS[extra])
 
 
 class MissingPackageError(CovenantError, ImportError):
@@ -551,8 +563,7 @@ def from_extra(extra: str) -> Iterator[None]:
     except ModuleNotFoundError as error:
         module = (error.name or "?").partition(".")[0]
         package = module.replace("_", "-")
-        packages = _NEEDED_TOGETHER.get(extra, package)
-        problem = diagnostic("E928", package=package, packages=packages, extra=extra)
+        problem = diagnostic("E928", package=package, advice=extra_advice(extra))
         raise MissingPackageError(problem) from error
 
 

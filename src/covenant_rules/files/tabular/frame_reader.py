@@ -29,7 +29,7 @@ from covenant_rules.files.tabular.row_objects import (
     holds_rows,
     named_rows,
 )
-from covenant_rules.text.diagnostics import Diagnostic, ReportError, Span, diagnostic
+from covenant_rules.text.diagnostics import Diagnostic, ReportError, Span, diagnostic, extra_advice
 
 if TYPE_CHECKING:
     from covenant_rules.files.tabular.vocabulary import Vocabulary
@@ -165,7 +165,7 @@ def arrow_table(frame: Any, shown: str, vocabulary: Vocabulary | None = None) ->
     try:
         import pyarrow  # noqa: PLC0415  (an extra: only frames need it)
     except ImportError as error:
-        raise ReportError(diagnostic("E506")) from error
+        raise ReportError(diagnostic("E506", advice=extra_advice("columns"))) from error
     try:
         if isinstance(frame, pyarrow.Table):
             table = frame
@@ -202,7 +202,7 @@ def parquet_table(data: bytes, shown: str) -> Any:
     try:
         from pyarrow import ArrowException, parquet  # noqa: PLC0415  (an extra)
     except ImportError as error:
-        raise ReportError(diagnostic("E506")) from error
+        raise ReportError(diagnostic("E506", advice=extra_advice("columns"))) from error
     start = Span(shown, 1, 1)
     try:
         if len(data) > MAX_TEXT_BYTES:

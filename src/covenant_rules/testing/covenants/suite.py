@@ -30,6 +30,7 @@ from covenant_rules.testing.covenants.trials import (
     subjects_of,
     trials,
 )
+from covenant_rules.text.diagnostics import extra_advice
 
 INVARIANTS = (
     "totals_within_limits",
@@ -39,7 +40,7 @@ INVARIANTS = (
     "routes_agree",
 )
 TABLE_OUT_OF_ORDER = "W331"
-NO_SOLVER = "nothing was proved, and reports were only tried: run `pip install z3-solver`"
+NO_SOLVER = "nothing was proved, and reports were only tried"
 
 Law = Callable[[Trial, st.DataObject], laws.Faults]
 
@@ -164,7 +165,8 @@ class _Suite:
     def _warn(self, answers: Sequence[Answer]) -> None:
         """Warn of what is neither proved nor a failure."""
         if not self.has_solver:
-            warnings.warn(NO_SOLVER, stacklevel=3)
+            advice = extra_advice("prove").in_("en")
+            warnings.warn(f"{NO_SOLVER}; {advice}", stacklevel=3)
         for answer in findings(answers):
             if self.has_solver or answer.verdict is Verdict.REFUTED:
                 warnings.warn(answer_text(answer, self.prover.bloc).en, stacklevel=3)
