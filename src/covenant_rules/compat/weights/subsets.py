@@ -42,13 +42,12 @@ def fewest_broken(
         kept: a linear function that must be zero, or None; some point of the box makes it so.
         most: how many sets of conditions are looked at; there are 2 to the power of their number.
     """
-    always, contested, never = 0, [], 0
+    contested = []
+    never = 0
     for condition in conditions:
         if feasible([condition], box, kept) is None:
             never += 1
-        elif _everywhere(condition, box):
-            always += 1
-        else:
+        elif not _everywhere(condition, box):
             contested.append(condition)
     start = feasible([], box, kept)
     assert start is not None
