@@ -7,7 +7,7 @@ precision is the very same float. Every other cell, a wrong one among them, is a
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Container, Hashable, Iterator, Mapping
 from datetime import date
 from fractions import Fraction
 from math import ceil, floor
@@ -44,8 +44,9 @@ VIETNAMESE = r"^-?([0-9]{1,18}|[1-9][0-9]{0,2}(\.[0-9]{3}){1,5})(,[0-9]{1,2})?$"
 THREE_DIGITS = r"^[^.,]*[.,][0-9]{3}([^.,0-9][^.,]*)?$"  # after its only mark
 MAY_BE_THOUSANDS = r"^-?[1-9][0-9]{0,2}\.[0-9]{3}$"
 # A column whose first cells have so few spellings is parsed once for each spelling.
-SAMPLE = 256
-FEW_SPELLINGS = 32
+SAMPLE = 4096
+FEW_SPELLINGS = 1024
+STACK = 2**17  # cells of short columns that are converted as one: each step of polars costs as much as thousands
 EPOCH = date(1970, 1, 1).toordinal()
 Wrong = tuple[int, str, Diagnostic]  # a refused cell: its place in the table, its column, and why
 IN_WORDS = (Unit.YES_NO, Unit.DATE)
@@ -95,15 +96,16 @@ def read_cells(
 
     *decimal_mark* gives that of the whole table; it is asked only where a cell depends on it.
     """
-    numbers = {}
+    columns = {name: _asked_as(table.get_column(name)) for name in words}
+    typed = {name: _typed(word, columns[name].dtype) for name, word in words.items()}
+    numbers = _plain_columns(columns, typed)
     scales = {}
     findings: list[Wrong] = []
-    for name, declared in words.items():
-        cells = _asked_as(table.get_column(name))
-        word = _typed(declared, cells.dtype)
+    not_plain = {name for name in words if numbers[name].null_count() > columns[name].null_count()}
+    for name, word in typed.items():
+        cells = columns[name]
         decimals = word.quantity.decimals
         scales[name] = 10 ** (FINEST if decimals is None else decimals)
-        numbers[name] = _plain(cells, word)
         if word.kind is Kind.STATED and decimals is None:
             numbers[name] = _within(numbers[name], -(LARGEST // MEANS), LARGEST // MEANS) * MEANS
             scales[name] *= MEANS
@@ -118,32 +120,58 @@ def read_cells(
             findings += [(rows[at], name, problem) for at, problem in problems]
         if word.kind is Kind.TARGET:
             numbers[name], scales[name] = _shortest(numbers[name], scales[name])
-    findings += _borrowed_marks(table, words, decimal_mark)
-    return Cells(pl.DataFrame(numbers), scales, findings)
+    if not_plain:
+        findings += _borrowed_marks(table, words, not_plain, decimal_mark)
+    return Cells(pl.DataFrame({name: numbers[name] for name in words}), scales, findings)
+
+
+def _plain_columns(
+    columns: Mapping[str, pl.Series], words: Mapping[str, Word]
+) -> dict[str, pl.Series]:
+    """Return `_plain` of each column; short ones that are alike, such as the months of a measure, are taken as one."""
+    alike: dict[Hashable, list[str]] = {}
+    for name, word in words.items():
+        alike.setdefault((word.kind, word.quantity, columns[name].dtype), []).append(name)
+    numbers = {}
+    for names in alike.values():
+        height = len(columns[names[0]])
+        width = STACK // (height + 1) + 1
+        for start in range(0, len(names), width):
+            stacked = names[start : start + width]
+            cells = pl.concat([columns[name] for name in stacked], rechunk=len(stacked) > 1)
+            plain = _plain(cells, words[names[0]])
+            for place, name in enumerate(stacked):
+                numbers[name] = plain.slice(place * height, height)
+    return numbers
 
 
 def _borrowed_marks(
-    table: pl.DataFrame, words: Mapping[str, Word], decimal_mark: Callable[[], str | None]
+    table: pl.DataFrame,
+    words: Mapping[str, Word],
+    not_plain: Container[str],
+    decimal_mark: Callable[[], str | None],
 ) -> Iterator[Wrong]:
-    """Yield the first cell of each measure whose reading rests on the decimal mark of other rows."""
+    """Yield the first cell of each measure whose reading rests on the decimal mark of other rows.
+
+    Only the columns that are *not_plain* can have one.
+    """
+    schema = table.schema
     figures = {
         name: word
         for name, word in words.items()
         if word.kind is Kind.MEASURE
         and word.quantity.unit not in IN_WORDS
-        and table.schema[name] in (pl.String, pl.Categorical, pl.Enum)
+        and schema[name] in (pl.String, pl.Categorical, pl.Enum)
     }
     texts = pl.col(list(figures)).cast(pl.String)
     shows_mark = pl.any_horizontal(texts.str.contains("[.,]") & ~texts.str.contains(THREE_DIGITS))
-    has_own_mark = (
-        None  # of each row; it takes a pass over all columns, so it is found at most once
-    )
+    has_own_mark = None  # of each row; found at most once, since it takes a pass over all columns
     for name, word in figures.items():
         limits = word.quantity.range
         holds_thousands = limits.contains(Fraction(10**GROUP)) or limits.contains(
             Fraction(-(10**GROUP))
         )
-        if word.quantity.decimals == 0 or not holds_thousands:
+        if name not in not_plain or word.quantity.decimals == 0 or not holds_thousands:
             continue  # it has one reading
         cells = table.get_column(name).cast(pl.String)
         has_three_digits = cells.str.contains(THREE_DIGITS)
@@ -320,15 +348,13 @@ def _from_text(cells: pl.Series, decimals: int) -> pl.Series:
     if not decimals:
         return cells.cast(pl.Int64, strict=False)
     if len(cells) > SAMPLE and cells.head(SAMPLE).n_unique() <= FEW_SPELLINGS:  # as of marks
-        distinct = cells.drop_nulls().unique()
-        numbers = _decimals_from_text(distinct, decimals)
-        return numbers.gather(cells.cast(pl.Enum(distinct)).to_physical())
+        spellings = cells.rechunk().to_arrow().dictionary_encode()
+        numbers = _decimals_from_text(pl.Series(spellings.dictionary), decimals)
+        return numbers.gather(pl.Series(spellings.indices))
     return _decimals_from_text(cells, decimals)
 
 
 def _decimals_from_text(cells: pl.Series, decimals: int) -> pl.Series:
-    if decimals > GROUP and _has_all_decimals(cells, decimals):  # as the sums of tasks have
-        return cells.str.replace(".", "", literal=True).cast(pl.Int64, strict=False)
     if decimals == FINEST:  # mostly whole numbers, of a column that may have any
         whole = cells.cast(pl.Int64, strict=False)
         if whole.null_count() == cells.null_count():
@@ -339,15 +365,6 @@ def _decimals_from_text(cells: pl.Series, decimals: int) -> pl.Series:
     is_plain &= ~cells.str.contains(MAY_BE_THOUSANDS)
     exact = only(cells, is_plain).cast(pl.Decimal(scale=decimals), strict=False)
     return exact.to_physical().cast(pl.Int64, strict=False)
-
-
-def _has_all_decimals(cells: pl.Series, decimals: int) -> bool:
-    """Say whether in every cell a digit and a point stand before the last so many characters."""
-    if len(cells) and len(cells[0] or "") < decimals + 2:
-        return False
-    is_long = cells.str.len_bytes() >= decimals + 2
-    has_point = cells.str.slice(-decimals - 2, 2).is_in([f"{digit}." for digit in range(10)])
-    return bool((is_long & has_point).all())
 
 
 def _from_floats(cells: pl.Series, decimals: int) -> pl.Series:

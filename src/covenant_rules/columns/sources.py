@@ -67,7 +67,8 @@ QUOTED = '"[^"]*"'
 # Up to here a table is held whole, and read a second time where that may save a refused row.
 # 3,321 communes x 100 figures x 2 stages, one a row, are 3.3 million cells.
 SMALL_CELLS = 4_000_000
-BLOCK_BYTES = 2**22
+BLOCK_BYTES = 2**19  # few enough to stay in the cache of the processor
+SMALL_BYTES = 2**22
 
 Bad = Mapping[int, tuple[BadCell, ...]]  # refused cells, by the `ROW` of their unit
 
@@ -317,7 +318,7 @@ def _scan_csv(path: Path) -> Source:
     )
     is_small = lines * len(names) <= SMALL_CELLS
     if is_small:
-        rows = rows.collect().lazy()
+        rows = rows.collect(engine="in-memory").lazy()
     texts = {} if is_regular else _irregular_rows(path, above, delimiter, len(names))
     bad = _torn(texts, delimiter, names)
     has_stray_quotes = any(_has_stray_quote(texts[row + 1], delimiter) for row in bad)
@@ -350,12 +351,13 @@ def _count_lines(path: Path, delimiter: str, width: int) -> tuple[int, bool, boo
     is_regular = True
     blank_cells = regular_line.rstrip(b"\n")
     has_blank_rows = False
+    is_small = path.stat().st_size < SMALL_BYTES
+    spaced_quote = re.compile(f'[{delimiter}] +"[^"{delimiter}\r\n]'.encode())
     with path.open("rb") as stream:
         while block := stream.read(BLOCK_BYTES) + stream.readline():
             _check_utf8(block)
             marks = block.translate(None, others)
-            is_whole_file = not lines and len(block) < BLOCK_BYTES
-            if is_whole_file and re.search(f'[{delimiter}] +"[^"{delimiter}\r\n]'.encode(), block):
+            if is_small and b'"' in marks and spaced_quote.search(block):
                 raise NotPlainError
             if not block.endswith(b"\n"):
                 marks += b"\n"

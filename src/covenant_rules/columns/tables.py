@@ -236,12 +236,10 @@ def _agreed_as_stated(source: Source, words: Mapping[str, Word]) -> Source:
 
 def has_self_scores(table: Table) -> bool:
     """Say whether units give themselves points, which columns pass over."""
-    names = list(table.heads)
-    if MEASURE in names:
-        names = (
-            table.source.rows.lazy().select(pl.col(MEASURE).unique()).collect()[MEASURE].to_list()
-        )
-    return any(str(name).startswith(f"{SELF_SCORE}:") for name in names)
+    prefix = f"{SELF_SCORE}:"
+    if MEASURE in table.heads:
+        return bool(table.source.column(as_text(MEASURE).str.starts_with(prefix).any()).item())
+    return any(name.startswith(prefix) for name in table.heads)
 
 
 def _may_be_month_first(source: Source, roll: Roll) -> bool:
@@ -276,7 +274,8 @@ def _repeated_units(table: Table) -> Iterator[Wrong]:
     """
     rows = table.names
     names = one_spelling(rows[UNIT])
-    if names.n_unique() == len(names):
+    hashes = np.sort(names.hash().to_numpy())  # ten times sooner than texts are counted
+    if (hashes[1:] != hashes[:-1]).all():
         return
     keys = pl.DataFrame({UNIT: names, BLOC: table.blocs_of(rows)})
     is_repeated = ~pl.struct(UNIT, BLOC).is_first_distinct() & (pl.col(UNIT) != "")

@@ -109,6 +109,7 @@ class TaskTable:
     def _tasks(self, chunk: pl.DataFrame) -> pl.DataFrame:
         """Return what each task adds to the sums of its list."""
         rows = chunk.select(ROW, **{role: pl.col(name) for role, name in self.columns.items()})
+        rows = rows.rechunk()  # else every step beside the numbers would do so again
         cells = read_cells(rows, WORDS, lambda: None)
         names, is_odd = _names(rows.select(as_text(TASK)).to_series())
         for role in {STAGE, NOTE} & self.columns.keys():  # a decimal comma may have parted a number
@@ -146,12 +147,14 @@ class TaskTable:
             yield lists.get(self._list(written) or "", any_rules), own
 
     def _added(self, rows: pl.DataFrame) -> pl.DataFrame:
-        return rows.group_by(self._keys).agg(
+        groups = rows.lazy().group_by(self._keys)
+        sums = groups.agg(
             pl.col(ROW).min(),
             pl.col(LAST_ROW).max(),
             pl.col(IS_ODD).any(),
             pl.col(SIZE, *SUMS).sum(),
         )
+        return sums.collect(engine="streaming")  # which groups by texts in half the time
 
     def _first_rows(self, lists: pl.DataFrame, contents: Any) -> pl.Series:
         """Return the first `ROW` of the *lists* that have a task with one of some *contents*."""
