@@ -1,5 +1,6 @@
 """The quick readers of numbers give what `parse_value` gives, however a number is spelt."""
 
+import re
 from fractions import Fraction
 from itertools import product
 
@@ -8,6 +9,7 @@ import pytest
 
 from covenant_rules.columns import cells
 from covenant_rules.columns.names import Kind, Word
+from covenant_rules.files.reports.builder import READ_LIKE_OTHER_UNITS, borrowed_mark_warning
 from covenant_rules.files.tabular.values import parse_value, plain_number_parser
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.text.diagnostics import NumberError
@@ -30,6 +32,41 @@ def test_every_spelling_has_one_meaning(mark, high, decimals):
             expected = None
         assert (None if top is None else Fraction(top, column.scales["x"])) == expected, text
         assert parse_plain(text) in (None, expected), text
+
+
+def read_texts(columns, quantities, mark):
+    words = {name: Word(Kind.MEASURE, name, quantity) for name, quantity in quantities.items()}
+    return cells.read_cells(pl.DataFrame(columns), words, lambda: mark)
+
+
+@pytest.mark.parametrize("mark", [None, ".", ","])
+@pytest.mark.parametrize("decimals", [0, 1, 3, None])
+def test_stacked_and_sampled_columns_are_read_like_single_cells(monkeypatch, mark, decimals):
+    """Most spellings are not in the sample, and the columns of one quantity fill more than one stack."""
+    wide = Quantity("money", low=-(10**7), high=10**7, decimals=decimals)
+    narrow = Quantity("money", low=0, high=1000, decimals=decimals)
+    quantities = {"a": wide, "b": narrow, "c": wide, "d": wide}
+    texts = [None, *TEXTS]
+    columns = {name: texts[shift:] + texts[:shift] for shift, name in enumerate(quantities)}
+    monkeypatch.setattr(cells, "STACK", len(texts) + 1)
+    monkeypatch.setattr(cells, "SAMPLE", 20)
+    quick = read_texts(columns, quantities, mark)
+    monkeypatch.setattr(cells, "_plain", lambda column, _: pl.Series(dtype=pl.Int64).clear(len(column)))
+    ordinary = read_texts(columns, quantities, mark)
+
+    assert (quick.numbers.to_dicts(), quick.scales, quick.wrong) == (ordinary.numbers.to_dicts(), ordinary.scales, ordinary.wrong)
+
+
+@pytest.mark.parametrize("mark", [".", ","])
+@pytest.mark.parametrize("decimals", [1, 3, None])
+def test_a_borrowed_mark_is_named_in_exactly_the_cells_that_a_folder_warns_of(mark, decimals):
+    quantity = Quantity("money", low=-(10**7), high=10**7, decimals=decimals)
+    for text in [*TEXTS, "1234.567"]:
+        if re.search(cells.THREE_DIGITS, text):
+            expected = borrowed_mark_warning(text, quantity, "", mark)
+            wrong = read_texts({"x": [text]}, {"x": quantity}, mark).wrong
+            found = [problem for _, _, problem in wrong if problem.code == READ_LIKE_OTHER_UNITS]
+            assert found == ([expected] if expected else []), text
 
 
 def test_vietnamese_numbers_are_read_as_a_column(monkeypatch):

@@ -43,10 +43,12 @@ DIGITS = 18  # of a text that surely fits 64 bits
 VIETNAMESE = r"^-?([0-9]{1,18}|[1-9][0-9]{0,2}(\.[0-9]{3}){1,5})(,[0-9]{1,2})?$"
 THREE_DIGITS = r"^[^.,]*[.,][0-9]{3}([^.,0-9][^.,]*)?$"  # after its only mark
 MAY_BE_THOUSANDS = r"^-?[1-9][0-9]{0,2}\.[0-9]{3}$"
-# A column whose first cells have so few spellings is parsed once for each spelling.
+# Where a sample of a column has so few spellings, as marks and percentages do, each is parsed once.
 SAMPLE = 4096
 FEW_SPELLINGS = 1024
-STACK = 2**17  # cells of short columns that are converted as one: each step of polars costs as much as thousands
+STACK = (
+    2**17
+)  # cells of short columns that are converted as one: each step of polars costs as much as thousands
 EPOCH = date(1970, 1, 1).toordinal()
 Wrong = tuple[int, str, Diagnostic]  # a refused cell: its place in the table, its column, and why
 IN_WORDS = (Unit.YES_NO, Unit.DATE)
@@ -138,7 +140,7 @@ def _plain_columns(
         width = STACK // (height + 1) + 1
         for start in range(0, len(names), width):
             stacked = names[start : start + width]
-            cells = pl.concat([columns[name] for name in stacked], rechunk=len(stacked) > 1)
+            cells = pl.concat([columns[name] for name in stacked], rechunk=False)
             plain = _plain(cells, words[names[0]])
             for place, name in enumerate(stacked):
                 numbers[name] = plain.slice(place * height, height)
@@ -347,11 +349,17 @@ def _numbers(cells: pl.Series, unit: Unit, decimals: int) -> pl.Series | None:
 def _from_text(cells: pl.Series, decimals: int) -> pl.Series:
     if not decimals:
         return cells.cast(pl.Int64, strict=False)
-    if len(cells) > SAMPLE and cells.head(SAMPLE).n_unique() <= FEW_SPELLINGS:  # as of marks
-        spellings = cells.rechunk().to_arrow().dictionary_encode()
-        numbers = _decimals_from_text(pl.Series(spellings.dictionary), decimals)
-        return numbers.gather(pl.Series(spellings.indices))
-    return _decimals_from_text(cells, decimals)
+    if len(cells) <= SAMPLE:
+        return _decimals_from_text(cells, decimals)
+    spellings = cells.gather_every(len(cells) // SAMPLE).drop_nulls().unique()
+    if len(spellings) > FEW_SPELLINGS:
+        return _decimals_from_text(cells, decimals)
+    spelling_of = cells.cast(pl.Enum(spellings), strict=False).to_physical()
+    numbers = _decimals_from_text(spellings, decimals).gather(spelling_of)
+    if spelling_of.null_count() == cells.null_count():
+        return numbers
+    rare = (spelling_of.is_null() & cells.is_not_null()).arg_true()
+    return numbers.scatter(rare, _decimals_from_text(cells.gather(rare), decimals))
 
 
 def _decimals_from_text(cells: pl.Series, decimals: int) -> pl.Series:

@@ -60,7 +60,7 @@ def exact_column(tops: Column, bottoms: int | Column, decimals: int | None) -> p
         raise BeyondError
     digits = rows.select((top // bottom).cast(pl.Decimal(DIGITS, 0))).to_series()
     # Only the type moves the point. Polars 1 gives null for a product that needs over 38 digits on its way.
-    return pl.Series(digits.to_arrow().view(pa.decimal128(DIGITS, decimals)))
+    return _series(digits.to_arrow().view(pa.decimal128(DIGITS, decimals)))
 
 
 def _text_column(tops: Ints, bottoms: Ints) -> pl.Series:
@@ -143,7 +143,12 @@ def _decimal_column(digits: Ints, decimals: int) -> pl.Series:
     words[:, 0] = digits
     words[:, 1] = digits >> 63
     kind = pa.decimal128(DIGITS, decimals)
-    return pl.Series(pa.Array.from_buffers(kind, len(digits), [None, pa.py_buffer(words)]))
+    return _series(pa.Array.from_buffers(kind, len(digits), [None, pa.py_buffer(words)]))
+
+
+def _series(array: pa.Array) -> pl.Series:
+    """Return an array of Arrow through a stream: given the array itself, polars imports for a tenth of a second."""
+    return pl.DataFrame(pa.table([array], names=["values"]).to_reader()).to_series().alias("")
 
 
 def folded_column(

@@ -355,7 +355,8 @@ def _count_lines(path: Path, delimiter: str, width: int) -> tuple[int, bool, boo
     spaced_quote = re.compile(f'[{delimiter}] +"[^"{delimiter}\r\n]'.encode())
     with path.open("rb") as stream:
         while block := stream.read(BLOCK_BYTES) + stream.readline():
-            _check_utf8(block)
+            if not block.isascii():
+                _check_utf8(block)
             marks = block.translate(None, others)
             if is_small and b'"' in marks and spaced_quote.search(block):
                 raise NotPlainError

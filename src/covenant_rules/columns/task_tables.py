@@ -95,9 +95,9 @@ class TaskTable:
         contents = []
         for chunk in chunks_of(self.source.rows, CHUNK):
             tasks = self._tasks(chunk)
-            contents.append(tasks[CONTENT].to_numpy())
+            contents.append(tasks.select(CONTENT).collect().to_series().to_numpy())
             parts.append(self._added(tasks))
-        lists = self._added(pl.concat(parts))
+        lists = self._added(pl.concat(parts).lazy())
         hashes = np.concatenate(contents)
         hashes.sort()
         repeated = hashes[1:][hashes[1:] == hashes[:-1]]
@@ -106,10 +106,9 @@ class TaskTable:
             lists = lists.with_columns(pl.col(IS_ODD) | is_repeated)
         return self._with_ids(self._in_decimals(lists))
 
-    def _tasks(self, chunk: pl.DataFrame) -> pl.DataFrame:
+    def _tasks(self, chunk: pl.DataFrame) -> pl.LazyFrame:
         """Return what each task adds to the sums of its list."""
         rows = chunk.select(ROW, **{role: pl.col(name) for role, name in self.columns.items()})
-        rows = rows.rechunk()  # else every step beside the numbers would do so again
         cells = read_cells(rows, WORDS, lambda: None)
         names, is_odd = _names(rows.select(as_text(TASK)).to_series())
         for role in {STAGE, NOTE} & self.columns.keys():  # a decimal comma may have parted a number
@@ -131,9 +130,8 @@ class TaskTable:
                 name: pl.col("coefficient") * part for name, part in zip(SUMS, added, strict=True)
             }
             size = pl.col("coefficient").cast(pl.Float64) * pl.max_horizontal("assigned", "done")
-            parts.append(
-                own.select(*self._keys, ROW, LAST_ROW, IS_ODD, CONTENT, size.alias(SIZE), **sums)
-            )
+            kept = (*self._keys, ROW, LAST_ROW, IS_ODD, CONTENT)
+            parts.append(own.lazy().select(*kept, size.alias(SIZE), **sums))
         return pl.concat(parts)
 
     def _by_list(self, rows: pl.DataFrame) -> Iterator[tuple[TaskList, pl.DataFrame]]:
@@ -146,9 +144,8 @@ class TaskTable:
         for (written,), own in rows.partition_by(LIST, as_dict=True).items():
             yield lists.get(self._list(written) or "", any_rules), own
 
-    def _added(self, rows: pl.DataFrame) -> pl.DataFrame:
-        groups = rows.lazy().group_by(self._keys)
-        sums = groups.agg(
+    def _added(self, rows: pl.LazyFrame) -> pl.DataFrame:
+        sums = rows.group_by(self._keys).agg(
             pl.col(ROW).min(),
             pl.col(LAST_ROW).max(),
             pl.col(IS_ODD).any(),
@@ -159,9 +156,8 @@ class TaskTable:
     def _first_rows(self, lists: pl.DataFrame, contents: Any) -> pl.Series:
         """Return the first `ROW` of the *lists* that have a task with one of some *contents*."""
         is_wanted = pl.col(CONTENT).is_in(pl.Series(contents).implode())
-        keys = [
-            self._tasks(chunk).filter(is_wanted) for chunk in chunks_of(self.source.rows, CHUNK)
-        ]
+        chunks = chunks_of(self.source.rows, CHUNK)
+        keys = [self._tasks(chunk).filter(is_wanted).collect() for chunk in chunks]
         return lists.join(pl.concat(keys), on=self._keys, how="semi", nulls_equal=True)[ROW]
 
     def _in_decimals(self, lists: pl.DataFrame) -> pl.DataFrame:
