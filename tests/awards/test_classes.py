@@ -111,7 +111,7 @@ def test_discipline_puts_into_the_lowest_class_whatever_the_points() -> None:
     found = concluded({"a": 100, "b": 100}, DECREE, a=1)
 
     assert found.classes == {"a": "khong", "b": "xuat-sac"}
-    assert next(iter(found.verdict("khong", "a").reasons)).says.en == "a veto strikes"
+    assert next(iter(found.verdict("khong", "a").reasons)).says.en == "a veto strikes, and the rules then give this class"
 
 
 def test_a_veto_of_the_policy_strikes_as_one_of_the_sheet() -> None:

@@ -298,9 +298,9 @@ awards:
     def told(name: str, who: str) -> list[Text]:
         return [fact.says for reason in found.verdict(name, who).reasons for fact in reason.facts if fact.what in ("class", "award")]
 
-    assert told("co", "a") == [Text(vi="xếp loại: Tốt", en="class: Good")]
-    assert told("co", "b") == [Text(vi="xếp loại: Khá", en="class: Fair")]
-    assert told("giay", "a") == [Text(vi="được: Cờ co", en="has: Flag co")]
+    assert told("co", "a") == [Text(vi="xếp loại “Tốt”", en="class “Good”")]
+    assert told("co", "b") == [Text(vi="xếp loại “Khá”", en="class “Fair”")]
+    assert told("giay", "a") == [Text(vi="được “Cờ co”", en="gets “Flag co”")]
 
 
 def test_any_number_of_classes() -> None:

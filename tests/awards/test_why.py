@@ -74,11 +74,11 @@ ASKED = {
     "{not: {rank: 2}}": "refused: không thuộc trường hợp (hạng 2) | not (rank 2) [rank 2]",
     '{points: ">= 90"}': "refused: tổng điểm từ 90 điểm trở lên | total 90 points or more [total 85 (rounded)]",
     '{points: {of: "1", is: ">= 60"}}': "refused: điểm mục 1 từ 60 điểm trở lên | points of 1 60 points or more [points of 1: 51]",
-    '{percent: {of: "2", is: ">= 90"}}': "refused: điểm mục 2 đạt từ 90% trở lên so với điểm chuẩn | points of 2 at 90 % or more of the standard [points of 2: 85 %]",
-    '{weakest: {of: contents, is: ">= 90"}}': "refused: mỗi nội dung đạt từ 90% trở lên so với điểm chuẩn | every content at 90 % or more of its standard points [weakest content (A): 85 %]",
+    '{percent: {of: "2", is: ">= 90"}}': "refused: điểm mục 2 đạt từ 90% trở lên so với điểm chuẩn | points of 2 at 90 % or more of the standard [points of 2 at 85 % of the standard points]",
+    '{weakest: {of: contents, is: ">= 90"}}': "refused: mỗi nội dung đạt từ 90% trở lên so với điểm chuẩn | every content at 90 % or more of its standard points [weakest content (A) at 85 % of the standard points]",
     "{registered: co}": "refused: đăng ký “Cờ” | registered for “Flag” []",
-    "{registered: bang}": "given: đăng ký “Bằng khen” | registered for “Commendation” [registered: Commendation]",
-    "{not: {registered: bang}}": "refused: không đăng ký “Bằng khen” | not: registered for “Commendation” [registered: Commendation]",
+    "{registered: bang}": "given: đăng ký “Bằng khen” | registered for “Commendation” [registered for “Commendation”]",
+    "{not: {registered: bang}}": "refused: không đăng ký “Bằng khen” | not: registered for “Commendation” [registered for “Commendation”]",
     "{not: {violation: x}}": "refused: không có vi phạm “x” | not: a violation of kind “x” [violation x]",
     "{not: {violation: any}}": "refused: không có vi phạm | not: any violation [violation x; violation y (biên bản 3)]",
     "{not: {violation: z}}": "given: không có vi phạm “z” | not: a violation of kind “z” []",
@@ -92,8 +92,8 @@ ASKED = {
     "{group: g}": "refused: thuộc nhóm “g” | of group “g” []",
     "{not: {group: h}}": "refused: không thuộc nhóm “h” | not: of group “h” [of group h]",
     # of a class every one that the unit has is told, also where another one is asked for
-    "{class: tot}": "refused: xếp loại “Tốt” | class “Good” [class: Fair]",
-    "{not: {award: bang}}": "refused: không được “Bằng khen” | not: has “Commendation” [has: Commendation]",
+    "{class: tot}": "refused: xếp loại “Tốt” | class “Good” [class “Fair”]",
+    "{not: {award: bang}}": "refused: không được “Bằng khen” | not: has “Commendation” [gets “Commendation”]",
     "{passed: bau}": "refused: được bầu chọn ở “Suy tôn (trên 50%)” | passed “Vote (more than 50 %)” [Vote: 4 of 9 votes]",
     "{not: {passed: lai}}": (
         "refused: không được bầu chọn ở “Bầu lại (trên 50%)” | not: passed “Second vote (more than 50 %)” [Second vote: stated as passed]"
@@ -130,7 +130,7 @@ ASKED = {
         "given: tổng điểm từ 80 điểm trở lên và thuộc nhóm “h” và được bầu chọn ở “Bầu lại (trên 50%)” và được bầu chọn ở “Lần hai (trên 50%)” và đạt Bằng khen 1 năm liền trước"
         " và đăng ký “Bằng khen” | total 80 points or more and of group “h” and passed “Second vote (more than 50 %)”"
         " and passed “Third vote (more than 50 %)” and Commendation in each of the last 1 years and registered for “Commendation” [total 85 (rounded); of group h; Second vote: stated as passed;"
-        " Third vote: 9 of 9 votes; Commendation in 2025; registered: Commendation]"
+        " Third vote: 9 of 9 votes; Commendation in 2025; registered for “Commendation”]"
     ),
     '{any: [{all: [{rank: 2}, {group: h}]}, {all: [{group: h}, {points: ">= 80"}]}]}': (
         "given: (hạng 2 và thuộc nhóm “h”) hoặc (thuộc nhóm “h” và tổng điểm từ 80 điểm trở lên)"
@@ -158,7 +158,7 @@ def test_the_place_for_this_award_is_what_is_told() -> None:
     """Below a unit that withdrew from an award the place for that award is told, and for others the rank."""
     text = POLICY.replace("CONDITION", "{not: {rank: 1}}").replace("from: bang", "from: co")
     found = concluded({"a": 95, "b": 85, "c": 80}, text)
-    moved = "rank 2, moved up to 1 for the award"
+    moved = "rank 2, which counts as 1 for the award, leaving out those who withdrew or were disqualified"
     assert told(found, "co", "b") == ["refused", f"refused: {needed('không thuộc trường hợp (hạng 1) | not (rank 1)')} [{moved}]"]
     assert told(found, "bang", "b")[1] == "given: hạng từ 1 đến 2 | rank 1 to 2 [rank 2]"
 
@@ -191,7 +191,7 @@ def test_a_condition_on_a_veto_has_the_facts_that_strike(when: str, words: str, 
     the unit, from all that strikes. a has a violation, b a disciplined member, c both, d nothing."""
     text = VETOES.replace("CONDITION", when).replace("{unit: a, kind: z}", "{unit: a, kind: z}, {unit: c, kind: z}")
     found = concluded({"a": 95, "b": 90, "c": 85, "d": 80}, text, b=1, c=1)
-    bars = "refused: không bị loại trừ | no veto strikes > không bị loại trừ | no veto strikes"
+    bars = "refused: không vi phạm điều kiện loại trừ | no veto strikes > không vi phạm điều kiện loại trừ | no veto strikes"
 
     def asked(facts: str, *, strikes: bool) -> str:
         return f"refused: {needed(words)} [{facts}]" if strikes else f"given: {words} [{facts}]"
@@ -239,15 +239,15 @@ facts:
 NO_CHANGE = "không thể đổi khi điều này còn đúng | nothing, while this stands"
 NOT_X = "không có vi phạm “x” | not: a violation of kind “x”"
 NO_AWARD = "không được khen thưởng | not: any award"
-FIRST = "phải đứng trong 1 vị trí đầu của số đủ điều kiện | be among the first 1 of those who meet the conditions"
+FIRST = "cần xếp không thấp hơn thứ 1 trong số những trường hợp đủ điều kiện | needed: a place among the first 1 of those who meet the conditions"
 MEETS = "given: đủ điều kiện, không giới hạn số lượng | meets the conditions; there is no quota []"
 FLOOR = "mỗi tiêu chí đạt từ 50% trở lên so với điểm chuẩn | every criterion at 50 % or more of its standard points"
 ABOVE = "refused: tổng điểm thuộc loại cao hơn | the total belongs to a higher class [total 95 (rounded)]"
 MOVED_DOWN = (
-    "đủ điểm nhưng không được loại trên, nên xét ở loại này"
+    "đủ điểm của loại cao hơn nhưng không được xếp loại đó, nên được xét ở loại này"
     " | has the points of a higher class and missed it, so is considered for this one"
 )
-BELOW = "được xếp xuống mức này | is put into this class"
+BELOW = "loại này được xếp theo quy định về hạ loại, không theo tổng điểm | this class follows from the rules on demotion, not from the total"
 
 
 def needed(both_: str) -> str:
@@ -270,7 +270,7 @@ def test_why_a_unit_is_in_its_class_and_not_in_others() -> None:
     assert classes({"a": 95}, "a") == {
         "tot": [
             "given", "given: tổng điểm từ 90 điểm trở lên | total 90 points or more [total 95 (rounded)]", f"given: {NOT_X} []", f"given: {NO_AWARD} []",
-            "given: trong số lượng tối đa (01 suất) | within the quota of 1 []",
+            "given: nằm trong số lượng được xét (tối đa 01 suất) | within the quota of 1 []",
         ],
         "kha": ["refused", ABOVE],
         "yeu": ["refused", ABOVE],
@@ -286,7 +286,7 @@ def test_why_a_unit_falls_to_the_next_class() -> None:
         ],
         "kha": [
             "given", f"given: {MOVED_DOWN} [total 95 (rounded)]",
-            f"given: {FLOOR} [weakest criterion (1, 2): 95 %]", MEETS,
+            f"given: {FLOOR} [weakest criterion (1, 2) at 95 % of the standard points]", MEETS,
         ],
         "yeu": ["refused", ABOVE],
     }  # fmt: skip
@@ -309,24 +309,24 @@ def test_why_a_unit_is_put_into_a_class() -> None:
         "tot": ["refused", "refused: tổng điểm từ 90 điểm trở lên | total 90 points or more > tổng điểm từ 90 điểm trở lên | total 90 points or more [total 79 (rounded)]"],
         "kha": [
             "refused", "given: tổng điểm từ 60 đến dưới 90 điểm | total 60 to less than 90 points [total 79 (rounded)]",
-            f"refused: {needed(FLOOR)} [weakest criterion (2): 47.5 %]",
+            f"refused: {needed(FLOOR)} [weakest criterion (2) at 47.5 % of the standard points]",
         ],
         "yeu": ["given", f"given: {BELOW} [total 79 (rounded)]"],
     }  # fmt: skip
-    assert classes({"d": 95}, "d")["tot"][3] == f"refused: {needed(NO_AWARD)} [has: Flag]"
+    assert classes({"d": 95}, "d")["tot"][3] == f"refused: {needed(NO_AWARD)} [gets “Flag”]"
 
 
 def test_why_a_veto_puts_a_unit_into_a_class() -> None:
     """A veto is why a unit is in the class of the vetoed, and why it is in no other; it is told with what strikes."""
     found = classes({"a": 95, "e": 92}, "e")
-    struck = "không bị loại trừ | no veto strikes"
+    struck = "không vi phạm điều kiện loại trừ | no veto strikes"
     band = "given: tổng điểm từ 90 điểm trở lên | total 90 points or more [total 92 (rounded)]"
     assert found["tot"] == ["refused", f"refused: {struck} > {struck} [violation z]", band]
-    assert found["yeu"] == ["given", "given: bị loại trừ | a veto strikes [violation z]", f"given: {BELOW} [total 92 (rounded)]"]
-    assert classes({"a": 95}, "a", a=1)["yeu"][1] == "given: bị loại trừ | a veto strikes [vetoed: Disciplined]"
+    assert found["yeu"] == ["given", "given: vi phạm điều kiện loại trừ nên theo quy định bị xếp vào loại này | a veto strikes, and the rules then give this class [violation z]", f"given: {BELOW} [total 92 (rounded)]"]
+    assert classes({"a": 95}, "a", a=1)["yeu"][1] == "given: vi phạm điều kiện loại trừ nên theo quy định bị xếp vào loại này | a veto strikes, and the rules then give this class [vetoed: Disciplined]"
     award = concluded({**REST, "e": 92}, CLASSES.replace("[d]", "[e]"))
     assert told(award, "co", "e") == [
-        "refused", f"refused: {struck} > {struck} [violation z]", "given: đăng ký “Cờ” | registered for “Flag” [registered: Flag]",
+        "refused", f"refused: {struck} > {struck} [violation z]", "given: đăng ký “Cờ” | registered for “Flag” [registered for “Flag”]",
     ]  # fmt: skip
 
 
@@ -336,7 +336,7 @@ def test_why_a_class_is_open() -> None:
     first, *others = known.reports
     silent = evolve(known, reports=(evolve(first, values={"c2": first.values["c2"]}), *others))
     found = conclude(score(with_policy(silent, CLASSES)))
-    veto = "không bị loại trừ | no veto strikes"
+    veto = "không vi phạm điều kiện loại trừ | no veto strikes"
     may = f"open: {veto} > {veto} [a veto is not decided: Disciplined]"
     total = "[total 40–100 (rounded)]"
     assert told(found, "tot", "a") == [
@@ -361,7 +361,7 @@ def test_why_a_unit_has_no_class_at_all() -> None:
     assert [found[name][:2] for name in found] == [["refused", because]] * 3
     # An award is barred by it too, and told so once.
     award = concluded({**REST, "b": (50, None)}, CLASSES.replace("[d]", "[b]"))
-    assert told(award, "co", "b") == ["refused", because, "given: đăng ký “Cờ” | registered for “Flag” [registered: Flag]"]
+    assert told(award, "co", "b") == ["refused", because, "given: đăng ký “Cờ” | registered for “Flag” [registered for “Flag”]"]
 
 
 PEOPLE = """
@@ -394,22 +394,22 @@ def test_why_a_person_has_an_award() -> None:
     for this award; a withdrawal from one award and a disqualification from all bar it, and nothing changes them."""
     found = concluded({"a": 95, "b": 85}, PEOPLE.replace("withdrawn: [{unit: a, from: co, because: nhường}, ", "withdrawn: ["))
     leads = "không giữ chức vụ lãnh đạo, quản lý | not: holds a leading post"
-    first, flag = "đơn vị: hạng 1 | the unit: rank 1", "đơn vị: (được “Cờ” hoặc được “Cờ”) | the unit: (has “Flag” or has “Flag”)"
-    proposed = "given: được đề nghị | proposed [proposed: Diploma]"
+    first, flag = "về đơn vị nơi công tác, hạng 1 | of the unit, rank 1", "về đơn vị nơi công tác, (được “Cờ” hoặc được “Cờ”) | of the unit, (has “Flag” or has “Flag”)"
+    proposed = "given: được đề nghị | proposed [on the list of proposals for “Diploma”]"
     assert told(found, "giay", "p") == [
-        "refused", f"refused: rút, không nhận (đã có) | withdrew (đã có) > {NO_CHANGE} [withdrew (đã có)]", proposed,
-        f"given: {leads} []", f"given: {first} [rank 1]", f"given: {flag} [has: Flag]",
+        "refused", f"refused: đã xin rút (đã có) | withdrew (đã có) > {NO_CHANGE} [withdrew (đã có)]", proposed,
+        f"given: {leads} []", f"given: {first} [rank 1]", f"given: {flag} [gets “Flag”]",
     ]  # fmt: skip
     assert told(found, "giay", "q") == [
         "refused", f"refused: bị hủy kết quả (khai gian) | disqualified (khai gian) > {NO_CHANGE} [disqualified (khai gian)]",
         proposed, f"refused: {needed(leads)} [holds a leading post]", f"refused: {needed(first)} [rank 2]",
         f"refused: {needed(flag)} []",
     ]  # fmt: skip
-    within = "given: trong số lượng tối đa (01 suất) | within the quota of 1 []"
+    within = "given: nằm trong số lượng được xét (tối đa 01 suất) | within the quota of 1 []"
     assert told(found, "giay", "r") == [
-        "given", proposed, f"given: {leads} []", f"given: {first} [rank 1]", f"given: {flag} [has: Flag]", within,
+        "given", proposed, f"given: {leads} []", f"given: {first} [rank 1]", f"given: {flag} [gets “Flag”]", within,
     ]  # fmt: skip
-    other = "given: được đề nghị | proposed [proposed: Commendation]"
+    other = "given: được đề nghị | proposed [on the list of proposals for “Commendation”]"
     assert told(found, "bang", "p") == ["given", other, MEETS]
 
 
@@ -417,7 +417,7 @@ def test_who_withdrew_from_an_award_keeps_its_class() -> None:
     """A withdrawal bars from the award, and says so; the class and the source of the rule are not touched."""
     found = concluded({"a": 95, "b": 85}, PEOPLE)
     assert told(found, "co", "a") == [
-        "refused", f"refused: rút, không nhận (nhường) | withdrew (nhường) > {NO_CHANGE} [withdrew (nhường)]",
+        "refused", f"refused: đã xin rút (nhường) | withdrew (nhường) > {NO_CHANGE} [withdrew (nhường)]",
         "given: hạng 1 | rank 1 [rank 1]",
     ]  # fmt: skip
     assert told(found, "kha", "a") == ["given", "given: tổng điểm từ 0 điểm trở lên | total 0 points or more [total 95 (rounded)]", MEETS]

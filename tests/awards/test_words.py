@@ -95,7 +95,7 @@ RANK = Measured("rank", band(1, 1))
         (Held("co", 2, every=True), "đạt Cờ 2 năm liền trước", "Flag in each of the last 2 years"),
         (Held("co", 5, every=False), "đạt Cờ trong 5 năm trước", "Flag at least once in the last 5 years"),
         (Not(RANK), "không thuộc trường hợp (hạng 1)", "not (rank 1)"),
-        (OfUnit(RANK), "đơn vị: hạng 1", "the unit: rank 1"),
+        (OfUnit(RANK), "về đơn vị nơi công tác, hạng 1", "of the unit, rank 1"),
         (AllOf((RANK, RANK)), "hạng 1 và hạng 1", "rank 1 and rank 1"),
         (AnyOf((RANK, Not(RANK))), "hạng 1 hoặc không thuộc trường hợp (hạng 1)", "rank 1 or not (rank 1)"),
     ],

@@ -163,7 +163,7 @@ def full_terms():
         "at most 1/3 of the units of class “Good” or “Fair”, counted after the quotas of classes",
         "is considered for “Fair”, on its other terms",
         "Class “Fair”: total 50 to less than 80 points; “Tidy”. A unit that has the points but misses this class gets “Poor”",
-        "“Tidy” means: Late: 1 or less (period H1)",
+        "“Tidy” means: “Late” is 1 or less (period H1)",
         "Flag: rank 1 to 3; (class “Good” and passed “Vote (2/3 or more)”) or not (total without bonus less than 90 points)",
         "Group “north”: An",
     ],

@@ -47,7 +47,7 @@ def test_a_rival_with_a_comma_in_its_name_stays_one_unit(standings):
 
     (blocker,) = conclusions.verdict("co", last).blockers
 
-    assert Grounds(conclusions).reason(blocker).vi == f"đã đủ số lượng (02 đơn vị): đứng trước là {CULTURE}; Sở Y tế"
+    assert Grounds(conclusions).obstacle(blocker).vi.startswith(f"Đã đủ số lượng (02 đơn vị): đứng trước là {CULTURE}; Sở Y tế. ")
 
 
 def test_page_and_workbook_name_it_whole(standings):
@@ -82,8 +82,8 @@ def test_no_class_below_the_units_own_is_crossed_out():
 
     unmarked = {decision for decision, why in reasons.items() if "✓" not in why and "✗" not in why}
     assert unmarked == {("Khá", "a"), ("Yếu", "a"), ("Yếu", "b")}
-    assert reasons["Khá", "c"] == "✗ tổng điểm từ 65 đến dưới 80 điểm (thực tế: tổng điểm 60 (đã làm tròn))"
-    assert "đã đủ số lượng (01 đơn vị): đứng trước là a (thực tế: tổng điểm 90" in reasons["Tốt", "b"]
+    assert reasons["Khá", "c"] == "✗ Yêu cầu: tổng điểm từ 65 đến dưới 80 điểm. Thực tế: tổng điểm 60"
+    assert "đứng trước là a. Căn cứ xếp thứ tự: a – tổng điểm 95; b – tổng điểm 90" in reasons["Tốt", "b"]
     assert "65" not in reasons["Khá", "b"]
     assert cr.render(conclusions.standings, "html").decode().count('class="part decision"') == len(reasons) - len(unmarked)
 
@@ -106,5 +106,5 @@ def test_a_share_that_misses_a_floor_is_not_rounded_up_to_it():
     (blocker,) = conclusions.verdict("co", "a").blockers
 
     text = Grounds(conclusions).obstacle(blocker).vi
-    assert text.startswith("mỗi tiêu chí đạt từ 90% trở lên so với điểm chuẩn (thực tế: ")
+    assert text.startswith("Yêu cầu: mỗi tiêu chí đạt từ 90% trở lên so với điểm chuẩn. Thực tế: ")
     assert "89,997%" in text

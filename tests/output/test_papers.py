@@ -242,7 +242,7 @@ def test_form_02_says_why_the_points_do_not_give_their_class():
         "công tác: Văn phòng",
         "96,66",
         "☒ Hoàn thành tốt",
-        "đã đủ số lượng",
+        "Đã đủ số lượng",
         "PHƯƠNG ÁN XỬ LÝ",
     ):
         assert part in text
@@ -476,7 +476,7 @@ def test_a_head_is_told_the_class_of_the_body_that_limits_theirs():
 
 def test_the_minutes_say_why_a_unit_is_classed_under_its_points():
     text = paper("nghi-dinh-335/2026/to-chuc", "bien-ban.docx")
-    assert "Tỷ lệ nhiệm vụ vượt mức: từ 30% trở lên (thực tế: 25%)" in text
+    assert "Yêu cầu: “Tỷ lệ nhiệm vụ vượt mức” là từ 30% trở lên. Thực tế: 25%" in text
     assert re.search("Chi cục N.*vi phạm “Kết luận sai phạm", text)
 
 

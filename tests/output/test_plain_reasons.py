@@ -48,7 +48,7 @@ def advice(standings, language):
     return [line.in_(language) for line in gains_section(gains(standings.bloc, card), card).lines]
 
 
-@pytest.mark.parametrize(("language", "nobody", "tie"), [("vi", "Flag: không có", "bằng b mà không đủ suất"), ("en", "Flag: nobody", "tied for too few places with b")])
+@pytest.mark.parametrize(("language", "nobody", "tie"), [("vi", "Flag: không có", "ngang với b mà không đủ suất"), ("en", "Flag: nobody", "tied for too few places with b")])
 def test_an_award_lost_by_a_tie_names_those_who_qualified(language, nobody, tie):
     lines = Year(year_of((90, 90), awards=[FLAG]), language).decisions("award")
 
@@ -60,8 +60,8 @@ def test_an_award_lost_by_a_tie_names_those_who_qualified(language, nobody, tie)
 @pytest.mark.parametrize(
     ("language", "reason"),
     [
-        ("vi", "Không xếp loại vì bị loại trừ: “Debts”: 4 (từ 3 trở lên: bị loại trừ)"),
-        ("en", "No class, because of a veto: “Debts”: 4 (3 or more: vetoed)"),
+        ("vi", "Không xếp loại vì vi phạm điều kiện loại trừ. Thực tế: “Debts”: 4 (từ 3 trở lên: bị loại trừ)"),
+        ("en", "No class, because of a veto. Actual: “Debts”: 4 (3 or more: vetoed)"),
     ],
 )
 def test_a_veto_is_named_by_its_figure_and_case(language, reason):
@@ -73,14 +73,17 @@ def test_a_veto_is_named_by_its_figure_and_case(language, reason):
     assert "“Debts”: 4" in why(standings, "poor", language)
 
 
-@pytest.mark.parametrize(("language", "reason"), [("vi", "Xếp loại “Poor” vì bị loại trừ: Debts: 1"), ("en", "In the class “Poor” because of a veto: Debts: 1")])
+@pytest.mark.parametrize(("language", "reason"), [
+    ("vi", "Theo quy định, vi phạm điều kiện loại trừ thì xếp loại “Poor”, không xét theo điểm. Thực tế: Debts: 1 (bị loại trừ khi “Debts” là từ 1 trở lên)"),
+    ("en", "By the rules, a veto gives the class “Poor” whatever the points. Actual: Debts: 1 (vetoed if “Debts” is 1 or more)"),
+])
 def test_a_veto_of_the_policy_is_named_where_the_points_give_the_same_class(language, reason):
     veto = {"id": "debt", "title": "In debt", "when": [{"measure": {"of": "debts", "is": ">= 1"}}]}
 
     assert Year(year_of((40, 90), debts=1, vetoes=[veto], vetoed="poor"), language).class_reasons("a") == [reason]
 
 
-@pytest.mark.parametrize(("language", "barred"), [("vi", "✗ không được xét, vì: rút"), ("en", "✗ not considered, because: withdrew")])
+@pytest.mark.parametrize(("language", "barred"), [("vi", "✗ Không được xét, vì: đã xin rút"), ("en", "✗ Not considered, because: withdrew")])
 def test_a_withdrawal_is_in_the_minutes_and_is_not_crossed_out(language, barred):
     facts = {"withdrawn": [{"unit": "a", "from": "flag", "because": "gives way"}]}
     standings = year_of((90, 80), awards=[FLAG], withdrawal="move_up", facts=facts)
@@ -98,7 +101,7 @@ def test_a_missed_share_is_in_the_minutes(language, missed):
     assert Year(year_of((90, 80), awards=[letter], shares=[share], facts=facts), language).decisions("award")[-1] == missed
 
 
-@pytest.mark.parametrize(("language", "words"), [("vi", "không đồng thời được “Flag”"), ("en", "do not also get “Flag”")])
+@pytest.mark.parametrize(("language", "words"), [("vi", "Đã được “Flag” nên không xét thêm"), ("en", "Gets “Flag”, and so is not considered")])
 def test_nobody_is_told_to_lose_a_better_award(language, words):
     text = why(year_of((90, 80), awards=[FLAG, MERIT]), "merit", language)
 
@@ -199,11 +202,11 @@ def test_a_whole_that_is_only_cross_multiplied_is_not_lowered():
 def test_what_is_lacking_does_not_read_as_a_verdict():
     text = why(year_of((90, 80), debts=3, awards=[FLAG]), "flag", "en")
 
-    arrows = [line.strip() for line in text.splitlines() if "→" in line]
+    crossed = [line.strip() for line in text.splitlines() if "✗" in line]
 
-    assert arrows
-    assert all(arrow.startswith("→ needed: ") for arrow in arrows)
+    assert crossed
+    assert all(line.startswith("✗ Required: ") for line in crossed)
 
 
 def test_a_unit_without_the_better_award_is_told_so():
-    assert "✓ does not get “Flag”" in why(year_of((80, 90), awards=[FLAG, MERIT]), "merit", "en")
+    assert "✓ Does not get “Flag”" in why(year_of((80, 90), awards=[FLAG, MERIT]), "merit", "en")

@@ -117,7 +117,7 @@ def assert_everything_adds_up(standings):
         for result in standings:
             cells = units[result.title.en]
             total = cells.pop("Total")
-            parts = [cell for cell in cells.items() if not cell[0].startswith("Incl.")]
+            parts = [cell for cell in cells.items() if not cell[0].startswith(("Incl.", "Of which"))]
             assert len(parts) >= len(covenant.contents)
             assert_total(total, result)
             assert_sum(parts, total, covenant.rounding)

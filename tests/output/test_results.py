@@ -210,7 +210,7 @@ def test_the_minutes_have_the_standings_as_a_table(completed):
     _, tables = texts(minutes(completed, "vi"))
     head, *rows = tables[2]
     assert head == [
-        "Hạng", "Đơn vị", "Nội dung 1 (650)", "Nội dung 2 (200)", "Nội dung 3 (100)", "Nội dung 4 (10)", "Tổng điểm", "Đã gồm thưởng",
+        "Hạng", "Đơn vị", "Nội dung 1 (650)", "Nội dung 2 (200)", "Nội dung 3 (100)", "Nội dung 4 (10)", "Tổng điểm", "Trong đó: điểm thưởng",
     ]  # fmt: skip
     assert rows[0] == [
         "1",
@@ -255,7 +255,7 @@ def test_many_contents_stand_in_tables_of_their_own():
     standings = score(load(SPECS / "tien-giang" / "moi-truong" / "mau"))
     _, tables = texts(minutes(standings, "vi"))
     heads = [head for table in tables[1:3] for head in table[0][2:]]
-    assert heads[8:] == ["Tổng điểm", "Đã gồm thưởng", "Đã trừ"]
+    assert heads[8:] == ["Tổng điểm", "Trong đó: điểm thưởng", "Trong đó: điểm bị trừ"]
     named = heads[:8]
     assert named == [f"Nội dung {c.id} ({c.points})" for c in standings.covenant.contents]
 
