@@ -349,7 +349,7 @@ def test_why_a_class_is_open() -> None:
     ]  # fmt: skip
     assert told(found, "kha", "a")[:4] == [
         "open", may, f"open: tổng điểm từ 60 đến dưới 90 điểm | total 60 to less than 90 points > tổng điểm từ 60 đến dưới 90 điểm | total 60 to less than 90 points {total}",
-        f"open: {needed(FLOOR)} [weakest criterion (1): 0–100 %]",
+        f"open: {needed(FLOOR)} [weakest criterion (1) at 0–100 % of the standard points]",
     ]  # fmt: skip
     assert told(found, "yeu", "a")[:2] == ["open", may]
 

@@ -143,7 +143,7 @@ def test_the_minutes_explain_the_columns_between_the_contents_and_the_total():
     text = minutes(scored(sheet, {unit: {"rate": rate} for unit, rate in {"a": 100, "b": 44}.items()}))
 
     assert "The total is the sum of the columns from “Content 1” to “Rounding”" in text
-    assert re.search(r"“Above the ceiling \(11[^”]*”: the points that this rule", text)
+    assert "“Above the ceiling, which is 11”: the points that this rule" in text
     assert "“Rounding”: what rounding puts between" in text
 
 
