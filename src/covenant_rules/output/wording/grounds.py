@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from fractions import Fraction
 from functools import cached_property
 from typing import TYPE_CHECKING
 
@@ -11,43 +10,23 @@ from attrs import evolve, frozen
 
 from covenant_rules.awards.evaluate import Evaluator, State
 from covenant_rules.awards.facts import Fact, Facts
-from covenant_rules.awards.phrases import (
-    Figure,
-    InPeriod,
-    Item,
-    Joined,
-    Limits,
-    Part,
-    Phrase,
-    Quoted,
-    Subjects,
-    ViolationKind,
-    Wording,
-    parts_of,
-)
+from covenant_rules.awards.phrases import Limits, Part, Phrase, Subjects, parts_of
 from covenant_rules.awards.reasons import POINTS_ABOVE
 from covenant_rules.awards.words import condition_phrase
 from covenant_rules.compiled.covenant import Effect
-from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.table import Band
 from covenant_rules.model.conditions import AllOf, Marked, Measured
 from covenant_rules.output.wording.standings import vetoes_text
-from covenant_rules.scoring.statement.numbers import format_figure, format_points, rounded_beside
+from covenant_rules.output.wording.titled import TitledWording
 from covenant_rules.scoring.statement.phrases import upper_first
-from covenant_rules.scoring.statement.titles import (
-    line_titles,
-    numbered,
-    printed_number,
-    status_reason,
-)
-from covenant_rules.text.language import Language, Text, decimal_places, id_of, word
+from covenant_rules.scoring.statement.titles import line_titles, status_reason
+from covenant_rules.text.language import Text, id_of, word
 
 if TYPE_CHECKING:
     from covenant_rules.awards.conclude import Conclusions
     from covenant_rules.awards.reasons import Reason, Verdict
 
 MAX_ORIGINS = 3
-MAX_TITLED = 3  # parts in one list; more go by their numbers
 _VETOES = ("awards.vetoed", "awards.not_vetoed")
 _DEPARTURES = ("awards.withdrawn", "awards.disqualified")
 _PLACES_LOST = ("awards.equal_none", "awards.no_place", "awards.gives_way")
@@ -136,6 +115,11 @@ class Grounds:
         return titles
 
     @cached_property
+    def _wording(self) -> TitledWording:
+        covenant = self.conclusions.standings.covenant
+        return TitledWording(covenant, self.names, self.quoted_titles, self.violation_titles)
+
+    @cached_property
     def _evaluator(self) -> Evaluator:
         """What was known before any decision; a verdict keeps neither its rivals' numbers nor its veto."""
         return Evaluator(Facts.of(self.conclusions.policy, self.conclusions.standings))
@@ -205,7 +189,7 @@ class Grounds:
 
     def titled(self, part: Part) -> Text:
         """Return *part* with names and titles in place of ids."""
-        return _TitledWording(self).text(part)
+        return self._wording.text(part)
 
     def reasons(self, verdict: Verdict) -> list[Reason]:
         """Return the reasons of a verdict that tell a reader something."""
@@ -357,7 +341,8 @@ class Grounds:
                 says = evolve(says, key="awards.total_plain")
         bands = [part.band for part in parts_of(reason.phrase) if isinstance(part, Limits)]
         limits = tuple(limit for band in bands for limit in band.limits)
-        text = _TitledWording(self, limits, subject, names_parts=True).text(says)
+        wording = evolve(self._wording, limits=limits, subject=subject, names_parts=True)
+        text = wording.text(says)
         if fact.what == "passed":
             return self._with_base(fact, text)
         if fact.value.exact is None and fact.what in ("class", "award"):
@@ -415,63 +400,3 @@ def _subject_of(part: Part) -> Part | None:
         case Phrase("awards.in_period", (asked, _)):
             return _subject_of(asked)
     return None
-
-
-@frozen
-class _TitledWording(Wording):
-    """Words phrases for people.
-
-    Attributes:
-        limits: the thresholds beside which numbers are read; 89.9967 must not be printed as the 90 that it misses.
-        subject: what the sentence has named already, so that its number stands alone.
-        names_parts: whether contents and criteria have their titles beside their numbers.
-    """
-
-    grounds: Grounds
-    limits: tuple[Fraction, ...] = ()
-    subject: Part | None = None
-    names_parts: bool = False
-
-    def words(self, part: Part, language: Language) -> str:
-        grounds = self.grounds
-        match part:
-            case Subjects(ids):
-                names = (grounds.names.get(who, Text.same(who)) for who in ids)
-                return Text.joined("; ", names).in_(language)
-            case Item(node):
-                title = grounds.conclusions.standings.covenant.nodes[node].title
-                if self.names_parts:
-                    return f"“{numbered(node, title).in_(language)}”"
-                return printed_number(node) or f"“{title.in_(language)}”"
-            case Joined(_, parts) if self.names_parts and len(parts) > MAX_TITLED:
-                return evolve(self, names_parts=False).words(part, language)
-            case InPeriod(name):
-                periods = grounds.conclusions.standings.covenant.periods
-                return next(period.title for period in periods if period.id == name).in_(language)
-            case Quoted(name, title) if title == Text.same(name) and name in grounds.quoted_titles:
-                return grounds.quoted_titles[name].in_(language)
-            case ViolationKind(kind):
-                return f"“{grounds.violation_titles.get(kind, Text.same(kind)).in_(language)}”"
-            case Phrase("awards.number", (_, Limits())):
-                return self.words(evolve(part, key="awards.asks_measure"), language)
-            case Phrase("awards.number", (subject, value)) if subject == self.subject:
-                return self.words(value, language)
-            case Phrase("awards.total_exact", (Interval() as total,)) if _is_shortened(total):
-                return self.words(evolve(part, key="awards.total_shortened"), language)
-        return super().words(part, language)
-
-    def number(self, value: Fraction, language: Language) -> str:
-        if decimal_places(value) is None:
-            return format_points(rounded_beside(value, *self.limits), language)
-        return super().number(value, language)
-
-    def figure(self, figure: Figure, language: Language) -> str:
-        value = figure.value
-        if decimal_places(value) is None:
-            value = rounded_beside(value, *self.limits)
-        return format_figure(value, figure.quantity, language)
-
-
-def _is_shortened(value: Interval) -> bool:
-    """Say whether an end of *value* has no last decimal."""
-    return any(end is not None and decimal_places(end) is None for end in (value.low, value.high))

@@ -1,0 +1,94 @@
+"""The phrases of awards as people read them: names and titles for ids, and decimals for fractions."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from fractions import Fraction
+
+from attrs import evolve, frozen
+
+from covenant_rules.awards.phrases import (
+    Figure,
+    InPeriod,
+    Item,
+    Joined,
+    Limits,
+    Part,
+    Phrase,
+    Quoted,
+    Subjects,
+    ViolationKind,
+    Wording,
+)
+from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.formula.interval import Interval
+from covenant_rules.scoring.statement.numbers import format_figure, format_points, rounded_beside
+from covenant_rules.scoring.statement.titles import numbered, printed_number
+from covenant_rules.text.language import Language, Text, decimal_places
+
+MAX_TITLED = 3  # parts in one list; more go by their numbers
+
+
+@frozen
+class TitledWording(Wording):
+    """Words phrases for people.
+
+    Attributes:
+        limits: the thresholds beside which numbers are read; 89.9967 must not be printed as the 90 that it misses.
+        subject: what the sentence has named already, so that its number stands alone.
+        names_parts: whether contents and criteria have their titles beside their numbers.
+    """
+
+    covenant: Covenant
+    names: Mapping[str, Text]
+    quoted_titles: Mapping[str, Text]
+    violation_titles: Mapping[str, Text]
+    limits: tuple[Fraction, ...] = ()
+    subject: Part | None = None
+    names_parts: bool = False
+
+    def words(self, part: Part, language: Language) -> str:
+        """Return *part* in one language."""
+        match part:
+            case Subjects(ids):
+                names = (self.names.get(who, Text.same(who)) for who in ids)
+                return Text.joined("; ", names).in_(language)
+            case Item(node):
+                title = self.covenant.nodes[node].title
+                if self.names_parts:
+                    return f"“{numbered(node, title).in_(language)}”"
+                return printed_number(node) or f"“{title.in_(language)}”"
+            case Joined(_, parts) if self.names_parts and len(parts) > MAX_TITLED:
+                return evolve(self, names_parts=False).words(part, language)
+            case InPeriod(name):
+                periods = self.covenant.periods
+                return next(period.title for period in periods if period.id == name).in_(language)
+            case Quoted(name, title) if title == Text.same(name) and name in self.quoted_titles:
+                return self.quoted_titles[name].in_(language)
+            case ViolationKind(kind):
+                return f"“{self.violation_titles.get(kind, Text.same(kind)).in_(language)}”"
+            case Phrase("awards.number", (_, Limits())):
+                return self.words(evolve(part, key="awards.asks_measure"), language)
+            case Phrase("awards.number", (subject, value)) if subject == self.subject:
+                return self.words(value, language)
+            case Phrase("awards.total_exact", (Interval() as total,)) if _is_shortened(total):
+                return self.words(evolve(part, key="awards.total_shortened"), language)
+        return super().words(part, language)
+
+    def number(self, value: Fraction, language: Language) -> str:
+        """Return points, a share or a rank on its own side of every limit."""
+        if decimal_places(value) is None:
+            return format_points(rounded_beside(value, *self.limits), language)
+        return super().number(value, language)
+
+    def figure(self, figure: Figure, language: Language) -> str:
+        """Return the value of a measure on its own side of every limit."""
+        value = figure.value
+        if decimal_places(value) is None:
+            value = rounded_beside(value, *self.limits)
+        return format_figure(value, figure.quantity, language)
+
+
+def _is_shortened(value: Interval) -> bool:
+    """Say whether an end of *value* has no last decimal."""
+    return any(end is not None and decimal_places(end) is None for end in (value.low, value.high))
