@@ -344,7 +344,7 @@ def test_why_a_class_is_open() -> None:
         f"given: {NO_AWARD} []",
         (
             "open: tối đa 01 suất, thứ tự chưa xác định | a quota of 1, and the order is not decided"
-            " > cần đủ số liệu của các đơn vị khác | the others' evidence is needed [total 40–100 (rounded)]"
+            " > cần có các số liệu hoặc quyết định còn thiếu thì mới xếp được thứ tự | needed: the figures or decisions that are still missing [total 40–100 (rounded)]"
         ),
     ]  # fmt: skip
     assert told(found, "kha", "a")[:4] == [
