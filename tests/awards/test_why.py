@@ -239,7 +239,7 @@ facts:
 NO_CHANGE = "không thể đổi khi điều này còn đúng | nothing, while this stands"
 NOT_X = "không có vi phạm “x” | not: a violation of kind “x”"
 NO_AWARD = "không được khen thưởng | not: any award"
-FIRST = "cần xếp không thấp hơn thứ 1 trong số những trường hợp đủ điều kiện | needed: a place among the first 1 of those who meet the conditions"
+FIRST = "cần xếp không thấp hơn thứ 1 theo căn cứ xếp thứ tự, trong số những trường hợp đủ điều kiện | needed: a place among the first 1 of those who meet the conditions"
 MEETS = "given: đủ điều kiện, không giới hạn số lượng | meets the conditions; there is no quota []"
 FLOOR = "mỗi tiêu chí đạt từ 50% trở lên so với điểm chuẩn | every criterion at 50 % or more of its standard points"
 ABOVE = "refused: tổng điểm thuộc loại cao hơn | the total belongs to a higher class [total 95 (rounded)]"

@@ -132,7 +132,7 @@ def test_of_several_periods_the_worst_is_named():
 
     told = musts(achievement(80), {"done": measure("Done")}, figures, periods=periods)
 
-    assert told == ["Q2: for 10 points: done must reach 80, and is 40, which is 40 short."]
+    assert told == ["Q2: for 10 points in this period: done must reach 80, and is 40, which is 40 short."]
 
 
 def test_nothing_is_asked_for_that_brings_a_veto():
@@ -227,7 +227,7 @@ def test_a_plugin_without_any_wording_is_explained():
     ].ledger.text("en")
 
     assert "returned must reach 93, and is 90, which is 3 short" in text
-    assert "“lost” is 4, which is more than 3, “returned” in per cent of “lent” is 90 %, which is less than 93 %" in text
+    assert "“lost” is 5, which is more than 3 and “returned” in per cent of “lent” is 90 %, which is less than 93 %" in text
 
 
 @pytest.mark.parametrize(

@@ -124,11 +124,11 @@ def test_only_those_above_their_target_wait_for_the_leader():
         ),
         (
             "c",
-            "(4) and “Chỉ tiêu” is 1 or more: 5 × 3 / 4 = 3.75.",
+            "(4) and “Chỉ tiêu” is 4, which is 1 or more: 5 × 3 / 4 = 3.75.",
         ),
         (
             "f",
-            "whose target is 0 is 1 or more: 10 × 2 / 8 = 2.5.",
+            "whose target is 0 is 8, which is 1 or more: 10 × 2 / 8 = 2.5.",
         ),
     ],
 )
