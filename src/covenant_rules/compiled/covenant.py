@@ -118,7 +118,7 @@ class Source(AddedFields):
     is_capped: bool = field(default=False, repr=False, kw_only=True)
     making: Making | None = field(default=None, eq=False, repr=False, kw_only=True)
 
-    @property
+    @cached_property
     def clamped(self) -> Node:
         """The node, held to the declared range.
 
