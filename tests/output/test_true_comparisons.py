@@ -105,3 +105,20 @@ def test_a_cap_beside_a_mean_of_periods_is_that_of_each_period():
     text = scored(sheet, {"a": {"cases@h1": 3, "cases@h2": 0}})["a"].ledger.text("en")
 
     assert "a bonus of 1.5, less 0.5 (bonus above its cap, which is 2 in each period); 11 in all" in text
+
+
+def test_a_must_says_where_a_cap_of_the_covenant_takes_its_gain():
+    """The bonus of 1.2 is 3 for a, of which 2 count, so another in 1.1 adds nothing; b has room for it."""
+    bonuses = [{"bonus": "core.per_case", "with": {"each": 1}, "at_most": 5, "from": {"count": name}} for name in ("first", "second")]
+    mark = {"award": "core.graded", "with": {"step": 1}, "from": {"given": "mark"}}
+    measures = {"first": COUNT, "second": COUNT, "mark": {"title": "Mark", "unit": "points", "low": 0, "high": 10}}
+    criteria = [{"title": "Work", "lines": [award, bonus]} for award, bonus in zip((mark, {"award": "core.full"}), bonuses, strict=True)]
+    sheet = covenant_of(*criteria, measures=measures, limits={"bonus": 2})
+    standings = scored(sheet, {"a": {"mark": 9, "first": 0, "second": 3}, "b": {"mark": 9, "first": 0, "second": 1}})
+    followed = scored(sheet, {"a": {"mark": 9, "first": 1, "second": 3}, "b": {"mark": 9, "first": 1, "second": 1}})
+
+    for unit in ("a", "b"):
+        text = standings[unit].ledger.text("en", "1.1")
+        assert "must reach 1" in text
+        assert ("The total may rise by less or not at all" in text) == (followed[unit].total == standings[unit].total)
+    assert followed["a"].total == 21

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection, Iterable
 from fractions import Fraction
 
 from covenant_rules.compiled.covenant import Criterion, Effect
@@ -13,8 +14,13 @@ from covenant_rules.scoring.statement.phrases import figure_title, lower_first
 from covenant_rules.text.language import Language, say
 
 
-def must_sentence(criterion: Criterion, evidence: UnitEvidence, language: Language) -> str | None:
-    """Return which figures would give *criterion* how many points, or None where none were found."""
+def must_sentence(
+    criterion: Criterion, evidence: UnitEvidence, language: Language, caps: Collection[str]
+) -> str | None:
+    """Return which figures would give *criterion* how many points, or None where none were found.
+
+    *caps* are those of its content and of the covenant that change the unit's points.
+    """
     requirement = requirement_of(criterion, evidence)
     if requirement is None:
         return None
@@ -39,10 +45,22 @@ def must_sentence(criterion: Criterion, evidence: UnitEvidence, language: Langua
         elif points > criterion.points and _has_bonus(criterion):
             aim = say("needs.with_bonus", language, aim)
         text = say(key, language, aim, clauses)
+    if _may_be_capped(criterion, requirement.values, caps):
+        text = say("needs.under_a_cap", language, text)
     for period in evidence.covenant.periods:
         if period.id == requirement.period:
             return f"{period.title.in_(language)}: {lower_first(text)}"
     return text
+
+
+def _may_be_capped(criterion: Criterion, figures: Iterable[str], caps: Collection[str]) -> bool:
+    """Return whether one of *caps* bears on the lines of *criterion* that use *figures*."""
+    measures = {name.partition("@")[0] for name in figures}
+    bearing = {"ceiling", "floor"}
+    for line in criterion.lines:
+        if line.effect in (Effect.BONUS, Effect.PENALTY) and measures.intersection(line.measures):
+            bearing |= {str(line.effect), "net_high", "net_low"}
+    return not bearing.isdisjoint(caps)
 
 
 def _has_bonus(criterion: Criterion) -> bool:

@@ -82,7 +82,10 @@ def statement(ledger: Ledger, language: Language, named: str | None = None) -> l
     rows: list[StatementRow] = []
     for chapter in ledger.chapters(named):
         content = contents[chapter.account.id]
-        rows += _content_rows(sentences, content, chapter, is_whole=named in (None, content.id))
+        outer = [entry for entry in ledger.entries if entry.of in ((), (content.id,))]
+        rows += _content_rows(
+            sentences, content, chapter, outer, is_whole=named in (None, content.id)
+        )
     if named is None:
         if card.is_classified:
             parts = [earned.points for earned in card.contents.values()]
@@ -116,7 +119,12 @@ def _points(card: Scorecard, node: str) -> Interval | None:
 
 
 def _content_rows(
-    sentences: Sentences, content: Content, chapter: Chapter, *, is_whole: bool
+    sentences: Sentences,
+    content: Content,
+    chapter: Chapter,
+    outer: Sequence[Entry],
+    *,
+    is_whole: bool,
 ) -> Iterator[StatementRow]:
     card = sentences.card
     language = sentences.language
@@ -167,7 +175,7 @@ def _content_rows(
                 sentences.of(criterion, entries),
                 *sentences.workings(criterion),
                 *sentences.by_period(criterion),
-                *sentences.needs(criterion),
+                *sentences.needs(criterion, outer),
                 # On one line, or the office's text could pass for rows of the account.
                 *(" ".join(text.split()) for text in wording_text(criterion, language)),
                 *(note.in_(language) for note in notes),

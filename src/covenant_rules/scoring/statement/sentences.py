@@ -91,13 +91,14 @@ class Sentences:
                 wording = "links.awaited" if figure.value.exact is None else "links.taken"
                 yield say(wording, self.language, title, figure.origin.in_(self.language))
 
-    def needs(self, criterion: Criterion) -> Iterator[str]:
-        """Yield what the unit must report for more points, if it has less than the standard points."""
+    def needs(self, criterion: Criterion, outer: Iterable[Entry]) -> Iterator[str]:
+        """Yield what the unit must report if it lacks standard points; *outer* are the steps above *criterion*."""
         from covenant_rules.scoring.statement.musts import must_sentence  # noqa: PLC0415  (commands start sooner)
 
         points = self.card.criteria[criterion.id].points.exact
         if self.evidence is not None and points is not None and points < criterion.points:
-            sentence = must_sentence(criterion, self.evidence, self.language)
+            caps = {entry.kind for entry in outer if entry.points.exact}
+            sentence = must_sentence(criterion, self.evidence, self.language, caps)
             if sentence is not None:
                 yield sentence
 
