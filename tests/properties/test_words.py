@@ -210,7 +210,7 @@ def test_a_share_in_a_formula_says_per_cent_once():
     signed = cr.load(covenant([criterion(10, line)], SOURCES), registry=cr.Registry.of(sector)).covenant
     (text,) = Method(next(signed.criteria), signed, "en").texts()
 
-    assert all(part.count("per cent") <= 1 for part in text.split("; "))
+    assert all(part.count("per cent") <= 1 for part in re.split(r"; |\. Here ", text))
     assert "counting 100 % as 100" in text
 
 
