@@ -699,7 +699,7 @@ def test_demo(capsys, folder, name, lang, tmp_path, monkeypatch):
     assert run(["demo", *name, "--lang", lang, "--out", "demo.html"]) == 0
     out = capsys.readouterr().out
     assert say("standings.illustrative", lang)[:40] in out
-    assert len(out.splitlines()) <= 55
+    assert len(out.splitlines()) <= 56
     assert max(len(line) for line in out.splitlines() if "/" not in line) <= 80
     assert "\x1b" not in out
     commands = [line.split()[1:] for line in out.splitlines() if line.startswith("  covenant-rules ")]

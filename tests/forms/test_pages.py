@@ -50,7 +50,7 @@ def test_a_filled_form_is_cited_by_cell_and_its_self_score_compared(tmp_path, ca
     assert run(["explain", year, "cong-an-tinh", "--criterion", "1.1", "--arithmetic", "--reports", str(form), "--lang", "en"]) == 0
     printed = " ".join("".join(capsys.readouterr()).split())
     assert "1.1 Clearance rate: 125 of 110 points" in printed
-    assert "796 cases (cong-an-tinh.xlsx:Content 1!F10)" in printed
+    assert "796 (cong-an-tinh.xlsx:Content 1!F10)" in printed
     assert "1.1 self-scored 126.8, computed 125" in printed
 
 

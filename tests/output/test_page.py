@@ -59,7 +59,7 @@ def test_folds_open_by_keyboard(visit):
             break
     page.keyboard.press("Space")
     assert page.locator(part).get_attribute("open") is not None
-    assert page.locator(f"{part} >> .steps").first.is_visible()
+    assert page.locator(f"{part} >> .facts").first.is_visible()
     page.keyboard.press("Space")
     assert page.locator(part).get_attribute("open") is None
 

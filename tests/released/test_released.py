@@ -39,6 +39,10 @@ def test_every_case_of_the_library_holds(release):
 
 @pytest.mark.slow
 @pytest.mark.skipif(find_spec("covenant_rules_server") is None, reason="covenant-rules-server is not installed")
-@pytest.mark.parametrize("release", [release for release in CASES if case_names(release, server=True)])
-def test_every_case_of_the_server_holds(release):
-    check(release, case_names(release, server=True))
+def test_every_case_of_the_server_holds():
+    """The releases take turns: side by side, their programs may choose the same free port."""
+    releases = [release for release in CASES if case_names(release, server=True)]
+
+    assert releases
+    for release in releases:
+        check(release, case_names(release, server=True))
