@@ -394,7 +394,8 @@ def test_why_a_person_has_an_award() -> None:
     for this award; a withdrawal from one award and a disqualification from all bar it, and nothing changes them."""
     found = concluded({"a": 95, "b": 85}, PEOPLE.replace("withdrawn: [{unit: a, from: co, because: nhường}, ", "withdrawn: ["))
     leads = "không giữ chức vụ lãnh đạo, quản lý | not: holds a leading post"
-    first, flag = "về đơn vị nơi công tác, hạng 1 | of the unit, rank 1", "về đơn vị nơi công tác, (được “Cờ” hoặc được “Cờ”) | of the unit, (has “Flag” or has “Flag”)"
+    first = "về đơn vị nơi công tác, hạng 1 | of the unit, rank 1"
+    flag = "về đơn vị nơi công tác, (được “Cờ” hoặc được “Cờ”) | of the unit, (has “Flag” or has “Flag”)"
     proposed = "given: được đề nghị | proposed [on the list of proposals for “Diploma”]"
     assert told(found, "giay", "p") == [
         "refused", f"refused: đã xin rút (đã có) | withdrew (đã có) > {NO_CHANGE} [withdrew (đã có)]", proposed,

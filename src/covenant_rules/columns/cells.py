@@ -46,9 +46,8 @@ MAY_BE_THOUSANDS = r"^-?[1-9][0-9]{0,2}\.[0-9]{3}$"
 # Where a sample of a column has so few spellings, as marks and percentages do, each is parsed once.
 SAMPLE = 4096
 FEW_SPELLINGS = 1024
-STACK = (
-    2**17
-)  # cells of short columns that are converted as one: each step of polars costs as much as thousands
+# Cells of short columns that are converted as one: each step of polars costs as much as thousands.
+STACK = 2**17
 EPOCH = date(1970, 1, 1).toordinal()
 Wrong = tuple[int, str, Diagnostic]  # a refused cell: its place in the table, its column, and why
 IN_WORDS = (Unit.YES_NO, Unit.DATE)

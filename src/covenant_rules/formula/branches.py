@@ -126,7 +126,10 @@ def _around_choice(formula: Node) -> Clause | None:
 
 
 def with_choice_outside(formula: Node) -> Node:
-    """Return `10 × (a if test else b)` as `10 × a if test else 10 × b`, where all other choices lie inside that one."""
+    """Return arithmetic around a choice as a choice between two pieces of arithmetic.
+
+    A formula with further choices beside that one is returned as it is.
+    """
     choices = [node for node in arrange([formula]) if _is_branch(node)]
     outermost = choices[-1] if choices else None
     if not isinstance(outermost, Apply) or outermost.op is not Op.WHEN:

@@ -196,8 +196,8 @@ def _new_lines(writer: Writer, *, has_award: bool, is_reading: bool) -> list[Doc
     """Return the lines that were read; beside an award that stays, only those that the text states."""
     lines = writer.lines
     if has_award:
-        lines = [one for one in lines if one.clauses or (is_reading and one.body != _BASE)]
-    return [_as_text(one.body) for one in lines]
+        lines = [line for line in lines if line.clauses or (is_reading and line.body != _BASE)]
+    return [_as_text(line.body) for line in lines]
 
 
 def _remove_scoring(criterion: Document, *, keeps_combine: bool) -> None:

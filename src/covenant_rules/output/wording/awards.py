@@ -110,10 +110,11 @@ def _award(
         yield f"  {title}: {names[one.who].in_(language)}"
         yield from (f"    - {text.in_(language)}" for text in grounds.of(one).values())
     if len(found.standings) <= MAX_ACCOUNTS:
-        for one in mine:
-            cause = grounds.passed_over(one)
+        for verdict in mine:
+            cause = grounds.passed_over(verdict)
             if cause is not None:
-                yield f"    {say('minutes.passed_over', language, names[one.who], title, cause)}"
+                name = names[verdict.who]
+                yield f"    {say('minutes.passed_over', language, name, title, cause)}"
     for one in undecided:
         asked = grounds.awaited(one).in_(language)
         yield f"    ? {names[one.who].in_(language)}: {say('awards.open', language)}. {asked}"
