@@ -75,7 +75,7 @@ class FigureNames:
         if making is None:
             return self._say("result")
         if making.kind == "sum" and set(making.numbers) == {1}:
-            return self._say("made_total")
+            return say("sentences.sum", self.language)
         if making.kind in ("sum", "days") or making.kind.startswith("jury_"):
             return self.making(source)
         key = f"made_{making.kind}"

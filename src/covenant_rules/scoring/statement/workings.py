@@ -184,13 +184,11 @@ class Working:
         facts = joined(found, is_all=True)
         parts = list(simple_parts(facts))
         parts = [fact for fact in parts if not self._only_allows_a_share(fact)] or parts
-        for fact in parts:
-            if isinstance(fact, Compared) and fact.other == self.rule.subject:
-                yield self._fact(
-                    fact.mirrored(), is_subject=len(parts) == 1 and fact.other == subject
-                )
-            else:
-                yield self._fact(fact, is_subject=len(parts) == 1 and fact.figure == subject)
+        for part in parts:
+            fact = part
+            if isinstance(part, Compared) and part.other == self.rule.subject:
+                fact = part.mirrored()
+            yield self._fact(fact, is_subject=len(parts) == 1 and fact.figure == subject)
 
     def _only_allows_a_share(self, fact: InBand | Compared) -> bool:
         """Return whether *fact* says no more than that the whole of a share is above zero."""
