@@ -288,3 +288,13 @@ def test_a_real_year_is_checked_as_if_it_were_new(pytestconfig, tmp_path):
     loader.RECENT_DEFINITIONS.clear()
 
     assert again == [cr.check(folder)] * 2
+
+
+def test_units_that_sign_alike_share_what_they_signed():
+    given = cr.definition(cr.load("specs/kien-giang/khoi-1/2017-illustration"))
+    first, other, *_ = given["registrations"]["units"]
+    units = [first, first | {"unit": "twin", "title": "Twin"}, other]
+    bloc = cr.load(given["covenant"], registrations=given["registrations"] | {"units": units})
+    one, twin, stranger = (registration.slots["1.1"] for registration in bloc.registrations)
+    assert one is twin
+    assert one != stranger

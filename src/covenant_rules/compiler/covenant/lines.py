@@ -80,6 +80,7 @@ class LineScope:
         computing: the measures of sectors that are being resolved, each for the one before.
         table_gives: what the tables of a computed figure hold; None where they hold points.
         of_profiles: what the sectors' profiles put into slots, by profile and slot.
+        fillings: one object for each way in which a unit has filled a slot.
         made_from: the ready criterion of each criterion, as the covenant's settings made it.
         line_title: the title of the line that is being read.
         is_in_slot: whether that line is one that a unit registered.
@@ -101,6 +102,7 @@ class LineScope:
     computing: tuple[str, ...] = ()
     table_gives: Quantity | None = None
     of_profiles: dict[tuple[str | None, str], Filling] = field(factory=dict)
+    fillings: dict[Filling, Filling] = field(factory=dict)
     made_from: dict[str, Ready] = field(factory=dict)
     line_title: Text | None = None
     is_in_slot: bool = False

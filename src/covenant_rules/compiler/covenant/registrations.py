@@ -232,7 +232,8 @@ def _slots(
         ):
             here = (*path, "slots", name) if name in given else (*path, "profile")
             problems.add(UNBOUNDED_FILLING, here, key=True, slot=name, points=criterion.points)
-    return found
+    # Units that sign alike share one object, so that scoring them compares no formulas.
+    return {name: scope.fillings.setdefault(filled, filled) for name, filled in found.items()}
 
 
 def _of_profile(

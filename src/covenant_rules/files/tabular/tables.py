@@ -285,11 +285,11 @@ class _RowSorter:
             return False
         if self._heads_group(row):
             return False
-        values = self._values(row)
-        if any(map(is_figure, values)):
+        if any(map(is_figure, self._each_value(row))):
             if name and not self.is_under_table:
                 self.known_names.add(name)
             return True
+        values = self._values(row)
         # A level such as `Đã ký` or a post under `Chức vụ` signs nothing.
         self.is_under_table |= is_signature(first) or (not name and any(map(is_signature, values)))
         if self.is_under_table:
@@ -297,8 +297,11 @@ class _RowSorter:
         return bool(values) or (bool(name) and self._lists_unit(row))
 
     def _values(self, row: int) -> list[str]:
+        return list(self._each_value(row))
+
+    def _each_value(self, row: int) -> Iterator[str]:
         texts = (self.grid.text(row, column) for column in self.table.layout.value_columns)
-        return list(filter(None, texts))
+        return filter(None, texts)
 
     def _heads_group(self, row: int) -> bool:
         """Say whether a row is `I` above the units `1`, `2`, so that its figures are their sums."""
