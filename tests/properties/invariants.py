@@ -22,7 +22,7 @@ import covenant_rules as cr
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
 from covenant_rules.files.covenant_xlsx.cell_syntax import plain
 from covenant_rules.files.loader import Files, inspect
-from covenant_rules.files.reports.form_layout import reporters
+from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.output.xlsx.covenant import bloc_workbook
 from covenant_rules.scoring.scorecard import reach
 from covenant_rules.testing.years.covenant import nodes_of
@@ -474,7 +474,7 @@ def filled_forms_decide_all(run, tape):
     if not year.reports:
         return
     blank = load_without_lints(evolve(year, rows=[], tasks=[]))
-    asked = {(unit, row.key) for unit in reporters(blank) for page in cr.questions(blank, unit) for row in page.rows}
+    asked = {(unit, row.key) for unit in Vocabulary.of(blank).reporters for page in cr.questions(blank, unit) for row in page.rows}
     rows = [row for row in year.rows if ":" in row["measure"] or (row["unit"], row["measure"]) in asked]
     filled = Run(evolve(year, rows=rows))
     assert_same(run.outcome, filled.outcome, "the form lacks a figure")

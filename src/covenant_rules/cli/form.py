@@ -9,9 +9,9 @@ from covenant_rules.cli.options import Folder, Lang, Registrations
 from covenant_rules.cli.screen import CLEAN, backing_up, document_language, language_of, write
 from covenant_rules.compiled.bloc import unknown_unit
 from covenant_rules.files.loader import Files, Loaded, inspect
-from covenant_rules.files.reports.form_layout import reporters
 from covenant_rules.files.reports.stored_forms import stored_form
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
+from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.output.atomic_write import make_folder
 from covenant_rules.output.backups import FORMS_MOVED_ASIDE, write_over_form
 from covenant_rules.output.file_names import file_stems
@@ -52,7 +52,7 @@ def form_command(
     """
     files = Files.of(path, registrations=registrations)
     bloc = ready(_loaded(files, reads_reports=prefill is not None), language_of(lang))
-    known = reporters(bloc)
+    known = Vocabulary.of(bloc).reporters
     if not known:
         show_warnings([diagnostic(NO_UNITS, file=path)], language_of(lang))
     if out.suffix.lower() == KIND:

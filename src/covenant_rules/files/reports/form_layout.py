@@ -35,6 +35,7 @@ from covenant_rules.compiled.covenant import (
 from covenant_rules.compiled.switches import at_period, role_of
 from covenant_rules.files.tabular.cells import AGREED, SELF_SCORE
 from covenant_rules.files.tabular.task_lists import SUMS
+from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import BARE, STATED_POINTS, Quantity, Unit
 from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.model.terms import ALWAYS
@@ -205,7 +206,8 @@ def pages(
         language: in which the rows speak.
         more: by unit, further keys that have to find a row, such as those that a report already has.
     """
-    known, deciding = reporters(bloc), _deciding(bloc)
+    known = Vocabulary.of(bloc).reporters
+    deciding = _deciding(bloc)
     rule_texts: dict[object, RuleTexts] = {}
     forms = [
         _Unit(
@@ -228,22 +230,13 @@ def pages(
     return (*found, Page(say("papers.others", language), None, others))
 
 
-def reporters(bloc: Bloc) -> dict[str, Registration]:
-    """Return every unit that may report with the registration it counts for, merged ones included."""
-    return {
-        unit: registration
-        for registration in bloc.registrations
-        for unit in (registration.unit, *registration.merged_from)
-    }
-
-
 def known_reporter(bloc: Bloc, unit: str) -> str:
     """Return *unit*, which must be one that reports.
 
     Raises:
         ReportError: no such unit is registered.
     """
-    known = reporters(bloc)
+    known = Vocabulary.of(bloc).reporters
     if unit not in known:
         raise ReportError(unknown_unit(unit, {one: known[one].title for one in known}))
     return unit

@@ -30,11 +30,11 @@ from covenant_rules.files.reports.form_layout import (
     name_of,
     pages,
     period_marks,
-    reporters,
     task_sums,
 )
 from covenant_rules.files.reports.form_reader import KEY, MARK, OF, PASSPORT, Passport, parted
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE, SELF_SCORE
+from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import STATED_POINTS, Quantity, Unit, unmistakable_text
 from covenant_rules.model.terms import NO_MAXIMUM
 from covenant_rules.output.backups import FORMS_MOVED_ASIDE, write_over_form
@@ -86,7 +86,7 @@ def form(
     Raises:
         ReportError: no such unit is registered, or no report has the stage to fill in.
     """
-    units = tuple(reporters(bloc)) if unit is None else (known_reporter(bloc, unit),)
+    units = tuple(Vocabulary.of(bloc).reporters) if unit is None else (known_reporter(bloc, unit),)
     reports = {} if prefill is None else bloc.at(choose_stage(bloc, prefill))
     said = {one: answers(report) for one, report in reports.items()}
     title = text(bloc.covenant.title.in_(language))
@@ -137,7 +137,7 @@ class _Writer:
     def data(self) -> bytes:
         """Return the workbook."""
         self.book.names.add(PASSPORT)
-        registrations = reporters(self.bloc)
+        registrations = Vocabulary.of(self.bloc).reporters
         more = {}
         for unit in self.units:
             marks = period_marks(fill(self.bloc.covenant, registrations[unit]))
@@ -201,7 +201,7 @@ class _Writer:
         who = self.say("form_bloc", len(self.units))
         if len(self.units) == 1:
             (unit,) = self.units
-            registration = reporters(self.bloc)[unit]
+            registration = Vocabulary.of(self.bloc).reporters[unit]
             who = self.say("form_unit", name_of(unit, registration, self.language))
         stage = self.say("form_stage", stage_name(self.stage))
         edition = self.say("form_edition", self.bloc.covenant.edition)
