@@ -133,6 +133,15 @@ def test_who_is_cut_gets_the_next_class() -> None:
     assert "ahead are a" in found.verdict("xuat-sac", "b").reasons[-1].says.en
 
 
+@pytest.mark.parametrize("ties", ["all", "none", "undecided"])
+@pytest.mark.parametrize(("places", "ahead"), [(1, "a"), (2, "a, b, c"), (3, "a, b, c"), (4, "a, b, c, d")])
+def test_a_full_quota_names_all_who_tie_for_its_last_place(ties: str, places: int, ahead: str) -> None:
+    quota = f"{{at_most: {places}, order: points, ties: {ties}, unused: lost}}"
+    found = concluded({"a": 99, "b": 95, "c": 95, "d": 90, "e": 80}, award(quota))
+
+    assert found.verdict("danh-hieu", "e").reasons[-1].says.en.endswith(f"ahead are {ahead}")
+
+
 def test_a_decision_raises_the_ratio_to_its_exception() -> None:
     """NĐ 335/2025 [S34]: up to 25 % by decision: of 8 good ones 2 instead of 1; 26 % is refused (E891)."""
     raised = "facts: {exceptions: [{quota: xuat-sac, percent: 25, authority: UBND, because: thành tích đột xuất}]}"

@@ -70,6 +70,9 @@ def select(candidates: Sequence[Candidate], low: int, high: int, ties: Ties) -> 
         named = range(min(ahead, high))
         if reason.startswith("equal"):
             named = range(ahead, rivals + 1)
+        elif reason == "full":  # to name one of several equals would say that it has the place
+            last = worst[order[high - 1]]
+            named = range(len(lows) - bisect_left(lows, last))
         explain = partial(_explain, reason, who, order, named, high)
         placed.append(Placed(who, state, explain))
     return tuple(placed)
