@@ -53,6 +53,7 @@ ELSEWHERE = {
         ("W345", "W346", "W347", "W348", "W349"),
         "needs a rule with a slip: made in tests/rules/test_slips.py",
     ),
+    "W357": "needs a rule of a program: made in tests/rules/test_hosts.py",
     "W358": "needs a rule without its source: made in tests/rules/test_hosts.py",
     "W359": "needs a rule of a program: made in tests/rules/test_days_and_other_types.py",
     "W344": "needs a record of an earlier release and its plugin: made in tests/compat",

@@ -133,6 +133,16 @@ def test_a_rule_without_source_runs_with_one_warning():
     assert (result.points, codes(result)) == (5, ["W358"])
 
 
+@pytest.mark.parametrize("clock", ["date.today().year", "datetime.now().year", "int(time.time() > 0)"])
+def test_a_rule_without_branches_that_reads_the_clock_is_scored_with_a_warning(imported, clock):
+    imports = "import time\nfrom datetime import date, datetime\n"
+    module = imported(imports + text_of(f"points * x / 20 * min({clock}, 1)"))
+
+    result = scored(module.rule, 10)
+
+    assert (result.points, codes(result)) == (5, ["W357"])
+
+
 def test_a_refusal_names_the_missing_source():
     names = {"__name__": "stored"}
     exec(text_of("points * {0: 1}.get(x, 0)"), names)

@@ -28,6 +28,7 @@ TYPE_TEST = "P163"
 IDENTITY_TEST = "P164"
 CHANGING_STATE = "P168"
 CHANCE = "P169"
+READS_CLOCK = "W357"
 
 MAX_VISITED = 500  # helpers, and the containers that hold them
 _UNKNOWN = object()
@@ -114,10 +115,12 @@ class Survey:
     """What a function and the helpers that it names do that may depend on more than the values of figures.
 
     Attributes:
+        clocks: a warning for each reading of the clock, which no sample shows while the day lasts.
         containers: the lists, dicts, sets and objects that they name, each with what it held before any call.
     """
 
     doubts: tuple[Diagnostic, ...]
+    clocks: tuple[Diagnostic, ...]
     identity_tests: tuple[IdentityTest, ...]
     containers: tuple[tuple[object, Sequence[object]], ...]
 
@@ -136,8 +139,10 @@ class Survey:
                 found += _doubts_in_code(value.__code__, value.__globals__, _cells(value), waiting)
             waiting += filter(_may_hold_code, _parts(value))
         contents = ((value, _contents(value)) for value in (*seen.values(), *copies))
+        problems = [one for one in found if isinstance(one, Diagnostic)]
         return cls(
-            tuple(one for one in found if isinstance(one, Diagnostic)),
+            tuple(problem for problem in problems if problem.code != READS_CLOCK),
+            tuple(problem for problem in problems if problem.code == READS_CLOCK),
             tuple(one for one in found if isinstance(one, IdentityTest)),
             tuple((value, held) for value, held in contents if held is not None),
         )
@@ -228,6 +233,8 @@ def _doubts_in_code(
         if problem is not None:
             place = instruction_place(code, instruction.offset)
             yield diagnostic(problem[0], place, used=problem[1])
+            if _is_clock(value, instruction.argval):
+                yield diagnostic(READS_CLOCK, place, used=problem[1])
 
 
 def _operands(
@@ -252,6 +259,10 @@ def _is_chance(value: object) -> bool:
     return isinstance(value, Random) or isinstance(getattr(value, "__self__", None), Random)
 
 
+def _is_clock(value: object, name: object) -> bool:
+    return callable(value) and name in _CLOCKS
+
+
 def _doubt_about(value: object, name: object) -> str | None:
     """Return the code of the doubt that naming *value* raises, if any."""
     if value is type or value is id:
@@ -260,6 +271,5 @@ def _doubt_about(value: object, name: object) -> str | None:
         return IDENTITY_TEST
     if _is_chance(value):
         return CHANCE
-    is_clock = callable(value) and name in _CLOCKS
     is_counter = isinstance(value, Iterator) and not isinstance(value, IOBase)
-    return CHANGING_STATE if is_clock or is_counter else None
+    return CHANGING_STATE if _is_clock(value, name) or is_counter else None

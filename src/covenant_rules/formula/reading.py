@@ -20,7 +20,7 @@ from attrs import define, evolve, field, frozen
 
 from covenant_rules.formula.agreement import Trial
 from covenant_rules.formula.algebra import TableSetting
-from covenant_rules.formula.bytecode import CHANCE, CHANGING_STATE, Survey, consults
+from covenant_rules.formula.bytecode import CHANCE, CHANGING_STATE, READS_CLOCK, Survey, consults
 from covenant_rules.formula.copying import Copier, as_declared
 from covenant_rules.formula.expression import POINTS_SETTING, UNKNOWN_TYPE, Expression
 from covenant_rules.formula.joining import join
@@ -175,7 +175,8 @@ class Reading(AddedFields):
 EVERY = "*"
 NO_SOURCE = "W358"
 _OF_ANY_READING = (TOO_MANY_PATHS, TOO_MANY_DECISIONS, NOT_REPEATABLE, CHANGING_STATE, CHANCE)
-_OF_SOUND_RULES = (UNKNOWN_TYPE, NO_SOURCE)  # released rules that earn these must keep loading
+# Released rules that earn these warnings must keep loading.
+_OF_SOUND_RULES = (UNKNOWN_TYPE, NO_SOURCE, READS_CLOCK)
 
 
 Tracer = Callable[[Callable[..., object], Mapping[str, Symbol]], Node]

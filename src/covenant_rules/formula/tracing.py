@@ -84,6 +84,7 @@ def trace(call: Callable[[], object], traced: Trace, survey: Survey, levels: Seq
             raise FormulaError(diagnostic(GIVEN_TO_NUMPY, traced.numpy_place)) from error
         raise
     traced.doubts += survey.doubts
+    traced.warnings += survey.clocks
 
 
 def _is_caused_by_numpy(problem: Diagnostic, traced: Trace) -> bool:
