@@ -177,6 +177,7 @@ ELSEWHERE = {
         ("E943", "E944", "E945", "E946", "E947"),
         "speaks of a sheet in a workbook: made in the tests of worksheets",
     ),
+    "E948": "speaks of the file to write: made in tests/files/test_sheet_parts.py",
     "E895": "speaks of the policy that a command asks for",
     "E897": "speaks of the award asked for on the command line",
     "E599": "the last guard of the command line, for defects of the program",

@@ -14,6 +14,8 @@ from covenant_rules.files.loader import (
     AWARDS,
     COVENANT,
     LINKS,
+    REGISTRATIONS,
+    WORKBOOK,
     Files,
     Seen,
     inspect,
@@ -28,6 +30,9 @@ from covenant_rules.text.diagnostics import CovenantError, ReportError, diagnost
 from covenant_rules.text.language import Language, say
 
 KINDS = (".xlsx", ".yaml")
+NO_SUCH_PART = "E948"
+# A folder would read these files as something else than the covenant.
+OTHER_FILES = (REGISTRATIONS, AWARDS, LINKS, "reports.xlsx")
 
 
 def sheet_command(path: Folder, *, out: Path, replace: bool = False, lang: Lang = None) -> int:
@@ -53,6 +58,10 @@ def sheet_command(path: Folder, *, out: Path, replace: bool = False, lang: Lang 
     loaded = inspect(files, rules, doubts=False)
     bloc = ready(loaded, language_of(lang))
     texts = bloc.texts
+    part = out.name.lower()  # Windows and macOS find a file in any case
+    if part in OTHER_FILES and part not in texts:
+        names = ", ".join([WORKBOOK, *texts])
+        raise ReportError(diagnostic(NO_SUCH_PART, file=out, part=part, names=names))
     if out.suffix.lower() == KINDS[0]:
         from covenant_rules.files.covenant_xlsx.reader import read_award_settings  # noqa: PLC0415
         from covenant_rules.output.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (Excel is heavy)
@@ -65,14 +74,14 @@ def sheet_command(path: Folder, *, out: Path, replace: bool = False, lang: Lang 
             parts[AWARDS] = read_award_settings(source.read_bytes(), str(source))
         data = bloc_workbook(parts, rules, document_language(lang))
     else:
-        data = texts.get(out.name, texts[COVENANT]).encode()
+        data = texts.get(part, texts[COVENANT]).encode()
     if replace and out.is_file():
         seen.check()  # an edit that was saved meanwhile is not in the new file
         _replace(out, data, language_of(lang))
     elif not create_whole(out, data):
         raise CovenantError(diagnostic("E942", file=out))
     write(f"{out}\n")
-    if LINKS in texts and out.name != LINKS:
+    if LINKS in texts and part != LINKS:
         notice = "paths_start_here" if out.suffix.lower() == KINDS[0] else "stays_beside"
         write(say(f"links.{notice}", language_of(lang)) + "\n")
     return CLEAN
