@@ -200,3 +200,34 @@ def test_letters_may_stand_among_running_numbers():
 
     assert [content["points"] for content in result.definition()["contents"]] == [20, 20]
     assert not is_listed(result)
+
+
+@pytest.mark.parametrize(
+    ("text", "left_out"),
+    [
+        ("Từ 80% đến dưới 90%: 10 điểm", "0..79.99; 90..100"),
+        ("Từ 80% đến dưới 90%: 10 điểm; không đạt: 0 điểm", "0..79.99; 90..100"),
+        ("Từ 80% đến dưới 90%: 6 điểm; có kế hoạch: 4 điểm", "0..79.99; 90..100"),
+        ("Có từ 2 đến 3 mô hình: 10 điểm", "0..1; 4.."),
+        ("Có kế hoạch: 10 điểm. Vượt từ 5% đến 10%: cộng 1 điểm", "0..4.99; 10.01..100"),
+    ],
+)
+def test_a_lone_band_with_values_on_both_sides_stays_open(text, left_out):
+    """On one side of it, a better result gets nothing."""
+    (criterion,) = imported("10", text).definition()["contents"][0]["criteria"]
+
+    assert left_out in criterion["review"]["open"]["en"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Từ 80% trở lên: 10 điểm",
+        "Từ 80% đến 100%: 10 điểm",
+        "Từ 0% đến 5%: 10 điểm",
+        "Đạt 90%: 10 điểm",
+        "Từ 80% đến dưới 90%: 10 điểm; còn lại: 0 điểm",
+    ],
+)
+def test_a_lone_band_that_leaves_no_doubt_is_read(text):
+    assert not is_listed(imported("10", text))

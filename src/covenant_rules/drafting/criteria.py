@@ -30,7 +30,12 @@ from covenant_rules.compiler.rule_text.statements import (
 from covenant_rules.compiler.rule_text.unused import unused_words
 from covenant_rules.compiler.rule_text.writer import NOTHING_ASKED, Writer, WrittenLine
 from covenant_rules.drafting.arithmetic import is_proved
-from covenant_rules.drafting.guesses import entered_instead, left_unused, unused_in_cells
+from covenant_rules.drafting.guesses import (
+    entered_instead,
+    left_unused,
+    lone_bands,
+    unused_in_cells,
+)
 from covenant_rules.drafting.items import Item
 from covenant_rules.drafting.printed_amounts import PrintedAmounts
 from covenant_rules.drafting.rule_text import has_cells, statements_of
@@ -66,6 +71,7 @@ class CriterionReader:
         item = self.item
         writer = self._limited(item.sign, item.limit) if item.sign and item.limit else self._plain()
         writer.notes[:0] = self.notes
+        writer.notes += lone_bands(writer)
         if writer.notes and not writer.lines and not item.is_how:
             self.is_left = True
             self._write_unapplied(writer)

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from fractions import Fraction
 
 from attrs import evolve
 
+from covenant_rules.compiler.rule_text.scales import values_around
 from covenant_rules.compiler.rule_text.sentences import figures_about_points
 from covenant_rules.compiler.rule_text.statements import Cap, Clause, Note, Origin, Statement
 from covenant_rules.compiler.rule_text.thresholds import comparison_in, per_cents_in
@@ -41,6 +42,14 @@ def unused_in_cells(writer: Writer, printed: Sequence[Clause]) -> list[Note]:
     """Return the notes on those bonuses and penalties that rows print in cells of their own."""
     origins = {clause.origin for clause in printed if not clause.is_entered}
     return [note for note in unused_words(writer, "") if note.origin in origins]
+
+
+def lone_bands(writer: Writer) -> Iterator[Note]:
+    """Yield a note for each band that is asked as met or not, although a unit may pass it."""
+    for line in writer.lines:
+        is_asked = any(rule in line.body.values() for rule in ("core.yes_no", "core.levels"))
+        if is_asked and (values := values_around(line.clauses)):
+            yield Note(line.clauses[0].origin, "gap", (values,))
 
 
 def _quoted(note: Note) -> str:

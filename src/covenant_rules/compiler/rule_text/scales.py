@@ -13,6 +13,7 @@ from covenant_rules.compiler.rule_text.statements import Clause, NotUnderstoodEr
 from covenant_rules.compiler.rule_text.vocabulary import NEGATION, REST, find
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.table import Band, Row, Table, coverage
+from covenant_rules.text.language import Text
 
 ZERO = Fraction(0)
 ALL = Fraction(100)
@@ -189,3 +190,20 @@ def _prove(bands: Sequence[tuple[Band, Clause]], quantity: Quantity, rest: Claus
     if wrong:
         raise NotUnderstoodError(bands[0][1].origin, "gap", in_words(wrong, columns))
     return not proof.gaps
+
+
+def values_around(part: Sequence[Clause]) -> Text | None:
+    """Return the values on both sides of the only band of *part* that has points, if no clause speaks of them.
+
+    One of the two sides is better than the band, and would get nothing.
+    """
+    scored = [clause for clause in part if clause.points]
+    thresholds = [clause.threshold for clause in part if clause.threshold]
+    if len(scored) != 1 or thresholds != [scored[0].threshold] or any(map(_is_rest, part)):
+        return None
+    band = thresholds[0].band
+    if band.low == band.high:
+        return None  # who passes `đạt 90%` has reached it
+    columns = {"value": quantity_of(thresholds)}
+    gaps = coverage(Table(("value",), (Row((band,), scored[0].points),), None), columns).gaps
+    return in_words(gaps, columns) if len(gaps) > 1 else None
