@@ -5,11 +5,13 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules.cli import run
+from covenant_rules.cli.next_year_review import review_lines
 from covenant_rules.compiler.documents.in_memory import written
 from covenant_rules.model.covenant import Registration
 from covenant_rules.model.lifetimes import Lifetime, lifetime_of
 from covenant_rules.model.links import Source
 from covenant_rules.model.policy import Facts
+from covenant_rules.plugin import Citation, Sector
 from covenant_rules.text.language import words
 
 from .years import parts, titled, totals, warned
@@ -73,3 +75,76 @@ def test_the_command_lists_what_to_review(old, tmp_path, capsys):
         assert line in left_behind
     for line in ("being unranked: guest", "numbers of staff", "old year: “Đúng hạn năm 2025”"):
         assert line in kept
+
+
+def with_slot(filling, registry):
+    values = parts({"a": None}) | {"registry": registry}
+    values["path"]["contents"][0]["criteria"] = [
+        {"id": "1.1", "title": "X", "points": 100, "registered": {"unfilled": "pending"}}
+    ]
+    values["registrations"]["units"][0]["slots"] = {"1.1": filling}
+    return cr.load(**values)
+
+
+def listed(source, new):
+    """Return what is listed as left behind, and what as kept."""
+    left_behind, _, kept = "\n".join(review_lines(source, new, "en")).partition("Kept; check")
+    return left_behind, kept
+
+
+@pytest.mark.parametrize(
+    ("ready", "setting", "others", "line_setting"),
+    [
+        ("police.clearance", "target", {"below": "proportion", "each": "1"}, "target"),
+        ("courts.quashed", "ceiling", {}, "ceiling"),
+        ("courts.quashed", "ceiling", {"below": "proportion"}, "target"),
+        ("police.fewer_offences", "drop", {}, "drop"),
+    ],
+)
+def test_the_target_of_a_ready_criterion_is_registered_anew(ready, setting, others, line_setting):
+    source = with_slot({"use": ready, "with": {setting: 5, **others}}, None)
+    new = cr.next_year(source)
+    left_behind, kept = listed(source, new)
+
+    assert new["registrations"]["units"][0]["slots"]["1.1"]["with"] == {
+        setting: "registered",
+        **others,
+    }
+    assert "targets in slots: a" in left_behind
+    assert "targets in slots" not in kept
+    covenant = new.pop("covenant")
+    assert "W410" in warned(cr.load(covenant, **new, sources={"last-year": source}))
+    new["registrations"]["units"][0]["targets"] = {"1.1": {line_setting: 4}}
+    assert "W410" not in warned(cr.load(covenant, **new, sources={"last-year": source}))
+
+
+def test_a_target_that_cannot_be_left_open_is_kept_and_listed():
+    """A share of nothing counts as the target here, and that must be a number."""
+    sector = Sector("thu", vi="Thử", en="Trial", api=1)
+    share = {
+        "ratio": {"of": "x", "to": "x", "if_zero": "$target"},
+        "low": 0,
+        "high": 100,
+        "capped": True,
+    }
+    line = {
+        "award": "core.target_met",
+        "with": {"target": "$target", "better": "higher"},
+        "from": {"actual": share},
+    }
+    sector.criterion(
+        "share", vi="Tỷ lệ", en="Share", source=Citation("Quyết định 1", read="text"), lines=[line]
+    )
+    registry = cr.Registry.of(sector)
+    source = with_slot({"use": "thu.share", "with": {"target": 80}}, registry)
+    new = cr.next_year(source)
+
+    assert "targets in slots: a" in listed(source, new)[1]
+    bloc = cr.load(
+        new.pop("covenant"),
+        **new,
+        registry=registry,
+        reports=[{"unit": "a", "x": 0}],
+        sources={"last-year": source},
+    )
+    assert totals(bloc) == {"a": 100}

@@ -39,6 +39,7 @@ def review_lines(bloc: Bloc, new: Parts, language: Language) -> Iterator[str]:
             left_behind["slot_targets"].append(name)
 
     kept = _written(new, Lifetime.REVIEWED)
+    kept["slot_targets"] = [name for name, unit in new_units.items() if _has_set_target(unit)]
     kept["members"] = [ballot["id"] for ballot in (new["awards"] or {}).get("ballots", ())]
     kept["dated_titles"] = list(dict.fromkeys(_dated_titles(new, bloc)))
     for heading, items in (("left_behind", left_behind), ("kept", kept)):
@@ -83,7 +84,12 @@ def _nested(value: Any) -> Iterator[Parts]:
 
 
 def _open_targets(unit: Parts) -> int:
-    return sum(values.get("target") == REGISTERED for values in _nested(unit.get("slots")))
+    return sum(list(values.values()).count(REGISTERED) for values in _nested(unit.get("slots")))
+
+
+def _has_set_target(unit: Parts) -> bool:
+    targets = (values.get("target") for values in _nested(unit.get("slots")))
+    return any(isinstance(target, str) and target != REGISTERED for target in targets)
 
 
 def _dated_titles(parts: Parts, old: Bloc) -> Iterator[str]:

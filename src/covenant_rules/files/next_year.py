@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from calendar import monthrange
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from functools import partial
 from typing import Any
@@ -21,6 +21,8 @@ from covenant_rules.model.lifetimes import Lifetime, lifetime_of
 from covenant_rules.model.links import Source
 from covenant_rules.model.policy import Facts
 from covenant_rules.model.terms import REGISTERED, Dates
+from covenant_rules.rules.indicators import TARGET
+from covenant_rules.rules.ready import Ready, placeholders, shared_name
 from covenant_rules.text.diagnostics import NumberError, SpecError, diagnostic
 from covenant_rules.text.names import distinct_ids
 from covenant_rules.text.stages import stage_key
@@ -40,6 +42,7 @@ def next_year(bloc: Bloc, edition: str | None = None) -> dict[str, Any]:
     """Return the parts of the following year, as `definition` does.
 
     Dates move by a year. Targets, those in slots too, ballots, violations and units that have ended are left behind.
+    A target in a slot becomes `registered`, unless a ready criterion needs its number, such as for a limit.
     The part `links` takes from the source `last-year` its awards, and for each measure `x_before`
     its figure `x`. Other sources lose their paths, since those are of the old year.
 
@@ -144,7 +147,7 @@ def _next_registrations(old: Values | None, bloc: Bloc, ended: set[str]) -> Valu
         unit = _carried_over(old_unit, Registration)
         units.append(unit)
         if "slots" in unit:
-            unit["slots"] = _without_targets(_move_dates(unit["slots"]))
+            unit["slots"] = _without_targets(_move_dates(unit["slots"]), bloc.covenant.ready)
         registration = registrations.get(unit["unit"])
         if registration is None:  # it has only now got an id
             continue
@@ -174,17 +177,39 @@ def _is_newcomer(active: Dates, year: Dates) -> bool:
     return active.after(year.first) and not active.after(year.last)
 
 
-def _without_targets(value: Any) -> Any:
-    """Return what fills slots, with each number that is a `target` left to be registered anew."""
+def _without_targets(value: Any, ready: Mapping[str, Ready]) -> Any:
+    """Return what fills slots, with each number that is a target left to be registered anew."""
     if isinstance(value, list):
-        return [_without_targets(inner) for inner in value]
-    if not isinstance(value, dict) or "use" in value:  # a ready criterion has settings of its own
+        return [_without_targets(inner, ready) for inner in value]
+    if not isinstance(value, dict):
         return value
-    carried = {key: _without_targets(inner) for key, inner in value.items()}
-    target = (carried.get("with") or {}).get("target")
-    if isinstance(target, str) and re.fullmatch(NUMBER, target):
-        carried["with"]["target"] = REGISTERED
+    carried = {key: _without_targets(inner, ready) for key, inner in value.items()}
+    settings = carried.get("with") or {}
+    used = ready.get(carried.get("use", ""))
+    for name, setting in settings.items():
+        is_target = name == TARGET if used is None else _is_open_target(used, name)
+        if is_target and isinstance(setting, str) and re.fullmatch(NUMBER, setting):
+            settings[name] = REGISTERED
     return carried
+
+
+def _is_open_target(ready: Ready, setting: str) -> bool:
+    """Say whether *setting* is the target of a ready criterion, by any name, and units can register it."""
+    fixed = _fixed_settings([ready.definition, *ready.optional.values()])
+    is_fixed = any(shared_name(ready, name) == TARGET for name in fixed)
+    return shared_name(ready, setting) == TARGET and not is_fixed
+
+
+def _fixed_settings(lines: Iterable[Mapping[str, Any]]) -> Iterator[str]:
+    """Yield the settings of a ready criterion that are more than a plain setting of one of its *lines*."""
+    for line in lines:
+        for key, value in line.items():
+            if key in ("lines", "best_of", "mean", "sum"):
+                yield from _fixed_settings(value)
+            elif key == "with":
+                yield from placeholders([one for one in value.values() if not isinstance(one, str)])
+            else:
+                yield from placeholders(value)
 
 
 def _next_awards(old: Values | None, old_years: list[int], ended: set[str]) -> Values | None:
