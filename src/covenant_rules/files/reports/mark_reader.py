@@ -50,6 +50,8 @@ WAIVER_WITHOUT_REASON = "E517"
 EXEMPTION_NOT_FORESEEN = "E518"
 NO_REASON = "E519"
 REJECTION_NOT_FORESEEN = "E520"
+PERIOD_WITHOUT_DATES = "E525"
+UNKNOWN_PERIOD = "E617"
 SELF_SCORE_IS_NO_NUMBER = "W508"
 UNCLEAR_ANSWER = "W619"
 
@@ -144,7 +146,8 @@ class MarkReader:
             line.id for line in self._lines(draft) if line.effect in (Effect.PENALTY, Effect.VETO)
         ]
         if self._without_period(name) not in penalties:
-            self.problems.append(unknown(NO_PENALTY, cell.named, line=name, lines=penalties))
+            no_line = unknown(NO_PENALTY, cell.named, line=name, lines=penalties)
+            self.problems.append(self._unknown_period(cell, name) or no_line)
         elif not cell.note:
             self.problems.append(diagnostic(WAIVER_WITHOUT_REASON, cell.at, line=name))
         else:
@@ -152,10 +155,11 @@ class MarkReader:
 
     def _not_applicable(self, cell: Cell, name: str, draft: Draft) -> None:
         covenant = self.vocabulary.covenant
-        is_period = any(
-            period.mark == name and period.valid != ALWAYS for period in covenant.periods
-        )
-        if not is_period and self._without_period(name) not in covenant.jurors:
+        period = next((one for one in covenant.periods if one.mark == name), None)
+        if period is not None and period.valid == ALWAYS:
+            self.problems.append(diagnostic(PERIOD_WITHOUT_DATES, cell.named, period=period.id))
+            return
+        if period is None and self._without_period(name) not in covenant.jurors:
             node = self._node(cell, name)
             if node is None:
                 return
@@ -192,8 +196,17 @@ class MarkReader:
         nodes = self.vocabulary.covenant.nodes
         node = nodes.get(self._without_period(name))
         if node is None:
-            self.problems.append(unknown(UNKNOWN_NODE, cell.named, node=name, nodes=nodes))
+            no_node = unknown(UNKNOWN_NODE, cell.named, node=name, nodes=nodes)
+            self.problems.append(self._unknown_period(cell, name) or no_node)
         return node
+
+    def _unknown_period(self, cell: Cell, name: str) -> Diagnostic | None:
+        """Return the error of a wrong period; to suggest the bare id would mark the whole year."""
+        periods = [period.id for period in self.vocabulary.covenant.periods]
+        _, _, period = name.partition("@")
+        if not periods or not period or period in periods:
+            return None
+        return unknown(UNKNOWN_PERIOD, cell.named, period=period, periods=periods)
 
     def _lines(self, draft: Draft) -> Iterable[Line]:
         covenant = self.vocabulary.covenant
