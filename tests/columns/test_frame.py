@@ -356,3 +356,21 @@ def test_text_of_results_is_exact(pairs, many):
     pairs = pairs * (200 if many else 1)
     tops, bottoms = (np.array(ends) for ends in zip(*pairs, strict=True))
     assert exact_column(tops, bottoms, None).to_list() == [exact_text(Fraction(n, d)) for n, d in pairs]
+
+
+@pytest.mark.parametrize(
+    "case",
+    [
+        "E525-leave-in-a-period-without-dates",
+        "E617-leave-in-an-unknown-period",
+        "E617-points-of-an-unknown-period",
+        "E617-waiver-in-an-unknown-period",
+    ],
+)
+def test_a_mark_for_a_wrong_period_gets_the_error_of_a_folder(case, pytestconfig):
+    folder = pytestconfig.rootpath / "tests/diagnostics" / case
+    bloc = cr.load((folder / "covenant.yaml").read_bytes(), registrations=(folder / "registrations.yaml").read_bytes())
+
+    scores = cr.score(bloc, pl.read_csv(folder / "reports.csv", infer_schema=False))
+
+    assert [cell.found.code for cell in scores.bad] == [case[:4]]

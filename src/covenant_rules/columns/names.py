@@ -45,7 +45,7 @@ from covenant_rules.text.memo import once_per_value
 HEADS = (UNIT, BLOC, STAGE, NOTE)
 UNKNOWN_TARGET = "E802"
 # Errors in the name of a measure or mark, which in a wide table is that of a whole column.
-OF_A_NAME = ("E502", "E512", "E513", "E514", "E515", "E516", "E518", "E520", "E618")
+OF_A_NAME = ("E502", "E512", "E513", "E514", "E515", "E516", "E518", "E520", "E525", "E617", "E618")
 
 
 class NotPlainError(Exception):
