@@ -1,8 +1,8 @@
-"""Which units and measures of stored acts a new edition no longer has under the same id and title."""
+"""Which units and measures of stored acts a new edition no longer has under the same id, title and meaning."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
 import covenant_rules as cr
@@ -46,7 +46,7 @@ class Renames:
 
 @frozen
 class Doubt:
-    """Something with stored acts whose id is gone or has another title now; *suggestion* is what it may be."""
+    """Something with stored acts whose id is gone, or has another title or unit now; *suggestion* is what it may be."""
 
     kind: str  # a field of `Renames`
     old: str
@@ -62,17 +62,36 @@ def doubts(year: Year, old: Rules, new: Rules) -> list[Doubt]:
     signatures = Signature.objects.filter(round__year=year)
     units = _distinct("unit", figures, files, signatures, Membership.objects.filter(year=year, member__key=None))
     keys = {split_period(key)[0] for key in _distinct("measure", figures, files)}
-    return [*_doubts("units", units, old.titles, new.titles), *_doubts("keys", keys, subjects(old), subjects(new))]
+
+    def counts_alike(old_key: str, new_key: str) -> bool:
+        return _unit_of_measure(old, old_key) == _unit_of_measure(new, new_key)
+
+    return [
+        *_doubts("units", units, old.titles, new.titles, lambda _old, _new: True),
+        *_doubts("keys", keys, subjects(old), subjects(new), counts_alike),
+    ]
+
+
+def _unit_of_measure(rules: Rules, key: str) -> str | None:
+    measure = rules.bloc.covenant.measures.get(key)
+    return None if measure is None else measure.quantity.unit
 
 
 def _distinct(column: str, *tables: Any) -> set[str]:
     return {value for rows in tables for value in rows.order_by().values_list(column, flat=True).distinct()}
 
 
-def _doubts(kind: str, used: Iterable[str], old: Mapping[str, cr.Text], new: Mapping[str, cr.Text]) -> Iterator[Doubt]:
-    fresh = {name: title for name, title in new.items() if name not in old or old[name].vi != title.vi}
+def _doubts(
+    kind: str,
+    used: Iterable[str],
+    old: Mapping[str, cr.Text],
+    new: Mapping[str, cr.Text],
+    counts_alike: Callable[[str, str], bool],
+) -> Iterator[Doubt]:
+    kept = {name for name in new.keys() & old.keys() if old[name].vi == new[name].vi and counts_alike(name, name)}
+    fresh = {name: title for name, title in new.items() if name not in kept}
     for name, title in old.items():
-        if name not in used or (name in new and name not in fresh):
+        if name not in used or name in kept:
             continue
         candidates = {other: text for other, text in fresh.items() if _sort(other) == _sort(name)}
         same_title = [other for other, text in candidates.items() if text.vi == title.vi]
@@ -81,6 +100,8 @@ def _doubts(kind: str, used: Iterable[str], old: Mapping[str, cr.Text], new: Map
             suggestion = same_title[0]
         elif name in candidates and not same_title and all(text.vi != new[name].vi for text in old.values()):
             suggestion = name
+        if suggestion and not counts_alike(name, suggestion):
+            suggestion = ""  # two cases are not two points, so only the head may say that the figures stay
         yield Doubt(kind, name, title, candidates, suggestion)
 
 
