@@ -3,12 +3,14 @@
 import subprocess
 import sys
 
+import covenant_rules as cr
 import pytest
 
-from covenant_rules_server.models import Figure, Year
+from covenant_rules_server.models import Audience, Figure, Year
+from covenant_rules_server.state.renames import doubts
 from covenant_rules_server.state.snapshots import Snapshot
 
-from .conftest import SMALL
+from .conftest import DECREE, SMALL
 from .people import UNITS, Bloc, account, edit, upload, word_table
 
 SCORES = {"1.1": "35,5", "1.2": "30", "2.1": "15", "2.2": "9,5"}
@@ -74,6 +76,42 @@ def test_a_renumbered_table_moves_figures_by_their_titles(secretary):
     secretary.submit(page)
     criteria = secretary.verified()["phuong-3"].card.criteria
     assert [criteria[name].points.exact for name in ("1.1", "1.2", "1.3")] == [None, 25, 30]
+
+
+def test_a_count_of_cases_does_not_become_points_with_a_new_table(secretary):
+    secretary.change("setup/criteria/2.2", {"way": "declining", "each": "1,5"})
+    (cases,) = Snapshot.of(secretary.bloc.round).rules.bloc.covenant.nodes["2.2"].items[-1].measures
+    secretary.fill("phuong-3", {cases: "2"}, "theo sổ")
+
+    page = secretary.submit("setup/upload", {"covenant": upload("moi.docx", word_table(first=[("Giảm nghèo", 10)]))})
+    page = secretary.submit(page)
+
+    assert "Xin chọn một mục" in page.text
+    assert secretary.verified()["phuong-3"].card.criteria["2.2"].points.exact == 10 - 2 * 1.5
+
+
+def test_a_count_that_keeps_its_id_and_title_but_not_its_unit_is_asked_about(bloc):
+    old = Snapshot.of(bloc.round).rules
+    parts = cr.definition(old.bloc)
+    reported = set(Figure.objects.values_list("measure", flat=True))
+    name, measure = next((name, one) for name, one in parts["covenant"]["measures"].items() if one["unit"] == "count" and name in reported)
+    measure["unit"] = "number"
+
+    (doubt,) = doubts(bloc.year, old, old.replace(covenant=parts["covenant"]))
+
+    assert (doubt.old, doubt.suggestion, list(doubt.candidates)) == (name, "", [name])
+
+
+def test_a_later_covenant_with_task_lists_makes_the_year_one_of_persons(database):
+    head = account("thu-ky", (None, "admin", ""))
+    head.submit("/years/new", {"title": "Cụm 1", "edition": "2026", "covenant": upload("Bảng điểm.docx", word_table())})
+    Year.objects.update(audience=Audience.SUMMARY)
+    assert Year.objects.get().shares_figures
+
+    head.at(Bloc(Year.objects.get()).round).change("setup/upload", {"covenant": upload("covenant.yaml", (DECREE / "covenant.yaml").read_text("utf-8"))})
+
+    year = Year.objects.get()
+    assert (year.rates_persons, year.shares_figures, year.audience) == (True, False, Audience.MEMBERS)
 
 
 def test_open_rows_stay_until_they_are_settled(secretary):

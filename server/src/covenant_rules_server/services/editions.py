@@ -7,6 +7,7 @@ from hashlib import sha256
 from itertools import islice
 from typing import Any
 
+import covenant_rules as cr
 from attrs import asdict, evolve, frozen
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
@@ -26,7 +27,7 @@ from covenant_rules_server.models import (
     Votes,
     Year,
 )
-from covenant_rules_server.services import accounts, rounds
+from covenant_rules_server.services import accounts, publishing, rounds
 from covenant_rules_server.services.acts import Actor, writing
 from covenant_rules_server.state.effects import Effects, effects
 from covenant_rules_server.state.facts import rename_units, violation_kinds
@@ -187,6 +188,11 @@ def text_fields(draft: Draft) -> dict[str, Any]:
     return {**draft.rules.texts, "sources": draft.rules.sources, "open_rows": draft.open_rows}
 
 
+def seems_to_rate_persons(covenant: cr.Covenant) -> bool:
+    """Say whether a covenant lists tasks or posts."""
+    return bool(covenant.tasks or covenant.posts)
+
+
 def _stated(section: Any) -> Any:
     """Return what a section of facts states, or None. Declaring an empty group states nothing."""
     if isinstance(section, dict):
@@ -210,6 +216,10 @@ def _enact(actor: Actor, year: Year, reviewed: Review) -> None:
     covenant = Snapshot.of(year.final_round()).rules.bloc.covenant
     if asks_for_targets(reviewed.draft.rules.bloc.covenant) and not asks_for_targets(covenant):
         rounds.add_rounds(year, reviewed.draft.rules, [Round.Kind.TARGETS])
+    if seems_to_rate_persons(reviewed.draft.rules.bloc.covenant) and not seems_to_rate_persons(covenant):
+        year.rates_persons = True
+        publishing.keep_among_members(actor, year)
+        year.save(update_fields=("rates_persons", "audience"))
     stamp = actor.stamp()
     renames = reviewed.renames
     stored = {} if renames == Renames() else asdict(renames)

@@ -49,6 +49,14 @@ def set_audience(actor: Actor, publication: Publication, audience: Audience) -> 
         actor.log(year, Event.Kind.AUDIENCE, f"{publication.round} (#{publication.pk}): {audience.label}")
 
 
+def keep_among_members(actor: Actor, year: Year) -> None:
+    """Take the results of a year from the public, those to come too; the caller saves the year."""
+    year.audience = Audience.MEMBERS
+    public = Publication.objects.filter(round__year=year, audience__in=(Audience.SUMMARY, Audience.EVERYTHING))
+    for publication in public.only("round"):
+        set_audience(actor, publication, Audience.MEMBERS)
+
+
 def _check_ready(now: Snapshot, seen: Version) -> None:
     if now.round.kind == Round.Kind.TARGETS:
         raise RefusedError(_("Chỉ tiêu có hiệu lực ngay khi được phê duyệt, không cần công bố."))

@@ -12,22 +12,10 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.errors import RefusedError
-from covenant_rules_server.models import (
-    Audience,
-    Event,
-    Invitation,
-    Membership,
-    Proposal,
-    Publication,
-    Role,
-    Round,
-    Sheet,
-    Token,
-    Year,
-)
+from covenant_rules_server.models import Event, Invitation, Membership, Proposal, Role, Round, Sheet, Token, Year
 from covenant_rules_server.services import accounts, publishing
 from covenant_rules_server.services.acts import Actor, writing
-from covenant_rules_server.services.editions import Draft, text_fields
+from covenant_rules_server.services.editions import Draft, seems_to_rate_persons, text_fields
 from covenant_rules_server.services.rounds import add_rounds, possible_rounds
 from covenant_rules_server.state import results
 from covenant_rules_server.state.rules import Rules, as_list, load_rules
@@ -43,7 +31,7 @@ def open_year(actor: Actor, draft: Draft, **settings: Any) -> Year:
     defaults = {
         "title": covenant.title.vi[:400],
         "edition": covenant.edition[:200],
-        "rates_persons": bool(covenant.tasks or covenant.posts),
+        "rates_persons": seems_to_rate_persons(covenant),
     }
     year = Year.objects.create(**(defaults | settings))
     Sheet.objects.create(**actor.stamp(), year=year, **text_fields(draft))
@@ -82,10 +70,7 @@ def save_settings(
     """Save a changed year and the dates of its rounds. Ratings of persons leave the public at once."""
     with writing(year):
         if year.rates_persons:
-            year.audience = Audience.MEMBERS
-            public = Publication.objects.filter(round__year=year, audience__in=(Audience.SUMMARY, Audience.EVERYTHING))
-            for publication in public.only("round"):
-                publishing.set_audience(actor, publication, Audience.MEMBERS)
+            publishing.keep_among_members(actor, year)
         year.save()
         for round_ in rounds:
             round_.save()
