@@ -1,6 +1,7 @@
 """Reasons are data: names are put in last, whatever they contain."""
 
 from io import BytesIO
+from shutil import copytree
 
 import openpyxl
 import pytest
@@ -108,3 +109,28 @@ def test_a_share_that_misses_a_floor_is_not_rounded_up_to_it():
     text = Grounds(conclusions).obstacle(blocker).vi
     assert text.startswith("Yêu cầu: mỗi tiêu chí đạt từ 90% trở lên so với điểm chuẩn. Thực tế: ")
     assert "89,997%" in text
+
+
+@pytest.fixture
+def head_of_a_body_without_class(pytestconfig, tmp_path):
+    year = copytree(pytestconfig.rootpath / "specs/nghi-dinh-335/2026", tmp_path / "2026") / "cong-chuc"
+    links = year / "links.yaml"
+    links.write_text(links.read_text("utf-8").replace("ba-mai: xa-an-binh", "ba-mai: phong-k"), "utf-8")
+    return Grounds(cr.conclude(cr.score(cr.load(year))))
+
+
+def test_an_undecided_class_names_what_it_waits_for_beside_a_refused_one(head_of_a_body_without_class):
+    refused, awaited = head_of_a_body_without_class.class_reasons("ba-mai")
+
+    assert "zero places" in refused.en
+    assert awaited.en == "Not yet rated: The class of the body that this person heads is not known (20.6)"
+
+
+def test_a_linked_group_is_named_by_its_result_and_not_by_the_body_of_another(head_of_a_body_without_class):
+    grounds = head_of_a_body_without_class
+    verdict = grounds.conclusions.verdict("hoan-thanh-xuat-sac", "a1")
+
+    told = " ".join(grounds.obstacle(reason).en for reason in grounds.reasons(verdict))
+
+    assert "Good in “Assessment of bodies" in told
+    assert "Phòng K" not in told

@@ -14,6 +14,8 @@ from covenant_rules.awards.phrases import Limits, Part, Phrase, Subjects, parts_
 from covenant_rules.awards.reasons import POINTS_ABOVE
 from covenant_rules.awards.words import condition_phrase
 from covenant_rules.compiled.covenant import Effect
+from covenant_rules.files.links.structuring import column_key
+from covenant_rules.formula.quantity import unmistakable_text
 from covenant_rules.formula.table import Band
 from covenant_rules.model.conditions import AllOf, Marked, Measured
 from covenant_rules.output.wording.titled import TitledWording
@@ -25,8 +27,9 @@ from covenant_rules.text.language import Text, id_of, word
 if TYPE_CHECKING:
     from covenant_rules.awards.conclude import Conclusions
     from covenant_rules.awards.reasons import Reason, Verdict
+    from covenant_rules.compiled.links import Links
+    from covenant_rules.model.links import Link
 
-MAX_ORIGINS = 3
 _VETOES = ("awards.vetoed", "awards.not_vetoed")
 _DEPARTURES = ("awards.withdrawn", "awards.disqualified")
 _PLACES_LOST = ("awards.equal_none", "awards.no_place", "awards.gives_way")
@@ -96,12 +99,10 @@ class Grounds:
         }
         if self.defines_groups:
             return titles
-        for group, members in self.conclusions.standings.bloc.links.groups.items():
-            origins = list(dict.fromkeys(member.origin for member in members.values()))
-            if len(origins) > MAX_ORIGINS:
-                origins[MAX_ORIGINS:] = [Text.same("…")]
-            if origins:
-                titles[group] = Text.joined(", ", origins)
+        links = self.conclusions.standings.bloc.links
+        if links.shape is not None:
+            for group in links.groups:
+                titles[group] = _group_title(links.shape.groups[group], links)
         return titles
 
     @cached_property
@@ -159,6 +160,13 @@ class Grounds:
                     causes = Text.joined(". ", map(self.obstacle, unmet))
                     sentence = word(f"minutes.class_{verdict.state}")
                     reasons.append(sentence.filled(rule.title, causes))
+                awaited = [
+                    reason.says
+                    for reason in verdict.reasons
+                    if reason.says in bars and reason.state is State.OPEN
+                ]
+                if awaited:  # the refusal of one class does not say why the next is undecided
+                    reasons.append(word("minutes.unrated_open").filled(Text.joined("; ", awaited)))
         veto = self._veto(unit)
         return reasons if veto is None else [veto]
 
@@ -367,6 +375,15 @@ class Grounds:
         ):
             return word("awards.no_quorum").filled(text)
         return text
+
+
+def _group_title(link: Link, links: Links) -> Text:
+    """Return the result that makes a unit a member of a linked group; whose result it is, its facts say."""
+    extracts = [links.extracts[source] for source in link.from_]
+    result = extracts[0].columns[column_key(link)].title
+    if link.is_ is not None:
+        result = Text.same("{} {}").filled(result, link.is_.written(unmistakable_text))
+    return word("links.origin").filled(result, Text.joined(", ", (one.label for one in extracts)))
 
 
 def _key_of(reason: Reason) -> str:
