@@ -208,3 +208,10 @@ def test_years_of_the_shared_strategy_are_read_as_ever(read_both_ways, tmp_path)
         if year.reports:
             bundles += read_both_ways(bloc, year.write(tmp_path / str(seed)) / "reports")[1]
     assert bundles > 10
+
+
+@pytest.mark.parametrize(("note", "is_made_up"), [("minh họa", True), ("Minh hoạ: số tạm", True), ("MINH  HOẠ", True), ("Illustrative", True), ("minh chứng", False)])
+def test_a_note_marks_a_figure_as_made_up_in_any_spelling(note, is_made_up):
+    bloc = cr.load(DECREE.read_bytes(), registrations={"covenant": "nghi-dinh-335", "units": UNITS}, reports=[{"unit": "u0", "measure": "1.4@t1", "value": 1, "note": note}])
+
+    assert bloc.illustrative is is_made_up

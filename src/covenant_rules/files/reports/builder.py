@@ -65,6 +65,7 @@ from covenant_rules.text.diagnostics import (
     unknown,
 )
 from covenant_rules.text.language import word
+from covenant_rules.text.names import name_key
 from covenant_rules.text.semantics import undone
 
 VALUE_TOO_LONG = "E152"
@@ -123,7 +124,9 @@ def draft_reports(
 
 def is_illustrative(report: Report) -> bool:
     """Say whether some figure of a report is made up for a demonstration, as its note says."""
-    return any(note.casefold().startswith(ILLUSTRATIVE) for note in report.notes.values())
+    key = str.casefold if undone("made-up-in-any-spelling") else name_key
+    markers = tuple(map(key, ILLUSTRATIVE))
+    return any(key(note).startswith(markers) for note in report.notes.values())
 
 
 def _mark_agreed_points(bloc: Bloc, drafts: Iterable[Draft], locate: Locate) -> bool:
