@@ -32,7 +32,7 @@ def check_command(
     paths
         Folders or covenant.yaml files; a folder of folders is searched.
     prove
-        Also prove that totals keep their limits, nobody loses by doing better, and all points can be earned.
+        Also prove that totals keep their limits, nobody loses by doing better, and each criterion can be met in full.
     lang
         Language: vi or en.
     format
