@@ -256,3 +256,28 @@ def test_places_are_sure_where_no_evidence_can_change_them() -> None:
     found = states(concluded(units, award(quota)), "danh-hieu")
 
     assert found == {"a": "given", "b": "open", "c": "open", "d": "refused"}
+
+
+@pytest.mark.parametrize(("unused", "warnings", "winners"), [("lost", ["W872"], []), ("heir", [], ["u1"])])
+def test_a_quota_of_zero_is_only_warned_of_where_it_inherits_no_place(unused: str, warnings: list[str], winners: list[str]) -> None:
+    heir = f"  - {{id: heir, title: Heir, when: [], quota: {FIFTH.replace('ROUNDING', 'down')}}}\n"
+    text = award(f"{{at_most: 1, order: rank, ties: none, unused: {unused}}}", "[{points: '>= 100'}]", heir)
+
+    assert [code for code in codes(bloc(ranked(3)), text) if code == "W872"] == warnings
+    assert given(concluded(ranked(3), text), "heir") == winners
+
+
+@pytest.mark.parametrize(("withdrawn_from", "class_of_second"), [("all", "first"), ("danh-hieu", "other")])
+def test_only_a_withdrawal_from_all_moves_others_up_for_a_class(withdrawn_from: str, class_of_second: str) -> None:
+    """The covenant to sign says so."""
+    more = f"""withdrawal: move_up
+vetoed: other
+classes:
+  - {{id: first, title: First, points: ">= 50", when: [{{rank: 1}}], otherwise: next}}
+  - {{id: other, title: Other, points: "< 50"}}
+facts: {{withdrawn: [{{unit: u1, from: {withdrawn_from}, because: own wish}}]}}
+"""
+    found = concluded(ranked(3), award("{at_most: none}", "[{rank: 1}]", more))
+
+    assert given(found, "danh-hieu") == ["u2"]
+    assert found.classes["u2"] == class_of_second

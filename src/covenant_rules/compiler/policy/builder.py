@@ -408,6 +408,7 @@ class _Checks:
 
     def quotas(self) -> None:
         """Say where a quota is no amount, or does not state what its amount needs."""
+        heirs = {rule.quota.unused for rule in self.policy.decisions if rule.quota is not None}
         for path, _, rule in self.rules:
             if isinstance(rule, Election) and rule.seats == 0:
                 self.problems.add("E881", (*path, "seats"), value=0)
@@ -419,7 +420,7 @@ class _Checks:
                 )
                 places = places_of(rule.quota, self.bloc)
                 registered = (self.policy.year.registered or {}).get(rule.id, ())
-                if places == 0 and rule.quota.at_most is None:
+                if places == 0 and rule.quota.at_most is None and rule.id not in heirs:
                     self.problems.add("W872", (*path, "quota", "percent"), name=rule.id)
                 if places is not None and len(registered) > places:
                     at = ("facts", "registered", rule.id)
