@@ -35,6 +35,7 @@ _NOUNS = {
     Unit.YES_NO: "có/không|yes/no",
     Unit.LEVEL: "mức",
 }
+_OTHER_CURRENCIES = ("usd", "eur", "euro", "đô la", "đô la mỹ")  # never converted
 _DURATIONS = {Unit.MINUTE, Unit.HOUR, Unit.DAY}
 SECONDS: dict[object, int] = {Unit.MINUTE: 60, Unit.HOUR: 3_600}
 _SHORT_TIMES = {"giây": 1, "s": 1, "seconds": 1, "p": 60, "ph": 60, "min": 60, "tiếng": 3_600}
@@ -98,7 +99,10 @@ def is_unit_of_measure(text: str) -> bool:
 def stated_unit(text: str) -> str:
     """Return the unit of a remark such as `Đơn vị tính: triệu đồng`; empty for other text."""
     match = _LEAD.fullmatch(text)
-    return match[1] if match and is_unit_of_measure(match[1]) else ""
+    if match is None:
+        return ""
+    is_other_currency = split_multiplier(match[1])[1] in _OTHER_CURRENCIES
+    return match[1] if is_other_currency or is_unit_of_measure(match[1]) else ""
 
 
 def split_unit(header: str) -> tuple[str, str]:
@@ -141,7 +145,7 @@ def bears_on(unit: str, quantity: Quantity, title: str) -> bool:
         return quantity.unit in (Unit.COUNT, Unit.MONEY) or bool(money_unit(title))
     if kinds & _DURATIONS:
         return quantity.unit in _DURATIONS
-    return scale > 1 or Unit.MONEY in kinds
+    return scale > 1 or Unit.MONEY in kinds or noun in _OTHER_CURRENCIES
 
 
 def conversion_factor(unit: str, quantity: Quantity, title: str) -> Fraction | None:
