@@ -82,8 +82,9 @@ class Within:
     """Limits evidence by two settings: from 0 to *high*, in steps of *step*.
 
     >>> from typing import Annotated
-    >>> from covenant_rules.plugin import Number, Within
-    >>> Grade = Annotated[Number, Within("points", "step")]
+    >>> from covenant_rules.plugin import Number, Quantity, Within
+    >>> points = Quantity("points", low=0, decimals=None)
+    >>> Grade = Annotated[Number, points, Within("points", "step")]
     """
 
     high: str
