@@ -246,3 +246,45 @@ def test_a_section_without_rows_has_its_own_number_on_a_form_that_is_read_back(t
 @pytest.mark.parametrize("method", ["(a+b+c)/3", "Tính theo (a + b + c) : 3", "(A+B)/2"])
 def test_a_formula_of_letters_stays_open_without_the_word_for_a_formula(method):
     assert open_titles(draft_of(f"{PLAIN}3|Dự họp|10|{method}\n")) == ["Dự họp"]
+
+
+@pytest.mark.parametrize("place", ["method", "under the title", "sub-rows", "notes"])
+@pytest.mark.parametrize(
+    "words",
+    [
+        "Không áp dụng đối với cấp xã",
+        "Không đánh giá đối với cấp xã",
+        "Chỉ áp dụng cho UBND cấp huyện",
+        "Cấp xã không áp dụng",
+    ],
+)
+def test_words_that_leave_units_out_stay_open_and_the_rule_holds_for_the_others(words, place):
+    draft = imported("2", f"Tỷ lệ x 2. {words}", place)
+    (criterion,) = scored_criteria(draft.definition()["contents"])
+
+    assert [row.rule for row in draft.rows if row.rule] == ["left"]
+    assert "may not apply to a unit" in criterion["review"]["open"]["en"]
+    assert totals(draft.definition(), [[50]]) == [1]
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        "I|Chung|10|\n1|Dự họp|10|Không đánh giá đối với cấp xã",
+        "I|Chung (không đánh giá đối với cấp xã)|10|\n1|Dự họp|10|",
+        "I|Chung|10|Không đánh giá đối với cấp xã\n1|Dự họp|10|",
+    ],
+    ids=["criterion", "title of a heading", "beside a heading"],
+)
+@pytest.mark.parametrize("column", ["Cách chấm", "Ghi chú"])
+def test_words_that_leave_units_out_stay_open_without_a_rule(rows, column):
+    draft = draft_of(f"{rows}\nII|Khác|5|\n1|Văn nghệ|5|", head=f"TT|Nội dung|Điểm|{column}\n")
+
+    assert open_titles(draft) == ["Dự họp"]
+
+
+@pytest.mark.parametrize("cases", ["các trường hợp đã rút", "tỷ lệ dưới 1%"])
+def test_words_that_leave_cases_out_exempt_no_unit(cases):
+    draft = imported("2", f"Tỷ lệ x 2. Không áp dụng đối với {cases}")
+
+    assert not any("may not apply" in question.en for row in draft.rows for question in row.questions)

@@ -34,6 +34,7 @@ from covenant_rules.drafting.guesses import (
     entered_instead,
     left_unused,
     lone_bands,
+    unread_exemptions,
     unused_in_cells,
 )
 from covenant_rules.drafting.items import Item
@@ -72,6 +73,7 @@ class CriterionReader:
         writer = self._limited(item.sign, item.limit) if item.sign and item.limit else self._plain()
         writer.notes[:0] = self.notes
         writer.notes += lone_bands(writer)
+        writer.notes += unread_exemptions(item, writer)
         if writer.notes and not writer.lines and not item.is_how:
             self.is_left = True
             self._write_unapplied(writer)

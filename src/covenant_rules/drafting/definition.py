@@ -29,7 +29,7 @@ from covenant_rules.drafting.criteria import CriterionReader, RuleState
 from covenant_rules.drafting.items import Item, Question, ask
 from covenant_rules.drafting.reviews import Drafted, add_reviews
 from covenant_rules.drafting.rule_text import MAX_WORDING, printed_words, wording_of
-from covenant_rules.drafting.words import Effect, number
+from covenant_rules.drafting.words import Effect, number, says
 from covenant_rules.drafting.writing import Noted
 from covenant_rules.model.terms import NO_MAXIMUM
 from covenant_rules.text.language import Text, number_text, say
@@ -227,6 +227,8 @@ class DefinitionBuilder:
         ]
         for statement in unapplied:
             self._ask(ask(item, "requirement", statement.text, governs=item))
+        if not unapplied and says("not_for_all", item.text):
+            self._ask(ask(item, "exempt", governs=item))
         has_words_in_cell = item.unread and not item.unread.startswith("=")
         if (unapplied and item.text != item.title) or has_words_in_cell:
             self.waiting_words.append(printed_words(item))

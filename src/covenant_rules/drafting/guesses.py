@@ -18,6 +18,7 @@ from covenant_rules.compiler.rule_text.unused import (
 )
 from covenant_rules.compiler.rule_text.writer import Writer
 from covenant_rules.drafting.items import Item
+from covenant_rules.drafting.words import says
 from covenant_rules.model.terms import NO_MAXIMUM
 
 
@@ -50,6 +51,16 @@ def lone_bands(writer: Writer) -> Iterator[Note]:
         is_asked = any(rule in line.body.values() for rule in ("core.yes_no", "core.levels"))
         if is_asked and (values := values_around(line.clauses)):
             yield Note(line.clauses[0].origin, "gap", (values,))
+
+
+def unread_exemptions(item: Item, writer: Writer) -> list[Note]:
+    """Return a note for each row that leaves some units out, in words that the grammar passes over.
+
+    The grammar also reads the rules that are typed in stored workbooks, so it must not learn them.
+    """
+    if writer.not_applicable or any(note.key == "exempt" for note in writer.notes):
+        return []
+    return [Note(Origin(row.row), "exempt") for row in item.walk() if says("not_for_all", row.text)]
 
 
 def _quoted(note: Note) -> str:

@@ -284,6 +284,7 @@ def _remarks(row: PrintedRow) -> Iterator[str]:
         )
         changes_rule = find(CHOICE, text) and not re.search(_EVIDENCE, header)
         is_about_points |= bool(changes_rule or figures_about_points(text) - {row.points})
+        is_about_points |= says("not_for_all", text) and not re.search(_EVIDENCE, header)
         if is_about_points or (statements and re.search(_NOTES, header)):
             yield text
 

@@ -60,6 +60,12 @@ PATTERNS = FrozenDict(
         ),
         "if_full": Pattern(r"đạt (?:đủ )?điểm chuẩn", "trường hợp đạt điểm chuẩn mục này thì cộng điểm"),
         "unranked": Pattern(r"không (?:được )?(?:xếp loại|xếp hạng|xét thi đua)", "(không xếp loại)"),
+        "not_for_all": Pattern(
+            r"\b(?:không|chỉ) (?:phải )?(?:áp dụng|đánh giá|chấm)(?: điểm)? (?:đối với|với|cho) "
+            r"(?!(?:các |những )?trường hợp|[^.;)\n]*\d ?%)"  # these say which cases count
+            r"|\bcấp \w+ không (?:phải )?(?:áp dụng|đánh giá|chấm)(?: điểm)?(?=[.)\n]|$)",
+            "không đánh giá đối với cấp xã",
+        ),
         "adjustments": Pattern(
             r"^(?:(?:các|phần|mục|nội dung|tiêu chí|trường hợp|hành vi|lỗi|vi phạm|bị|được|tính) ){0,5}"
             r"(?:điểm (?:thưởng|cộng(?! đồng)|khuyến khích|ưu tiên|trừ|phạt)"
