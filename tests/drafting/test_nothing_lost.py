@@ -288,3 +288,19 @@ def test_words_that_leave_cases_out_exempt_no_unit(cases):
     draft = imported("2", f"Tỷ lệ x 2. Không áp dụng đối với {cases}")
 
     assert not any("may not apply" in question.en for row in draft.rows for question in row.questions)
+
+
+@pytest.mark.parametrize(
+    ("words", "marked"),
+    [
+        ("Chấm theo tỷ lệ hoàn thành", ["Việc một", "Việc hai"]),
+        ("Tính điểm theo tỷ lệ giải ngân", ["Việc một", "Việc hai"]),
+        ("Theo báo cáo của đơn vị", []),
+    ],
+)
+def test_the_method_beside_a_heading_is_printed_and_its_rule_stays_open(words, marked):
+    draft = draft_of(f"I|Nhóm A|20|{words}\n1|Việc một|10|\n2|Việc hai|10|\nII|Khác|5|\n1|Văn nghệ|5|")
+
+    assert open_titles(draft) == marked
+    assert letters(words) in signed_paper(bloc_of(draft))
+    assert totals(draft.definition(), [[7, 8, 5]]) == [20]

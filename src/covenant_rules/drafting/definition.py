@@ -254,12 +254,23 @@ class DefinitionBuilder:
                 criteria.append(Noted(body, self._take_notes()))
             elif writer.notes or reader.outer_caps:
                 self._store_remark(item)
+            elif item.is_how and item.under:
+                self._account_for_method(item, item.under)
         for item, cap in caps:
             if cap.sign and _has_lines(criteria, cap.sign):
                 limits[cap.sign] = cap.points
             elif cap.points != (item.under.points if item.under else None):
                 self._ask(ask(item, "requirement", cap.text, governs=item.under))
         return criteria
+
+    def _account_for_method(self, method: Item, heading: Item) -> None:
+        """Keep the words beside a heading that gave no line, and list the rule that they state."""
+        self._store_remark(method)
+        # They have no points of their own, so a share shows only against those of the heading.
+        points = heading.worth or heading.limit or Fraction()
+        for statement in parse(method.text, points):
+            if isinstance(statement, Clause | Unread):
+                self._ask(ask(method, "requirement", statement.text, governs=heading))
 
     def _ask_notes(self, item: Item, writer: Writer) -> None:
         rows = {row.row: row for row in reversed(list(item.walk()))}
