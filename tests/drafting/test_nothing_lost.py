@@ -304,3 +304,16 @@ def test_the_method_beside_a_heading_is_printed_and_its_rule_stays_open(words, m
     assert open_titles(draft) == marked
     assert letters(words) in signed_paper(bloc_of(draft))
     assert totals(draft.definition(), [[7, 8, 5]]) == [20]
+
+
+def test_a_hidden_row_of_a_worksheet_is_read_and_named():
+    book = openpyxl.Workbook()
+    for row in rows_of(HEAD + PLAIN):
+        book.active.append(row)
+    book.active.row_dimensions[3].hidden = True
+    stream = BytesIO()
+    book.save(stream)
+    draft = cr.import_table(stream.getvalue(), name="bang.xlsx")
+
+    assert draft.perfect_total == 30
+    assert [one.values["rows"].en for one in draft.diagnostics if one.code == "W954"] == ["3"]
