@@ -113,6 +113,8 @@ def test_a_row_whose_points_are_words_is_entered_by_a_person(rows, total):
     [
         "II|Chính trị (Vi phạm tiêu chí nào thì trừ hết điểm tiêu chí đó)|10|",
         "II|Chính trị|10|Xã đảo thì điểm nhân đôi",
+        "II|Chính trị. Mỗi báo cáo chậm trừ hai điểm|10|",
+        "II|Chính trị (nộp chậm bị trừ một điểm)|10|",
     ],
 )
 def test_the_rule_of_a_heading_marks_all_that_stands_under_it(heading):
@@ -120,6 +122,14 @@ def test_the_rule_of_a_heading_marks_all_that_stands_under_it(heading):
     draft = draft_of(f"I|Chuyên môn|20|\n1|Kế hoạch|20|\n{heading}\n{under}\nIII|Khác|5|\n1|Văn nghệ|5|")
 
     assert open_titles(draft) == ["Phân công", "Nghị quyết", "Pháp luật"]
+
+
+@pytest.mark.parametrize("title", ["Báo cáo. Mỗi báo cáo chậm trừ hai điểm", "Báo cáo (nộp chậm bị trừ một điểm)"])
+def test_points_that_a_title_spells_out_are_marked(title):
+    draft = draft_of(f"I|Chuyên môn|30|\n1|{title}|20|\n2|Kế hoạch|10|")
+
+    (marked,) = open_titles(draft)
+    assert marked.startswith("Báo cáo")
 
 
 def test_an_exclusion_under_the_total_has_a_row_of_its_own():

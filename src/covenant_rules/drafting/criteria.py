@@ -34,6 +34,7 @@ from covenant_rules.drafting.guesses import (
     entered_instead,
     left_unused,
     lone_bands,
+    points_in_words,
     unread_exemptions,
     unused_in_cells,
 )
@@ -72,6 +73,9 @@ class CriterionReader:
         item = self.item
         writer = self._limited(item.sign, item.limit) if item.sign and item.limit else self._plain()
         writer.notes[:0] = self.notes
+        if not writer.notes:
+            origin = Origin(item.row)
+            writer.notes += (Note(origin, "requirement", (one,)) for one in points_in_words(item))
         writer.notes += lone_bands(writer)
         writer.notes += unread_exemptions(item, writer)
         if writer.notes and not writer.lines and not item.is_how:

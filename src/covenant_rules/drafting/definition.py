@@ -26,6 +26,7 @@ from covenant_rules.compiler.rule_text.statements import (
 from covenant_rules.compiler.rule_text.writer import NOTHING_ASKED, Body, Writer, WrittenLine
 from covenant_rules.drafting.arithmetic import is_group
 from covenant_rules.drafting.criteria import CriterionReader, RuleState
+from covenant_rules.drafting.guesses import points_in_words
 from covenant_rules.drafting.items import Item, Question, ask
 from covenant_rules.drafting.reviews import Drafted, add_reviews
 from covenant_rules.drafting.rule_text import MAX_WORDING, printed_words, wording_of
@@ -225,8 +226,8 @@ class DefinitionBuilder:
             or (isinstance(one, Cap) and one.points != points)
             or (isinstance(one, Clause) and not names_the_standard(one, points))
         ]
-        for statement in unapplied:
-            self._ask(ask(item, "requirement", statement.text, governs=item))
+        for words in [statement.text for statement in unapplied] or points_in_words(item):
+            self._ask(ask(item, "requirement", words, governs=item))
         if not unapplied and says("not_for_all", item.text):
             self._ask(ask(item, "exempt", governs=item))
         has_words_in_cell = item.unread and not item.unread.startswith("=")

@@ -18,7 +18,7 @@ from covenant_rules.compiler.rule_text.unused import (
 )
 from covenant_rules.compiler.rule_text.writer import Writer
 from covenant_rules.drafting.items import Item
-from covenant_rules.drafting.words import says
+from covenant_rules.drafting.words import PATTERNS, says
 from covenant_rules.model.terms import NO_MAXIMUM
 
 
@@ -61,6 +61,12 @@ def unread_exemptions(item: Item, writer: Writer) -> list[Note]:
     if writer.not_applicable or any(note.key == "exempt" for note in writer.notes):
         return []
     return [Note(Origin(row.row), "exempt") for row in item.walk() if says("not_for_all", row.text)]
+
+
+def points_in_words(item: Item) -> list[str]:
+    """Return points that a row spells out, as in “trừ hai điểm”; in a title the grammar passes them over."""
+    match = PATTERNS["points_in_words"].search(item.text)
+    return [match[0]] if match else []
 
 
 def _quoted(note: Note) -> str:

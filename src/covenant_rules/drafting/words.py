@@ -66,6 +66,10 @@ PATTERNS = FrozenDict(
             r"|\bcấp \w+ không (?:phải )?(?:áp dụng|đánh giá|chấm)(?: điểm)?(?=[.)\n]|$)",
             "không đánh giá đối với cấp xã",
         ),
+        "points_in_words": Pattern(
+            r"\b(?:trừ|cộng|thưởng) (?:một|hai|ba|bốn|năm|sáu|bảy|tám|chín|mười) điểm\b",
+            "nộp chậm bị trừ hai điểm",
+        ),
         "adjustments": Pattern(
             r"^(?:(?:các|phần|mục|nội dung|tiêu chí|trường hợp|hành vi|lỗi|vi phạm|bị|được|tính) ){0,5}"
             r"(?:điểm (?:thưởng|cộng(?! đồng)|khuyến khích|ưu tiên|trừ|phạt)"
