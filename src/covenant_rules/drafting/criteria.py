@@ -74,8 +74,8 @@ class CriterionReader:
         writer = self._limited(item.sign, item.limit) if item.sign and item.limit else self._plain()
         writer.notes[:0] = self.notes
         if not writer.notes:
-            origin = Origin(item.row)
-            writer.notes += (Note(origin, "requirement", (one,)) for one in points_in_words(item))
+            for words in points_in_words(item):
+                writer.notes.append(Note(Origin(item.row), "requirement", (words,)))
         writer.notes += lone_bands(writer)
         writer.notes += unread_exemptions(item, writer)
         if writer.notes and not writer.lines and not item.is_how:

@@ -207,7 +207,8 @@ def _fixed_settings(lines: Iterable[Mapping[str, Any]]) -> Iterator[str]:
             if key in ("lines", "best_of", "mean", "sum"):
                 yield from _fixed_settings(value)
             elif key == "with":
-                yield from placeholders([one for one in value.values() if not isinstance(one, str)])
+                nested = [setting for setting in value.values() if not isinstance(setting, str)]
+                yield from placeholders(nested)
             else:
                 yield from placeholders(value)
 

@@ -139,7 +139,7 @@ class Survey:
                 found += _doubts_in_code(value.__code__, value.__globals__, _cells(value), waiting)
             waiting += filter(_may_hold_code, _parts(value))
         contents = ((value, _contents(value)) for value in (*seen.values(), *copies))
-        problems = [one for one in found if isinstance(one, Diagnostic)]
+        problems = [finding for finding in found if isinstance(finding, Diagnostic)]
         return cls(
             tuple(problem for problem in problems if problem.code != READS_CLOCK),
             tuple(problem for problem in problems if problem.code == READS_CLOCK),

@@ -155,7 +155,7 @@ class MarkReader:
 
     def _not_applicable(self, cell: Cell, name: str, draft: Draft) -> None:
         covenant = self.vocabulary.covenant
-        period = next((one for one in covenant.periods if one.mark == name), None)
+        period = next((period for period in covenant.periods if period.mark == name), None)
         if period is not None and period.valid == ALWAYS:
             self.problems.append(diagnostic(PERIOD_WITHOUT_DATES, cell.named, period=period.id))
             return

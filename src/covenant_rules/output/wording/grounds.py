@@ -383,7 +383,8 @@ def _group_title(link: Link, links: Links) -> Text:
     result = extracts[0].columns[column_key(link)].title
     if link.is_ is not None:
         result = Text.same("{} {}").filled(result, link.is_.written(unmistakable_text))
-    return word("links.origin").filled(result, Text.joined(", ", (one.label for one in extracts)))
+    sources = Text.joined(", ", (extract.label for extract in extracts))
+    return word("links.origin").filled(result, sources)
 
 
 def _key_of(reason: Reason) -> str:
