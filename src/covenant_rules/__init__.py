@@ -118,7 +118,7 @@ _HOMES = {
     "Impact": "analysis.impact",
     "InferenceError": "text.diagnostics",
     "Interval": "formula.interval",
-    "Ledger": "scoring.ledger",
+    "Ledger": "account.ledger",
     "Line": "model.covenant",
     "Measure": "model.covenant",
     "MissingPackageError": "text.diagnostics",
@@ -179,6 +179,7 @@ _HOMES = {
 if TYPE_CHECKING:
     from importlib.machinery import ModuleSpec
 
+    from covenant_rules.account.ledger import Ledger
     from covenant_rules.analysis.assumptions import Assumption, Draws, steps
     from covenant_rules.analysis.impact import Impact
     from covenant_rules.analysis.impact import impact as compare_editions
@@ -214,7 +215,6 @@ if TYPE_CHECKING:
     from covenant_rules.records.record import RecordError
     from covenant_rules.records.replay import Verification, record, verify
     from covenant_rules.rules.registry import Registry
-    from covenant_rules.scoring.ledger import Ledger
     from covenant_rules.scoring.scorecard import Scorecard, Status
     from covenant_rules.scoring.standing import Position, Result, Standings, rank, score_unit
     from covenant_rules.text.diagnostics import (

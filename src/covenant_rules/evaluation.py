@@ -14,6 +14,8 @@ from typing import TypeAlias
 from attrs import define, evolve, field, frozen
 
 from covenant_rules import model
+from covenant_rules.account.ledger import explain
+from covenant_rules.account.rows import RowKind, statement
 from covenant_rules.compiled.bloc import Bloc, Registration, fill, unknown_unit
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.links import Links
@@ -45,10 +47,8 @@ from covenant_rules.rules.ready import Kind, Ready
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.scoring.ledger import explain
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.standing import choose_stage, score_unit
-from covenant_rules.scoring.statement.rows import RowKind, statement
 from covenant_rules.scoring.total import formattable, printed_decimal
 from covenant_rules.text.added_fields import DeferredField, defer
 from covenant_rules.text.diagnostics import Diagnostic, Findings, UnknownUnitError

@@ -7,6 +7,7 @@
 True
 """
 
+from covenant_rules.account.ledger import Chapter, Entry
 from covenant_rules.awards.conclude import Award
 from covenant_rules.awards.evaluate import State
 from covenant_rules.awards.reasons import Verdict
@@ -16,7 +17,6 @@ from covenant_rules.evaluation import Evaluation
 from covenant_rules.records.signing import SigningError
 from covenant_rules.rules.rule import Rule
 from covenant_rules.rules.sector import LoadedSector
-from covenant_rules.scoring.ledger import Chapter, Entry
 from covenant_rules.scoring.scorecard import Earned
 from covenant_rules.text.diagnostics import (
     FormulaError,

@@ -21,6 +21,9 @@ from tests.mutation.judge import KEPT, LOOPED, LOST, NOTICED, SURVIVED, UNREACHE
 # Each part of the library, with the tests that are about it.
 TESTS = {
     "scoring": ("tests/scoring",),
+    "wording": ("tests/wording", "tests/account"),
+    "advice": ("tests/advice",),
+    "account": ("tests/account",),
     "awards": ("tests/awards",),
     "formula": ("tests/formula",),
     "model": ("tests/scoring", "tests/awards"),

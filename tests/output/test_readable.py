@@ -10,11 +10,11 @@ from tests.output.small_year import AGAINST_PLAN, per_case, small_year
 import covenant_rules as cr
 from covenant_rules.analysis.impact import impact
 from covenant_rules.analysis.review import review
+from covenant_rules.compiled.printed_numbers import percentages
 from covenant_rules.output.terminal.impact import print_impact
 from covenant_rules.output.terminal.review import print_review
 from covenant_rules.output.wording.awards import why_lines
 from covenant_rules.output.wording.standings import notes
-from covenant_rules.scoring.statement.numbers import percentages
 
 FULL = {"award": "core.full"}
 RAW = re.compile(r"n_done|n_due|n_late|n_lost|xa-an|xa-binh|cong-viec|muc-1|core\.|@|≈|\d \d+/\d")

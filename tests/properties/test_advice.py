@@ -9,13 +9,13 @@ from hypothesis import HealthCheck, given, settings
 from tests.support import one_criterion, strategies
 
 import covenant_rules as cr
+from covenant_rules.advice import search
+from covenant_rules.advice.requirements import requirement_of
+from covenant_rules.advice.rescoring import Bench
 from covenant_rules.analysis.gains import gains
 from covenant_rules.files.reports.consistency import check_reports
 from covenant_rules.plugin import Sector
-from covenant_rules.scoring import levers
-from covenant_rules.scoring.bench import Bench
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.scoring.requirements import requirement_of
 
 from .effort import examples
 from .rule_source import EVIDENCE, Writer, draw
@@ -99,7 +99,7 @@ def test_advice_on_drawn_rules_earns_more():
 
 
 def test_advice_that_stops_one_step_short_is_found_out(monkeypatch):
-    first = levers.Lever.first
+    first = search.Lever.first
 
     def one_step_short(lever, holds, **limits):
         value = first(lever, holds, **limits)
@@ -107,7 +107,7 @@ def test_advice_that_stops_one_step_short_is_found_out(monkeypatch):
             return None
         return value - (lever.dependents.grain or Fraction(0)) * (1 if value > lever.value else -1)
 
-    monkeypatch.setattr(levers.Lever, "first", one_step_short)
+    monkeypatch.setattr(search.Lever, "first", one_step_short)
 
     with pytest.raises(AssertionError):
         test_advice_on_drawn_rules_earns_more()

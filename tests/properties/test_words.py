@@ -13,17 +13,17 @@ from tests.support.years import load_without_lints, year_of
 import covenant_rules as cr
 from covenant_rules.compiled.bloc import fill
 from covenant_rules.compiled.covenant import Effect
-from covenant_rules.formula.clauses import points_of
+from covenant_rules.compiled.printed_numbers import is_named, rounded_beside
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Constant, arrange, evaluate, symbols
 from covenant_rules.plugin import Number, Points, Quantity, Sector
-from covenant_rules.rules.core_clauses import CORE_CLAUSES
-from covenant_rules.scoring.statement.clause_words import ClauseWords
-from covenant_rules.scoring.statement.line_clauses import line_clause
-from covenant_rules.scoring.statement.methods import Method
-from covenant_rules.scoring.statement.numbers import is_named, rounded_beside
-from covenant_rules.scoring.statement.workings import Working
+from covenant_rules.wording.clause_words import ClauseWords
+from covenant_rules.wording.clauses import points_of
+from covenant_rules.wording.core_clauses import CORE_CLAUSES
+from covenant_rules.wording.line_clauses import line_clause
+from covenant_rules.wording.methods import Method
+from covenant_rules.wording.workings import Working
 
 from .effort import examples
 from .paper_reader import BANDS, DAY_WORDS, NUMBER, Reader, calculate, plain_numbers

@@ -10,13 +10,13 @@ import pytest
 from rich.console import Console
 
 import covenant_rules as cr
+from covenant_rules.account.awaited import awaited
 from covenant_rules.formula.interval import Interval
 from covenant_rules.output.data.reports_csv import reports_csv
 from covenant_rules.output.data.standings_csv import csv_text
 from covenant_rules.output.terminal.standings import StandingsTable
 from covenant_rules.scoring.assessment import standards_of
 from covenant_rules.scoring.evidence import evidence_of, value_of
-from covenant_rules.scoring.gaps import awaited
 
 from .years import (
     MONTHS,

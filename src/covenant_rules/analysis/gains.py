@@ -15,6 +15,8 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
+from covenant_rules.advice.rescoring import Bench, Frame
+from covenant_rules.advice.search import Holds, Lever
 from covenant_rules.compiled.bloc import Bloc, Report
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiler.thresholds import held_as_fractions
@@ -26,10 +28,8 @@ from covenant_rules.formula.ranges import ranges
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Node, symbols
 from covenant_rules.model.caps import CAPS
-from covenant_rules.scoring.bench import Bench, Frame
 from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.scoring.levers import Holds, Lever
 from covenant_rules.scoring.whole import SHEET, Step
 from covenant_rules.text.diagnostics import Span
 from covenant_rules.text.memo import once_per_value

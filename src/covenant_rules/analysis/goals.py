@@ -13,14 +13,14 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
+from covenant_rules.advice.requirements import requirement_of
+from covenant_rules.advice.rescoring import Bench, aggregated_measures
+from covenant_rules.advice.search import Lever, levers_of
 from covenant_rules.analysis.gains import bench_of, first_undoubted, title_of, with_figures
 from covenant_rules.compiled.bloc import Bloc, fill
 from covenant_rules.compiled.covenant import measures_behind
 from covenant_rules.formula.interval import Interval
 from covenant_rules.model.terms import Method
-from covenant_rules.scoring.bench import Bench, aggregated_measures
-from covenant_rules.scoring.levers import Lever, levers_of
-from covenant_rules.scoring.requirements import requirement_of
 from covenant_rules.scoring.standing import Position, Result, Standings, rank, ranked, score
 
 if TYPE_CHECKING:

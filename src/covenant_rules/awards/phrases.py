@@ -13,10 +13,10 @@ from typing import TypeAlias
 
 from attrs import field, frozen
 
+from covenant_rules.compiled.printed_numbers import format_band
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import ANY, Quantity, Unit
 from covenant_rules.formula.table import Band
-from covenant_rules.scoring.statement.numbers import format_band
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.language import Language, Text, number_text, say, spoken_text
 

@@ -20,11 +20,11 @@ from covenant_rules.awards.phrases import (
     phrase,
     plain_text,
 )
+from covenant_rules.compiled.printed_numbers import format_figure
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.table import Band
 from covenant_rules.model import conditions
-from covenant_rules.scoring.statement.numbers import format_figure
 from covenant_rules.text.language import Language, Text, decimal_places, say
 
 if TYPE_CHECKING:

@@ -7,6 +7,7 @@ from typing import Annotated, Any, Literal
 
 from cyclopts import Parameter, validators
 
+from covenant_rules.account.awaited import awaited
 from covenant_rules.analysis.gains import gains as find_gains
 from covenant_rules.analysis.goals import Goal, seek
 from covenant_rules.analysis.reasons import reasons as find_reasons
@@ -35,7 +36,6 @@ from covenant_rules.output.wording.advice import (
     render,
 )
 from covenant_rules.output.wording.ties import broken_ties
-from covenant_rules.scoring.gaps import awaited
 from covenant_rules.scoring.standing import Standings, score
 from covenant_rules.text.diagnostics import ReportError, diagnostic, did_you_mean
 from covenant_rules.text.language import Language, word

@@ -16,9 +16,9 @@ from covenant_rules.rules import indicators
 from covenant_rules.rules.ready import Kind, Ready, day_text, indicator_of, is_shared_way, scored_by
 from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.standing import last_day
-from covenant_rules.scoring.statement.methods import Method
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Language, Text, exact_text, say, word
+from covenant_rules.wording.methods import Method
 
 NAMED_AS = {
     Kind.CRITERION: "use: ",

@@ -68,7 +68,9 @@ ALIASES: Mapping[str, tuple[str, ...]] = {
     "sheet.policy": ("model.policy",),
     "sheet.roster": ("compiled.roster",),
     "sheet.switches": ("compiled.switches",),
-    "sheet.worth": ("scoring.statement.methods",),
+    "sheet.worth": ("wording.methods",),
+    # Release 4f4984f8
+    "scoring.ledger": ("account.ledger",),
 }
 
 

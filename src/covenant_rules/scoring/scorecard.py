@@ -12,6 +12,7 @@ from attrs import define, evolve, field, fields_dict, frozen
 from covenant_rules.compiled.bloc import Bloc, Registration, Report, fill
 from covenant_rules.compiled.covenant import Covenant, Criterion
 from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiled.titles import numbered
 from covenant_rules.formula.interval import Interval, hull
 from covenant_rules.formula.open_ranges import MAX_SHARED_POINTS, point
 from covenant_rules.formula.rationals import Pair
@@ -37,7 +38,7 @@ from covenant_rules.scoring.whole import step_symbols, whole
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.former import also_accepts, former_scorecard, was_called
 from covenant_rules.text.frozen import FrozenDict
-from covenant_rules.text.language import Text, environment_language
+from covenant_rules.text.language import Text, environment_language, word
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.progress import tracked
 from covenant_rules.text.semantics import undone
@@ -180,13 +181,19 @@ class Scorecard(_LazyDetails):
         >>> card.status_reason.vi
         'thiếu số liệu bắt buộc của “Báo cáo giải trình và phối hợp chấm điểm”'
         """
-        from covenant_rules.scoring.statement.titles import status_reason  # noqa: PLC0415  (commands start sooner)
-
-        return status_reason(self)
+        blockers = set(self._required_gaps)
+        if not blockers:
+            return self.because
+        titles = (
+            Text.same("“{}”").filled(numbered(criterion.id, criterion.title))
+            for criterion in self.filled.criteria
+            if blockers & {criterion.id, *(line.id for line in criterion.lines)}
+        )
+        return word("standings.unclassified").filled(Text.joined(", ", titles))
 
     def _repr_html_(self) -> str:
         """Return the card as a notebook shows it, in the language of the environment."""
-        from covenant_rules.scoring.statement.notebook import scorecard_table  # noqa: PLC0415
+        from covenant_rules.account.notebook import scorecard_table  # noqa: PLC0415
 
         return scorecard_table(self, environment_language())
 

@@ -46,7 +46,7 @@ from covenant_rules.text.stages import FINAL, stage_key
 from covenant_rules.version import engine
 
 if TYPE_CHECKING:
-    from covenant_rules.scoring.ledger import Ledger
+    from covenant_rules.account.ledger import Ledger
 
 LISTED = "listed"
 
@@ -169,7 +169,7 @@ class Result:
     @property
     def ledger(self) -> Ledger:
         """Every point of the unit accounted for."""
-        from covenant_rules.scoring.ledger import explain  # noqa: PLC0415  (ranks need no reasons)
+        from covenant_rules.account.ledger import explain  # noqa: PLC0415  (ranks need no reasons)
 
         return explain(self.bloc, self.card)
 

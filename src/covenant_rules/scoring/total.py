@@ -40,7 +40,7 @@ def formattable(total: Fraction | None) -> Fraction | None:
 
 def printed_decimal(points: Interval, rounding: Rounding) -> Decimal | None:
     """Return *points* as tables print them, or None while they are a range."""
-    from covenant_rules.scoring.statement.numbers import printed_points  # noqa: PLC0415  (ranks need no tables)
+    from covenant_rules.compiled.printed_numbers import printed_points  # noqa: PLC0415  (ranks need no tables)
 
     if points.exact is None:
         return None

@@ -8,7 +8,9 @@ from fractions import Fraction
 from functools import partial
 from typing import Any, get_args
 
+from covenant_rules.advice.requirements import Requirement, requirement_of
 from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.computed_figures import applications_in
 from covenant_rules.compiled.covenant import Covenant, Line
 from covenant_rules.engine import score
 from covenant_rules.files.loader import load
@@ -18,8 +20,6 @@ from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol, arrange, substitute
 from covenant_rules.rules.ready import Kind, Ready
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.scoring.requirements import Requirement, requirement_of
-from covenant_rules.scoring.statement.computed_figures import applications_in
 from covenant_rules.testing.subject import LAST_CHECK, Subject, registry_with
 from covenant_rules.testing.worked_cases import COVENANT, UNIT, Case, points_of, row_of
 from covenant_rules.text.diagnostics import CovenantError

@@ -7,7 +7,7 @@ from fractions import Fraction
 from functools import partial
 
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.scoring.statement.numbers import format_number
+from covenant_rules.compiled.printed_numbers import format_number
 from covenant_rules.text.language import Text, decimal_places, key_for_count, spoken_text, word
 
 MOST_NAMED = 6

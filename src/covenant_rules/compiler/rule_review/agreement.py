@@ -11,6 +11,7 @@ from typing import Any
 from attrs import evolve, frozen
 
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect
+from covenant_rules.compiled.printed_numbers import format_figure
 from covenant_rules.compiler.rule_review.alone import (
     Answers,
     Question,
@@ -31,7 +32,6 @@ from covenant_rules.compiler.rule_text.reading import single_lines
 from covenant_rules.compiler.rule_text.typed import is_only_guessed, replace_rule
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.tree import Constant, Node, arrange
-from covenant_rules.scoring.statement.numbers import format_figure
 from covenant_rules.text.diagnostics import SpecError
 from covenant_rules.text.language import Text, say, word
 from covenant_rules.text.names import name_key

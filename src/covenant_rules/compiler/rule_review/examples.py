@@ -8,6 +8,7 @@ from textwrap import shorten
 
 from attrs import frozen
 
+from covenant_rules.compiled.printed_numbers import format_figure, format_points
 from covenant_rules.compiler.rule_review.alone import Answers, Question, Result, Scorer
 from covenant_rules.compiler.rule_review.edges import (
     capped_answers,
@@ -19,7 +20,6 @@ from covenant_rules.compiler.rule_review.edges import (
 )
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.tree import Apply, Op, Symbol, arrange, evaluate, symbols
-from covenant_rules.scoring.statement.numbers import format_figure, format_points
 from covenant_rules.text.language import Language, Text, say, word
 
 MAX_EXAMPLES = 4

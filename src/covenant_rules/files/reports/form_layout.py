@@ -33,18 +33,18 @@ from covenant_rules.compiled.covenant import (
     measures_behind,
 )
 from covenant_rules.compiled.switches import at_period, role_of
+from covenant_rules.compiled.titles import wording_text
 from covenant_rules.files.tabular.cells import AGREED, SELF_SCORE
 from covenant_rules.files.tabular.task_lists import SUMS
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import BARE, STATED_POINTS, Quantity, Unit
 from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.model.terms import ALWAYS
-from covenant_rules.scoring.statement.methods import Method, stands_alone
-from covenant_rules.scoring.statement.titles import wording_text
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import ReportError
 from covenant_rules.text.language import Language, Text, number_text, say, word
 from covenant_rules.text.reprs import brief_repr
+from covenant_rules.wording.methods import Method, stands_alone
 
 COLUMNS = (
     "number", "title", "points", "target", "how", "value", "evidence", SELF_SCORE, "note",

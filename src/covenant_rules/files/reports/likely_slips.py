@@ -8,6 +8,7 @@ from fractions import Fraction
 from functools import partial
 
 from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.printed_numbers import points_text
 from covenant_rules.compiler.thresholds import Share, held_as_fractions, highest_threshold
 from covenant_rules.files.reports.drafts import Draft
 from covenant_rules.files.tabular.cells import SELF_SCORE
@@ -17,7 +18,6 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.rounding import round_exact
 from covenant_rules.model.terms import Rounding
 from covenant_rules.scoring.scorecard import score_units
-from covenant_rules.scoring.text import points_text
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 from covenant_rules.text.language import Text, number_text, word
 

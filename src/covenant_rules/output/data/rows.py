@@ -6,9 +6,9 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Any
 
+from covenant_rules.compiled.printed_numbers import printed_points
 from covenant_rules.formula.interval import Interval
 from covenant_rules.scoring.scorecard import Scorecard
-from covenant_rules.scoring.statement.numbers import printed_points
 from covenant_rules.scoring.total import printed_decimal
 
 

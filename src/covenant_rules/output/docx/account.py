@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
+from covenant_rules.account.rows import RowKind, statement
+from covenant_rules.compiled.printed_numbers import format_points
+from covenant_rules.compiled.titles import printed_number
 from covenant_rules.output.docx.tables import Row, number_width, table
 from covenant_rules.output.docx.year import Year
 from covenant_rules.output.wording.letterhead import text_or
 from covenant_rules.output.wording.standings import total_text
 from covenant_rules.output.wording.ties import broken_ties
-from covenant_rules.scoring.statement.numbers import format_points
-from covenant_rules.scoring.statement.rows import RowKind, statement
-from covenant_rules.scoring.statement.titles import printed_number
 from covenant_rules.text.language import say
 
 

@@ -6,18 +6,18 @@ import re
 from collections.abc import Iterator
 from fractions import Fraction
 
+from covenant_rules.account.phrases import upper_first
 from covenant_rules.compiled.bloc import Registration, fill
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect
+from covenant_rules.compiled.printed_numbers import format_points
 from covenant_rules.compiled.switches import Role
+from covenant_rules.compiled.titles import content_number, printed_number, wording_text
 from covenant_rules.model.terms import Combine, NotApplicable
 from covenant_rules.output.docx.tables import Row, number_width, table
 from covenant_rules.output.docx.terms import agreed_terms
 from covenant_rules.output.docx.year import Year
-from covenant_rules.scoring.statement.methods import Method, target_texts
-from covenant_rules.scoring.statement.numbers import format_points
-from covenant_rules.scoring.statement.phrases import upper_first
-from covenant_rules.scoring.statement.titles import content_number, printed_number, wording_text
 from covenant_rules.text.language import Text, key_for_count, say
+from covenant_rules.wording.methods import Method, target_texts
 
 # The heading of the paper already says what it is.
 _KIND = re.compile(r"^(giao ước thi đua|emulation covenant( of)?)[ ,:]+", re.IGNORECASE)

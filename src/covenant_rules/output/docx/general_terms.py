@@ -23,7 +23,9 @@ from covenant_rules.compiled.covenant import (
     TieBreaker,
     measures_behind,
 )
+from covenant_rules.compiled.printed_numbers import format_band, format_figure, format_number
 from covenant_rules.compiled.switches import Role
+from covenant_rules.compiled.titles import bare_title, line_title, measure_title, printed_number
 from covenant_rules.files.links.history import conditions_of
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.table import Band
@@ -32,16 +34,9 @@ from covenant_rules.model.conditions import Marked, Measured
 from covenant_rules.model.terms import ALWAYS, Combine, Dates, NotApplicable, Unknown, rounds_total
 from covenant_rules.output.docx.year import Year
 from covenant_rules.output.wording.ties import LESS_IS_BETTER, breaker_title
-from covenant_rules.scoring.statement.figure_methods import figure_texts
-from covenant_rules.scoring.statement.numbers import format_band, format_figure, format_number
-from covenant_rules.scoring.statement.titles import (
-    bare_title,
-    line_title,
-    measure_title,
-    printed_number,
-)
 from covenant_rules.text.language import Language, key_for_count, say, words
 from covenant_rules.text.stages import stage_name
+from covenant_rules.wording.figure_methods import figure_texts
 
 DAY = Quantity(Unit.DATE)
 PERCENT = Quantity(Unit.PERCENT)

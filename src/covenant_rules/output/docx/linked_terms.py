@@ -7,12 +7,12 @@ from collections.abc import Iterable, Iterator
 from attrs import evolve, frozen
 
 from covenant_rules.compiled.links import Links
+from covenant_rules.compiled.printed_numbers import format_band, format_number
+from covenant_rules.compiled.titles import item_title, measure_title, with_period
 from covenant_rules.files.links.structuring import ALL_UNITS, EACH_PERIOD, column_key
 from covenant_rules.formula.quantity import ANY
 from covenant_rules.model import links as shapes
 from covenant_rules.output.docx.year import Year
-from covenant_rules.scoring.statement.numbers import format_band, format_number
-from covenant_rules.scoring.statement.titles import item_title, measure_title, with_period
 from covenant_rules.text.language import Text, say, word
 from covenant_rules.text.stages import stage_name
 

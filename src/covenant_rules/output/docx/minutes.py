@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from fractions import Fraction
 
+from covenant_rules.compiled.printed_numbers import format_share
 from covenant_rules.files.office import BLANK_OFFICE, Body, Office
 from covenant_rules.output.docx.ranking import ranking_values
 from covenant_rules.output.docx.tables import Row, table
 from covenant_rules.output.docx.year import Year
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.scoring.statement.numbers import format_share
 from covenant_rules.text.language import Language, word
 
 MAX_UNDER_TEXT = 7  # more signatures take the proposals to a third page, and leave the second empty

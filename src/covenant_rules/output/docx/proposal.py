@@ -6,16 +6,16 @@ from collections.abc import Iterator, Sequence
 
 from attrs import evolve
 
+from covenant_rules.account.phrases import lower_first
+from covenant_rules.account.rows import applies
+from covenant_rules.account.sums import adjustment
+from covenant_rules.compiled.printed_numbers import format_points, printed_points
+from covenant_rules.compiled.titles import bare_title
 from covenant_rules.model.policy import AwardRule
 from covenant_rules.output.docx.year import Year
 from covenant_rules.output.wording.overview import Overview
 from covenant_rules.output.wording.standings import total_text
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.scoring.statement.numbers import format_points, printed_points
-from covenant_rules.scoring.statement.phrases import lower_first
-from covenant_rules.scoring.statement.rows import applies
-from covenant_rules.scoring.statement.sums import adjustment
-from covenant_rules.scoring.statement.titles import bare_title
 from covenant_rules.text.language import say
 
 MAX_LEADERS = 3  # where more units share the first rank, it singles out nobody

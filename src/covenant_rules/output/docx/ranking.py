@@ -6,6 +6,10 @@ from collections.abc import Iterator
 from fractions import Fraction
 from typing import TYPE_CHECKING
 
+from covenant_rules.account.rows import RowKind
+from covenant_rules.account.sums import ROUNDING
+from covenant_rules.compiled.printed_numbers import format_points
+from covenant_rules.compiled.titles import content_number
 from covenant_rules.files.office import Body
 from covenant_rules.output.docx.tables import TEXT_WIDTH, Row, bar_chart, table
 from covenant_rules.output.docx.year import Year
@@ -18,10 +22,6 @@ from covenant_rules.output.wording.tables import (
     ranking_table,
 )
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.scoring.statement.numbers import format_points
-from covenant_rules.scoring.statement.rows import RowKind
-from covenant_rules.scoring.statement.sums import ROUNDING
-from covenant_rules.scoring.statement.titles import content_number
 from covenant_rules.text.language import say
 
 if TYPE_CHECKING:

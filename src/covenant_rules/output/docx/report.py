@@ -6,6 +6,8 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from covenant_rules.compiled.covenant import Content
+from covenant_rules.compiled.printed_numbers import format_points, printed_points
+from covenant_rules.compiled.titles import content_number, numbered, printed_number
 from covenant_rules.output.docx.ranking import chart, ranking_values
 from covenant_rules.output.docx.tables import Row, table
 from covenant_rules.output.docx.year import Year
@@ -13,8 +15,6 @@ from covenant_rules.output.wording.last_year import former_ids
 from covenant_rules.output.wording.overview import Overview
 from covenant_rules.output.wording.standings import total_text
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.scoring.statement.numbers import format_points, printed_points
-from covenant_rules.scoring.statement.titles import content_number, numbered, printed_number
 
 if TYPE_CHECKING:
     from markupsafe import Markup

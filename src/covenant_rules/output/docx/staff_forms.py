@@ -7,7 +7,10 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve
 
+from covenant_rules.account.rows import RowKind
+from covenant_rules.account.sums import exact_sum
 from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.printed_numbers import format_points, printed_points
 from covenant_rules.formula.interval import Interval
 from covenant_rules.output.docx.tables import Row, table
 from covenant_rules.output.docx.year import Year
@@ -17,9 +20,6 @@ from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.periods import for_period
 from covenant_rules.scoring.scorecard import scorecard_of
 from covenant_rules.scoring.standing import Position, Result, Standings
-from covenant_rules.scoring.statement.numbers import format_points, printed_points
-from covenant_rules.scoring.statement.rows import RowKind
-from covenant_rules.scoring.statement.sums import exact_sum
 from covenant_rules.text.language import say
 from covenant_rules.text.memo import once_per_value
 

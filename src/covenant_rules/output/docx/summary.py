@@ -6,12 +6,12 @@ from collections import Counter
 from collections.abc import Sequence
 from fractions import Fraction
 
+from covenant_rules.compiled.printed_numbers import format_points, format_share
 from covenant_rules.model.terms import Combine
 from covenant_rules.output.docx.ranking import ranking_values
 from covenant_rules.output.docx.tables import Row, table
 from covenant_rules.output.docx.year import Year
 from covenant_rules.output.wording.standings import total_text
-from covenant_rules.scoring.statement.numbers import format_points, format_share
 
 
 def write_summary(council: Year, blocs: Sequence[Year], *, with_own_awards: bool = False) -> bytes:

@@ -14,6 +14,7 @@ from covenant_rules.awards.phrases import Quoted, joined, phrase
 from covenant_rules.awards.words import condition_phrase, share_text
 from covenant_rules.compiled.bloc import fill
 from covenant_rules.compiled.covenant import Effect
+from covenant_rules.compiled.printed_numbers import format_figure
 from covenant_rules.formula.table import Band
 from covenant_rules.model.conditions import Condition, Measured
 from covenant_rules.model.policy import (
@@ -34,7 +35,6 @@ from covenant_rules.output.docx.general_terms import PERCENT, day_text, general_
 from covenant_rules.output.docx.linked_terms import linked_terms
 from covenant_rules.output.docx.year import Year
 from covenant_rules.output.wording.grounds import Grounds
-from covenant_rules.scoring.statement.numbers import format_figure
 from covenant_rules.text.language import decimal_places, key_for_count, say
 
 

@@ -8,6 +8,7 @@ from functools import cached_property
 
 from attrs import field, frozen
 
+from covenant_rules.account.phrases import upper_first
 from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.compiled.bloc import Registration
@@ -22,7 +23,6 @@ from covenant_rules.output.wording.letterhead import body_of, letterhead, text_o
 from covenant_rules.output.wording.standings import check_code, total_text
 from covenant_rules.output.wording.tables import MAX_ACCOUNTS
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.scoring.statement.phrases import upper_first
 from covenant_rules.text.language import Language, Text, say
 from covenant_rules.text.stages import stage_name
 

@@ -17,11 +17,15 @@ from pathlib import PurePath
 from typing import TYPE_CHECKING
 
 from covenant_rules.compiled.covenant import Effect
+from covenant_rules.compiled.printed_numbers import (
+    format_points,
+    points_number,
+    points_text,
+    printed_points,
+)
+from covenant_rules.compiled.titles import content_number, printed_number
 from covenant_rules.formula.interval import Interval
 from covenant_rules.output.wording.standings import total_text
-from covenant_rules.scoring.statement.numbers import format_points, printed_points
-from covenant_rules.scoring.statement.titles import content_number, printed_number
-from covenant_rules.scoring.text import points_number, points_text
 from covenant_rules.text.language import Text, word
 from covenant_rules.text.stages import stage_name
 

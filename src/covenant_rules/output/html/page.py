@@ -15,12 +15,16 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
+from covenant_rules.account.ledger import Accounts
+from covenant_rules.account.rows import statement
 from covenant_rules.analysis.gains import gains
 from covenant_rules.analysis.reasons import Peers
 from covenant_rules.analysis.review import Review, review
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.awards.reasons import Verdict
+from covenant_rules.compiled.printed_numbers import printed_points
+from covenant_rules.compiled.titles import line_titles
 from covenant_rules.output.html.markup import environment
 from covenant_rules.output.wording import awards
 from covenant_rules.output.wording.advice import (
@@ -34,11 +38,7 @@ from covenant_rules.output.wording.missing import missing
 from covenant_rules.output.wording.review import Speaker
 from covenant_rules.output.wording.standings import node_names, notes
 from covenant_rules.output.wording.tables import MAX_ACCOUNTS, by_bloc, ranking_table
-from covenant_rules.scoring.ledger import Accounts
 from covenant_rules.scoring.scorecard import Scorecard, Status
-from covenant_rules.scoring.statement.numbers import printed_points
-from covenant_rules.scoring.statement.rows import statement
-from covenant_rules.scoring.statement.titles import line_titles, status_reason
 from covenant_rules.text.language import Language, Text, word
 
 if TYPE_CHECKING:
@@ -234,7 +234,7 @@ def advice(
 
 def remarks(card: Scorecard, covenant: Covenant) -> Iterator[Text]:
     """Yield what has to be known of the result of one unit: its status, vetoes, stated points."""
-    reason = status_reason(card)
+    reason = card.status_reason
     if reason is not None:
         yield reason
     for key, vetoes in (("vetoes", card.vetoes), ("open_vetoes", card.open_vetoes)):

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import TYPE_CHECKING
 
 from covenant_rules.analysis.review import CRITERION, Inflation, NodeReview, Review, UnitReview
+from covenant_rules.compiled.titles import numbered
 from covenant_rules.output.wording.review import Speaker, _say, moved
-from covenant_rules.scoring.statement.titles import numbered
 from covenant_rules.text.language import Language, Text, word
 
 if TYPE_CHECKING:

@@ -15,6 +15,8 @@ from rich.segment import Segment
 from rich.table import Table
 from rich.text import Text as Line
 
+from covenant_rules.account.rows import RowKind
+from covenant_rules.compiled.titles import content_number
 from covenant_rules.output.terminal.printing import BROKEN
 from covenant_rules.output.wording.standings import notes
 from covenant_rules.output.wording.tables import (
@@ -24,8 +26,6 @@ from covenant_rules.output.wording.tables import (
     periods_table,
     ranking_table,
 )
-from covenant_rules.scoring.statement.rows import RowKind
-from covenant_rules.scoring.statement.titles import content_number
 from covenant_rules.text.language import Language, Text, number_text, say
 from covenant_rules.text.stages import stage_name
 

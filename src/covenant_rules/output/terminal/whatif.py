@@ -5,9 +5,9 @@ from __future__ import annotations
 from fractions import Fraction
 from typing import TYPE_CHECKING
 
+from covenant_rules.compiled.printed_numbers import percentages
 from covenant_rules.output.terminal.printing import print_lines, print_table
 from covenant_rules.output.wording.changes import ChangeWording
-from covenant_rules.scoring.statement.numbers import percentages
 from covenant_rules.text.language import Language, Text, number_text, word
 
 if TYPE_CHECKING:

@@ -10,24 +10,24 @@ from typing import TYPE_CHECKING
 
 from attrs import frozen
 
+from covenant_rules.account.advice_sentence import format_difference
+from covenant_rules.account.phrases import lower_first
+from covenant_rules.advice.given_figures import restrictions_of
 from covenant_rules.compiled.covenant import Covenant, Criterion, groups_of
-from covenant_rules.formula.quantity import IN_WORDS, POINTS, Quantity, Unit
-from covenant_rules.model.caps import CAPS
-from covenant_rules.model.terms import Combine
-from covenant_rules.output.wording.missing import missing
-from covenant_rules.output.wording.standings import node_names
-from covenant_rules.scoring.given_figures import restrictions_of
-from covenant_rules.scoring.scorecard import Scorecard, Status
-from covenant_rules.scoring.statement.musts import format_difference
-from covenant_rules.scoring.statement.numbers import (
+from covenant_rules.compiled.printed_numbers import (
     as_decimal,
     format_figure,
     format_number,
     format_points,
     is_named,
 )
-from covenant_rules.scoring.statement.phrases import lower_first
-from covenant_rules.scoring.statement.titles import item_title, printed_number, with_period
+from covenant_rules.compiled.titles import item_title, printed_number, with_period
+from covenant_rules.formula.quantity import IN_WORDS, POINTS, Quantity, Unit
+from covenant_rules.model.caps import CAPS
+from covenant_rules.model.terms import Combine
+from covenant_rules.output.wording.missing import missing
+from covenant_rules.output.wording.standings import node_names
+from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.text.language import Language, Text, decimal_places, word, words
 
 if TYPE_CHECKING:

@@ -8,7 +8,10 @@ from fractions import Fraction
 
 from attrs import frozen
 
+from covenant_rules.account.outcomes import Outcome
+from covenant_rules.account.phrases import figure_title, format_change, format_gap, format_plan
 from covenant_rules.compiled.covenant import Effect
+from covenant_rules.compiled.printed_numbers import format_number, format_share
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.files.links.meaning import conversion_factor, has_unclear_unit
 from covenant_rules.formula.quantity import Measure, Unit
@@ -16,17 +19,9 @@ from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.output.wording.last_year import former_ids
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.scoring.statement.figure_names import bloc_name
-from covenant_rules.scoring.statement.indicators import Basis
-from covenant_rules.scoring.statement.numbers import format_number, format_share
-from covenant_rules.scoring.statement.outcomes import Outcome
-from covenant_rules.scoring.statement.phrases import (
-    figure_title,
-    format_change,
-    format_gap,
-    format_plan,
-)
 from covenant_rules.text.language import Language, say
+from covenant_rules.wording.figure_names import bloc_name
+from covenant_rules.wording.indicators import Basis
 
 Figures = dict[str, tuple[Fraction, Fraction]]  # the result and the reference of each unit
 

@@ -12,12 +12,12 @@ from attrs import frozen
 from covenant_rules.analysis.editions import value_text
 from covenant_rules.compiled.bloc import Bloc, every_measure, fill
 from covenant_rules.compiled.covenant import Covenant, Source
+from covenant_rules.compiled.printed_numbers import format_figure
+from covenant_rules.compiled.titles import item_title, measure_title
 from covenant_rules.formula.quantity import ANY
 from covenant_rules.formula.tree import Apply, Constant, Symbol
 from covenant_rules.model.terms import NotApplicable
 from covenant_rules.rules.rule import Rule
-from covenant_rules.scoring.statement.numbers import format_figure
-from covenant_rules.scoring.statement.titles import item_title, measure_title
 from covenant_rules.text.language import Text, word, words
 
 if TYPE_CHECKING:

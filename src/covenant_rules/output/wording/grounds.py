@@ -8,20 +8,20 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
+from covenant_rules.account.line_workings import vetoes_text
+from covenant_rules.account.phrases import upper_first
 from covenant_rules.awards.evaluate import Evaluator, State
 from covenant_rules.awards.facts import Fact, Facts
 from covenant_rules.awards.phrases import Limits, Part, Phrase, Subjects, parts_of
 from covenant_rules.awards.reasons import POINTS_ABOVE
 from covenant_rules.awards.words import condition_phrase
 from covenant_rules.compiled.covenant import Effect
+from covenant_rules.compiled.titles import line_titles
 from covenant_rules.files.links.structuring import column_key
 from covenant_rules.formula.quantity import unmistakable_text
 from covenant_rules.formula.table import Band
 from covenant_rules.model.conditions import AllOf, Marked, Measured
 from covenant_rules.output.wording.titled import TitledWording
-from covenant_rules.scoring.statement.line_workings import vetoes_text
-from covenant_rules.scoring.statement.phrases import upper_first
-from covenant_rules.scoring.statement.titles import line_titles, status_reason
 from covenant_rules.text.language import Text, id_of, word
 
 if TYPE_CHECKING:
@@ -138,7 +138,7 @@ class Grounds:
         """Return why a unit has no class, or not the one that its points reach, and any veto against it."""
         policy = self.conclusions.policy
         card = self.conclusions.standings[unit].card
-        because = status_reason(card)
+        because = card.status_reason
         if not card.is_classified and because is not None:
             return [because]
         total = (card.total if policy.rounded else card.unrounded).exact
@@ -340,7 +340,7 @@ class Grounds:
         standings = self.conclusions.standings
         result = standings.get(fact.who)
         if result is not None and fact.phrase == result.card.because:
-            return status_reason(result.card) or fact.says
+            return result.card.status_reason or fact.says
         if fact.what == "struck" and fact.value.low:
             return vetoes_text(standings.bloc, standings[fact.who].card, [fact.name])
         says = fact.phrase

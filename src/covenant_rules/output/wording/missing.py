@@ -8,9 +8,9 @@ from attrs import frozen
 
 from covenant_rules.compiled.bloc import FACTS, Report
 from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiled.titles import line_titles, measure_title
 from covenant_rules.scoring.evidence import measures_of
 from covenant_rules.scoring.scorecard import Scorecard
-from covenant_rules.scoring.statement.titles import line_titles, measure_title
 from covenant_rules.text.language import Text, word
 
 

@@ -9,24 +9,24 @@ from itertools import groupby
 
 from attrs import frozen
 
+from covenant_rules.account.outcomes import Outcome, outcomes_of
+from covenant_rules.account.phrases import Phrases
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect
+from covenant_rules.compiled.printed_numbers import (
+    MINUS,
+    format_points,
+    printed_points,
+    rounded_beside,
+)
+from covenant_rules.compiled.titles import bare_title, measure_title, states_points
 from covenant_rules.formula.interval import Interval
 from covenant_rules.output.wording.bloc_sums import BlocSums
 from covenant_rules.scoring.assessment import assess, standards_of
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.scoring.statement.line_clauses import GRADED
-from covenant_rules.scoring.statement.numbers import (
-    MINUS,
-    format_points,
-    printed_points,
-    rounded_beside,
-)
-from covenant_rules.scoring.statement.outcomes import Outcome, outcomes_of
-from covenant_rules.scoring.statement.phrases import Phrases
-from covenant_rules.scoring.statement.titles import bare_title, measure_title, states_points
 from covenant_rules.text.language import Language, Text, say
+from covenant_rules.wording.line_clauses import GRADED
 
 MAX_LISTED = 15  # units whose results are all named
 HIGHEST_LISTED = 5  # in a larger bloc

@@ -22,11 +22,8 @@ from covenant_rules.analysis.review import (
 )
 from covenant_rules.compiled.bloc import fill
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.formula.interval import Interval
-from covenant_rules.model.terms import Rounding
-from covenant_rules.output.wording.standings import interval_text, node_names, signed
-from covenant_rules.scoring.statement.numbers import format_figure, format_points, printed_points
-from covenant_rules.scoring.statement.titles import (
+from covenant_rules.compiled.printed_numbers import format_figure, format_points, printed_points
+from covenant_rules.compiled.titles import (
     content_number,
     item_title,
     line_title,
@@ -34,6 +31,9 @@ from covenant_rules.scoring.statement.titles import (
     measure_title,
     printed_number,
 )
+from covenant_rules.formula.interval import Interval
+from covenant_rules.model.terms import Rounding
+from covenant_rules.output.wording.standings import interval_text, node_names, signed
 from covenant_rules.text.language import Text, word
 from covenant_rules.text.stages import stage_name
 

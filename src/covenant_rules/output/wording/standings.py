@@ -8,17 +8,12 @@ from fractions import Fraction
 from hashlib import sha256
 from typing import TYPE_CHECKING
 
+from covenant_rules.account.awaited import awaited
+from covenant_rules.compiled.printed_numbers import format_points, printed_points
+from covenant_rules.compiled.titles import content_number, line_titles, printed_number
 from covenant_rules.formula.interval import Interval
-from covenant_rules.scoring.gaps import awaited
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.scoring.statement.numbers import format_points, printed_points
-from covenant_rules.scoring.statement.titles import (
-    content_number,
-    line_titles,
-    printed_number,
-    status_reason,
-)
 from covenant_rules.text.language import Language, Text, word
 
 if TYPE_CHECKING:
@@ -126,9 +121,9 @@ def check_code(standings: Standings) -> str:
 
 def _note(standings: Standings, card: Scorecard) -> Iterator[Text]:
     if card.because is not None:
-        yield word(f"standings.{card.status}").filled(card.title, status_reason(card))
+        yield word(f"standings.{card.status}").filled(card.title, card.status_reason)
     if card.vetoes:
-        from covenant_rules.scoring.statement.line_workings import vetoes_text  # noqa: PLC0415  (commands start sooner)
+        from covenant_rules.account.line_workings import vetoes_text  # noqa: PLC0415  (commands start sooner)
 
         vetoes = vetoes_text(standings.bloc, card, card.vetoes)
         yield word("standings.veto").filled(card.title, vetoes)

@@ -9,17 +9,9 @@ from itertools import groupby
 
 from attrs import evolve, frozen
 
-from covenant_rules.compiled.covenant import Content, Covenant, Criterion
-from covenant_rules.formula.interval import Interval
-from covenant_rules.model.caps import CAPS
-from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.scoring.periods import terms_of
-from covenant_rules.scoring.scorecard import Scorecard
-from covenant_rules.scoring.standing import Standings
-from covenant_rules.scoring.statement.numbers import format_points, printed_points
-from covenant_rules.scoring.statement.phrases import upper_first
-from covenant_rules.scoring.statement.rows import RowKind, applies, printed_subtotal
-from covenant_rules.scoring.statement.sums import (
+from covenant_rules.account.phrases import upper_first
+from covenant_rules.account.rows import RowKind, applies, printed_subtotal
+from covenant_rules.account.sums import (
     ROUNDING,
     STEP_ORDER,
     balance,
@@ -27,7 +19,15 @@ from covenant_rules.scoring.statement.sums import (
     step_title,
     steps_of,
 )
-from covenant_rules.scoring.statement.titles import content_number, printed_number
+from covenant_rules.compiled.covenant import Content, Covenant, Criterion
+from covenant_rules.compiled.printed_numbers import format_points, printed_points
+from covenant_rules.compiled.titles import content_number, printed_number
+from covenant_rules.formula.interval import Interval
+from covenant_rules.model.caps import CAPS
+from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.periods import terms_of
+from covenant_rules.scoring.scorecard import Scorecard
+from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Language, Text, decimal_places, say, word
 
 MAX_ACCOUNTS = 60  # units whose accounts and reasons stand in one page, paper or workbook

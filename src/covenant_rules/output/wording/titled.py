@@ -21,9 +21,9 @@ from covenant_rules.awards.phrases import (
     Wording,
 )
 from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.compiled.printed_numbers import format_figure, format_points, rounded_beside
+from covenant_rules.compiled.titles import numbered, printed_number
 from covenant_rules.formula.interval import Interval
-from covenant_rules.scoring.statement.numbers import format_figure, format_points, rounded_beside
-from covenant_rules.scoring.statement.titles import numbered, printed_number
 from covenant_rules.text.language import Language, Text, decimal_places
 
 MAX_TITLED = 3  # parts in one list; more go by their numbers

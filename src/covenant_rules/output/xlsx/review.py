@@ -9,7 +9,9 @@ from typing import Any
 from attrs import frozen
 from xlsxwriter.format import Format
 
+from covenant_rules.account.phrases import upper_first
 from covenant_rules.compiled.covenant import Covenant, Criterion
+from covenant_rules.compiled.titles import printed_number
 from covenant_rules.compiler.documents.in_memory import written
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
@@ -22,11 +24,9 @@ from covenant_rules.files.covenant_xlsx import review as layout
 from covenant_rules.files.loader import read_sheet
 from covenant_rules.output.xlsx.writer import FONT, FORMATS, MAX_HEIGHT, Book, page, text
 from covenant_rules.rules.registry import Registry
-from covenant_rules.scoring.statement.methods import Method
-from covenant_rules.scoring.statement.phrases import upper_first
-from covenant_rules.scoring.statement.titles import printed_number
 from covenant_rules.text.diagnostics import Severity, SpecError
 from covenant_rules.text.language import Language, number_text, say
+from covenant_rules.wording.methods import Method
 
 _WIDTHS = {
     layout.NUMBER: 6,

@@ -9,9 +9,13 @@ from typing import TYPE_CHECKING
 
 from attrs import frozen
 
+from covenant_rules.account.phrases import upper_first
+from covenant_rules.account.rows import RowKind, statement
 from covenant_rules.analysis.review import review
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.awards.evaluate import State
+from covenant_rules.compiled.printed_numbers import format_points
+from covenant_rules.compiled.titles import content_number, printed_number
 from covenant_rules.files.office import BLANK_OFFICE, Body, Office
 from covenant_rules.formula.interval import Interval
 from covenant_rules.output.wording.awards import SIGNS
@@ -31,16 +35,12 @@ from covenant_rules.output.wording.tables import (
 from covenant_rules.output.xlsx.table import Table, Value
 from covenant_rules.output.xlsx.writer import Book
 from covenant_rules.scoring.periods import terms_of
-from covenant_rules.scoring.statement.numbers import format_points
-from covenant_rules.scoring.statement.phrases import upper_first
-from covenant_rules.scoring.statement.rows import RowKind, statement
-from covenant_rules.scoring.statement.titles import content_number, printed_number
 from covenant_rules.text.language import Language, say
 from covenant_rules.text.stages import stage_name
 
 if TYPE_CHECKING:
+    from covenant_rules.account.ledger import Ledger
     from covenant_rules.compiled.covenant import Content
-    from covenant_rules.scoring.ledger import Ledger
     from covenant_rules.scoring.standing import Standings
 
 

@@ -7,10 +7,10 @@ from itertools import zip_longest
 from math import ceil
 from textwrap import wrap
 
+from covenant_rules.compiled.printed_numbers import as_decimal, format_points
 from covenant_rules.formula.interval import Interval
 from covenant_rules.output.wording.tables import Cell
 from covenant_rules.output.xlsx.writer import LINE_HEIGHT, MAX_HEIGHT, Book, fit, page, text
-from covenant_rules.scoring.statement.numbers import as_decimal, format_points
 from covenant_rules.text.language import Language, decimal_places, say
 
 MAX_LINES = MAX_HEIGHT // LINE_HEIGHT - 1

@@ -11,6 +11,8 @@ from operator import add
 
 from hypothesis import strategies as st
 
+from covenant_rules.account.ledger import explain
+from covenant_rules.account.rows import RowKind, statement
 from covenant_rules.analysis.proofs.claims import SIGNS, better_of
 from covenant_rules.analysis.proofs.improvements import claims_by_figure
 from covenant_rules.analysis.proofs.reports import measures_of
@@ -22,10 +24,8 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.model.terms import Unknown
 from covenant_rules.output.data.reports_csv import reports_csv
 from covenant_rules.rules.rule import Better
-from covenant_rules.scoring.ledger import explain
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.standing import score_unit
-from covenant_rules.scoring.statement.rows import RowKind, statement
 from covenant_rules.testing.covenants.trials import Trial, any_of
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import exact_text

@@ -1,0 +1,289 @@
+"""The workings of a criterion in an account: which of its lines need one, and the unit's figures for them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from fractions import Fraction
+from functools import partial
+
+from covenant_rules.account.outcomes import reading_of, value_at
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.computed_figures import applications_in
+from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line
+from covenant_rules.compiled.printed_numbers import (
+    format_figure,
+    format_number,
+    is_named,
+    printed_points,
+    rounded_beside,
+)
+from covenant_rules.compiled.switches import Role, at_period
+from covenant_rules.compiled.titles import line_titles, with_period
+from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.quantity import POINTS, Quantity
+from covenant_rules.formula.rounding import round_exact
+from covenant_rules.formula.tree import Apply, Constant, Node, Symbol
+from covenant_rules.model.terms import Rounding
+from covenant_rules.scoring.evidence import ON, UnitEvidence, evidence_of
+from covenant_rules.scoring.scorecard import Scorecard
+from covenant_rules.text.language import Language, Text, decimal_places, say
+from covenant_rules.wording.clause_words import amount_text
+from covenant_rules.wording.clauses import Amount, Cases, Each, Limit, points_of
+from covenant_rules.wording.conditions import Compared, holds, value_of
+from covenant_rules.wording.figure_methods import terms_text
+from covenant_rules.wording.figure_names import FigureNames, bloc_name, computed_under
+from covenant_rules.wording.indicators import Basis
+from covenant_rules.wording.line_clauses import GRADED, LineClause, clause_in
+from covenant_rules.wording.methods import Method
+from covenant_rules.wording.workings import Working
+
+MET_OR_MISSED = 2  # cases
+
+
+def workings_of(
+    criterion: Criterion, evidence: UnitEvidence, period: str | None, language: Language
+) -> Iterator[str]:
+    """Yield a sentence for each computed figure and each line whose points do not go without saying."""
+    covenant = evidence.covenant
+    lines = [line for line in criterion.lines if _counts(line, evidence, period)]
+    applications = list(applications_in(lines, covenant)) if covenant.computed else []
+    for line in reversed(applications):
+        figure = covenant.computed[line.id]
+        text = _working(line, evidence, period, language, figure.source.quantity)
+        if text:
+            yield f"{say('clauses.working_value', language, figure.title)}: {text}."
+    yield from _hidden_sums(lines, evidence, period, language)
+    bonuses = [line for line in lines if line.effect is Effect.BONUS]
+    has_no_bonus = all(value_at(line.formula, evidence, period) == 0 for line in bonuses)
+    nothing = f": {amount_text(Fraction(0), Effect.BONUS, language)}"
+    missed = []
+    for line in lines:
+        text = _working(line, evidence, period, language, None)
+        if line.effect is Effect.BONUS and has_no_bonus and text.endswith(nothing):
+            # "Up to 100 %: 0 points" would be read as a cap.
+            heading = _heading("no_bonus", line, criterion, evidence, language)
+            yield say("clauses.working_case", language, heading, text.removesuffix(nothing))
+        elif text:
+            gate = Method(criterion, covenant, language).gate(line)
+            heading = _heading(line.effect, line, criterion, evidence, language)
+            yield f"{heading}: {text} ({gate})." if gate else f"{heading}: {text}."
+        points = value_at(line.formula, evidence, period)
+        if line.effect is Effect.AWARD and points is not None and points < line.points:
+            missed.append(line)
+    for line in (*missed, *(applications if missed else ())):
+        if line.rule.terms is not None:
+            bound = {
+                name: node for name, node in line.bound.items() if isinstance(node, Symbol | Apply)
+            }
+            values = {name: value_at(node, evidence, period) for name, node in bound.items()}
+            settings = {name: value for name, value in values.items() if value is not None}
+            if terms := terms_text(line, settings, language):
+                yield say("clauses.the_rule", language, terms)
+
+
+def vetoes_text(bloc: Bloc, card: Scorecard, lines: Iterable[str]) -> Text:
+    """Return the veto *lines* that strike the unit of *card*, with its figures."""
+    evidence = evidence_of(bloc, card.stage).of(card.unit)
+    texts = (Text.each(partial(_veto_text, line, evidence)) for line in lines)
+    return Text.joined(", ", dict.fromkeys(texts))
+
+
+def _veto_text(name: str, evidence: UnitEvidence, language: Language) -> str:
+    """Return a veto that strikes: its own title, or else the unit's figures and the case that they fall in."""
+    covenant = evidence.covenant
+    line = evidence.participation.lines.get(name)
+    titles = [
+        criterion.title
+        for criterion in covenant.criteria
+        if any(own is line for own in criterion.lines)
+    ]
+    texts = []
+    if line is not None and line.title in titles:
+        rule = clause_in(covenant, line)
+        names = FigureNames(covenant, language, in_full=False)
+        for period in evidence.participation.counting:
+            values = _values(rule, evidence, period)
+            if not values or not value_at(line.formula, evidence, period):
+                continue
+            figures = []
+            for symbol, source in rule.figures.items():
+                value = values[symbol]
+                if decimal_places(value) is None:
+                    value = rounded_beside(value, *rule.limits)
+                title = with_period(covenant, Text.same(names.name(source)), period or "")
+                figure = format_figure(value, symbol.quantity, language)
+                figures.append(f"{title.in_(language)}: {figure}")
+            text = ", ".join(figures)
+            case = _working(line, evidence, period, language, None, repeats_figures=False)
+            texts.append(f"{text} ({case})" if case else text)
+    return "; ".join(texts) or line_titles(covenant, [name]).in_(language)
+
+
+def _hidden_sums(
+    lines: Sequence[Line], evidence: UnitEvidence, period: str | None, language: Language
+) -> Iterator[str]:
+    """Yield each sum behind *lines* that has weights, or whose value the results do not show."""
+    covenant = evidence.covenant
+    if not covenant.computed:
+        return
+    sources = [source for line in lines for source in line.sources.values()]
+    shown = {source.clamped for source in sources}
+    for figure in computed_under(sources, covenant):
+        making = figure.source.making
+        if making is None or making.kind != "sum":
+            continue
+        if set(making.numbers) == {1} and figure.source.clamped in shown:
+            continue
+        parts = [value_at(part.clamped, evidence, period) for part in making.parts]
+        known = [part for part in parts if part is not None]
+        value = value_at(figure.source.node, evidence, period)
+        if value is None or len(known) < len(parts):
+            continue
+        names = FigureNames(covenant, language, in_full=False)
+        terms = [
+            f"{names.name(source)} ({format_number(part, language, exactly=True)})"
+            for source, part in zip(making.parts, known, strict=True)
+        ]
+        heading = say("clauses.working_value", language, figure.title)
+        total = format_number(value, language, exactly=True)
+        yield f"{heading}: {names.weighted(terms, making.numbers)} = {total}."
+
+
+def _counts(line: Line, evidence: UnitEvidence, period: str | None) -> bool:
+    is_waived = evidence.of_symbol(Role.WAIVED, (at_period(line.id, period),)) == ON
+    return evidence.participation.in_force(line.valid) and not is_waived
+
+
+def _heading(
+    kind: str, line: Line, criterion: Criterion, evidence: UnitEvidence, language: Language
+) -> str:
+    """Return what a working is of; it names its figure where the criterion has several."""
+    heading = say(f"clauses.working_{kind}", language)
+    covenant = evidence.covenant
+    rule = clause_in(covenant, line)
+    figures = {source.node for other in criterion.lines for source in other.sources.values()}
+    if len(figures) == 1 or not isinstance(rule.subject, Symbol):
+        return heading
+    name = FigureNames(covenant, language, in_full=False).name(rule.figures[rule.subject])
+    return say("clauses.working_of", language, heading, name)
+
+
+def _values(
+    rule: LineClause, evidence: UnitEvidence, period: str | None
+) -> dict[Node, Fraction] | None:
+    """Return the unit's value for each symbol of *rule*; None while one is open, or lies outside its limits."""
+    values: dict[Node, Fraction] = {}
+    for symbol, node in rule.nodes.items():
+        value = value_at(node, evidence, period)
+        # The figures of merged units may add up to more than the cases of a rule provide for.
+        if value is None or not symbol.quantity.range.contains(value):
+            return None
+        values[symbol] = value
+    return values
+
+
+def _working(
+    line: Line,
+    evidence: UnitEvidence,
+    period: str | None,
+    language: Language,
+    gives: Quantity | None,
+    *,
+    repeats_figures: bool = True,
+) -> str:
+    covenant = evidence.covenant
+    rule = clause_in(covenant, line)
+    values = _values(rule, evidence, period)
+    figure_names = FigureNames(covenant, language, in_full=False)
+    if values is None:
+        return _waiting_text(line, rule, figure_names, evidence, period)
+    if not values or _goes_without_saying(line, rule, values, covenant):
+        return ""
+    names = {symbol: figure_names.name(source) for symbol, source in rule.figures.items()}
+    rounded = partial(_printed, line.points, covenant.rounding) if gives is None else rounded_beside
+    if line.round_to is None:
+        working = Working(
+            rule, names, values, line.effect, language, rounded, gives, repeats_figures
+        )
+        return working.text()
+    mode = covenant.rounding.mode
+    points = points_of(rule.clause, values)
+    multiple = line.round_to * round_exact(points / line.round_to, 0, mode)
+    # Neither may the points seem to lie on the step, nor half way to the next.
+    edges = [multiple + line.round_to * halves / 2 for halves in range(-2, 3)]
+    text = Working(
+        rule, names, values, line.effect, language, lambda exact: rounded_beside(exact, *edges)
+    ).text()
+    if multiple == points:
+        return text
+    step = format_figure(line.round_to, POINTS, language)
+    rounding = say(
+        "clauses.rounded", language, say(f"choices.rounding.mode.{mode}", language), step
+    )
+    return say("clauses.gives", language, f"{text}; {rounding}", format_number(multiple, language))
+
+
+def _waiting_text(
+    line: Line, rule: LineClause, names: FigureNames, evidence: UnitEvidence, period: str | None
+) -> str:
+    """Return the figures of the bloc that a line waits for, where the unit has all its own."""
+    waiting = [
+        source
+        for source in rule.figures.values()
+        if value_at(source.node, evidence, period) is None
+    ]
+    if not all(bloc_name(source.node, names.language) for source in waiting):
+        return ""
+    if value_at(line.formula, evidence, period) is not None:
+        return ""
+    return "; ".join(
+        say("sentences.figure_open", names.language, names.name(source)) for source in waiting
+    )
+
+
+def _goes_without_saying(
+    line: Line, rule: LineClause, values: dict[Node, Fraction], covenant: Covenant
+) -> bool:
+    """Return whether the figure and the points say all: a mark, a level, a target met or missed, or no case."""
+    clause = rule.clause
+    points = points_of(clause, values)
+    if line.round_to is not None and points % line.round_to:
+        return False
+    while isinstance(clause, Limit) and points_of(clause.clause, values) == points:
+        clause = clause.clause
+    if line.rule.id == GRADED and isinstance(clause, Amount):
+        return True
+    if line.effect in (Effect.PENALTY, Effect.VETO) and points == 0:
+        return True
+    if isinstance(clause, Each) and clause.start is None and not value_of(clause.figure, values):
+        return True
+    if len(rule.figures) == 1 and all(is_named(figure.quantity) for figure in rule.figures):
+        return True
+    if isinstance(clause, Each):
+        clause = clause.spelt_out()
+    if not isinstance(clause, Cases) or len(clause.cases) > MET_OR_MISSED:
+        return False
+    applying = next(case.clause for case in clause.cases if holds(case.condition, values))
+    is_fixed = isinstance(applying, Amount) and isinstance(applying.formula, Constant)
+    return is_fixed and _only_limit_is_target(line, rule, covenant)
+
+
+def _only_limit_is_target(line: Line, rule: LineClause, covenant: Covenant) -> bool:
+    """Return whether the results of the account tell all that *rule* compares."""
+    indicators, _ = reading_of(covenant, line)
+    targets = [indicator.reference for indicator in indicators if indicator.basis is Basis.TARGET]
+    if len(targets) != 1 or rule.subject is None:
+        return False
+    others = {part.other for part in rule.comparisons if isinstance(part, Compared)}
+    compared = {
+        rule.figures[other].node if isinstance(other, Symbol) else other for other in others
+    }
+    return {*compared, *map(Constant, rule.limits)} == set(targets)
+
+
+def _printed(standard: Fraction, rounding: Rounding, points: Fraction) -> Fraction:
+    """Return points as the ledger prints them, unless they would then seem to be the standard, or nothing."""
+    printed = printed_points(Interval.point(points), rounding).exact
+    if printed is None or printed in (standard, 0):
+        return rounded_beside(points, standard, Fraction(0))
+    return printed

@@ -1,0 +1,37 @@
+"""A scorecard as the table that a notebook shows."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from covenant_rules.account.html_table import AccountRow, table
+from covenant_rules.account.sums import adjustment
+from covenant_rules.compiled.printed_numbers import format_points, printed_points
+from covenant_rules.compiled.titles import content_number
+from covenant_rules.formula.interval import Interval
+from covenant_rules.text.language import Language, say
+
+if TYPE_CHECKING:
+    from covenant_rules.scoring.scorecard import Scorecard
+
+
+def scorecard_table(card: Scorecard, language: Language) -> str:
+    """Return the contents of one unit, what leads from their sum to its total, and the total."""
+    rows = []
+    for content in card.filled.contents:
+        title = f"{content_number(card.filled, content.id)} {content.title.in_(language)}"
+        rows.append(AccountRow((title, _points(card, card.contents[content.id].points, language))))
+    change = adjustment(card)
+    if change:
+        amount = format_points(change, language, signed=True)
+        rows.append(AccountRow((say("papers.adjusted", language), amount)))
+    total = _points(card, card.total, language)
+    rows.append(AccountRow((say("standings.total", language), total), heading=True))
+    reason = card.status_reason
+    if reason is not None:
+        rows.append(AccountRow((reason.in_(language), "")))
+    return table("scorecard", card.title.in_(language), rows, language)
+
+
+def _points(card: Scorecard, points: Interval, language: Language) -> str:
+    return format_points(printed_points(points, card.filled.rounding), language)

@@ -1,0 +1,455 @@
+"""Outcomes in words: so many of so many, this per cent, so much above the target."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from fractions import Fraction
+
+from attrs import frozen
+
+from covenant_rules.account.outcomes import Outcome, outcomes_behind, outcomes_of, value_at
+from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line, Source
+from covenant_rules.compiled.printed_numbers import (
+    as_decimal,
+    format_figure,
+    format_number,
+    format_share,
+    rounded_beside,
+)
+from covenant_rules.compiled.switches import Role, at_period, role_of
+from covenant_rules.compiled.titles import bare_title, measure_title, states_points
+from covenant_rules.formula.labels import figure_at
+from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit
+from covenant_rules.formula.tree import Node, Symbol
+from covenant_rules.scoring.evidence import UnitEvidence
+from covenant_rules.text.language import Language, key_for_count, say
+from covenant_rules.wording.conditions import HUNDRED, PERCENT
+from covenant_rules.wording.figure_names import FigureNames, bloc_name
+from covenant_rules.wording.indicators import Basis, is_sum
+from covenant_rules.wording.line_clauses import GRADED
+
+RELATIVE = "which is "  # a second one would seem to be about the target before it
+
+
+def lower_first(title: str) -> str:
+    """Return a title as it stands inside a sentence; abbreviations and proper names keep their capitals."""
+    first, _, rest = title.partition(" ")
+    is_name = (
+        rest[:1].isalpha() and rest.partition(" ")[0].istitle() and first not in ("Số", "Điểm")
+    )
+    is_word = first[1:].islower() or (len(first) == 1 and not first.isascii())
+    return title[0].lower() + title[1:] if is_word and not is_name else title
+
+
+def upper_first(text: str) -> str:
+    """Return *text* as the beginning of a sentence."""
+    return text[:1].upper() + text[1:]
+
+
+def figure_title(covenant: Covenant, name: str, language: Language) -> str:
+    """Return the title of a measure, or of an aggregate of the bloc, inside a sentence."""
+    role, key = role_of(name)
+    title = lower_first(bare_title(measure_title(covenant, key[-1]).in_(language)))
+    if role is Role.BLOC:
+        return say("clauses.bloc_in", language, say(f"clauses.bloc_{key[0]}", language), title)
+    return title
+
+
+def format_gap(
+    result: Fraction,
+    reference: Fraction,
+    quantity: Quantity,
+    language: Language,
+    *,
+    relative: bool = False,
+) -> str:
+    """Return how far two printed figures lie apart; rates differ by percentage points."""
+    gap = abs(result - reference)
+    if quantity.unit is Unit.DATE:
+        return format_figure(gap, Quantity(Unit.DAY), language)
+    if quantity.unit in IN_WORDS:
+        return say(key_for_count("sentences.levels", gap), language, format_number(gap, language))
+    text = format_figure(gap, quantity, language)
+    if quantity.unit is Unit.PERCENT:
+        if reference == HUNDRED.value:  # both readings are the same
+            return text
+        text = format_figure(gap, Quantity(Unit.PERCENTAGE_POINT), language)
+        if not relative:
+            return text
+    return f"{text} ({format_share(gap, reference, language)})" if reference > 0 else text
+
+
+def format_change(
+    now: Fraction,
+    before: Fraction,
+    quantity: Quantity,
+    language: Language,
+    *,
+    is_index: bool = False,
+) -> str:
+    """Return how a figure changed from the period before."""
+    if now == before:
+        return say("sentences.unchanged", language)
+    key = "sentences.rose" if now > before else "sentences.fell"
+    if is_index:
+        return say(key, language, format_share(abs(now - before), before, language))
+    text = say(key, language, format_gap(now, before, quantity, language))
+    return f"{text} ({format_figure(before, quantity, language)})"
+
+
+def format_plan(
+    result: Fraction, due: Fraction, pace: Fraction, language: Language, *, is_index: bool = False
+) -> str:
+    """Return how much of a plan is done; *due* is above zero, and the share *pace* of the whole plan."""
+    plan = due / pace
+    required = 100 * pace
+    done = rounded_beside(100 * result / plan, required)
+    text = say("sentences.of_plan", language, format_number(done, language))
+    if not is_index:
+        text += f" ({format_number(plan, language)})"
+    if pace != 1:
+        name = say("sentences.pace", language)
+        goal = say("sentences.goal", language, name, format_figure(required, PERCENT, language))
+        if result == due:
+            return f"{text}, {say('sentences.met', language, goal)}"
+        key = "sentences.exceeded" if result > due else "sentences.short"
+        return f"{text}, {say(key, language, format_gap(done, required, PERCENT, language), goal)}"
+    if result == due:
+        return text
+    key = "sentences.over_plan" if result > due else "sentences.under_plan"
+    return say(key, language, text, format_number(abs(done - 100), language))
+
+
+def _is_change_of(outcome: Outcome, pair: Outcome) -> bool:
+    """Say whether a result is just the rise or the fall that *pair* has already put into words."""
+    indicator = pair.indicator
+    if indicator.basis is not Basis.BEFORE or pair.result is None or not pair.reference:
+        return False
+    if set(outcome.figures) != {indicator.result, indicator.reference} or outcome.indicator.share:
+        return False
+    gap = abs(pair.result - pair.reference)
+    if (
+        outcome.indicator.quantity.unit is Unit.PERCENT
+        and indicator.quantity.unit is not Unit.PERCENT
+    ):
+        gap = 100 * gap / pair.reference
+    return outcome.result == gap
+
+
+def _continues(outcome: Outcome, earlier: Outcome) -> bool:
+    """Say whether an outcome only adds a comparison to a figure that *earlier* has given."""
+    figure = outcome.indicator.result
+    if isinstance(figure, Symbol) and figure == earlier.indicator.result:
+        return outcome.line.rule.wording is None
+    return _is_change_of(outcome, earlier)
+
+
+def _is_listed(outcome: Outcome, before: Sequence[Outcome]) -> bool:
+    """Say whether an outcome is a bare figure that an earlier one lists among its parts."""
+    if outcome.indicator.basis is not None or outcome.line.rule.wording is not None:
+        return False
+    return any(
+        outcome.indicator.result in earlier.figures
+        and earlier.indicator.share is None
+        and earlier.line.rule.wording is None
+        and not isinstance(earlier.indicator.result, Symbol)
+        for earlier in before
+    )
+
+
+def _is_one_index(outcomes: Sequence[Outcome]) -> bool:
+    """Say whether all is about one index, against its plan or the period before, which then needs no name."""
+    indicators = [
+        outcome.indicator
+        for outcome in outcomes
+        if not any(_is_change_of(outcome, pair) for pair in outcomes)
+    ]
+    if len({indicator.basis for indicator in indicators}) < len(indicators):
+        return False
+    return all(
+        indicator.is_index and (indicator.basis is Basis.BEFORE or indicator.direction > 0)
+        for indicator in indicators
+    )
+
+
+def _needs_no_title(outcome: Outcome) -> bool:
+    """Say whether the criterion's title is enough: only a figure's own says what is counted, or in which money."""
+    is_rate = outcome.indicator.quantity.unit in (Unit.PERCENT, Unit.POINTS)
+    has_money = any(symbol.quantity.unit is Unit.MONEY for symbol in outcome.figures)
+    return is_rate and not has_money and outcome.line.effect is Effect.AWARD
+
+
+@frozen
+class Phrases:
+    """Words the outcomes of one unit in one period."""
+
+    evidence: UnitEvidence
+    period: str | None
+    language: Language
+
+    def of(self, criterion: Criterion, *, brief: bool = False) -> str:
+        """Return all results of *criterion*; *brief* leaves out what a heading above them says."""
+        outcomes = outcomes_of(criterion, self.evidence, self.period)
+        if brief and len(outcomes) == 1 and (completion := self._completion(outcomes[0])):
+            return completion
+        titled = not brief or len({outcome.indicator.result for outcome in outcomes}) > 1
+        # Tables of offices list dozens of things that would cost points, and mostly none happened.
+        idle = [outcome for outcome in outcomes if self._is_idle_penalty(outcome, criterion)]
+        if len(idle) == 1:
+            idle = []
+        outcomes = [outcome for outcome in outcomes if outcome not in idle]
+        outcomes, computed = self._with_computed(outcomes, brief=brief)
+        outcomes = [
+            outcome
+            for place, outcome in enumerate(outcomes)
+            if not _is_listed(outcome, outcomes[:place])
+        ]
+        is_one_index = _is_one_index(outcomes)
+        clauses: dict[str, list[str]] = {}
+        shown: set[Node | None] = {symbol for outcome in computed for symbol in outcome.figures}
+        leads: list[tuple[Outcome, str]] = []
+        for outcome in outcomes:
+            if outcome.result is None:
+                say_open = self._open if outcome in computed else self._missing
+                clauses.setdefault(say_open(outcome), [])
+                continue
+            result = as_decimal(outcome.result)
+            if not isinstance(outcome.indicator.result, Symbol):
+                references = [] if outcome.reference is None else [outcome.reference]
+                limits = (Fraction(0), HUNDRED.value, *outcome.limits, *references)
+                result = rounded_beside(outcome.result, *limits)
+            lead = next((text for earlier, text in leads if _continues(outcome, earlier)), None)
+            if is_one_index:
+                lead = ""
+            elif lead is None:
+                lead = self._lead(outcome, result, criterion, shown, titled=titled)
+                if brief and not clauses:
+                    lead = lead.removeprefix(f"{self._say('result')}: ")
+            leads.append((outcome, lead))
+            shown |= {outcome.indicator.result, outcome.indicator.reference}
+            comparison = self._comparison(outcome, result)
+            if not brief and not comparison:
+                comparison = self._against_standard(outcome, criterion)
+            comparisons = clauses.setdefault(lead, [])
+            if comparisons and comparisons[-1].startswith(RELATIVE):
+                comparison = comparison.replace(RELATIVE, "and ", 1)
+            comparisons.append(comparison)
+        penalties = (line for line in criterion.lines if line.effect is Effect.PENALTY)
+        if idle and all(map(self._gives_nothing, penalties)):
+            clauses[self._say("no_penalty")] = []
+        return "; ".join(", ".join(filter(None, [lead, *rest])) for lead, rest in clauses.items())
+
+    def _with_computed(
+        self, outcomes: list[Outcome], *, brief: bool
+    ) -> tuple[list[Outcome], list[Outcome]]:
+        """Return *outcomes* with those behind their computed figures, and the outcomes that are such figures."""
+        if brief:
+            return outcomes, []
+        lines = [outcome.line for outcome in outcomes]
+        outcomes = outcomes + outcomes_behind(lines, self.evidence, self.period)
+        return outcomes, [outcome for outcome in outcomes if figure_at(outcome.indicator.result)]
+
+    def _completion(self, outcome: Outcome) -> str:
+        """Return a per cent that is itself a share of the target; bare, 121% would read as the rate."""
+        indicator = outcome.indicator
+        full = HUNDRED.value
+        if not isinstance(indicator.result, Symbol) or indicator.quantity.unit is not Unit.PERCENT:
+            return ""
+        if outcome.result is None or outcome.reference != full or indicator.quantity.high == full:
+            return ""
+        if indicator.basis is not Basis.TARGET or indicator.direction <= 0 or indicator.strict:
+            return ""
+        text = self._say("of_target", format_number(outcome.result, self.language))
+        if outcome.result == full:
+            return text
+        gap = format_number(abs(outcome.result - full), self.language)
+        return self._say("over_plan" if outcome.result > full else "under_plan", text, gap)
+
+    def _gives_nothing(self, line: Line) -> bool:
+        return value_at(line.formula, self.evidence, self.period) == 0
+
+    def _is_idle_penalty(self, outcome: Outcome, criterion: Criterion) -> bool:
+        """Say whether an outcome is a case that only costs points, and did not happen."""
+        figure = outcome.indicator.result
+        if outcome.result != 0 or outcome.indicator.basis or not isinstance(figure, Symbol):
+            return False
+        if outcome.line.effect is not Effect.PENALTY or figure.quantity.unit is Unit.LEVEL:
+            return False
+        return all(
+            line.effect is Effect.PENALTY and self._gives_nothing(line)
+            for line in criterion.lines
+            if figure.name in line.measures
+        )
+
+    def _against_standard(self, outcome: Outcome, criterion: Criterion) -> str:
+        """Return how far the mark of a panel is from the standard points of its criterion."""
+        line = outcome.line
+        is_mark = line.rule.id == GRADED and line.effect is Effect.AWARD
+        if not is_mark or outcome.result is None or line.points != criterion.points:
+            return ""
+        gap = criterion.points - as_decimal(outcome.result)
+        if gap <= 0:
+            return self._say("full_marks")
+        return self._say("under_standard", format_number(gap, self.language))
+
+    def _say(self, key: str, *values: object) -> str:
+        return say(f"sentences.{key}", self.language, *values)
+
+    def _title(self, symbol: Symbol) -> str:
+        return figure_title(self.evidence.covenant, symbol.name, self.language)
+
+    def _figure(self, symbol: Symbol, value: Fraction | None) -> str:
+        if value is not None:
+            return f"{self._title(symbol)}: {format_figure(value, symbol.quantity, self.language)}"
+        if at_period(symbol.name, self.period) in self.evidence.linked:
+            return say("links.open_at_source", self.language, self._title(symbol))
+        reason = self.evidence.report.invalid.get(at_period(symbol.name, self.period))
+        if reason is None:
+            return self._say("missing", self._title(symbol))
+        return self._say("rejected", self._title(symbol), reason)
+
+    def _figures(self, outcome: Outcome) -> str:
+        figures = [self._figure(symbol, value) for symbol, value in outcome.figures.items()]
+        has_commas = any(", " in figure for figure in figures)
+        return ("; " if has_commas else ", ").join(figures)
+
+    def _missing(self, outcome: Outcome) -> str:
+        if outcome.reference is None or not outcome.has_goal:
+            return self._figures(outcome)
+        return f"{self._figures(outcome)} ({self._goal(outcome, outcome.reference)})"
+
+    def _open(self, outcome: Outcome) -> str:
+        text = self._say("figure_open", self._computed_title(outcome.indicator.result))
+        if outcome.reference is None or not outcome.has_goal:
+            return text
+        return f"{text} ({self._goal(outcome, outcome.reference)})"
+
+    def _goal(self, outcome: Outcome, reference: Fraction) -> str:
+        figure = format_figure(reference, outcome.indicator.quantity, self.language)
+        of_bloc = bloc_name(outcome.indicator.reference, self.language)
+        if of_bloc:
+            return self._say("goal_of_bloc", of_bloc, figure)
+        return self._say("goal", self._say(str(outcome.indicator.basis)), figure)
+
+    def _lead(
+        self,
+        outcome: Outcome,
+        result: Fraction,
+        criterion: Criterion,
+        shown: set[Node | None],
+        *,
+        titled: bool,
+    ) -> str:
+        """Return the result with the figures that it is made of, unless they were *shown* already."""
+        indicator = outcome.indicator
+        figure = format_figure(result, indicator.quantity, self.language)
+        own_wording = self._own_wording(outcome.line)
+        if isinstance(indicator.result, Symbol):
+            title = self._title(indicator.result)
+            titled = titled or not _needs_no_title(outcome)
+            if title == lower_first(bare_title(criterion.title.in_(self.language))):
+                title = self._say("result")
+            if indicator.quantity.unit is Unit.COUNT and states_points(title):
+                figure = say(key_for_count("sentences.cases", result), self.language, figure)
+            is_repeated = sum(line.rule is outcome.line.rule for line in criterion.lines) > 1
+            if own_wording and is_repeated and len(outcome.line.sources) == 1:
+                return f"{title}: {own_wording}"
+            return own_wording or (f"{title}: {figure}" if titled else figure)
+        computed = self._computed_title(indicator.result)
+        if indicator.share is not None:
+            part, whole = (outcome.figures.get(symbol) for symbol in indicator.share)
+            if part is not None and whole is not None:
+                counts = (
+                    f"{format_number(part, self.language)}/{format_number(whole, self.language)}"
+                )
+                if titled:
+                    title = computed or self._say("part_of", *map(self._title, indicator.share))
+                    counts = f"{title}: {counts}"
+                elif not _needs_no_title(outcome):
+                    counts = f"{computed or self._title(indicator.share[0])}: {counts}"
+                if not whole and not indicator.has_zero:
+                    return own_wording or counts
+                key = "reaches" if indicator.direction > 0 else "equals"
+                is_plain = whole != 0 and HUNDRED.value * part / whole == outcome.result
+                return self._say(key if is_plain else "counts_as", own_wording or counts, figure)
+        title = computed or self._made_title(outcome)
+        text = f"{title}: {figure}"
+        if shown.issuperset(outcome.figures):
+            return text
+        return f"{text} ({own_wording or self._figures(outcome)})"
+
+    def _made_title(self, outcome: Outcome) -> str:
+        """Return what a figure without a title is, such as a mean, before the figures that it is made of."""
+        result = outcome.indicator.result
+        names = FigureNames(self.evidence.covenant, self.language, in_full=False)
+        for source in outcome.line.sources.values():
+            if source.node == result and source.making is not None:
+                return names.kind(source)
+        return self._say("sum" if is_sum(result) else "result")
+
+    def _computed_title(self, node: Node) -> str:
+        for computed in self.evidence.covenant.computed.values():
+            if computed.source.node == node:
+                title, _, aspect = lower_first(computed.title.in_(self.language)).partition(": ")
+                return f"{title} ({aspect})" if aspect else title
+        return ""
+
+    def _own_wording(self, line: Line) -> str:
+        """Return the figures in the words of the rule's author, if it has some and all are known."""
+        if line.rule.wording is None:
+            return ""
+        sources = dict(line.sources)
+        for setting in line.rule.settings:
+            node = line.bound.get(setting.name)
+            if isinstance(node, Node):
+                like = line.sources.get(setting.like or "", setting)
+                sources[setting.name] = Source(node, like.quantity)
+        figures = {}
+        for name, source in sources.items():
+            value = value_at(source.node, self.evidence, self.period)
+            if value is None:
+                return ""
+            figures[name] = format_figure(value, source.quantity, self.language)
+        return line.rule.wording.in_(self.language).format_map(figures)
+
+    def _comparison(self, outcome: Outcome, result: Fraction) -> str:
+        indicator = outcome.indicator
+        if indicator.basis is None:
+            return ""
+        if outcome.reference is None:
+            name = bloc_name(indicator.reference, self.language) or self._say(indicator.basis)
+            return self._say("no_reference", name)
+        reference = as_decimal(outcome.reference)
+        if reference != outcome.reference and outcome.result not in (None, outcome.reference):
+            reference = rounded_beside(outcome.reference, result)
+        if indicator.basis is Basis.BEFORE:
+            return format_change(
+                result, reference, indicator.quantity, self.language, is_index=indicator.is_index
+            )
+        is_amount = indicator.quantity.unit not in IN_WORDS
+        if (
+            indicator.basis is Basis.PLAN
+            and is_amount
+            and reference > 0
+            and indicator.direction > 0
+        ):
+            return format_plan(
+                result,
+                outcome.reference,
+                indicator.paced[1],
+                self.language,
+                is_index=indicator.is_index,
+            )
+        goal = self._goal(outcome, reference)
+        if outcome.result == outcome.reference:
+            return self._say({0: "met", -1: "not_passed", None: "level"}[outcome.verdict], goal)
+        gap = format_gap(
+            result, reference, indicator.quantity, self.language, relative=indicator.relative
+        )
+        if indicator.direction > 0 and is_amount:
+            return self._say("exceeded" if outcome.verdict == 1 else "short", gap, goal)
+        sides = ("earlier", "later") if indicator.quantity.unit is Unit.DATE else ("below", "above")
+        text = self._say(sides[result > reference], gap, goal)
+        if outcome.verdict is None:
+            return text
+        return self._say("so_met" if outcome.verdict == 1 else "so_missed", text)

@@ -1,0 +1,174 @@
+"""A ledger as text, Markdown, HTML and plain data."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, Any
+
+from attrs import Attribute, asdict
+
+from covenant_rules.account.html_table import AccountRow, table
+from covenant_rules.compiled.printed_numbers import points_number, points_text
+from covenant_rules.formula.interval import Interval
+from covenant_rules.scoring.subtotals import subtotals
+from covenant_rules.text.language import Language, exact_text, say
+
+if TYPE_CHECKING:
+    from covenant_rules.account.ledger import Account, Entry, Figure, Ledger
+
+
+def _rows(
+    ledger: Ledger, language: Language, named: str | None, *, arithmetic: bool
+) -> Iterator[AccountRow]:
+    """Yield a sentence for each criterion, or else the arithmetic of every line."""
+    from covenant_rules.account.rows import RowKind, statement  # noqa: PLC0415  (ranks need no words)
+
+    if arithmetic:
+        yield from _arithmetic_rows(ledger, language, named)
+        return
+    for row in statement(ledger, language, named):
+        amount = row.amount(language)
+        if row.standard and row.points is not None:
+            amount = say("ledger.of", language, amount, points_number(row.standard, language))
+        title = f"{row.id} {row.title}".lstrip()
+        if row.kind is RowKind.TOTAL:  # it is always the last line
+            yield from (AccountRow((sentence, "")) for sentence in row.sentences)
+            yield AccountRow((f"{title}: {amount}", ""), heading=True)
+            return
+        yield AccountRow(
+            (f"{title}: {amount}", ""), row.depth, heading=row.kind is not RowKind.STEP
+        )
+        for sentence in row.sentences:
+            yield AccountRow((sentence, ""), row.depth + 1)
+        if row.source is not None:
+            yield AccountRow((say("ledger.rests_on", language, row.source), ""), row.depth + 1)
+
+
+def _arithmetic_rows(ledger: Ledger, language: Language, named: str | None) -> Iterator[AccountRow]:
+    """Yield the rows: each content, its criteria with their entries, then what the content changes."""
+    for content in ledger.chapters(named):
+        yield from _heading(content.account, language)
+        for part in content.parts:
+            for account in (*part.headings, part.account):
+                yield from _heading(account, language)
+            for entry in part.entries:
+                yield from _entry(entry, part.account.depth + 1, language)
+        for entry in content.entries:
+            yield from _entry(entry, 1, language)
+    if named is None:
+        for entry in ledger.rest:
+            text = f"{say('ledger.sheet', language)}: {entry.text.in_(language)}"
+            yield AccountRow((text, _amount(entry, language)))
+        total = points_text(ledger.card.total, language)
+        yield AccountRow((f"{say('standings.total', language)}: {total}", ""), heading=True)
+
+
+def _heading(node: Account, language: Language) -> Iterator[AccountRow]:
+    points = points_text(node.points, language)
+    of = say("ledger.of", language, points, points_number(node.standard, language))
+    yield AccountRow((f"{node.id} {node.title.in_(language)}: {of}", ""), node.depth, heading=True)
+    if node.source is not None:
+        yield AccountRow((say("ledger.rests_on", language, node.source), ""), node.depth + 1)
+    for note in node.ready.notes if node.ready else ():
+        yield AccountRow((note.in_(language), ""), node.depth + 1)
+
+
+def _amount(entry: Entry, language: Language) -> str:
+    return points_text(entry.points, language, signed=True)
+
+
+def _entry(entry: Entry, depth: int, language: Language) -> Iterator[AccountRow]:
+    yield AccountRow((entry.text.in_(language), _amount(entry, language)), depth)
+    if entry.facts:
+        yield AccountRow((" · ".join(_fact(fact, language) for fact in entry.facts), ""), depth + 1)
+    for step in entry.steps:
+        yield AccountRow((step.in_(language), ""), depth + 1)
+
+
+def _fact(fact: Figure, language: Language) -> str:
+    place = f" ({fact.place})" if fact.place else ""
+    return f"{fact.title.in_(language)}: {fact.value.in_(language)}{place}"
+
+
+WIDTH = 80
+
+
+def text(
+    ledger: Ledger, language: Language, criterion: str | None = None, *, arithmetic: bool = False
+) -> str:
+    """Return the account as plain text: a sentence for each criterion, or with *arithmetic* every step.
+
+    >>> import covenant_rules as cr
+    >>> ledger = cr.score(cr.load("specs/kien-giang/khoi-1/2017"))["cong-an-tinh"].ledger
+    >>> "796/867, or 91.81 %" in ledger.text("en", "1.1")
+    True
+    """
+    card = ledger.card
+    lines = [ledger.title.in_(language), card.title.in_(language), ""]
+    for row in _rows(ledger, language, criterion, arithmetic=arithmetic):
+        if row.heading and row.depth == 0 and lines[-1]:
+            lines.append("")
+        said, amount = row.cells
+        line = "    " * row.depth + said
+        gap = max(2, WIDTH - len(line) - len(amount)) if amount else 0
+        lines.append(line + " " * gap + amount)
+    return "\n".join(lines) + "\n"
+
+
+def markdown(
+    ledger: Ledger, language: Language, criterion: str | None = None, *, arithmetic: bool = False
+) -> str:
+    """Return the account as Markdown: nested lists, amounts in bold."""
+    lines = [f"# {ledger.card.title.in_(language)}", "", ledger.title.in_(language), ""]
+    for row in _rows(ledger, language, criterion, arithmetic=arithmetic):
+        said, amount = map(_plain, row.cells)
+        shown = f"**{said}**" if row.heading else said
+        lines.append(f"{'  ' * row.depth}- {shown}" + (f" **{amount}**" if amount else ""))
+    return "\n".join(lines) + "\n"
+
+
+def _plain(words: str) -> str:
+    """Return *words* so that Markdown takes them as they are."""
+    return "".join(f"\\{c}" if c in "\\`*_{}[]<>#|" else c for c in words)
+
+
+def html(
+    ledger: Ledger, language: Language, criterion: str | None = None, *, arithmetic: bool = False
+) -> str:
+    """Return the account as an HTML fragment: one table, headings in it."""
+    caption = f"{ledger.card.title.in_(language)} · {ledger.title.in_(language)}"
+    return table(
+        "ledger", caption, _rows(ledger, language, criterion, arithmetic=arithmetic), language
+    )
+
+
+def data(ledger: Ledger) -> dict[str, Any]:
+    """Return the account as plain data: the entries alone give every sum again."""
+    card = ledger.card
+    sums = {heading: _value(points) for heading, points in subtotals(card).items()}
+    return {
+        "unit": card.unit,
+        "stage": card.stage,
+        "status": str(card.status),
+        "total": _value(card.total),
+        "nodes": [
+            {"id": node.id, "standard": exact_text(node.standard), "points": _value(node.points)}
+            for node in ledger.nodes
+        ],
+        **({"subtotals": sums} if sums else {}),
+        "entries": [asdict(entry, value_serializer=_shown) for entry in ledger.entries],
+    }
+
+
+def _shown(_: object, __: Attribute[Any] | None, value: object) -> object:
+    """Return a field as JSON holds it; `asdict` goes on into what it returns."""
+    if isinstance(value, Interval):
+        return _value(value)
+    return list(value) if isinstance(value, tuple) else value
+
+
+def _value(points: Interval) -> str | list[str | None]:
+    """Return an exact number as text, an interval as its two ends."""
+    if points.exact is not None:
+        return exact_text(points.exact)
+    return [None if end is None else exact_text(end) for end in (points.low, points.high)]

@@ -1,0 +1,270 @@
+"""The account of one unit as rows that add up as they are printed; every format shows these."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from enum import StrEnum
+from fractions import Fraction
+from functools import reduce
+from operator import add
+from typing import TYPE_CHECKING
+
+from attrs import frozen
+
+from covenant_rules.account.phrases import upper_first
+from covenant_rules.account.sentences import Sentences
+from covenant_rules.account.sums import balance
+from covenant_rules.compiled.covenant import Content, Covenant, Heading
+from covenant_rules.compiled.printed_numbers import (
+    MIN_DECIMALS,
+    format_number,
+    format_points,
+    printed_points,
+)
+from covenant_rules.compiled.titles import wording_text
+from covenant_rules.formula.interval import Interval
+from covenant_rules.model.terms import NotApplicable
+from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.periods import terms_of
+from covenant_rules.text.language import Language, say
+
+if TYPE_CHECKING:
+    from covenant_rules.account.ledger import Chapter, Entry, Ledger
+    from covenant_rules.scoring.scorecard import Scorecard
+
+MAX_FACTOR_DECIMALS = 6
+
+
+class RowKind(StrEnum):
+    """Criteria and their steps add up to a content; contents and the steps of depth 0 to the total."""
+
+    CONTENT = "content"
+    SUBTOTAL = "subtotal"
+    CRITERION = "criterion"
+    STEP = "step"
+    TOTAL = "total"
+
+
+@frozen
+class StatementRow:
+    """A row of an account; *points* are as printed, and None where there are none to give.
+
+    *sentences* say how they came about, and *entries* hold the arithmetic of a criterion.
+    """
+
+    kind: RowKind
+    id: str
+    title: str
+    points: Interval | None
+    standard: Fraction | None = None
+    depth: int = 0
+    sentences: tuple[str, ...] = ()
+    source: str | None = None
+    entries: tuple[Entry, ...] = ()
+
+    def amount(self, language: Language, decimals: int = 0) -> str:
+        """Return the points as text; those of a step have a sign."""
+        if self.points is None:
+            return "—"
+        return format_points(self.points, language, decimals, signed=self.kind is RowKind.STEP)
+
+
+def statement(ledger: Ledger, language: Language, named: str | None = None) -> list[StatementRow]:
+    """Return the rows of the whole account, or of the content or criterion that is *named*."""
+    card = ledger.card
+    evidence = None if ledger.bloc is None else evidence_of(ledger.bloc, card.stage).of(card.unit)
+    sentences = Sentences(card, evidence, language)
+    if evidence is not None and (
+        evidence.participation.lacks_post or not evidence.participation.counting
+    ):
+        return [_total(card, language)]
+    contents = {content.id: content for content in card.filled.contents}
+    rows: list[StatementRow] = []
+    for chapter in ledger.chapters(named):
+        content = contents[chapter.account.id]
+        outer = [entry for entry in ledger.entries if entry.of in ((), (content.id,))]
+        rows += _content_rows(
+            sentences, content, chapter, outer, is_whole=named in (None, content.id)
+        )
+    if named is None:
+        if card.is_classified:
+            parts = [earned.points for earned in card.contents.values()]
+            rows += _step_rows(sentences, card.filled, parts, ledger.rest, card.total)
+        rows.append(_total(card, language))
+    return rows
+
+
+def applies(card: Scorecard, node: str) -> bool:
+    """Say whether a criterion applies to a unit, or something of a content does."""
+    earned = card.score(node)
+    if earned.stated or not earned.applies or earned.points.exact != 0 or node not in card.contents:
+        return earned.stated or earned.applies
+    content = next(content for content in card.filled.contents if content.id == node)
+    return any(applies(card, criterion.id) for criterion in content.criteria)
+
+
+def printed_subtotal(card: Scorecard, content: Content, heading: Heading) -> Interval:
+    """Return the sum of the printed points of the criteria under *heading*."""
+    under = (criterion.id for criterion in content.criteria if heading in criterion.headings)
+    return reduce(
+        add, (printed_points(card.criteria[name].points, card.filled.rounding) for name in under)
+    )
+
+
+def _points(card: Scorecard, node: str) -> Interval | None:
+    points = card.score(node).points
+    if points.exact == 0 and not applies(card, node):
+        return None
+    return printed_points(points, card.filled.rounding)
+
+
+def _content_rows(
+    sentences: Sentences,
+    content: Content,
+    chapter: Chapter,
+    outer: Sequence[Entry],
+    *,
+    is_whole: bool,
+) -> Iterator[StatementRow]:
+    card = sentences.card
+    language = sentences.language
+    parts = {part.account.id: part for part in chapter.parts}
+    remarks = [
+        upper_first(sentences.step(entry.kind, content, [entry])) + "."
+        for entry in chapter.entries
+        if not parts or entry.kind in ("not_applicable", "stated_in_period")
+    ]
+    is_stated = not parts and bool(remarks)
+    if shortfall := sentences.short_of_standard(content):
+        remarks.append(upper_first(shortfall) + ".")
+    yield StatementRow(
+        RowKind.CONTENT,
+        content.id,
+        content.title.in_(language),
+        _points(card, content.id),
+        content.points,
+        sentences=tuple(remarks),
+        source=chapter.account.source,
+    )
+    if is_stated or (not parts and card.contents[content.id].points.exact != 0):
+        return
+    for headings, criterion in content.outline():
+        part = parts.get(criterion.id)
+        has_only_vetoes = all(line.effect == "veto" for line in criterion.lines)
+        if part is None and not (is_whole and has_only_vetoes):
+            continue
+        for heading in headings:
+            yield StatementRow(
+                RowKind.SUBTOTAL,
+                heading.id,
+                heading.title.in_(language),
+                printed_subtotal(card, content, heading),
+                heading.points,
+                depth=1 + criterion.headings.index(heading),
+            )
+        entries = part.entries if part else ()
+        notes = criterion.ready.notes if criterion.ready else ()
+        yield StatementRow(
+            RowKind.CRITERION,
+            criterion.id,
+            criterion.title.in_(language),
+            _points(card, criterion.id),
+            criterion.points,
+            depth=1 + len(criterion.headings),
+            sentences=(
+                sentences.of(criterion, entries),
+                *sentences.workings(criterion),
+                *sentences.by_period(criterion),
+                *sentences.needs(criterion, outer),
+                # On one line, or the office's text could pass for rows of the account.
+                *(" ".join(text.split()) for text in wording_text(criterion, language)),
+                *(note.in_(language) for note in notes),
+            ),
+            source=part.account.source if part else criterion.source,
+            entries=entries,
+        )
+    if is_whole:
+        points = [card.criteria[criterion].points for criterion in parts]
+        yield from _step_rows(sentences, content, points, chapter.entries, chapter.account.points)
+
+
+def _step_rows(
+    sentences: Sentences,
+    node: Covenant | Content,
+    parts: Sequence[Interval],
+    entries: Sequence[Entry],
+    total: Interval,
+) -> Iterator[StatementRow]:
+    # A ledger has one entry for the whole where a cap or a weight makes open parts irrelevant.
+    steps = {entry.kind: entry.points for entry in entries if entry.kind != "settled"}
+    for kind, change in balance(parts, steps, total, sentences.card.filled.rounding).items():
+        title = upper_first(sentences.step(kind, node, entries))
+        if kind == "rescale":
+            title += _scaling(sentences, node, steps[kind])
+        depth = 1 if isinstance(node, Content) else 0
+        yield StatementRow(RowKind.STEP, "", title, Interval.point(change), depth=depth)
+
+
+def _scaling(sentences: Sentences, node: Covenant | Content, added: Interval) -> str:
+    """Return how the added points come about, where one factor gives them."""
+    card = sentences.card
+    parts = node.criteria if isinstance(node, Content) else node.contents
+    exempt = [part for part in parts if not card.score(part.id).applies]
+    if card.filled.periods or any(
+        part.not_applicable is not NotApplicable.RESCALE for part in exempt
+    ):
+        return ""
+    if isinstance(node, Covenant):
+        criteria = (
+            criterion
+            for content in node.contents
+            if content not in exempt
+            for criterion in content.criteria
+        )
+        if not all(card.criteria[criterion.id].applies for criterion in criteria):
+            return ""
+    removed = sum((part.points for part in exempt), Fraction(0))
+    kept = sum(part.points for part in parts) - removed
+    if added.exact is None or not removed or not kept:
+        return ""
+    rounding = card.filled.rounding
+    # As many decimals as it takes for a calculator to give the printed step.
+    for decimals in range(MIN_DECIMALS, MAX_FACTOR_DECIMALS + 1):
+        base = round(added.exact * kept / removed, decimals)
+        if printed_points(Interval.point(base * removed / kept), rounding) == printed_points(
+            added, rounding
+        ):
+            break
+    else:
+        return ""
+    numbers = (format_points(number, sentences.language) for number in (base, removed, kept))
+    return " ({} \N{MULTIPLICATION SIGN} {}/{})".format(*numbers)
+
+
+def _total(card: Scorecard, language: Language) -> StatementRow:
+    rounding = card.filled.rounding
+    remarks = []
+    reason = card.status_reason
+    if reason is not None:
+        status = upper_first(say(f"standings.status_{card.status}", language))
+        remarks.append(f"{status}: {reason.in_(language)}.")
+    weights = {str(period.id): period.weight for period in card.filled.periods if period.weight}
+    periods = []
+    for name, term in terms_of(card.filled).items():
+        points = card.periods.get(name)
+        if points is None:
+            continue
+        total_text = format_points(printed_points(points, rounding), language)
+        text = f"{term.title.in_(language)}: {total_text}"
+        if name in weights and len(set(weights.values())) > 1:
+            weight = format_number(weights[name], language, exactly=True)
+            text = say("clauses.period_weight", language, text, weight)
+        periods.append(text)
+    if periods:
+        remarks.append(say("clauses.period_totals", language, "; ".join(periods)))
+    if card.is_classified and any(earned.points.exact is None for earned in card.contents.values()):
+        remarks.append(say("sentences.ranges", language))
+    total = printed_points(card.total, rounding) if card.is_classified else None
+    return StatementRow(
+        RowKind.TOTAL, "", say("standings.total", language), total, sentences=tuple(remarks)
+    )

@@ -1,0 +1,273 @@
+"""The sentence of a criterion: its results, then its points with every cap that applied."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from fractions import Fraction
+from functools import reduce
+from itertools import groupby
+from operator import add
+from typing import TYPE_CHECKING
+
+from attrs import frozen
+
+from covenant_rules.account.phrases import Phrases, figure_title, upper_first
+from covenant_rules.account.sums import ROUNDING, balance, step_title
+from covenant_rules.compiled.covenant import (
+    Content,
+    Covenant,
+    Criterion,
+    Effect,
+    Group,
+    Line,
+    groups_of,
+    lines_of,
+)
+from covenant_rules.compiled.printed_numbers import format_points, printed_points, rounded_beside
+from covenant_rules.compiled.titles import line_title
+from covenant_rules.formula.interval import Interval
+from covenant_rules.model.caps import CAPS
+from covenant_rules.model.terms import Combine
+from covenant_rules.scoring.evidence import UnitEvidence
+from covenant_rules.text.language import Language, key_for_count, say
+
+if TYPE_CHECKING:
+    from covenant_rules.account.ledger import Entry
+    from covenant_rules.scoring.scorecard import Scorecard
+
+MAX_RUN_ON = 40  # characters of a period's results that need no line of their own
+LINE_DEPTH = 3  # content, criterion, line
+
+
+@frozen
+class Sentences:
+    """Words the criteria of one unit; *evidence* is None for a ledger that an earlier release pickled."""
+
+    card: Scorecard
+    evidence: UnitEvidence | None
+    language: Language
+
+    def of(self, criterion: Criterion, entries: Sequence[Entry]) -> str:
+        """Return the sentence of *criterion*, whose ledger has *entries*."""
+        clauses = [self._results(criterion, entries), *self._points(criterion, entries)]
+        clauses.append(self.short_of_standard(criterion))
+        if any(line.id in self.card.vetoes for line in criterion.lines):
+            clauses.append(self._say("veto"))
+        clauses += dict.fromkeys(self._origins(criterion))
+        return upper_first("; ".join(filter(None, clauses))) + "."
+
+    def short_of_standard(self, node: Content | Criterion) -> str:
+        """Return the unrounded points of *node* if they are printed as its standard, and miss it."""
+        points = self.card.score(node.id).points
+        printed = printed_points(points, self.card.filled.rounding).exact
+        if points.exact is None or not points.exact < node.points == printed:
+            return ""
+        unrounded = format_points(rounded_beside(points.exact, node.points), self.language)
+        return say("clauses.before_rounding", self.language, unrounded)
+
+    def workings(self, criterion: Criterion) -> Iterator[str]:
+        """Yield how the rules of *criterion* gave its points, if the year is scored as one."""
+        if self.evidence is not None and criterion in self.evidence.participation.derived.get(
+            None, ()
+        ):
+            yield from self._workings(criterion, self.evidence, None)
+
+    def _workings(
+        self, criterion: Criterion, evidence: UnitEvidence, period: str | None
+    ) -> Iterable[str]:
+        from covenant_rules.account.line_workings import workings_of  # noqa: PLC0415  (commands start sooner)
+
+        return workings_of(criterion, evidence, period, self.language)
+
+    def _origins(self, criterion: Criterion) -> Iterator[str]:
+        """Yield where each figure of *criterion* came from that another year gives."""
+        if self.evidence is None:
+            return
+        for key, figure in self.evidence.linked.items():
+            measure = key.partition("@")[0]
+            if any(measure in line.measures for line in criterion.lines):
+                title = self.card.filled.measures[measure].title.in_(self.language)
+                wording = "links.awaited" if figure.value.exact is None else "links.taken"
+                yield say(wording, self.language, title, figure.origin.in_(self.language))
+
+    def needs(self, criterion: Criterion, outer: Iterable[Entry]) -> Iterator[str]:
+        """Yield what the unit must report if it lacks standard points; *outer* are the steps above *criterion*."""
+        from covenant_rules.account.advice_sentence import must_sentence  # noqa: PLC0415  (commands start sooner)
+
+        points = self.card.criteria[criterion.id].points.exact
+        if self.evidence is not None and points is not None and points < criterion.points:
+            caps = {entry.kind for entry in outer if entry.points.exact}
+            sentence = must_sentence(criterion, self.evidence, self.language, caps)
+            if sentence is not None:
+                yield sentence
+
+    def by_period(self, criterion: Criterion) -> Iterator[str]:
+        """Yield the results of each period that counts; neighbours with the same results share a line."""
+        evidence = self.evidence
+        if evidence is None:
+            return
+        participation = evidence.participation
+        if not any(criterion in criteria for criteria in participation.derived.values()):
+            return
+
+        def results(period: str) -> str:
+            if period not in participation.counting:
+                return ""
+            if criterion not in participation.applying[period]:
+                return say("ledger.step_not_applicable", self.language)
+            if criterion not in participation.derived[period]:
+                return say("ledger.step_stated", self.language)
+            text = Phrases(evidence, period, self.language).of(criterion, brief=True)
+            workings = self._workings(criterion, evidence, period)
+            return " ".join([f"{text}.", *workings]).removesuffix(".")
+
+        lines = []
+        for text, periods in groupby(self.card.filled.periods, lambda period: results(period.id)):
+            first, *others = (period.title.in_(self.language) for period in periods)
+            if text:
+                lines.append(f"{' – '.join([first, *others[-1:]])}: {text}")
+        if lines and max(map(len, lines)) <= MAX_RUN_ON:
+            lines = ["; ".join(lines)]
+        yield from (f"{line}." for line in lines)
+        total = self.card.criteria[criterion.id].points.exact
+        if total is not None and len(participation.counting) > 1:
+            from covenant_rules.account.period_means import mean_working  # noqa: PLC0415  (commands start sooner)
+
+            if working := mean_working(criterion, total, evidence, self.language):
+                yield working
+
+    def step(
+        self, kind: str, node: Covenant | Content | Criterion, entries: Sequence[Entry]
+    ) -> str:
+        """Return what a step did, with the reason where somebody gave one."""
+        if kind in CAPS:
+            return self._in_each_period(step_title(kind, node, self.language))
+        if kind in ("combine", ROUNDING):
+            return step_title(kind, node, self.language)
+        text = next(entry.text for entry in entries if entry.kind == kind).in_(self.language)
+        # A ledger puts the id of its period before each reason.
+        titles = {
+            str(period.id): period.title.in_(self.language) for period in self.card.filled.periods
+        }
+        return re.sub(
+            r"(\(|; )([\w.-]+)(?=[:;)])", lambda at: at[1] + titles.get(at[2], at[2]), text
+        )
+
+    def _say(self, key: str, *values: object) -> str:
+        return say(f"sentences.{key}", self.language, *values)
+
+    def _in_each_period(self, cap: str) -> str:
+        """Return a *cap*; a mean of periods may lie below it, although it took points in one of them."""
+        return self._say("in_each_period", cap) if self.card.filled.periods else cap
+
+    def _format(self, points: Interval) -> str:
+        return format_points(printed_points(points, self.card.filled.rounding), self.language)
+
+    def _amount(self, effect: Effect, points: Interval) -> str:
+        key = f"sentences.{effect}"
+        printed = printed_points(points, self.card.filled.rounding).exact
+        if effect is Effect.AWARD and printed is not None:
+            key = key_for_count(key, printed)
+        return say(key, self.language, self._format(points))
+
+    def _results(self, criterion: Criterion, entries: Sequence[Entry]) -> str:
+        if self.evidence is None:
+            facts = dict.fromkeys(fact for entry in entries for fact in entry.facts)
+            return "; ".join(
+                f"{fact.title.in_(self.language)}: {fact.value.in_(self.language)}"
+                for fact in facts
+            )
+        derived = self.evidence.participation.derived
+        if not any(criterion in criteria for criteria in derived.values()):
+            return ""
+        if self.card.filled.periods:
+            return self._say("mean_of_periods", len(derived)) if len(derived) > 1 else ""
+        return Phrases(self.evidence, None, self.language).of(criterion)
+
+    def _points(self, criterion: Criterion, entries: Sequence[Entry]) -> Iterator[str]:
+        total = self.card.criteria[criterion.id].points
+        own = [entry for entry in entries if len(entry.of) < LINE_DEPTH]
+        if len(own) == len(entries):
+            yield from (self.step(entry.kind, criterion, own) for entry in own)
+        if total.exact is None:
+            yield self._say("open")
+            return
+        if len(own) == len(entries):
+            if total.exact or self.card.criteria[criterion.id].applies:
+                yield self._amount(Effect.AWARD, total)
+            return
+        steps = {entry.kind: entry.points for entry in own}
+        terms = list(self._terms(criterion, entries, steps))
+        changes = balance((points for points, _ in terms), steps, total, self.card.filled.rounding)
+        clauses = [text for _, text in terms]
+        for kind, change in changes.items():
+            amount = format_points(abs(change), self.language)
+            reason = self.step(kind, criterion, own)
+            if kind in ("penalty", "net_low"):
+                cap = format_points(abs(getattr(criterion.limits, kind)), self.language)
+                clauses.append(self._in_each_period(self._say(f"returned_{kind}", amount, cap)))
+                continue
+            clauses.append(self._say("more" if change > 0 else "less", amount, reason))
+        yield ", ".join(clauses)
+        for kind in ("not_applicable", "stated_in_period"):
+            if kind in steps and kind not in changes:
+                yield self.step(kind, criterion, own)
+        if len(clauses) > 1:
+            yield self._say("in_all", self._format(total))
+
+    def _terms(
+        self, criterion: Criterion, entries: Sequence[Entry], steps: dict[str, Interval]
+    ) -> Iterator[tuple[Interval, str]]:
+        """Yield award, bonus and penalty; a mean or a choice of lines moves from *steps* into its term."""
+        combining = {item.effect for item in criterion.items if isinstance(item, Group)}
+        if criterion.combine is not Combine.SUM:
+            combining.add(Effect.AWARD)
+        is_first = True
+        for effect in (Effect.AWARD, Effect.BONUS, Effect.PENALTY):
+            lines = {line.id for line in criterion.lines if line.effect is effect}
+            parts = [
+                entry for entry in entries if len(entry.of) == LINE_DEPTH and entry.of[-1] in lines
+            ]
+            if not parts:
+                continue
+            points = reduce(add, (entry.points for entry in parts))
+            remarks = [self._remark(entry, criterion) for entry in parts if entry.kind != effect]
+            if combining == {effect} and "combine" in steps:
+                points += steps.pop("combine")
+                remarks += self._combination(criterion, effect)
+            if not (points.exact or remarks or is_first):
+                continue
+            is_first = False
+            points = printed_points(points, self.card.filled.rounding)
+            text = self._amount(effect, -points if effect is Effect.PENALTY else points)
+            yield points, f"{text} ({'; '.join(dict.fromkeys(remarks))})" if remarks else text
+
+    def _remark(self, entry: Entry, criterion: Criterion) -> str:
+        line = next(line for line in criterion.lines if line.id == entry.of[-1])
+        if entry.kind == "cap" and line.at_most is not None:
+            return self._cap(criterion, [line], line.at_most)
+        return self.step(entry.kind, criterion, [entry])
+
+    def _cap(self, criterion: Criterion, capped: Sequence[Line], cap: Fraction) -> str:
+        """Return a cap; beside a sum that has further lines, it says what it is the cap of."""
+        points = format_points(cap, self.language)
+        if sum(line.effect is capped[0].effect for line in criterion.lines) == len(capped):
+            return self._in_each_period(self._say("at_most", points))
+        titles = []
+        for line in capped:
+            if line.title == criterion.title and line.measures:
+                titles.append(figure_title(self.card.filled, line.measures[0], self.language))
+            else:
+                titles.append(line_title(self.card.filled, line.id).in_(self.language))
+        names = "”, “".join(dict.fromkeys(titles))
+        return self._in_each_period(self._say("part_at_most", names, points))
+
+    def _combination(self, criterion: Criterion, effect: Effect) -> Iterator[str]:
+        if effect is Effect.AWARD and criterion.combine is not Combine.SUM:
+            yield self._say(criterion.combine)
+        for group in groups_of(criterion.items):
+            if group.combine is not Combine.SUM:
+                yield self._say(group.combine)
+            if group.at_most is not None:
+                yield self._cap(criterion, list(lines_of(group.members)), group.at_most)

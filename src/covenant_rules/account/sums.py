@@ -1,0 +1,90 @@
+"""What stands between printed parts and their printed sum: means, scaling, caps and rounding."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from fractions import Fraction
+from itertools import pairwise
+from typing import TYPE_CHECKING
+
+from covenant_rules.compiled.covenant import Content, Covenant, Criterion
+from covenant_rules.compiled.printed_numbers import format_points, printed_points
+from covenant_rules.formula.interval import Interval
+from covenant_rules.model.caps import CAPS
+from covenant_rules.model.terms import Rounding
+from covenant_rules.scoring.compiled import compile_covenant
+from covenant_rules.scoring.evaluation import Evaluation, Formulas
+from covenant_rules.scoring.evidence import UnitEvidence
+from covenant_rules.scoring.whole import SHEET
+from covenant_rules.text.language import Language, say
+from covenant_rules.text.memo import once_per_value
+
+if TYPE_CHECKING:
+    from covenant_rules.scoring.scorecard import Scorecard
+
+ROUNDING = "rounding"
+STEP_ORDER = ("combine", "rescale", *CAPS, "not_applicable", "stated_in_period", ROUNDING)
+
+
+def exact_sum(parts: Iterable[Interval]) -> Fraction | None:
+    """Return the sum of *parts*, or None where one is a range."""
+    total = Fraction(0)
+    for part in parts:
+        if part.exact is None:
+            return None
+        total += part.exact
+    return total
+
+
+def balance(
+    parts: Iterable[Interval], steps: Mapping[str, Interval], total: Interval, rounding: Rounding
+) -> dict[str, Fraction]:
+    """Return the printed *steps* that lead from the printed *parts* to the printed *total*, by kind.
+
+    What rounding gives or takes, the covenant's and that of printing, is one last step. Ranges have no steps.
+    """
+    subtotal = exact_sum(printed_points(part, rounding) for part in parts)
+    printed_total = printed_points(total, rounding).exact
+    if subtotal is None or printed_total is None:
+        return {}
+    changes = {}
+    for kind, points in steps.items():
+        change = printed_points(points, rounding).exact
+        if change and kind != ROUNDING:
+            changes[kind] = change
+    remainder = printed_total - subtotal - sum(changes.values())
+    if remainder:
+        changes[ROUNDING] = remainder
+    return changes
+
+
+def adjustment(card: Scorecard) -> Fraction:
+    """Return all that stands between the printed contents of a unit and its printed total, as one number."""
+    parts = (earned.points for earned in card.contents.values())
+    return sum(balance(parts, {}, card.total, card.filled.rounding).values(), Fraction(0))
+
+
+def steps_of(evidence: UnitEvidence, content: Content | None) -> dict[str, Interval]:
+    """Return what each step of a content, or of the whole covenant, changes; cheaper than a ledger."""
+    key = SHEET if content is None else ("node", content.id)
+    kinds, formulas = _running_points(evidence.covenant, evidence.participation.stated, key)
+    values = Evaluation(formulas, evidence).values()
+    return dict(zip(kinds[1:], (after - before for before, after in pairwise(values)), strict=True))
+
+
+@once_per_value
+def _running_points(
+    covenant: Covenant, stated: frozenset[str], key: tuple[str, str]
+) -> tuple[list[str], Formulas]:
+    steps = compile_covenant(covenant, stated).formula.steps[key]
+    return [step.kind for step in steps], Formulas(step.points for step in steps)
+
+
+def step_title(kind: str, node: Covenant | Content | Criterion, language: Language) -> str:
+    """Return what a step of *node* does; a cap is named with its number."""
+    if kind in CAPS:
+        cap = format_points(getattr(node.limits, kind), language)
+        return say("sentences.cap", language, say(f"caps.{kind}_took", language), cap)
+    if kind == "combine" and not isinstance(node, Criterion):
+        return say(f"sentences.step_{node.combine}", language)
+    return say(f"ledger.step_{kind}", language)

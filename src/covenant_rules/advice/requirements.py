@@ -1,0 +1,227 @@
+"""What a unit must report for more points in one criterion: the search for advice, within that criterion."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from fractions import Fraction
+from functools import cached_property
+from itertools import pairwise
+from operator import itemgetter
+
+from attrs import frozen
+
+from covenant_rules.advice.rescoring import Bench, Frame
+from covenant_rules.advice.search import Lever, gain_together, levers_of
+from covenant_rules.compiled.covenant import Covenant, Criterion
+from covenant_rules.formula import tree
+from covenant_rules.formula.quantity import Unit
+from covenant_rules.formula.tree import symbols
+from covenant_rules.scoring.compiled import Compiled, compile_covenant
+from covenant_rules.scoring.evaluation import Evaluation, Formulas
+from covenant_rules.scoring.evidence import UnitEvidence
+from covenant_rules.text.memo import once_per_value
+
+JUDGEMENT = "core.graded"
+# Each value that is tried takes an aggregate anew, and every unit has an account.
+MOST_COMPARED = 200
+
+
+@frozen
+class Requirement:
+    """The *values* of measures that together give a criterion more *points*, in one period or in the year.
+
+    Attributes:
+        is_rounded_up: whether rounding adds to what the values earn.
+        has_alternative: whether other figures could give the points too.
+    """
+
+    values: Mapping[str, Fraction]
+    points: Fraction
+    period: str | None
+    is_rounded_up: bool = False
+    has_alternative: bool = False
+
+
+def period_points(criterion: Criterion, evidence: UnitEvidence) -> dict[str | None, Fraction]:
+    """Return the points of *criterion* in each period in which they are known."""
+    search = _searches(evidence.covenant, frozenset(evidence.report.stated))[criterion.id]
+    return search.period_points(evidence)
+
+
+def requirement_of(criterion: Criterion, evidence: UnitEvidence) -> Requirement | None:
+    """Return what gives *criterion* its standard points, or else the most that was found; None for nothing definite.
+
+    Of several periods it is about the worst.
+    """
+    search = _searches(evidence.covenant, frozenset(evidence.report.stated))[criterion.id]
+    periods = search.short_periods(evidence)
+    if not periods:
+        return None
+    bench = Bench.of(search.frame(periods[0]), evidence)
+    levers = [lever for lever in levers_of(bench) if search.may_move(lever)]
+    moved = _best_change(bench, levers, criterion.points)
+    if moved is None and len(levers) > 1:
+        levers.sort(key=search.position_of)
+        moved = gain_together(bench, levers)
+    if moved is None or not _gains_overall(bench, moved):
+        return None
+    values = {name: moved.changes[name] for name in bench.measures if name in moved.changes}
+    has_alternative = len(values) == 1 and _has_alternative(bench, levers, moved, criterion)
+    is_rounded_up = _is_rounded_up(moved, criterion)
+    return Requirement(values, moved.points, periods[0], is_rounded_up, has_alternative)
+
+
+def _has_alternative(
+    bench: Bench, levers: Sequence[Lever], moved: Bench, criterion: Criterion
+) -> bool:
+    """Say whether a figure that is not *moved* earns as much, or may stand in for one that is, in the same line."""
+    changed = {name.partition("@")[0] for name in moved.changes}
+    lines = [line for line in criterion.lines if changed.intersection(line.measures)]
+    partners = {measure for line in lines for measure in line.measures}
+    for lever in levers:
+        if lever.measure not in moved.changes:
+            most = lever.most()
+            is_partner = lever.measure.partition("@")[0] in partners
+            if most >= moved.points or (is_partner and most > bench.points):
+                return True
+    # These are never tried, so nothing is claimed against them.
+    return any(bench.moves_others(name) and not bench.is_given(name) for name in bench.measures)
+
+
+def _is_rounded_up(bench: Bench, criterion: Criterion) -> bool:
+    """Say whether rounding raises the points of *criterion*, or of one of its award lines."""
+    steps = bench.frame.compiled.formula.steps
+    ways = [("line", line.id) for line in criterion.lines if line.effect == "award"]
+    for way in (*ways, ("node", criterion.id)):
+        for before, step in pairwise(steps.get(way, ())):
+            places = [bench.frame.places.get(end.points) for end in (before, step)]
+            exact, rounded = (None if place is None else bench.numbers[place] for place in places)
+            if (
+                step.kind == "rounding"
+                and exact
+                and rounded
+                and Fraction(*rounded) > Fraction(*exact)
+            ):
+                return True
+    return False
+
+
+def _best_change(bench: Bench, levers: Sequence[Lever], standard: Fraction) -> Bench | None:
+    """Return the bench after the one change that comes nearest to the *standard*."""
+    changes = []
+    for lever in levers:
+        most = lever.most()
+        if most <= bench.points:
+            continue
+        aim = min(most, standard)
+        value = lever.first(lambda roots: roots[0] >= aim)  # noqa: B023  (called at once)
+        if value is not None and not lever.is_at_far_end(value):
+            # Where a number and an answer would both do, the answer may be a fact about the unit.
+            is_answer = lever.quantity.unit is Unit.YES_NO
+            changes.append(((-aim, is_answer, abs(value - lever.value)), lever.measure, value))
+    if not changes:
+        return None
+    _, measure, value = min(changes, key=itemgetter(0))
+    return bench.moved(measure, value)
+
+
+def _gains_overall(bench: Bench, moved: Bench) -> bool:
+    """Say whether the criterion gains more than others lose that rest on the same figures."""
+    place = bench.frame.calculation.results[len(bench.frame.roots)]
+    before = bench.numbers[place]
+    after = moved.numbers[place]
+    return before is None or after is None or Fraction(*after) > Fraction(*before)
+
+
+class _CriterionSearch:
+    """What the search within one criterion needs, shared by all units that signed the covenant."""
+
+    def __init__(self, compiled: Compiled, criterion: Criterion) -> None:
+        self._compiled = compiled
+        self._criterion = criterion
+        self._periods = compiled.formula.periods
+        self._frames: dict[str | None, Frame] = {}
+
+    def may_move(self, lever: Lever) -> bool:
+        """Say whether the account may name the figure of *lever*."""
+        if lever.measure.partition("@")[0] in self._judged:
+            return False
+        units = lever.bench.evidence.bloc.registrations
+        return not lever.dependents.aggregates or len(units) <= MOST_COMPARED
+
+    def position_of(self, lever: Lever) -> int:
+        """Return where a figure stands in the evidence of the lines; rules name a result before its base."""
+        sources = (
+            source.node for line in self._criterion.lines for source in line.sources.values()
+        )
+        names = [symbol.name for symbol in symbols(*sources)]
+        measure = lever.measure.partition("@")[0]
+        return names.index(measure) if measure in names else len(names)
+
+    def short_periods(self, evidence: UnitEvidence) -> list[str | None]:
+        """Return the periods in which the unit's figures give less than the standard, the worst first."""
+        if self._measures <= self._judged:
+            return []
+        derived = evidence.participation.derived
+        periods = [period for period in self._periods if self._criterion in derived.get(period, ())]
+        if len(self._periods) == 1:
+            return periods
+        points = self.period_points(evidence)
+        short = [
+            period
+            for period in periods
+            if period in points and points[period] < self._criterion.points
+        ]
+        return sorted(short, key=points.__getitem__)
+
+    def period_points(self, evidence: UnitEvidence) -> dict[str | None, Fraction]:
+        """Return the points of each period in which they are known."""
+        numbers = Evaluation(self._points, evidence).numbers(slice(None))
+        known = zip(self._periods, numbers, strict=True)
+        return {period: Fraction(*number) for period, number in known if number}
+
+    def frame(self, period: str | None) -> Frame:
+        """Return the frame of the criterion's points in *period*."""
+        if period not in self._frames:
+            nodes = self._periods[period].nodes
+            points = nodes[self._criterion.id].points
+            with_sharing = tree.add(points, *(nodes[other].points for other in self._sharing))
+            # The search stops wherever a comparison turns, so it stops where the standard is reached.
+            is_full = tree.at_least(points, tree.constant(self._criterion.points))
+            lines = list(self._criterion.lines)
+            self._frames[period] = Frame(self._compiled, lines, [points], [with_sharing, is_full])
+        return self._frames[period]
+
+    @cached_property
+    def _points(self) -> Formulas:
+        return Formulas(sheet.nodes[self._criterion.id].points for sheet in self._periods.values())
+
+    @cached_property
+    def _measures(self) -> set[str]:
+        return {key[-1] for line in self._criterion.lines for _, key in line.roles}
+
+    @cached_property
+    def _sharing(self) -> list[str]:
+        """The other criteria that rest on one of its measures."""
+        return [
+            other.id
+            for other in self._compiled.covenant.criteria
+            if other is not self._criterion
+            if any(self._measures.intersection(line.measures) for line in other.lines)
+        ]
+
+    @cached_property
+    def _judged(self) -> set[str]:
+        """The measures that are somebody's judgement; "must reach the full points" would tell nothing."""
+        lines = (line for line in self._criterion.lines if line.rule.id == JUDGEMENT)
+        marks = {symbol.name for symbol in symbols(*(line.formula for line in lines))}
+        return marks | self._compiled.covenant.jurors.keys()
+
+
+@once_per_value
+def _searches(covenant: Covenant, stated: frozenset[str]) -> Mapping[str, _CriterionSearch]:
+    compiled = compile_covenant(covenant, stated)
+    return {
+        criterion.id: _CriterionSearch(compiled, criterion)
+        for criterion in compiled.covenant.criteria
+    }

@@ -1,0 +1,425 @@
+"""One unit's formulas, ready to be computed again with another value of a reported figure."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from copy import copy
+from fractions import Fraction
+from functools import cached_property
+from itertools import combinations
+from math import lcm
+from typing import Any
+
+from attrs import evolve, frozen
+
+from covenant_rules.advice.given_figures import restrictions_of
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.covenant import Covenant, Effect, Line, measures_behind
+from covenant_rules.compiled.roster import roster_of
+from covenant_rules.compiled.switches import Role, in_period, role_of
+from covenant_rules.formula import rationals
+from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.formula.ranges import range_of_operator
+from covenant_rules.formula.rationals import Pair
+from covenant_rules.formula.table import Table
+from covenant_rules.formula.tree import CONDITIONS, Apply, Calculation, Node, Op, Symbol, symbols
+from covenant_rules.scoring.compiled import Compiled
+from covenant_rules.scoring.evaluation import Formulas
+from covenant_rules.scoring.evidence import (
+    NOT_POSITIVE,
+    UnitEvidence,
+    aggregate_with,
+    evidence_of,
+    value_of,
+)
+from covenant_rules.scoring.value_checks import ValueCheck, checks_of
+from covenant_rules.text.memo import once_per_value
+
+Numbers = list[Pair | None]
+# The place of a node, and the place or the number at which the formula turns or jumps when the node passes it.
+Turn = tuple[int, int | Pair]
+
+_DECIDING = (Op.AT_LEAST, Op.MORE, Op.EQUAL, Op.TABLE)
+_COMPARING = (Op.AT_LEAST, Op.MORE, Op.EQUAL, Op.MINIMUM, Op.MAXIMUM)
+
+
+@frozen(eq=False)
+class Dependents:
+    """All that depends on one measure, by its places in the calculation of a frame.
+
+    Attributes:
+        calculation: the steps that must be computed again.
+        aggregates: the place, the kind and the measure of each aggregate of the bloc.
+        conditions: the places of the comparisons and tables, and of the measure itself if it is an answer.
+        grain: the distance between the values that a report may give, or None for any value.
+        merit: the place of the points that must rise, if the measure is also a whole.
+    """
+
+    place: int
+    calculation: Calculation
+    aggregates: Sequence[tuple[int, str, str]]
+    checks: Sequence[tuple[int, ValueCheck]]
+    turns: Sequence[Turn]
+    conditions: Sequence[int]
+    quantity: Quantity
+    grain: Fraction | None
+    merit: int | None
+
+    @property
+    def has_stepped_sums(self) -> bool:
+        """Whether a value computed from the measure must keep a step, which refuses values between allowed ones."""
+        return any(check.step and place != self.place for place, check in self.checks)
+
+
+class Frame:
+    """The *roots* that advice is about, points first, with the checks of reports; shared by all units.
+
+    *lines* are those that the roots rest on, and *more* are further nodes whose numbers are wanted.
+    """
+
+    def __init__(
+        self,
+        compiled: Compiled,
+        lines: Sequence[Line],
+        roots: Sequence[Node],
+        more: Sequence[Node] = (),
+    ) -> None:
+        self.compiled = compiled
+        self.covenant = compiled.covenant
+        self.restrictions = restrictions_of(lines, self.covenant)
+        self.measures = list(dict.fromkeys(self._measures_under(roots[0])))
+        checks_by_measure = _checks_by_measure(self.covenant, compiled)
+        self._checks = {name: checks_by_measure.get(name, ()) for name in self.measures}
+        self._merits = {}
+        for name in self.measures:
+            measure, _, period = name.partition("@")
+            if measure in self.restrictions.merits:
+                self._merits[name] = in_period(self.restrictions.merits[measure], period or None)
+        figures = [Symbol(name, self.quantity(name)) for name in self.measures]
+        checked = [check.node for checks in self._checks.values() for check in checks]
+        self.formulas = Formulas([*roots, *more, *checked, *self._merits.values(), *figures])
+        self.calculation = self.formulas.calculation
+        self.roots = self.calculation.results[: len(roots)]
+        self.places = {node: place for place, node in enumerate(self.calculation.nodes)}
+        self._dependents: dict[str, Dependents] = {}
+
+    def quantity(self, name: str) -> Quantity:
+        """Return the quantity of a measure, of whatever period."""
+        return self.covenant.measures[name.partition("@")[0]].quantity
+
+    def _measures_under(self, root: Node) -> Iterator[str]:
+        for symbol in symbols(root):
+            role, key = role_of(symbol.name)
+            if role in (None, Role.BLOC):
+                names = measures_behind(key[-1], self.covenant)
+                yield from (
+                    figure for figure in names if figure.partition("@")[0] in self.covenant.measures
+                )
+
+    def dependents(self, name: str) -> Dependents:
+        """Return all that depends on one of `measures`."""
+        if name not in self._dependents:
+            self._dependents[name] = self._find_dependents(name)
+        return self._dependents[name]
+
+    def _find_dependents(self, name: str) -> Dependents:
+        quantity = self.quantity(name)
+        own = self.places[Symbol(name, quantity)]
+        aggregates = self._aggregates.get(name, [])
+        moving = {own, *(place for place, _, _ in aggregates)}
+        waiting = list(moving)
+        while waiting:
+            users = self._users[waiting.pop()] - moving
+            moving |= users
+            waiting += users
+        places = sorted(moving & self._steps.keys())
+        checks = [(self.places[check.node], check) for check in self._checks[name]]
+        turns = [turn for place in places for turn in self._turns_at(place, moving)]
+        for place, check in checks:
+            turns += [(place, limit) for limit in (check.low, check.high) if limit]
+        steps = [check.quantity.step for place, check in checks if place == own]
+        nodes = self.calculation.nodes
+        conditions = [place for place in places if getattr(nodes[place], "op", None) in _DECIDING]
+        if quantity.unit is Unit.YES_NO:
+            conditions.append(own)
+        return Dependents(
+            place=own,
+            calculation=evolve(self.calculation, steps=[self._steps[place] for place in places]),
+            aggregates=aggregates,
+            checks=checks,
+            turns=list(dict.fromkeys(turns)),
+            conditions=conditions,
+            quantity=quantity,
+            grain=_common_grain(quantity, steps),
+            merit=self.places[self._merits[name]] if name in self._merits else None,
+        )
+
+    @cached_property
+    def _steps(self) -> Mapping[int, Any]:
+        return {step[0]: step for step in self.calculation.steps}
+
+    @cached_property
+    def _users(self) -> Mapping[int, set[int]]:
+        users = defaultdict(set)
+        for place, arguments in self.calculation.arguments.items():
+            for argument in arguments:
+                users[argument].add(place)
+        return users
+
+    @cached_property
+    def _aggregates(self) -> Mapping[str, list[tuple[int, str, str]]]:
+        aggregates = defaultdict(list)
+        for place, name in self.calculation.symbols:
+            role, key = role_of(name)
+            if role is Role.BLOC:
+                for measure in measures_behind(key[1], self.covenant):
+                    aggregates[measure].append((place, key[0], key[1]))
+        return aggregates
+
+    def _turns_at(self, place: int, moving: set[int]) -> Iterator[Turn]:
+        node = self.calculation.nodes[place]
+        assert isinstance(node, Apply)
+        arguments = self.calculation.arguments[place]
+        if node.op in _COMPARING:
+            yield from (pair for pair in combinations(arguments, 2) if moving.intersection(pair))
+        elif node.op is Op.STEPS:
+            yield arguments[0], arguments[1]
+        elif isinstance(node.data, Table):
+            for row in node.data.rows:
+                for argument, band in zip(arguments, row.bands, strict=True):
+                    if argument in moving:
+                        yield from ((argument, end.as_integer_ratio()) for end in band.limits)
+        tested = {Op.WHEN: arguments[:1], Op.RATIO: arguments[1:2]}.get(node.op, ())
+        if node.op in (Op.ALL, Op.ANY, Op.NOT):
+            tested = arguments
+        for argument in moving.intersection(tested):
+            if getattr(self.calculation.nodes[argument], "op", None) not in CONDITIONS:
+                yield argument, rationals.ZERO
+
+
+@once_per_value
+def _checks_by_measure(_: Covenant, compiled: Compiled) -> Mapping[str, Sequence[ValueCheck]]:
+    """Return the checks that each measure has a part in. A veto is one: no advice may bring it about."""
+    covenant = compiled.covenant
+    vetoes = [
+        ValueCheck(Effect.VETO, line, node, NOT_POSITIVE, None, rationals.ZERO, None)
+        for line, node in compiled.formula.vetoes.items()
+    ]
+    checks = defaultdict(list)
+    for check in (*checks_of(covenant)[0], *vetoes):
+        names = (role_of(symbol.name)[1][-1] for symbol in symbols(check.node))
+        for measure in {behind for name in names for behind in measures_behind(name, covenant)}:
+            checks[measure].append(check)
+    return checks
+
+
+def _common_grain(quantity: Quantity, steps: Sequence[Fraction | None]) -> Fraction | None:
+    """Return the distance between the values that keep the decimals of *quantity* and all steps."""
+    grains = {step for step in (quantity.step, *steps) if step is not None}
+    if quantity.decimals is not None:
+        grains.add(Fraction(1, 10**quantity.decimals))
+    if not grains:
+        return None
+    common = lcm(*(grain.denominator for grain in grains))
+    return Fraction(lcm(*(int(grain * common) for grain in grains)), common)
+
+
+@frozen(eq=False)
+class Bench:
+    """The *numbers* of a frame for one unit after some *changes* of its report, and those as *reported*."""
+
+    frame: Frame
+    evidence: UnitEvidence
+    reported: Numbers
+    numbers: Numbers
+    changes: Mapping[str, Fraction]
+
+    @classmethod
+    def of(cls, frame: Frame, evidence: UnitEvidence) -> Bench:
+        """Return the bench of a unit as it reported."""
+        numbers, _ = frame.formulas.compute(evidence)
+        if None in numbers:
+            # Nobody need report a measure that has only one value, such as the base of an index.
+            for place, _name in frame.calculation.symbols:
+                symbol = frame.calculation.nodes[place]
+                only = symbol.quantity.range.exact if isinstance(symbol, Symbol) else None
+                if numbers[place] is None and only is not None:
+                    numbers[place] = only.as_integer_ratio()
+            frame.calculation.run(numbers, has_gaps=True)
+        return cls(frame, evidence, numbers, numbers, {})
+
+    @property
+    def measures(self) -> list[str]:
+        """The measures of the frame that the unit itself reported, and nobody rejected."""
+        report = self.evidence.report
+        return [
+            name
+            for name in self.frame.measures
+            if name in report.values and name not in report.invalid
+            if name not in self.evidence.linked
+        ]
+
+    @property
+    def is_known(self) -> bool:
+        """Whether every root has a value; none is searched for while evidence is missing."""
+        return all(self.numbers[place] for place in self.frame.roots)
+
+    @property
+    def roots(self) -> list[Fraction]:
+        """The values of the roots, which must be known."""
+        return [Fraction(*number) for place in self.frame.roots if (number := self.numbers[place])]
+
+    @cached_property
+    def points(self) -> Fraction:
+        """The value of the first root, which must be known."""
+        number = self.numbers[self.frame.roots[0]]
+        assert number is not None
+        return Fraction(*number)
+
+    @property
+    def is_accepted(self) -> bool:
+        """Whether the changed report has known roots, and fails no check that the real one passed."""
+        changed = map(self.frame.dependents, self.changes)
+        return self.is_known and not any(
+            self.refusals(measure, self.numbers) for measure in changed
+        )
+
+    def refusals(self, dependents: Dependents, numbers: Numbers) -> set[int]:
+        """Return the places of the checks of one measure that *numbers* fail and the real report passed."""
+        places = set()
+        for place, check in dependents.checks:
+            number = numbers[place]
+            if number is not None and check.refuses(number):
+                before = self.reported[place]
+                if before is None or not check.refuses(before) or _is_worse(number, before, check):
+                    places.add(place)
+        return places
+
+    def is_given(self, name: str) -> bool:
+        """Say whether a measure is a plan, a whole or the like, which the unit does not choose."""
+        return name.partition("@")[0] in self.frame.restrictions.fixed
+
+    def is_stated(self, name: str) -> bool:
+        """Say whether points that the report states rest on a measure too."""
+        stated = {mark.partition("@")[0] for mark in self.evidence.report.stated}
+        if not stated:
+            return False
+        return any(
+            name.partition("@")[0] in line.measures
+            for content in self.frame.covenant.contents
+            for criterion in content.criteria
+            if content.id in stated or criterion.id in stated
+            for line in criterion.lines
+        )
+
+    def moves_others(self, name: str) -> bool:
+        """Say whether a measure changes the figures of other units, and not just the aggregates over them."""
+        bloc = self.evidence.bloc
+        is_predecessor = self.evidence.registration.unit in roster_of(bloc).successors
+        return is_predecessor or name.partition("@")[0] in _compared_twice(bloc.covenant)
+
+    def moved(self, name: str, value: Fraction) -> Bench:
+        """Return the bench after one more change."""
+        numbers = list(self.numbers)
+        self.recompute(numbers, name, value.as_integer_ratio())
+        return evolve(self, numbers=numbers, changes={**self.changes, name: value})
+
+    def without(self, names: Iterable[str]) -> Numbers:
+        """Return `numbers` with None for some measures, and for all that cannot be known without them."""
+        numbers = list(self.numbers)
+        every = [self.frame.dependents(name) for name in names]
+        for dependents in every:
+            numbers[dependents.place] = None
+            for place, _, _ in dependents.aggregates:
+                numbers[place] = None
+            for step in dependents.calculation.steps:
+                numbers[step[0]] = None
+        calculation = every[0].calculation if len(every) == 1 else self.frame.calculation
+        calculation.run(numbers, has_gaps=True)
+        return numbers
+
+    def may_exceed(self, points: Fraction, names: Iterable[str]) -> bool:
+        """Say whether the range of the points reaches above *points* when some measures are left open."""
+        numbers = self.without(names)
+        calculation = self.frame.calculation
+        ranges: dict[int, Interval] = {}
+
+        def range_at(place: int) -> Interval:
+            number = numbers[place]
+            return ranges[place] if number is None else Interval.point(Fraction(*number))
+
+        for place, arguments in calculation.open_under(self.frame.roots[:1], numbers):
+            node = calculation.nodes[place]
+            if isinstance(node, Symbol):
+                ranges[place] = node.quantity.range
+            elif isinstance(node, Apply) and len(arguments) == len(node.args):
+                ranges[place] = range_of_operator(
+                    node, [range_at(argument) for argument in arguments]
+                )
+            else:  # a choice that is made
+                ranges[place] = range_at(arguments[0])
+        most = range_at(self.frame.roots[0]).high
+        return most is None or most > points
+
+    def recompute(self, numbers: Numbers, name: str, value: Pair) -> None:
+        """Put another *value* of a measure into a copy of `numbers`, and all that follows from it."""
+        dependents = self.frame.dependents(name)
+        numbers[dependents.place] = value
+        if dependents.aggregates:
+            own = copy(self.evidence)
+            own.figures = {**own.figures, **self.changes, name: Fraction(*value)}
+            for place, aggregate, measure in dependents.aggregates:
+                if self.evidence.is_compared(measure):
+                    exact = aggregate_with(
+                        aggregate, value_of(measure, own), self._others(measure)
+                    ).exact
+                    numbers[place] = None if exact is None else exact.as_integer_ratio()
+        # An aggregate may come to depend on a unit that has not reported.
+        has_gaps = self._has_gaps or bool(dependents.aggregates)
+        if has_gaps:
+            for place, *_ in dependents.calculation.steps:
+                numbers[place] = None
+        dependents.calculation.run(numbers, has_gaps=has_gaps)
+
+    @cached_property
+    def _has_gaps(self) -> bool:
+        return None in self.reported
+
+    def _others(self, measure: str) -> Iterator[Interval]:
+        every = self.evidence.every
+        registration = self.evidence.registration
+        values = _compared_values(every.bloc, every.stage, every.bloc_of(registration), measure)
+        return (value for unit, value in values.items() if unit != registration.unit)
+
+
+def _is_worse(number: Pair, before: Pair, check: ValueCheck) -> bool:
+    """Say whether a value that was doubted already moves further from its limits."""
+    if check.high is not None and Fraction(*number) > Fraction(*check.high):
+        return Fraction(*number) > Fraction(*before)
+    return Fraction(*number) < Fraction(*before)
+
+
+@once_per_value
+def _compared_values(
+    bloc: Bloc, stage: str, name: str | None, measure: str
+) -> Mapping[str, Interval]:
+    """Return the value of each unit of the bloc *name* that counts in the aggregates of *measure*."""
+    every = evidence_of(bloc, stage)
+    units = {unit: every.of(unit) for unit in every.members.get(name, ())}
+    return {unit: value_of(measure, one) for unit, one in units.items() if one.is_compared(measure)}
+
+
+def aggregated_measures(nodes: Iterable[Node]) -> set[str]:
+    """Return the measures, reported or computed, of which *nodes* take an aggregate over the bloc."""
+    roles = (role_of(symbol.name) for symbol in symbols(*nodes))
+    return {key[1] for role, key in roles if role is Role.BLOC}
+
+
+@once_per_value
+def _compared_twice(covenant: Covenant) -> set[str]:
+    """Return the measures behind an aggregate of figures that are themselves computed from an aggregate."""
+    outer = aggregated_measures(line.formula for line in covenant.lines) & covenant.computed.keys()
+    inner = aggregated_measures(covenant.computed[name].source.node for name in outer)
+    return {measure for name in inner for measure in measures_behind(name, covenant)}

@@ -1,0 +1,304 @@
+"""The search behind all advice: the nearest value of a reported figure at which something holds.
+
+No formula is rearranged. Values are tried in the covenant's own formulas, first the ends of the figure's range and
+the edges at which a comparison turns, and then between those by bisection. So all that is found has been scored.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from fractions import Fraction
+from functools import cached_property
+from itertools import pairwise
+from math import ceil, floor, gcd
+from typing import NamedTuple
+
+from covenant_rules.advice.rescoring import Bench
+from covenant_rules.formula.quantity import IN_WORDS, Unit
+from covenant_rules.formula.rationals import Pair
+
+FINEST = Fraction(1, 100)  # the grain of a figure that may have any decimals
+FAR = 10**6  # times its own size is how far a figure without a limit is moved
+LARGEST_AIM = 100  # a limit up to this, such as 100 % or 12 months, is one that a unit can reach
+INTERPOLATIONS = 3  # find the edge of a straight line; any other edge is bisected
+MOST_BOUNDS = 80  # that the search for several changes together works out
+
+Holds = Callable[[Sequence[Fraction]], bool]
+
+
+class _Trial(NamedTuple):
+    """The roots at one value, or None where a report with it is refused; its turns and conditions."""
+
+    roots: tuple[Fraction, ...] | None
+    is_advisable: bool
+    distances: Sequence[float]
+    conditions: Sequence[Pair | None]
+    refusals: set[int]
+
+
+class Lever:
+    """One measure of a bench. Its values are counted in grains from zero; such a count is a position."""
+
+    def __init__(self, bench: Bench, measure: str) -> None:
+        self.bench = bench
+        self.measure = measure
+        self.dependents = bench.frame.dependents(measure)
+        self.quantity = self.dependents.quantity
+        self.value = bench.evidence.report.values[measure]
+        self._grain = self.dependents.grain or FINEST
+        self._below = floor(self.value / self._grain)
+        self._above = ceil(self.value / self._grain)
+        limits = self.quantity.range
+        far = FAR * (abs(self._above) + 1)
+        self._lowest = -far if limits.low is None else ceil(limits.low / self._grain)
+        self._highest = far if limits.high is None else floor(limits.high / self._grain)
+        restrictions = bench.frame.restrictions
+        bare = measure.partition("@")[0]
+        self._may_fall = bare not in restrictions.never_lower
+        self._may_rise = bare not in restrictions.never_higher
+        self._numbers = list(bench.numbers)
+        self._trials: dict[int, _Trial] = {}
+
+    def after(self, value: Fraction) -> tuple[Fraction, ...]:
+        """Return the roots at a *value* that the search gave."""
+        roots = self._trial(int(value / self._grain)).roots
+        assert roots is not None
+        return roots
+
+    def first(self, holds: Holds, *, above: Fraction | None = None) -> Fraction | None:
+        """Return the nearest value found at which the roots are as *holds* wants, of those *above* a limit if given."""
+
+        def is_enough(position: int) -> bool:
+            trial = self._trial(position)
+            if above is not None and position * self._grain <= above:
+                return False
+            return trial.is_advisable and trial.roots is not None and holds(trial.roots)
+
+        positions = [_first_along(way, is_enough) for way in self._ways()]
+        values = [position * self._grain for position in positions if position is not None]
+        return min(values, key=lambda value: abs(value - self.value), default=None)
+
+    def most(self, *, advisable: bool = True) -> Fraction:
+        """Return the most points found, the present ones included, at *advisable* values or at any."""
+        trials = map(self._trial, self._stops)
+        found = [
+            trial.roots[0]
+            for trial in trials
+            if trial.roots and (trial.is_advisable or not advisable)
+        ]
+        return max([self.bench.points, *found])
+
+    def ends_that_lose_nothing(self) -> list[Fraction]:
+        """Return the lowest and the highest value that a report may give without losing points."""
+        now = self.bench.points
+        trials = {stop: self._trial(stop).roots for stop in self._stops}
+        stops = [stop for stop, roots in trials.items() if roots and roots[0] >= now]
+        ends = {stop * self._grain for stop in (*stops[:1], *stops[-1:])}
+        return sorted(ends - {self.value})
+
+    def is_at_far_end(self, value: Fraction) -> bool:
+        """Say whether *value* is only the limit that keeps a figure finite, which no unit aims at."""
+        if self.quantity.unit in IN_WORDS and self.quantity.unit is not Unit.DATE:
+            return False
+        is_end = value / self._grain in (self._lowest, self._highest)
+        return is_end and abs(value) > LARGEST_AIM
+
+    @property
+    def has_limits(self) -> bool:
+        """Whether the measure has a smallest step, and an end on both sides."""
+        limits = self.quantity.range
+        return None not in (self.dependents.grain, limits.low, limits.high)
+
+    def try_every_value(self, most: int) -> bool:
+        """Stop at every value from now on, if there are at *most* so many, and say whether there are."""
+        if not self.has_limits or self._highest - self._lowest >= most:
+            return False
+        self._stops = list(range(self._lowest, self._highest + 1))
+        return True
+
+    def edges(self) -> list[Fraction]:
+        """Return the values, nearest first, at which a condition changes or a check is met; then the ends."""
+        positions = []
+        for way in self._ways():
+            trials = [self._trial(stop) for stop in way]
+            positions += [
+                stop
+                for stop, (before, trial) in zip(way[1:], pairwise(trials), strict=True)
+                if trial.is_advisable
+                if trial.conditions != before.conditions or before.refusals - trial.refusals
+            ]
+        positions.sort(key=lambda position: abs(position - self._below))
+        # In a sum that must be small or large, no single term passes an edge.
+        positions += [
+            end
+            for end in (self._lowest, self._highest)
+            if end not in positions and self._trial(end).is_advisable
+        ]
+        values = (position * self._grain for position in positions)
+        return [value for value in values if value != self.value and not self.is_at_far_end(value)]
+
+    def _ways(self) -> tuple[list[int], list[int]]:
+        """Return the stops upwards and downwards, each from the reported value."""
+        upwards = [self._below, *(stop for stop in self._stops if stop > self._below)]
+        downwards = [self._above, *(stop for stop in reversed(self._stops) if stop < self._above)]
+        return upwards, downwards
+
+    @cached_property
+    def _stops(self) -> list[int]:
+        """The positions of the ends, of the reported value, and on both sides of each edge."""
+        stops = {self._lowest, self._highest}
+        stops |= {
+            stop for stop in (self._below, self._above) if self._lowest <= stop <= self._highest
+        }
+        # Inner comparisons come first, and cut an outer one into stretches on which it mostly runs one way.
+        for turn in range(len(self.dependents.turns)):
+            for low, high in pairwise(sorted(stops)):
+                if high - low > 1:
+                    stops.update(self._edges_between(turn, low, high))
+        return sorted(stops)
+
+    def _edges_between(self, turn: int, low: int, end: int) -> Iterator[int]:
+        """Yield the neighbouring positions from *low* to *end* at which a turn is passed."""
+        while end - low > 1:
+            at_low = self._trial(low).distances[turn]
+            at_high = self._trial(end).distances[turn]
+            if _sign(at_low) == _sign(at_high):
+                return
+            high = end
+            tries = 0
+            while high - low > 1:
+                middle = (low + high) // 2
+                if tries < INTERPOLATIONS:
+                    middle = low + round((high - low) * at_low / (at_low - at_high))
+                    middle = min(max(middle, low + 1), high - 1)
+                tries += 1
+                distance = self._trial(middle).distances[turn]
+                if _sign(distance) == _sign(at_low):
+                    low = middle
+                    at_low = distance
+                else:
+                    high = middle
+                    at_high = distance
+            yield from (low, high)
+            low = high
+
+    def _trial(self, position: int) -> _Trial:
+        if position not in self._trials:
+            self._trials[position] = self._try(position)
+        return self._trials[position]
+
+    def _try(self, position: int) -> _Trial:
+        bench = self.bench
+        numbers = self._numbers
+        top = position * self._grain.numerator
+        divisor = gcd(top, self._grain.denominator)
+        bench.recompute(numbers, self.measure, (top // divisor, self._grain.denominator // divisor))
+        distances = [
+            _distance(numbers[place], numbers[other] if isinstance(other, int) else other)
+            for place, other in self.dependents.turns
+        ]
+        known = [number for place in bench.frame.roots if (number := numbers[place])]
+        refusals = bench.refusals(self.dependents, numbers)
+        roots = None
+        if len(known) == len(bench.frame.roots) and not refusals:
+            roots = tuple([Fraction(*number) for number in known])
+        is_advisable = self._may_rise if position > self._below else self._may_fall
+        merit = self.dependents.merit
+        if merit is not None and _distance(numbers[merit], bench.numbers[merit]) <= 0:
+            is_advisable = False
+        conditions = [numbers[place] for place in self.dependents.conditions]
+        return _Trial(roots, is_advisable, distances, conditions, refusals)
+
+
+def levers_of(bench: Bench) -> Iterator[Lever]:
+    """Yield a lever for each measure that the unit may be advised to change."""
+    for name in bench.measures:
+        if bench.is_known and not (
+            bench.is_given(name) or bench.is_stated(name) or bench.moves_others(name)
+        ):
+            yield Lever(bench, name)
+
+
+def _first_along(stops: Sequence[int], is_enough: Callable[[int], bool]) -> int | None:
+    """Return the first position that is enough on the way from the first of *stops* through the others."""
+    for start, stop in pairwise(stops):
+        if not is_enough(stop):
+            continue
+        lacking = start
+        enough = stop
+        # Mostly the stop itself is the answer, so its neighbour is tried first.
+        middle = stop - _sign(stop - start)
+        while abs(enough - lacking) > 1:
+            if is_enough(middle):
+                enough = middle
+            else:
+                lacking = middle
+            middle = (lacking + enough) // 2
+        return enough
+    return None
+
+
+def _distance(number: Pair | None, other: Pair | None) -> float:
+    """Return the difference of two numbers, 0 if one is unknown. Its sign is exact, and its size guides guesses."""
+    if number is None or other is None:
+        return 0
+    return (number[0] * other[1] - other[0] * number[1]) / (number[1] * other[1])
+
+
+def _sign(number: float) -> int:
+    return (number > 0) - (number < 0)
+
+
+def gain_together(bench: Bench, levers: Sequence[Lever]) -> Bench | None:
+    """Return the bench after changes of several measures that earn more together, as in a checklist.
+
+    One measure after the other is kept or set to an edge, as long as the range of the points, with the remaining
+    measures left open, still reaches above the points as they are.
+    """
+    now = bench.points
+    as_reported = {lever.measure: lever for lever in levers}
+    budget = MOST_BOUNDS
+
+    def search(trial: Bench, remaining: Sequence[str]) -> Bench | None:
+        nonlocal budget
+        if trial.is_accepted and trial.points > now:
+            return trial
+        if not remaining or budget <= 0:
+            return None
+        budget -= 1
+        if not trial.may_exceed(now, remaining):
+            return None
+        name, *others = remaining
+        result = search(trial, others)
+        if result is not None:
+            return result
+        lever = Lever(trial, name) if trial.changes else as_reported[name]
+        results = (search(trial.moved(name, value), others) for value in lever.edges())
+        return next(filter(None, results), None)
+
+    # What comes first is kept if possible: answers, which may be facts about the unit, then the later figures.
+    answers = [lever.measure for lever in levers if lever.quantity.unit is Unit.YES_NO]
+    amounts = [lever.measure for lever in reversed(levers) if lever.measure not in answers]
+    # A part comes before its wholes, which may have to follow it.
+    parts = [pair.part for pair in bench.frame.covenant.parts]
+    amounts.sort(key=lambda name: -parts.count(name.partition("@")[0]))
+    found = search(bench, [*answers, *amounts])
+    if found is None:
+        return None
+    for name in list(found.changes):
+        found = _no_further_than_needed(bench, found, name)
+    return found
+
+
+def _no_further_than_needed(bench: Bench, found: Bench, name: str) -> Bench:
+    """Return *found* with one measure at the nearest value that keeps its points; an edge may lie far beyond."""
+    others = bench
+    for other, value in found.changes.items():
+        if other != name:
+            others = others.moved(other, value)
+    lever = Lever(others, name)
+    nearest = lever.first(lambda roots: roots[0] >= found.points)
+    if nearest is None or nearest == lever.value:
+        return found
+    nearer = others.moved(name, nearest)
+    return nearer if nearer.is_accepted else found

@@ -1,0 +1,193 @@
+"""Numbers as they are printed: decimals, never fractions."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from fractions import Fraction
+
+from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.quantity import BARE, IN_WORDS, Quantity, Unit
+from covenant_rules.formula.rounding import RoundingMode, round_exact
+from covenant_rules.formula.table import Band
+from covenant_rules.model.terms import Rounding
+from covenant_rules.text.language import (
+    Language,
+    decimal_places,
+    key_for_count,
+    number_text,
+    say,
+    spoken_text,
+)
+
+MIN_DECIMALS = 2
+MAX_DECIMALS = 15
+THOUSAND = 1000
+MINUS = "\N{MINUS SIGN}"
+
+
+def printed_points(points: Interval, rounding: Rounding) -> Interval:
+    """Return points at the decimals of the covenant, two at least; a range only ever widens."""
+    decimals = max(rounding.decimals, MIN_DECIMALS)
+    value = points.exact
+    if value is not None:
+        if 10**decimals % value.denominator == 0:
+            return points
+        return Interval.point(round_exact(value, decimals, rounding.mode))
+    low = None if points.low is None else round_exact(points.low, decimals, RoundingMode.FLOOR)
+    high = None if points.high is None else round_exact(points.high, decimals, RoundingMode.CEILING)
+    return Interval(low, high)
+
+
+def format_points(
+    points: Interval | Fraction, language: Language, decimals: int = 0, *, signed: bool = False
+) -> str:
+    """Return printed points padded to *decimals*, or the two ends of their range."""
+    if isinstance(points, Fraction):
+        sign = MINUS if points < 0 else "+" if signed and points else ""
+        return sign + number_text(as_decimal(abs(points)), language, decimals)
+    if points.exact is not None:
+        return format_points(points.exact, language, decimals, signed=signed)
+    ends = (points.low, points.high)
+    return "–".join("…" if end is None else format_points(end, language) for end in ends)
+
+
+def as_decimal(value: Fraction) -> Fraction:
+    """Return *value* itself where a decimal writes it, else rounded."""
+    return value if decimal_places(value) is not None else rounded_beside(value, Fraction(0))
+
+
+def rounded_beside(value: Fraction, *limits: Fraction) -> Fraction:
+    """Round to two decimals, or to as many as it takes to stay on the same side of each limit.
+
+    >>> float(rounded_beside(Fraction(299_999, 3000), Fraction(100)))
+    99.9997
+    """
+    for decimals in range(MIN_DECIMALS, MAX_DECIMALS + 1):
+        rounded = round_exact(value, decimals, RoundingMode.HALF_UP)
+        if rounded == value or all((rounded - limit) * (value - limit) > 0 for limit in limits):
+            break
+    return rounded
+
+
+def format_number(value: Fraction, language: Language, *, exactly: bool = False) -> str:
+    """Return a figure with its thousands grouped; one that no decimal writes is rounded, or *exactly* a fraction.
+
+    >>> format_number(Fraction("20802.5"), "vi"), format_number(Fraction(10, 3), "vi", exactly=True)
+    ('20.802,5', '10/3')
+    """
+    if value.denominator == 1 and 0 <= value.numerator < THOUSAND:  # as most numbers are
+        return str(value.numerator)
+    if exactly and decimal_places(value) is None:
+        return "/".join(
+            format_number(Fraction(part), language) for part in value.as_integer_ratio()
+        )
+    whole, point, decimals = number_text(as_decimal(abs(value)), "en").partition(".")
+    text = f"{MINUS if value < 0 else ''}{int(whole):,}{point}{decimals}"
+    return text.translate(str.maketrans(",.", ".,")) if language == "vi" else text
+
+
+def format_figure(
+    value: Fraction, quantity: Quantity, language: Language, *, exactly: bool = False
+) -> str:
+    """Return a figure with its unit; what a count counts is left to its title."""
+    if quantity.unit in IN_WORDS and value.denominator == 1:
+        return quantity.format(value, language)
+    number = format_number(value, language, exactly=exactly)
+    if quantity.unit in (*BARE, Unit.COUNT):
+        return number
+    return say(key_for_count(f"amounts.{quantity.unit}", value), language, number)
+
+
+def format_band(band: Band, quantity: Quantity, language: Language) -> str:
+    """Return a band in words, or "" if it has no limit. Levels and answers are listed by name.
+
+    >>> format_band(Band(Fraction(65), Fraction(80), with_high=False), Quantity("points"), "vi")
+    'từ 65 đến dưới 80 điểm'
+    """
+    if not band.limits:
+        return ""
+    if is_named(quantity):
+        answers = map(Fraction, range(len(quantity.names) or 2))
+        names = [quantity.format(answer, language) for answer in answers if band.holds(answer)]
+        return say("amounts.or", language).join(names)
+    band = _as_offices_write(band, quantity)
+    ends = [format_figure(end, quantity, language, exactly=True) for end in band.limits]
+    day = "_day" if quantity.unit is Unit.DATE else ""
+    if band.low is None or band.high is None:
+        return say(f"amounts.{_open_band_key(band)}{day}", language, *ends)
+    if band.low == band.high:
+        return ends[0]
+    if quantity.unit not in (Unit.PERCENT, *IN_WORDS):
+        ends[0] = format_number(band.low, language, exactly=True)
+    start = "from" if band.with_low else "above"
+    end = "to" if band.with_high else "below"
+    return say(f"amounts.{start}_{end}{day}", language, *ends)
+
+
+def is_named(quantity: Quantity) -> bool:
+    """Return whether every value of *quantity* has a name; a mean of levels has values between them."""
+    has_names = bool(quantity.names) or quantity.unit is Unit.YES_NO
+    return has_names and quantity.grain == 1
+
+
+def _as_offices_write(band: Band, quantity: Quantity) -> Band:
+    """Return "100 %" for "100 % or more" where there is no more, and "1 or more" for "more than 0" of a count."""
+    if quantity.unit in (Unit.POINTS, *IN_WORDS):
+        return band
+    if band == Band(low=quantity.high) or band == Band(high=quantity.low):
+        return Band(band.limits[0], band.limits[0])
+    if quantity.grain == 1 and band == Band(Fraction(0), with_low=False):
+        return Band(Fraction(1))
+    if (
+        quantity.grain == 1
+        and quantity.low == 0
+        and band == Band(high=Fraction(1), with_high=False)
+    ):
+        return Band(quantity.low, quantity.low)
+    return band
+
+
+def _open_band_key(band: Band) -> str:
+    if band.low is not None:
+        return "from" if band.with_low else "above"
+    return "to" if band.with_high else "below"
+
+
+def format_share(part: Fraction, whole: Fraction, language: Language) -> str:
+    """Return *part* in per cent of *whole*; only all is 100%, and only nothing 0%."""
+    share = rounded_beside(100 * part / whole, Fraction(0), Fraction(100))
+    return say("sentences.percent", language, format_number(share, language))
+
+
+def percentages(shares: Sequence[Fraction]) -> list[Fraction]:
+    """Round the shares of a whole so that they add up to 100, and none that occurs is printed as 0.
+
+    >>> [float(percent) for percent in percentages([Fraction(1, 3)] * 3)]
+    [33.4, 33.3, 33.3]
+    """
+    scale = 1000
+    while any(0 < share * scale < 1 for share in shares):
+        scale *= 10
+    counts = [int(share * scale) for share in shares]
+    by_remainder = sorted(range(len(shares)), key=lambda at: counts[at] - shares[at] * scale)
+    for position in by_remainder[: round(sum(shares) * scale) - sum(counts)]:
+        counts[position] += 1
+    return [Fraction(100 * count, scale) for count in counts]
+
+
+def points_number(value: Fraction, language: Language) -> str:
+    """Return *value* as it is read aloud, with a true minus sign."""
+    return spoken_text(value, language).replace("-", MINUS)
+
+
+def points_text(points: Interval, language: Language, *, signed: bool = False) -> str:
+    """Return points for a reader; *signed* puts a plus or minus before them, apart."""
+    if points.exact is None:
+        ends = (points.low, points.high)
+        return "–".join("…" if end is None else points_number(end, language) for end in ends)
+    if not signed:
+        return points_number(points.exact, language)
+    sign = MINUS if points.exact < 0 else "+"
+    shown = spoken_text(abs(points.exact), language)
+    about = "≈ " if shown.startswith("≈") else ""
+    return f"{about}{sign} {shown.removeprefix('≈ ')}"

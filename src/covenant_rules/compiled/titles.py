@@ -1,0 +1,128 @@
+"""What people call the things that files and results name by id."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+
+from covenant_rules.compiled.bloc import FACTS
+from covenant_rules.compiled.covenant import Covenant, Criterion
+from covenant_rules.text.language import Language, Text, say, word
+
+# As `import` spells the letters of a list, since ids have no accents.
+_LETTERS = {"dd": "đ", "DD": "Đ", "ee": "ê", "oo": "ô", "ow": "ơ", "uw": "ư"}
+_ROMAN = re.compile(r"\b[ivx]+\b")
+_POINTS = re.compile(r"(?i)\b(trừ|cộng|thưởng)\b.{0,20}?\d ?điểm|^điểm (trừ|cộng|thưởng) được")
+_WORD = re.compile(r"[a-z]{3}|[a-z]{2}[-_][a-z]")
+
+
+def printed_number(node: str) -> str:
+    """Return an id that numbers its row; nothing for one that is a name in a file.
+
+    >>> [printed_number(node) for node in ("A.I.2.dd", "iii", "muc-1", "y-te-xa")]
+    ['A.I.2.đ', 'iii', '', '']
+    """
+    if _WORD.search(_ROMAN.sub("", node)):
+        return ""
+    return ".".join(_LETTERS.get(part, part) for part in node.split("."))
+
+
+def content_number(covenant: Covenant, content: str) -> str:
+    """Return the number of a content: its own, or else its position, unless another content has that."""
+    ids: list[str] = [other.id for other in covenant.contents]
+    criteria = covenant.contents[ids.index(content)].criteria
+    # `import` wraps a section without rows in a content, and its one criterion keeps the number.
+    if len(criteria) == 1 and content == f"muc-{criteria[0].id}":
+        return printed_number(criteria[0].id) or str(ids.index(content) + 1)
+    position = str(ids.index(content) + 1)
+    return content if printed_number(content) or position in ids else position
+
+
+def bare_title(title: str) -> str:
+    """Return a title without the punctuation around it in the cell of an office's table."""
+    title = title.removeprefix("- ").removeprefix("+ ")
+    return title if title.endswith("...") else title.rstrip(" .:;,") or title
+
+
+def states_points(title: str) -> bool:
+    """Say whether a title is a scoring rule, such as "mỗi báo cáo chậm trừ 2 điểm"."""
+    return bool(_POINTS.search(title))
+
+
+def numbered(node: str, title: Text) -> Text:
+    """Return a title after its number, if it has one."""
+    number = printed_number(node)
+    prefix = f"{number}. " if number else ""
+    return Text.each(lambda language: prefix + bare_title(title.in_(language)))
+
+
+def measure_title(covenant: Covenant, name: str) -> Text:
+    """Return the title of a measure, with that of its period."""
+    key, _, period = name.partition("@")
+    measure = covenant.measures.get(key) or covenant.computed.get(key) or FACTS.get(key)
+    return with_period(covenant, Text.same(key) if measure is None else measure.title, period)
+
+
+def with_period(covenant: Covenant, title: Text, period: str) -> Text:
+    """Return *title*, followed by that of *period* where one is named."""
+    if not period:
+        return title
+    titles = {str(known.id): known.title for known in covenant.periods}
+    return Text.same("{} ({})").filled(title, titles.get(period, period))
+
+
+def item_title(covenants: Iterable[Covenant], name: str) -> Text:
+    """Return the title of a content, criterion, line or measure in the first of *covenants* that has it."""
+    key, _, period = name.partition("@")
+    for covenant in covenants:
+        title = _title_in(covenant, key)
+        if title is not None:
+            return with_period(covenant, title, period)
+    return Text.same(name)
+
+
+def _title_in(covenant: Covenant, key: str) -> Text | None:
+    if key in covenant.nodes:
+        return numbered(key, covenant.nodes[key].title)
+    for criterion in covenant.criteria:
+        if any(item.id == key for item in (*criterion.items, *criterion.lines)):
+            title = numbered(criterion.id, criterion.title)
+            return Text.same("{} ({})").filled(title, line_title(covenant, key))
+    if key in covenant.measures or key in covenant.computed:
+        return measure_title(covenant, key)
+    return next((period.title for period in covenant.periods if period.id == key), None)
+
+
+def line_title(covenant: Covenant, name: str) -> Text:
+    """Return what sets a line apart within its criterion: its own title, or its position and effect."""
+    for criterion in covenant.criteria:
+        for items in (criterion.lines, criterion.items):
+            for position, item in enumerate(items, 1):
+                if item.id != name:
+                    continue
+                if item.title != criterion.title:
+                    return item.title
+                return word(f"sentences.line_{item.effect}").filled(position)
+    return Text.same(name)
+
+
+def line_titles(covenant: Covenant, ids: Iterable[str]) -> Text:
+    """Return the titles of lines, or of the slots that stand for them."""
+    titles = {criterion.id: criterion.title for criterion in covenant.criteria}
+    titles |= {line.id: line.title for line in covenant.lines}
+    for criterion in covenant.criteria:
+        for line in criterion.lines:
+            # The title of the criterion would blame figures that the veto does not look at.
+            if line.effect == "veto" and line.title == criterion.title and line.measures:
+                figures = (measure_title(covenant, measure) for measure in line.measures)
+                titles[line.id] = Text.joined("”, “", figures)
+    quoted = (Text.same("“{}”").filled(titles.get(name, name)) for name in ids)
+    return Text.joined(", ", dict.fromkeys(quoted))
+
+
+def wording_text(criterion: Criterion, language: Language) -> list[str]:
+    """Return the office's own words for the rule of *criterion*, and any caution about them."""
+    texts = [say("papers.wording", language, criterion.wording)] if criterion.wording else []
+    if criterion.caution is not None:
+        texts.append(criterion.caution.in_(language))
+    return texts

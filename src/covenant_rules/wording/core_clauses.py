@@ -1,0 +1,274 @@
+"""The clauses of each rule of `core.py`, from which its words and its working are printed.
+
+A function has the name and the parameters of its rule. A test compares the two at the edges of their figures.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from fractions import Fraction
+
+from attrs import evolve
+
+from covenant_rules.formula import tree
+from covenant_rules.formula.table import Table
+from covenant_rules.formula.tree import ONE, ZERO, Apply, Constant, Node, Op
+from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.wording.clauses import (
+    NOTHING,
+    Amount,
+    Case,
+    Cases,
+    Clause,
+    Each,
+    Limit,
+    first_of,
+    limited,
+    quotient,
+    table_cases,
+)
+from covenant_rules.wording.conditions import NEVER, PERCENT, Condition, Side, compared, joined
+
+TWO = tree.constant(2)
+ALL = Constant(Fraction(100), PERCENT)
+
+
+def _times(points: Node, factor: Node) -> Node:
+    return Apply(Op.MULTIPLY, (points, factor))
+
+
+def _minus(value: Node, other: Node) -> Node:
+    return value if other == ZERO else Apply(Op.SUBTRACT, (value, other))
+
+
+def _can_be(figure: Node, side: Side, limit: Node) -> bool:
+    return compared(figure, side, limit) != NEVER
+
+
+def _meets(actual: Node, target: Node, better: str) -> Condition:
+    return compared(actual, Side.FROM if better == "higher" else Side.TO, target)
+
+
+def _share(points: Node, actual: Node, base: Node) -> Clause:
+    """Return *points* × *actual* / *base*, never below zero."""
+    share = Amount(_times(points, quotient(actual, base)))
+    return Limit(share, least=ZERO) if _can_be(actual, Side.BELOW, ZERO) else share
+
+
+def _either(condition: Condition, then: Node, otherwise: Clause) -> Clause:
+    return first_of([Case(condition, Amount(then))], otherwise)
+
+
+def _full(points: Node) -> Clause:
+    return Amount(points)
+
+
+def _proportional(actual: Node, target: Node, exceed: str, points: Node) -> Clause:
+    share = _share(points, actual, target)
+    if exceed == "continue":
+        return share
+    return _either(_meets(actual, target, "higher"), points, share)
+
+
+def _achievement(actual: Node, target: Node, points: Node) -> Clause:
+    clause = _proportional(actual, target, "stop", points)
+    if not _can_be(actual, Side.BELOW, ZERO):
+        return clause  # it meets a target of zero anyway
+    return _either(compared(target, Side.TO, ZERO), points, clause)
+
+
+def _reduction(actual: Node, target: Node, points: Node) -> Clause:
+    share = Amount(_times(points, _minus(TWO, quotient(actual, target))))
+    return _either(_meets(actual, target, "lower"), points, limited(share, least=ZERO))
+
+
+def _scaled(actual: Node, worst: Node, best: Node, points: Node) -> Clause:
+    if not isinstance(worst, Constant) or not isinstance(best, Constant):
+        share = tree.ratio(_minus(actual, worst), _minus(best, worst), ZERO)
+        return Limit(Amount(_times(points, share)), ZERO, points)
+    if worst == best:
+        return NOTHING
+    if best.value > worst.value:
+        share = quotient(_minus(actual, worst), _minus(best, worst))
+        at_best = _meets(actual, best, "higher")
+        above_worst = compared(actual, Side.ABOVE, worst)
+    else:
+        share = quotient(_minus(worst, actual), _minus(worst, best))
+        at_best = _meets(actual, best, "lower")
+        above_worst = compared(actual, Side.BELOW, worst)
+    cases = [Case(at_best, Amount(points)), Case(above_worst, Amount(_times(points, share)))]
+    return first_of(cases, NOTHING)
+
+
+def _target_met(actual: Node, target: Node, better: str, points: Node) -> Clause:
+    return _either(_meets(actual, target, better), points, NOTHING)
+
+
+def _towards_target(actual: Node, target: Node, better: str, points: Node) -> Clause:
+    if _can_be(target, Side.BELOW, ZERO):
+        miss = _minus(target, actual) if better == "higher" else _minus(actual, target)
+        size = tree.maximum(target, tree.subtract(ZERO, target))
+        missed = limited(Amount(_times(points, _minus(ONE, quotient(miss, size)))), least=ZERO)
+    elif better == "higher":
+        missed = _share(points, actual, target)
+    else:
+        missed = Limit(Amount(_times(points, _minus(TWO, quotient(actual, target)))), least=ZERO)
+    cases = [Case(_meets(actual, target, better), Amount(points))]
+    if better == "lower" or _can_be(actual, Side.BELOW, ZERO):
+        cases.append(Case(compared(target, Side.EQUAL, ZERO), NOTHING))
+    return first_of(cases, missed)
+
+
+def _against_leader(
+    actual: Node, target: Node, best_rate: Node, best_result: Node, points: Node
+) -> Clause:
+    half = tree.apply(Op.DIVIDE, points, TWO)
+    rate = _times(quotient(actual, target), ALL)
+    excess = _times(half, quotient(_minus(rate, ALL), _minus(best_rate, ALL)))
+    has_no_target = compared(target, Side.TO, ZERO)
+    nobody_has_a_result = joined([has_no_target, compared(best_result, Side.TO, ZERO)], is_all=True)
+    cases = [
+        Case(nobody_has_a_result, NOTHING),
+        Case(has_no_target, limited(_share(points, actual, best_result), most=points)),
+        Case(compared(actual, Side.BELOW, target), _share(half, actual, target)),
+        Case(compared(best_rate, Side.TO, ALL), Amount(half)),
+    ]
+    return first_of(cases, Limit(Amount(Apply(Op.ADD, (half, excess))), most=points))
+
+
+def _banded(value: Node, table: Table) -> Clause:
+    return table_cases(table, [value])
+
+
+def _banded_share(value: Node, table: Table, target: Node) -> Clause:
+    def share_of_band(band: Clause) -> Clause:
+        assert isinstance(band, Amount)
+        assert isinstance(band.formula, Constant)
+        points = band.formula
+        if points == ZERO:
+            return NOTHING
+        share = Amount(_times(points, quotient(value, target)))
+        if points.value < 0:
+            return limited(share, points, ZERO)
+        return limited(share, ZERO, points)
+
+    bands = table_cases(table, [value])
+    if not isinstance(bands, Cases):
+        return share_of_band(bands)
+    cases = tuple(Case(case.condition, share_of_band(case.clause)) for case in bands.cases)
+    return evolve(bands, cases=cases)
+
+
+def _per_case(count: Node, each: Node) -> Clause:
+    return Each(count, each)
+
+
+def _per_day(days: Node, each: Node) -> Clause:
+    return Each(days, each)
+
+
+def _if_any(count: Node, lose: Node) -> Clause:
+    return _either(compared(count, Side.ABOVE, ZERO), lose, NOTHING)
+
+
+def _none_allowed(count: Node, points: Node) -> Clause:
+    return _either(compared(count, Side.EQUAL, ZERO), points, NOTHING)
+
+
+def _declining(count: Node, each: Node, points: Node) -> Clause:
+    most = points if _can_be(count, Side.BELOW, ZERO) else None
+    return Limit(Each(count, each, base=points, is_taken=True), ZERO, most)
+
+
+def _stepped(value: Node, over: Node, first: Node, step: Node, each: Node) -> Clause:
+    steps = Each(value, each, step, over, first, is_whole=True)
+    if first == ZERO:
+        return steps
+    return first_of([Case(compared(value, Side.ABOVE, over), steps)], NOTHING)
+
+
+def _base_and_steps(  # noqa: PLR0913, PLR0917  (the parameters of its rule)
+    value: Node,
+    base: Node,
+    threshold: Node,
+    step: Node,
+    each: Node,
+    most: Node,
+    better: str,
+    steps_of: str,
+) -> Clause:
+    steps = _exceed_points(value, threshold, step, each, better, steps_of)
+    return Limit(evolve(steps, base=base), most=most)
+
+
+def _exceed_points(
+    actual: Node, target: Node, per: Node, each: Node, better: str, steps_of: str
+) -> Each:
+    is_downwards = better == "lower"
+    return Each(actual, each, per, target, is_downwards=is_downwards, is_whole=steps_of == "whole")
+
+
+def _exceed_relative(
+    actual: Node, target: Node, per: Node, each: Node, better: str, steps_of: str
+) -> Clause:
+    return evolve(_exceed_points(actual, target, per, each, better, steps_of), is_relative=True)
+
+
+def _grid(row: Node, column: Node, table: Table) -> Clause:
+    return table_cases(table, [row, column])
+
+
+def _yes_no(met: Node, yes: Node, no: Node) -> Clause:
+    return _either(compared(met, Side.ABOVE, ZERO), yes, Amount(no))
+
+
+def _levels(level: Node, levels: Table) -> Clause:
+    return table_cases(levels, [level])
+
+
+def _decision(rows: Table, /, **values: Node) -> Clause:
+    return table_cases(rows, [values[column] for column in rows.columns])
+
+
+def _graded(given: Node, step: Node, points: Node) -> Clause:  # noqa: ARG001  (a report is held to the step)
+    return Limit(Amount(given), most=points)
+
+
+def _percent_deduction(count: Node, each: Node, points: Node) -> Clause:
+    return Limit(Each(count, each, base=points, is_taken=True, is_of_base=True), least=ZERO)
+
+
+def _percentage(value: Node, points: Node) -> Clause:
+    return Amount(_times(points, quotient(value, ALL)))
+
+
+CORE_CLAUSES: Mapping[str, Callable[..., Clause]] = FrozenDict(
+    {
+        "core.achievement": _achievement,
+        "core.against_leader": _against_leader,
+        "core.banded": _banded,
+        "core.banded_share": _banded_share,
+        "core.base_and_steps": _base_and_steps,
+        "core.decision": _decision,
+        "core.declining": _declining,
+        "core.exceed_points": _exceed_points,
+        "core.exceed_relative": _exceed_relative,
+        "core.full": _full,
+        "core.graded": _graded,
+        "core.grid": _grid,
+        "core.if_any": _if_any,
+        "core.levels": _levels,
+        "core.none_allowed": _none_allowed,
+        "core.per_case": _per_case,
+        "core.per_day": _per_day,
+        "core.percent_deduction": _percent_deduction,
+        "core.percentage": _percentage,
+        "core.proportional": _proportional,
+        "core.reduction": _reduction,
+        "core.scaled": _scaled,
+        "core.stepped": _stepped,
+        "core.target_met": _target_met,
+        "core.towards_target": _towards_target,
+        "core.yes_no": _yes_no,
+    }
+)

@@ -1,0 +1,86 @@
+"""The words of one applied rule with the names of its figures, and how each computed figure comes about."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from fractions import Fraction
+from string import Formatter
+
+from covenant_rules.compiled.covenant import Covenant, Line, Source
+from covenant_rules.compiled.printed_numbers import format_figure
+from covenant_rules.compiled.titles import bare_title
+from covenant_rules.formula.quantity import ANY, Quantity
+from covenant_rules.formula.tree import Apply, Constant, Node, Symbol
+from covenant_rules.text.language import Language, say
+from covenant_rules.wording.clause_words import ClauseWords
+from covenant_rules.wording.figure_names import FigureNames, computed_under
+from covenant_rules.wording.line_clauses import NO_TARGETS, LineClause, Targets, clause_in
+
+
+def words_for(
+    line: Line,
+    rule: LineClause,
+    covenant: Covenant,
+    language: Language,
+    gives: Quantity | None = None,
+) -> ClauseWords:
+    """Return the printer for the clauses of *line*, which knows what *covenant* calls their figures."""
+    names = FigureNames(covenant, language)
+    by_symbol = {symbol: names.name(source) for symbol, source in rule.figures.items()}
+    return ClauseWords(rule, by_symbol, line.effect, language, gives)
+
+
+def figure_texts(
+    sources: Iterable[Source], covenant: Covenant, language: Language
+) -> Iterator[str]:
+    """Yield how each computed measure among and behind *sources* comes about."""
+    for figure in computed_under(sources, covenant):
+        name = f"“{bare_title(figure.title.in_(language))}”"
+        line = figure.application
+        if line is None:
+            making = FigureNames(covenant, language).making(figure.source)
+            yield say("clauses.figure_is", language, name, making)
+        elif terms := terms_text(line, open_settings(line, covenant, language), language):
+            yield f"{name}: {terms}"
+        else:
+            rule = clause_in(covenant, line)
+            words = words_for(line, rule, covenant, language, figure.source.quantity)
+            text = words.text()
+            if rule.subject is not None:
+                name = say("clauses.figure_by", language, name, words.names[rule.subject])
+            yield words.with_letters(f"{name}: {text}")
+
+
+def open_settings(
+    line: Line, covenant: Covenant, language: Language, targets: Targets = NO_TARGETS
+) -> dict[str, Fraction | str]:
+    """Return the registered value, or else the name, of each setting that the covenant does not fix."""
+    names = FigureNames(covenant, language)
+    settings: dict[str, Fraction | str] = {}
+    for name, bound in line.bound.items():
+        if (line.id, name) in targets:
+            settings[name] = targets[line.id, name]
+        elif isinstance(bound, Symbol | Apply):
+            settings[name] = names.name(Source(bound, ANY))
+    return settings
+
+
+def terms_text(line: Line, settings: Mapping[str, Fraction | str], language: Language) -> str:
+    """Return how *line* scores in the words of its rule's author; "" if there are none, or a setting is open.
+
+    *settings* has the value or the name of those that the covenant does not fix.
+    """
+    if line.rule.terms is None:
+        return ""
+    terms = line.rule.terms.in_(language)
+    texts = {}
+    for setting in line.rule.settings:
+        bound: Fraction | Node | object = settings.get(setting.name, line.bound.get(setting.name))
+        value = bound.value if isinstance(bound, Constant) else bound
+        if isinstance(value, Fraction):
+            quantity = line.sources.get(setting.like or "", setting).quantity
+            texts[setting.name] = format_figure(value, quantity, language)
+        elif isinstance(value, str):
+            texts[setting.name] = value
+    named = {name for _, name, _, _ in Formatter().parse(terms) if name}
+    return terms.format_map(texts) if named <= texts.keys() else ""

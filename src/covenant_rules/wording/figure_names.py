@@ -1,0 +1,185 @@
+"""What the words of a rule call a figure: a measure by its title, and any other by how it is made."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from fractions import Fraction
+from functools import partial
+
+from attrs import frozen
+
+from covenant_rules.compiled.covenant import Computed, Covenant, Making, Source
+from covenant_rules.compiled.printed_numbers import MINUS, format_figure, format_number
+from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiled.titles import bare_title, measure_title
+from covenant_rules.formula.ranges import range_of
+from covenant_rules.formula.tree import Node, Symbol
+from covenant_rules.formula.words import describe
+from covenant_rules.rules.indicators import OF_THE_LEADER
+from covenant_rules.text.language import Language, say, words
+from covenant_rules.text.memo import once_per_value
+from covenant_rules.wording.arithmetic import TIMES, listed
+from covenant_rules.wording.conditions import PERCENT
+
+UNNAMED = "figure/"  # before the number of a figure that only a comparison with the bloc has
+_LISTS = {"least": "lowest_of", "greatest": "highest_of"}
+
+
+@frozen
+class FigureNames:
+    """Names the figures of a covenant; *in_full* adds what decides rare cases, such as 0 of 0."""
+
+    covenant: Covenant
+    language: Language
+    in_full: bool = True
+
+    def title(self, source: Source) -> str:
+        """Return the title that the covenant gave to a figure, or "" if it has none."""
+        node = source.node
+        if isinstance(node, Symbol) and role_of(node.name)[0] is None:
+            return bare_title(measure_title(self.covenant, node.name).in_(self.language))
+        computed = computed_figure(self.covenant, source)
+        if computed is not None:
+            return bare_title(computed.title.in_(self.language))
+        return ""
+
+    def name(self, source: Source) -> str:
+        """Return a figure as it stands in a sentence."""
+        title = self.title(source)
+        return f"“{title}”" if title else self.making(source)
+
+    def making(self, source: Source) -> str:
+        """Return how a figure is made of others."""
+        if isinstance(source.node, Symbol):
+            return self._of_symbol(source.node)
+        if source.making is None:  # a release that did not keep it loaded this covenant
+            return describe(source.node, self.language, partial(measure_title, self.covenant))
+        making = source.making
+        names = [self._inner_name(part, making) for part in making.parts]
+        if making.kind == "ratio":
+            return self._ratio(making, names)
+        if making.kind == "days" and sorted(making.numbers) == [-1, 1]:
+            later_first = names if making.numbers[0] > 0 else names[::-1]
+            return self._say("days_late", *later_first)
+        if making.kind == "sum" and min(making.numbers) < 0:
+            return self._say("difference", self.weighted(names, making.numbers))
+        if making.kind in ("sum", "days"):
+            return self._say(making.kind, self.weighted(names, making.numbers))
+        if making.kind.startswith("jury_"):
+            return self._jury(source, making.kind, names)
+        return self._say(_LISTS.get(making.kind, making.kind), listed(names, self.language))
+
+    def kind(self, source: Source) -> str:
+        """Return what a figure without a title is, such as a mean, for a sentence that lists its parts."""
+        making = source.making
+        if making is None:
+            return self._say("result")
+        if making.kind == "sum" and set(making.numbers) == {1}:
+            return say("sentences.sum", self.language)
+        if making.kind in ("sum", "days") or making.kind.startswith("jury_"):
+            return self.making(source)
+        key = f"made_{making.kind}"
+        return self._say(key if key in words("clauses") else "result")
+
+    def _say(self, key: str, *values: object) -> str:
+        return say(f"clauses.{key}", self.language, *values)
+
+    def _inner_name(self, part: Source, around: Making) -> str:
+        """Return the name of a part; a list inside another is set off, or its end could not be seen."""
+        is_list = part.making is not None and part.making.kind != "ratio" and not self.title(part)
+        if is_list and around.kind != "ratio":
+            return f"‹{self.name(part)}›"
+        return self.name(part)
+
+    def _of_symbol(self, symbol: Symbol) -> str:
+        role, key = role_of(symbol.name)
+        if role is Role.TARGET:
+            return say("ledger.target", self.language)
+        title = bare_title(measure_title(self.covenant, key[-1]).in_(self.language))
+        name = f"“{title}”"
+        if role is not Role.BLOC:
+            return name
+        computed = self.covenant.computed.get(key[-1])
+        making = computed.source.making if computed and computed.id.startswith(UNNAMED) else None
+        if making is not None and making.kind in OF_THE_LEADER:
+            return self._say(making.kind)
+        if computed is not None and making is not None:
+            name = self.making(computed.source)
+        name = self._say("bloc_in", bloc_name(symbol, self.language), name)
+        return self._say(key[0], name) if self.in_full and key[0].startswith("rank") else name
+
+    def _ratio(self, making: Making, names: list[str]) -> str:
+        text = self._say("ratio", *names)
+        can_be_zero = range_of(making.parts[1].node).contains(Fraction(0))
+        if not (self.in_full and making.numbers and can_be_zero):
+            return text
+        return self._say("if_zero", text, format_figure(making.numbers[0], PERCENT, self.language))
+
+    def weighted(self, names: list[str], weights: Iterable[Fraction]) -> str:
+        """Return the sum of *names*, each times its weight."""
+        text = ""
+        for name, weight in zip(names, weights, strict=True):
+            factor = format_number(abs(weight), self.language, exactly=True)
+            term = name if abs(weight) == 1 else f"{factor} {TIMES} {name}"
+            text += f" {MINUS if weight < 0 else '+'} {term}"
+        return text.removeprefix(" +").strip()
+
+    def _jury(self, source: Source, kind: str, names: list[str]) -> str:
+        name = say(f"standings.{kind}", self.language)
+        if not self.in_full:
+            return name
+        marks = listed(names, self.language)
+        if kind.endswith("without_extremes"):
+            marks = self._say("jury_untrimmed", marks)
+        lowest = format_figure(source.quantity.low or Fraction(0), source.quantity, self.language)
+        return self._say("jury", name, marks, lowest)
+
+
+def bloc_name(figure: Node | None, language: Language) -> str:
+    """Return what a figure of the bloc is called, such as its mean; "" for another figure."""
+    if not isinstance(figure, Symbol):
+        return ""
+    role, key = role_of(figure.name)
+    return say(f"clauses.bloc_{key[0]}", language) if role is Role.BLOC else ""
+
+
+def computed_figure(covenant: Covenant, source: Source) -> Computed | None:
+    """Return the computed measure of *covenant* that *source* is, if it is one."""
+    if not covenant.computed:
+        return None
+    return _computed_by_node(covenant).get(source.clamped)
+
+
+@once_per_value
+def _computed_by_node(covenant: Covenant) -> Mapping[Node, Computed]:
+    named = [figure for figure in covenant.computed.values() if not figure.id.startswith(UNNAMED)]
+    return {figure.source.clamped: figure for figure in reversed(named)}
+
+
+def computed_under(sources: Iterable[Source], covenant: Covenant) -> Iterator[Computed]:
+    """Yield the computed measures among *sources*, each before those that it is made of."""
+    waiting = list(sources)
+    seen = set()
+    while waiting:
+        source = waiting.pop(0)
+        if source in seen:
+            continue
+        seen.add(source)
+        figure = computed_figure(covenant, source)
+        if figure is not None:
+            yield figure
+            source = figure.source
+        if figure is not None and figure.application is not None:
+            waiting += figure.application.sources.values()
+            settings = (
+                node for node in figure.application.bound.values() if isinstance(node, Node)
+            )
+            waiting += (
+                known.source for known in map(_computed_by_node(covenant).get, settings) if known
+            )
+        if source.making is not None:
+            waiting += source.making.parts
+        if isinstance(source.node, Symbol):
+            role, key = role_of(source.node.name)
+            if role is Role.BLOC and key[-1] in covenant.computed:
+                waiting.append(covenant.computed[key[-1]].source)

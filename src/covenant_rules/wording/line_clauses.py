@@ -1,0 +1,169 @@
+"""The clauses of one line of a covenant, over a symbol for each of its figures."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from fractions import Fraction
+from functools import cached_property
+
+from attrs import evolve, frozen
+
+from covenant_rules.compiled.covenant import Covenant, Effect, Line, Source
+from covenant_rules.compiled.switches import role_of
+from covenant_rules.formula import tree
+from covenant_rules.formula.decimals import decimals_of
+from covenant_rules.formula.ranges import range_of
+from covenant_rules.formula.table import Table
+from covenant_rules.formula.tree import ONE, ZERO, Apply, Constant, Node, Op, Symbol, symbols
+from covenant_rules.model.terms import NO_MAXIMUM
+from covenant_rules.rules.rule import POINTS_SETTING, bind
+from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.memo import once_per_value
+from covenant_rules.wording.branches import clause_of_rule, plain
+from covenant_rules.wording.clauses import Cases, Clause, Each, Limit, clauses_in
+from covenant_rules.wording.conditions import Compared, InBand, simple_parts
+from covenant_rules.wording.core_clauses import CORE_CLAUSES
+from covenant_rules.wording.shares import with_shares_named
+
+GRADED = "core.graded"
+Targets = Mapping[tuple[str, str], Fraction]
+NO_TARGETS: Targets = FrozenDict({})
+
+
+@frozen
+class LineClause:
+    """The rule of a line with its settings and its cap; of a veto it is above zero where the line is.
+
+    Attributes:
+        figures: what each symbol of the clause stands for.
+        subject: the one figure that the rule is about, if there is one.
+        is_stated: whether the rule stated the clause itself, so that its numbers have their units.
+    """
+
+    clause: Clause
+    figures: Mapping[Symbol, Source]
+    subject: Symbol | None
+    is_stated: bool
+
+    @cached_property
+    def nodes(self) -> Mapping[Symbol, Node]:
+        """The formula of each figure, as it counts."""
+        return {symbol: source.clamped for symbol, source in self.figures.items()}
+
+    @cached_property
+    def comparisons(self) -> list[InBand | Compared]:
+        """Every comparison of its cases, and that of each figure with the start of its steps."""
+        clauses = [
+            clause.spelt_out() if isinstance(clause, Each) else clause
+            for clause in clauses_in(self.clause)
+        ]
+        cases = (case for clause in clauses if isinstance(clause, Cases) for case in clause.cases)
+        return [part for case in cases for part in simple_parts(case.condition)]
+
+    @cached_property
+    def limits(self) -> tuple[Fraction, ...]:
+        """The numbers that it compares figures with."""
+        bands = (part.band for part in self.comparisons if isinstance(part, InBand))
+        return tuple({limit for band in bands for limit in band.limits})
+
+
+def line_clause(line: Line, targets: Targets = NO_TARGETS, *, is_capped: bool = True) -> LineClause:
+    """Return the clauses of *line*, with those of its *targets* in place that a unit registered.
+
+    Unless it *is_capped*, a capped figure counts in full.
+    """
+    figures: dict[Symbol, Source] = {}
+    evidence = {}
+    for name, source in line.sources.items():
+        evidence[name] = _symbol(name, source if is_capped else _uncapped(source), figures)
+    results = list(figures)
+    settings = _settings(line, targets, figures)
+    state = CORE_CLAUSES.get(line.rule.id)
+    if state is None or (line.effect is Effect.VETO and not _is_table(line)):
+        formula = bind(line.rule, evidence, settings)
+        if line.effect is Effect.VETO:  # it strikes or not, however many points its rule gives
+            formula = tree.when(tree.apply(Op.MORE, formula, ZERO), ONE, ZERO)
+        formula = with_shares_named(plain(formula), figures, is_capped=is_capped)
+        figures = {symbol: figures[symbol] for symbol in symbols(formula)}
+        results = [symbol for symbol in figures if symbol.name not in settings]
+        clause = clause_of_rule(formula)
+        state = None
+    elif line.rule.takes_every_evidence:
+        clause = state(*settings.values(), **evidence)
+    else:
+        clause = state(**evidence, **settings)
+    if line.rule.id == GRADED and line.points == NO_MAXIMUM and isinstance(clause, Limit):
+        clause = clause.clause  # it stands where an office's table has no maximum
+    if line.at_most is not None:
+        clause = _capped(clause, line.at_most)
+    subject = results[0] if len(results) == 1 else None
+    return LineClause(clause, FrozenDict(figures), subject, is_stated=state is not None)
+
+
+def clause_in(covenant: Covenant, line: Line) -> LineClause:
+    """Return the clauses of a line of *covenant*, which are made once for all its units."""
+    made = _made(covenant)
+    # A computed figure may have the id of a line.
+    key = (line.id, line.formula)
+    if key not in made:
+        made[key] = line_clause(line)
+    return made[key]
+
+
+@once_per_value
+def _made(_covenant: Covenant) -> dict[tuple[str, Node], LineClause]:
+    return {}
+
+
+def _symbol(name: str, source: Source, figures: dict[Symbol, Source]) -> Node:
+    """Return the symbol for *source*, and enter it among *figures* unless the same figure is there."""
+    for symbol, known in figures.items():
+        if known == source:
+            return symbol
+    quantity = source.quantity
+    if quantity.decimals is None:  # a sum of counts has no parts of a case either
+        quantity = evolve(quantity, decimals=decimals_of(source.clamped))
+    symbol = Symbol(name, quantity)
+    figures[symbol] = source
+    return symbol
+
+
+def _settings(
+    line: Line, targets: Targets, figures: dict[Symbol, Source]
+) -> dict[str, Node | Table | str]:
+    settings: dict[str, Node | Table | str] = {}
+    for parameter in line.rule.settings:
+        bound = line.bound[parameter.name]
+        quantity = line.sources.get(parameter.like or "", parameter).quantity
+        if isinstance(bound, Symbol) and role_of(bound.name)[1] in targets:
+            bound = Constant(targets[line.id, parameter.name])
+        if isinstance(bound, Constant):
+            bound = Constant(bound.value, quantity)
+        elif isinstance(bound, Symbol):
+            bound = _symbol(parameter.name, Source(bound, bound.quantity), figures)
+        elif isinstance(bound, Node):
+            limits = range_of(bound)
+            quantity = evolve(quantity, low=limits.low, high=limits.high, decimals=None, step=None)
+            bound = _symbol(parameter.name, Source(bound, quantity), figures)
+        settings[parameter.name] = bound
+    if line.rule.takes_points:
+        settings[POINTS_SETTING] = line.bound[POINTS_SETTING]
+    return settings
+
+
+def _uncapped(source: Source) -> Source:
+    if not source.is_capped:
+        return source
+    return evolve(source, quantity=source.quantity.within(None, None))
+
+
+def _is_table(line: Line) -> bool:
+    return isinstance(line.formula, Apply) and line.formula.op is Op.TABLE
+
+
+def _capped(clause: Clause, cap: Fraction) -> Clause:
+    if isinstance(clause, Limit) and clause.most is None:
+        return evolve(clause, most=Constant(cap))
+    if isinstance(clause, Limit) and isinstance(clause.most, Constant):
+        return evolve(clause, most=Constant(min(cap, clause.most.value)))
+    return Limit(clause, most=Constant(cap))

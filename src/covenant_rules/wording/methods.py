@@ -1,0 +1,286 @@
+"""How a criterion is scored, as the covenant to sign, forms and the list of rules print it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from fractions import Fraction
+
+from attrs import frozen
+
+from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Item, Line
+from covenant_rules.compiled.printed_numbers import format_band, format_figure, format_number
+from covenant_rules.compiled.titles import bare_title, line_title
+from covenant_rules.formula.quantity import POINTS, Quantity, Unit
+from covenant_rules.formula.ranges import range_of
+from covenant_rules.formula.table import Band
+from covenant_rules.formula.tree import Constant
+from covenant_rules.model.terms import ALWAYS, NO_MAXIMUM, Combine
+from covenant_rules.text.language import Language, say
+from covenant_rules.wording.arithmetic import listed
+from covenant_rules.wording.clauses import Amount, Limit, points_of
+from covenant_rules.wording.figure_methods import figure_texts, open_settings, terms_text, words_for
+from covenant_rules.wording.figure_names import FigureNames
+from covenant_rules.wording.indicators import TARGET_NAMES
+from covenant_rules.wording.line_clauses import (
+    GRADED,
+    NO_TARGETS,
+    LineClause,
+    Targets,
+    clause_in,
+    line_clause,
+)
+
+MARKERS = ("- ", "+ ", "• ")  # of an item, of a part of a group, and of a part of that
+
+
+@frozen
+class Method:
+    """Words the rules of one criterion of *covenant*, with the *targets* that a unit registered."""
+
+    criterion: Criterion
+    covenant: Covenant
+    language: Language
+    targets: Targets = NO_TARGETS
+
+    def texts(self, without: Iterable[Line] = ()) -> list[str]:
+        """Return a paragraph for each line and group, and for each computed figure; *without* those lines."""
+        left_out = {line.id for line in without}
+        items = [item for item in self.criterion.items if item.id not in left_out]
+        awards = [item for item in items if item.effect is Effect.AWARD]
+        paragraphs = []
+        if len(awards) > 1 and self.criterion.combine is not Combine.SUM:
+            paragraphs += self._group(awards, self.criterion.combine, [], depth=1)
+            items = [item for item in items if item.effect is not Effect.AWARD]
+        last = None
+        for item in items:
+            if isinstance(item, Line) and isinstance(last, Line) and self._continues(item, last):
+                paragraphs[-1] += self._continued(item, last)
+            else:
+                paragraphs += self._item(item, depth=0)
+                last = item
+        sources = (
+            source
+            for line in self.criterion.lines
+            for source in self._clause(line).figures.values()
+        )
+        paragraphs += figure_texts(sources, self.covenant, self.language)
+        return [_capital(text) for text in paragraphs if text]
+
+    def listed(self, without: Iterable[Line] = ()) -> str:
+        """Return the paragraphs as one text; several are a list."""
+        texts = self.texts(without)
+        if len(texts) == 1:
+            return texts[0]
+        return "\n".join(
+            text if text.startswith(MARKERS[1:]) else MARKERS[0] + text for text in texts
+        )
+
+    def limits(self) -> Iterator[str]:
+        """Yield what limits the points of the criterion as a whole."""
+        for name, cap in self.criterion.limits:
+            yield say(f"caps.{name}_told", self.language, self._points(cap))
+
+    def gate(self, line: Line) -> str:
+        """Return the condition under which a bonus, penalty or veto counts; "" if it has none."""
+        if line.only_if is None:
+            return ""
+        if line.only_if == "full":
+            has_penalties = any(other.effect is Effect.PENALTY for other in self.criterion.lines)
+            if has_penalties and line.effect is not Effect.PENALTY:
+                return self._say("only_if_full_after_penalties")
+            return self._say("only_if_full")
+        sibling = next(other for other in self.criterion.lines if other.id == line.only_if)
+        name = f"“{line_title(self.covenant, sibling.id).in_(self.language)}”"
+        if sibling.effect is Effect.PENALTY:
+            return self._say("only_if_penalty", name)
+        return self._say("only_if_award", name, self._points(sibling.points))
+
+    def _say(self, key: str, *values: object) -> str:
+        return say(f"clauses.{key}", self.language, *values)
+
+    def _points(self, points: Fraction) -> str:
+        return format_figure(points, POINTS, self.language, exactly=True)
+
+    def _clause(self, line: Line) -> LineClause:
+        if any(line_id == line.id for line_id, _ in self.targets):
+            return line_clause(line, self.targets)
+        return clause_in(self.covenant, line)
+
+    def _continues(self, line: Line, first: Line) -> bool:
+        """Return whether *line* is about the same figure as *first*, but for a remark at its end."""
+        subject = self._subject(line, in_full=False)
+        is_same = bool(subject) and subject == self._subject(first, in_full=False)
+        return is_same and self._subject(line).startswith(subject)
+
+    def _continued(self, line: Line, first: Line) -> str:
+        text = f". {_capital(self.line_text(line))}"
+        if self._subject(line) == self._subject(first):
+            return text
+        return text + self._subject(line).removeprefix(self._subject(line, in_full=False))
+
+    def _item(self, item: Item, depth: int, *, is_weighted: bool = False) -> list[str]:
+        remarks = []
+        if is_weighted:
+            remarks.append(
+                self._say("weight", format_number(item.weight, self.language, exactly=True))
+            )
+        marker = MARKERS[depth] if depth else ""
+        if isinstance(item, Line):
+            return [marker + _capital(_under(self._subject(item), self.line_text(item, remarks)))]
+        if item.at_most is not None:
+            remarks.insert(0, self._say("most", self._points(item.at_most)))
+        heading, *members = self._group(item.members, item.combine, remarks, depth + 1)
+        return [marker + _capital(heading), *members]
+
+    def _group(
+        self, members: Sequence[Item], combine: Combine, remarks: list[str], depth: int
+    ) -> list[str]:
+        is_weighted = combine is Combine.MEAN and any(member.weight != 1 for member in members)
+        kind = self._say("group_weighted" if is_weighted else f"group_{combine}")
+        heading = self._say(f"group_of_{members[0].effect}", ", ".join([kind, *remarks]))
+        depth = min(depth, len(MARKERS) - 1)
+        parts = (self._item(member, depth, is_weighted=is_weighted) for member in members)
+        return [f"{heading}:", *(text for part in parts for text in part)]
+
+    def _subject(self, line: Line, *, in_full: bool = True) -> str:
+        """Return what *line* is about, if that is one figure and not the title of the criterion."""
+        rule = self._clause(line)
+        if rule.subject is None:
+            return ""
+        names = FigureNames(self.covenant, self.language, in_full)
+        source = rule.figures[rule.subject]
+        subject = names.title(source) or names.name(source)
+        return "" if subject == bare_title(self.criterion.title.in_(self.language)) else subject
+
+    def line_text(self, line: Line, remarks: Sequence[str] = ()) -> str:
+        """Return the rule of *line*, for a place where its subject is named already."""
+        rule = self._clause(line)
+        words = words_for(line, rule, self.covenant, self.language)
+        text = self._terms(line) or self._plain(line, rule) or words.text()
+        remarks = [*self._remarks(line), *remarks]
+        if remarks and "; " in text:  # they hold for every case, not for the last alone
+            text = self._say("of_whole_part", text, ", ".join(remarks))
+        else:
+            text = ", ".join([text, *remarks])
+        text = self._with_counted_range(text, line, rule)
+        if any(other.only_if == line.id for other in self.criterion.lines):
+            own_name = line_title(self.covenant, line.id).in_(self.language)
+            text = f"{text} ({self._say('is_the_part', own_name)})"
+        return words.with_letters(text)
+
+    def _plain(self, line: Line, rule: LineClause) -> str:
+        """Return the standard itself, or a mark up to it, as the column of points beside it leaves them."""
+        if line.effect is not Effect.AWARD or line.points != self.criterion.points:
+            return ""
+        standard = Constant(line.points)
+        if rule.clause == Amount(standard):
+            if not line.points:  # a row that only carries words of the office's table
+                return self._say("no_points")
+            return self._say("standard", format_number(line.points, self.language))
+        if (
+            line.rule.id == GRADED
+            and isinstance(rule.clause, Limit)
+            and rule.clause.most == standard
+        ):
+            return self._say("mark")
+        return ""
+
+    def _terms(self, line: Line) -> str:
+        """Return the terms that the author of the rule wrote, with the line's standard points and cap."""
+        terms = terms_text(
+            line, open_settings(line, self.covenant, self.language, self.targets), self.language
+        )
+        rule = self._clause(line)
+        if terms and rule.figures and (rule.subject is None or len(rule.figures) > 1):
+            # An author's words need not say which of the covenant's figures they are about.
+            names = FigureNames(self.covenant, self.language)
+            figures = listed(
+                [names.name(source) for source in rule.figures.values()], self.language
+            )
+            terms = self._say("on_figures", terms, figures)
+        if terms and line.rule.takes_points:
+            terms = self._say("terms", terms, format_number(line.points, self.language))
+        if terms and line.effect is not Effect.AWARD:
+            terms = self._say(f"group_of_{line.effect}", terms)
+        if terms and line.at_most is not None:
+            terms = self._say("in_every_case", terms, self._say("most", self._points(line.at_most)))
+        return terms
+
+    def _remarks(self, line: Line) -> Iterator[str]:
+        if line.rule.id == GRADED and line.points == NO_MAXIMUM != self.criterion.points:
+            yield say(f"reading.entered_{line.effect}", self.language)
+        if line.round_to is not None:
+            mode = say(f"choices.rounding.mode.{self.covenant.rounding.mode}", self.language)
+            yield self._say("rounded", mode, self._points(line.round_to))
+        if line.only_if is not None:
+            yield self.gate(line)
+        if line.valid != ALWAYS:
+            days = (line.valid.first, line.valid.last)
+            first, last = (None if day is None else Fraction(day.toordinal()) for day in days)
+            dates = format_band(Band(first, last), Quantity(Unit.DATE), self.language)
+            yield self._say("valid", dates)
+
+    def _with_counted_range(self, text: str, line: Line, rule: LineClause) -> str:
+        """Return *text* with each end of a capped figure beyond which the points would else go on."""
+        names = FigureNames(self.covenant, self.language, in_full=False)
+        for symbol, source in rule.figures.items():
+            reach = range_of(source.node)
+            quantity = source.quantity
+            ends = (("least", quantity.low, reach.low, -1), ("most", quantity.high, reach.high, 1))
+            for key, end, reached, side in ends:
+                if not source.is_capped or end is None or end == reached:
+                    continue
+                if self._points_go_on(line, rule, end, side):
+                    name = self._say("result") if symbol == rule.subject else names.name(source)
+                    limit = self._say(key, format_figure(end, quantity, self.language))
+                    text = self._say("counted", text, name, limit)
+        return text
+
+    def _points_go_on(self, line: Line, rule: LineClause, end: Fraction, side: int) -> bool:
+        """Return whether the criterion could get other points for a figure beyond *end* than at it."""
+        if len(rule.figures) > 1:
+            return True
+        # Whoever capped the figure wrote that limit; it is left out only where nothing could come of more.
+        open_ended = line_clause(line, self.targets, is_capped=False)
+        (figure,) = open_ended.figures
+        caps = {
+            Effect.BONUS: self.criterion.limits.bonus,
+            Effect.PENALTY: self.criterion.limits.penalty,
+        }
+        cap = caps.get(line.effect) if stands_alone(line, self.criterion) else None
+        values = figure.quantity.probes([end, 2 * end + side, *open_ended.limits])
+        beyond = [value for value in values if (value - end) * side >= 0]
+        points = (points_of(open_ended.clause, {figure: value}) for value in beyond)
+        return len({value if cap is None else min(value, cap) for value in points}) > 1
+
+
+def stands_alone(line: Line, criterion: Criterion) -> bool:
+    """Return whether the points of *line* are simply added, so that it can be told beside its figure."""
+    awards = [item for item in criterion.items if item.effect is Effect.AWARD]
+    is_combined = len(awards) > 1 and criterion.combine is not Combine.SUM
+    is_own_item = any(item is line for item in criterion.items)
+    return is_own_item and not (is_combined and line.effect is Effect.AWARD)
+
+
+def target_texts(lines: Iterable[Line], targets: Targets, language: Language) -> list[str]:
+    """Return the targets of *lines* that a unit registered or that the covenant fixes, each once."""
+    texts = []
+    for line in lines:
+        for setting in line.rule.settings:
+            fixed = line.settings.get(setting.name) if setting.name in TARGET_NAMES else None
+            target = targets.get((line.id, setting.name), fixed)
+            if target is not None:
+                quantity = line.sources.get(setting.like or "", setting).quantity
+                texts.append(format_figure(target, quantity, language))
+    return list(dict.fromkeys(texts))
+
+
+def _under(subject: str, rule: str) -> str:
+    return f"{subject}: {rule}" if subject else rule
+
+
+def _capital(text: str) -> str:
+    """Return *text* as the beginning of a sentence; a letter of a formula stays small."""
+    if text[1:2] == " ":
+        return text
+    return text[:1].upper() + text[1:]

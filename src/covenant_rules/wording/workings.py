@@ -1,0 +1,234 @@
+"""A rule with a unit's figures filled in: the case that held, and why."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from fractions import Fraction
+
+from attrs import define, evolve, field
+
+from covenant_rules.compiled.covenant import Effect
+from covenant_rules.compiled.printed_numbers import format_figure, is_named, rounded_beside
+from covenant_rules.formula.quantity import ANY, IN_WORDS, POINTS, Quantity, Unit
+from covenant_rules.formula.table import Band
+from covenant_rules.formula.tree import Apply, Constant, Node, Symbol, rewrite
+from covenant_rules.text.language import Language, decimal_places, say
+from covenant_rules.wording.arithmetic import is_arithmetic, listed
+from covenant_rules.wording.branches import BRANCHING, branches, with_choice_outside
+from covenant_rules.wording.clause_words import amount_text, band_words, stated
+from covenant_rules.wording.clauses import Amount, Cases, Clause, Each, Limit, points_of
+from covenant_rules.wording.conditions import (
+    ALWAYS,
+    PERCENT,
+    Compared,
+    Condition,
+    InBand,
+    Joined,
+    holds,
+    in_band,
+    joined,
+    negated,
+    quantity_of,
+    simple_parts,
+    value_of,
+)
+from covenant_rules.wording.equations import Equations, Rounded, shortened
+from covenant_rules.wording.line_clauses import LineClause
+
+
+@define
+class Working:
+    """The steps by which one line gives one unit its points.
+
+    Attributes:
+        known: the value of each symbol of the rule.
+        rounded: gives points as the account prints them.
+        gives: the values that the rule computes, where these are no points.
+        repeats_figures: whether a case shows the figure that falls in it.
+    """
+
+    rule: LineClause
+    names: Mapping[Symbol, str]
+    known: dict[Node, Fraction]
+    effect: Effect
+    language: Language
+    rounded: Rounded
+    gives: Quantity | None = None
+    repeats_figures: bool = True
+    _equations: Equations = field(init=False)
+
+    def __attrs_post_init__(self) -> None:
+        self._equations = Equations(self.known, self.language, self._choice)
+
+    def text(self) -> str:
+        """Return the steps from the inside out; the last one has the points."""
+        last = self._clause(self.rule.clause, self.gives, self.rounded, self.rule.subject)
+        return "; ".join([*self._equations.steps, last])
+
+    def _say(self, key: str, *values: object) -> str:
+        return say(f"clauses.{key}", self.language, *values)
+
+    def _choice(self, choice: Apply) -> str:
+        return self._clause(branches(choice), ANY, shortened, None)
+
+    def _clause(
+        self, clause: Clause, gives: Quantity | None, rounded: Rounded, subject: Node | None
+    ) -> str:
+        match clause:
+            case Amount(formula):
+                return self._amount(formula, gives, rounded, subject)
+            case Each(rate=Constant(rate), base=Constant(base), is_of_base=True):
+                return self._clause(self._in_points(clause, rate, base), gives, rounded, subject)
+            case Each():
+                return self._clause(clause.spelt_out(), gives, rounded, subject)
+            case Limit():
+                return self._limited(clause, gives, rounded, subject)
+        place = next(n for n, case in enumerate(clause.cases) if holds(case.condition, self.known))
+        reasons = list(self._reasons(clause, place, subject))
+        before = len(self._equations.steps)
+        case = self._clause(clause.cases[place].clause, gives, rounded, subject)
+        # The steps of a case follow its condition.
+        case = "; ".join([*self._equations.steps[before:], case])
+        del self._equations.steps[before:]
+        if not reasons:
+            return case
+        reason = listed(reasons, self.language)
+        return case if case.startswith(f"{reason}: ") else f"{reason}: {case}"
+
+    def _in_points(self, each: Each, rate: Fraction, base: Fraction) -> Each:
+        """Return steps of a per cent of the *base* as steps of points, and add how these follow."""
+        points = base * rate / 100
+        amounts = [
+            format_figure(value, quantity, self.language, exactly=True)
+            for value, quantity in ((rate, PERCENT), (base, POINTS), (points, POINTS))
+        ]
+        if points_of(each, self.known) != base:
+            self._equations.steps.append(self._say("rate_of_base", *amounts))
+        return evolve(each, rate=Constant(points), is_of_base=False)
+
+    def _limited(
+        self, limit: Limit, gives: Quantity | None, rounded: Rounded, subject: Node | None
+    ) -> str:
+        before = points_of(limit.clause, self.known)
+        after = points_of(limit, self.known)
+        if before == after:
+            return self._clause(limit.clause, gives, rounded, subject)
+        text = self._clause(
+            limit.clause, gives, lambda value: rounded_beside(value, after), subject
+        )
+        size = format_figure(after, gives or POINTS, self.language, exactly=True)
+        return f"{text}, {self._say('least' if after > before else 'most', size)}"
+
+    def _amount(
+        self, formula: Node, gives: Quantity | None, rounded: Rounded, subject: Node | None
+    ) -> str:
+        choice = with_choice_outside(formula)
+        if isinstance(choice, Apply) and choice.op in BRANCHING:
+            return self._clause(branches(choice), gives, rounded, subject)
+        formula = rewrite(formula, self._equations.without_idle_parts)
+        if is_arithmetic(formula, self._equations.divides):
+            return self._equations.equation(formula, rounded)
+        value = value_of(formula, self.known)
+        if not isinstance(formula, Constant):
+            self._equations.work(formula)
+            value = rounded(value)
+        if gives is None:
+            return amount_text(value, self.effect, self.language)
+        return format_figure(value, gives, self.language, exactly=True)
+
+    def _reasons(self, cases: Cases, place: int, subject: Node | None) -> Iterator[str]:
+        """Yield why the case at *place* applies: what is true of the unit in it, and in those that it missed."""
+        case = cases.cases[place]
+        found = list(self._facts(case.condition))
+        if cases.overlap or case.condition == ALWAYS:
+            for missed in cases.cases[:place]:
+                lacking = list(self._facts(negated(missed.condition)))
+                # Of many missed cases one reason each is enough; of the only one, a unit wants to know all.
+                found += lacking if place == 1 else lacking[:1]
+        facts = joined(found, is_all=True)
+        parts = list(simple_parts(facts))
+        parts = [fact for fact in parts if not self._only_allows_a_share(fact)] or parts
+        for part in parts:
+            fact = part
+            if isinstance(part, Compared) and part.other == self.rule.subject:
+                fact = part.mirrored()
+            yield self._fact(fact, is_subject=len(parts) == 1 and fact.figure == subject)
+
+    def _only_allows_a_share(self, fact: InBand | Compared) -> bool:
+        """Return whether *fact* says no more than that the whole of a share is above zero."""
+        if not isinstance(fact, InBand) or not isinstance(fact.figure, Symbol):
+            return False
+        if fact != in_band(fact.figure, Band(Fraction(0), with_low=False)):
+            return False
+        makings = (source.making for source in self.rule.figures.values())
+        wholes = [making.parts[1].node for making in makings if making and making.kind == "ratio"]
+        return self.rule.figures[fact.figure].node in wholes
+
+    def _facts(self, condition: Condition) -> Iterator[Condition]:
+        """Yield the comparisons by which a true *condition* holds."""
+        if not isinstance(condition, Joined):
+            yield condition
+            return
+        for member in condition.members:
+            if holds(member, self.known):
+                yield from self._facts(member)
+
+    def _fact(self, fact: InBand | Compared, *, is_subject: bool) -> str:
+        quantity = quantity_of(fact.figure)
+        value = value_of(fact.figure, self.known)
+        if isinstance(fact, InBand):
+            band = fact.band
+        else:
+            self._equations.work(fact.other)
+            limit = value_of(fact.other, self.known)
+            band = fact.side.band(limit if limit == value else shortened(limit, value))
+        where = band_words(band, quantity, self.language)
+        if quantity.unit in IN_WORDS and quantity.unit is not Unit.DATE and value.denominator == 1:
+            where = format_figure(value, quantity, self.language)
+        if isinstance(fact, Compared) and isinstance(fact.other, Symbol):
+            day = "_day" if quantity.unit is Unit.DATE else ""
+            other = format_figure(band.limits[0], quantity, self.language, exactly=True)
+            where = self._say(f"{fact.side}{day}", f"{self.names[fact.other]} ({other})")
+        if isinstance(fact.figure, Symbol):
+            return self._placed(fact, band, where, is_subject=is_subject)
+        formula = rewrite(fact.figure, self._equations.without_idle_parts)
+        if is_arithmetic(formula, self._equations.divides):
+            figure = self._equations.equation(
+                formula, lambda result: shortened(result, *band.limits)
+            )
+        else:
+            figure = self._worked_figure(fact.figure, shortened(value, *band.limits))
+        return self._say("which_is", figure, where)
+
+    def _worked_figure(self, figure: Node, shown: Fraction) -> str:
+        """Return the value of a computed *figure*; its last step stands for it where that ends on the same number."""
+        before = len(self._equations.steps)
+        self._equations.work(figure)
+        is_operation = isinstance(figure, Apply) and figure.op not in BRANCHING
+        if (
+            is_operation
+            and len(self._equations.steps) > before
+            and self.known[figure].denominator == 1
+        ):
+            return self._equations.steps.pop()
+        return format_figure(shown, quantity_of(figure), self.language, exactly=True)
+
+    def _placed(self, fact: InBand | Compared, band: Band, where: str, *, is_subject: bool) -> str:
+        """Return that the figure of *fact* lies *where*, with its value unless those words give it."""
+        assert isinstance(fact.figure, Symbol)
+        quantity = fact.figure.quantity
+        if is_subject and not self.repeats_figures:
+            return where
+        name = self._say("result") if is_subject else self.names[fact.figure]
+        value = self.known[fact.figure]
+        if decimal_places(value) is None:
+            value = shortened(value, *band.limits)
+        shown = format_figure(value, quantity, self.language, exactly=True)
+        is_told = is_named(quantity) or where in (shown, self._say("exactly", shown))
+        if is_told or not self.repeats_figures:
+            return stated(name, where, quantity, self.language)
+        if isinstance(fact, Compared):
+            return stated(f"{name} ({shown})", where, quantity, self.language)
+        if is_subject and quantity.unit is not Unit.DATE:
+            return self._say("result_in_band", shown, where)
+        return self._say("figure_in_band", name, shown, where)

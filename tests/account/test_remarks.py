@@ -1,0 +1,153 @@
+"""Conditions of sentences and of guards, each held from both sides."""
+
+from typing import Annotated
+
+import pytest
+from tests.support.small_covenants import (
+    COUNT,
+    SHARE,
+    covenant,
+    criterion,
+    per_case,
+    percentage,
+    proportional,
+)
+
+import covenant_rules as cr
+from covenant_rules.account.phrases import Phrases
+from covenant_rules.compiler.covenant import builder
+from covenant_rules.formula.bytecode import Survey
+from covenant_rules.plugin import (
+    Number,
+    Points,
+    Quantity,
+    Sector,
+    Shape,
+    Table,
+    TableOver,
+    bands,
+    when,
+)
+from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.wording.methods import Method
+
+Percent = Annotated[Number, Quantity("percent", low=0, high=300, decimals=1)]
+PLAN = {"x": SHARE | {"high": 300}}
+own = Sector("own", vi="Riêng", en="Own", api=1)
+
+
+@own.rule(vi="Theo bảng", en="By a table")
+def graded_by_table(
+    rate: Percent, /, *, table: Annotated[Table, TableOver(Shape.BANDS, ("rate",))], points: Points
+) -> Points:
+    return when(bands(rate, table) >= 37, points, 0)
+
+
+@own.rule(vi="Theo ngưỡng", en="By a threshold")
+def from_threshold(rate: Percent, /, *, points: Points) -> Points:
+    return when(rate >= 100, points, 0)
+
+
+@own.rule(vi="Vượt chỉ tiêu", en="Above the target")
+def above_target(rate: Percent, /, *, target: Percent, points: Points) -> Points:
+    return when(rate > target, points, 0)
+
+
+def account(line):
+    definition = covenant([criterion(10, line)], PLAN)
+    return " ".join(
+        cr.evaluate(definition, {"x": 121}, registry=cr.Registry.of(own)).text("en").split()
+    )
+
+
+def own_line(rule, **settings):
+    return {"award": f"own.{rule}", "with": settings, "from": {"rate": "x"}}
+
+
+def test_a_threshold_on_the_points_of_a_table_is_no_threshold_of_the_figure():
+    text = account(own_line("graded_by_table", table={">= 50": 40, "< 50": 0}))
+    assert "50 % or more: 10 points" in text
+    assert "37" not in text
+    assert "100" in account(own_line("from_threshold"))
+
+
+@pytest.mark.parametrize(
+    ("line", "is_completion"),
+    [
+        (proportional("x", 100), True),
+        ({"award": "core.reduction", "with": {"target": 100}, "from": {"actual": "x"}}, False),
+        (own_line("above_target", target=100), False),
+        (own_line("from_threshold"), False),
+    ],
+)
+def test_only_a_target_to_be_reached_makes_a_per_cent_a_completion(line, is_completion):
+    definition = covenant([criterion(10, line)], PLAN)
+    bloc = cr.load(definition, registry=cr.Registry.of(own), reports=[{"unit": "a", "x": 121}])
+    (item,) = bloc.covenant.criteria
+
+    text = Phrases(evidence_of(bloc, "final").of("a"), None, "en").of(item, brief=True)
+
+    assert ("121 % of the target, 21 % above it" in text) is is_completion
+
+
+@pytest.mark.parametrize(("effect", "names_zero"), [("award", True), ("bonus", False)])
+def test_a_form_names_a_row_without_points_only_for_an_award(effect, names_zero):
+    rows = [
+        {"when": {"a": ">= 7", "b": ">= 8"}, "points": 2},
+        {"when": {"a": ">= 13", "b": "< 8"}, "points": 0},
+        {"when": {}, "points": 0},
+    ]
+    line = {effect: "core.decision", "with": {"rows": rows}, "from": {"a": "a", "b": "b"}}
+    bloc = cr.load(covenant([criterion(2, line)], {"a": COUNT, "b": COUNT}))
+    (item,) = bloc.covenant.criteria
+
+    text = Method(item, bloc.covenant, "en").listed()
+
+    assert "7" in text
+    assert ("13" in text) is names_zero
+
+
+@pytest.mark.parametrize(
+    ("change", "is_changed"),
+    [
+        (lambda state: state.append("c"), True),
+        (list.pop, True),
+        (list.reverse, True),
+        (list.sort, False),
+    ],
+)
+def test_any_change_to_a_container_of_a_rule_is_seen(change, is_changed):
+    state = ["a", "b"]
+    survey = Survey.of(lambda: state)
+
+    change(state)
+
+    assert (survey.changed() is state) is is_changed
+
+
+@pytest.mark.slow
+def test_a_refused_cell_of_a_large_table_has_its_own_column(tmp_path):
+    bloc = cr.load(
+        covenant([criterion(5, percentage(name)) for name in "xy"], dict.fromkeys("xy", SHARE))
+    )
+    source = tmp_path / "figures.csv"
+    source.write_text("unit,x,y\na,1,2\nb,3,400\nc,500,6\n", encoding="utf-8")
+
+    with pytest.raises(cr.ReportError) as error:
+        cr.batch(bloc, source, tmp_path / "scores.csv", strict=True)
+
+    places = {(problem.span.line, problem.span.column) for problem in error.value.diagnostics}
+    assert (3, 3) in places
+    assert places <= {(3, 3), (4, 2)}
+
+
+@pytest.mark.parametrize(("limit", "codes"), [(6, []), (5, ["E116"])])
+def test_lines_inside_groups_count_towards_the_limit(limit, codes, monkeypatch):
+    monkeypatch.setattr(builder, "MOST_LINES", limit)
+    bonus = per_case("bonus", "n", 1)
+    # One award, two groups and three bonuses.
+    item = criterion(5, percentage("x"), {"best_of": [bonus, {"sum": [bonus, bonus]}]})
+
+    problems = cr.check(covenant([item], {"x": SHARE, "n": COUNT}))
+
+    assert [problem.code for problem in problems if problem.code.startswith("E")] == codes
