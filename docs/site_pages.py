@@ -1,4 +1,4 @@
-"""The pages that are made from the library itself: one for each diagnostic, rule, rule form and command.
+"""The pages that are made from the library itself: the diagnostics, and each rule, rule form and command.
 
 They are written anew whenever the documentation is built, so they cannot grow old.
 """
@@ -11,6 +11,7 @@ import io
 import os
 import re
 from collections.abc import Iterable, Iterator, Mapping
+from itertools import groupby
 from pathlib import Path
 
 import key_tables
@@ -41,15 +42,9 @@ def write(folder: Path) -> None:
         "keys": ("Khóa / Keys", {language: key_tables.page(language) for language in LANGUAGES}),
     }.items():
         _replace(folder / kind, pages)
-        names = "\n".join(f"- [{name}]({name}.md){_summary(name)}" for name in pages)
+        names = "\n".join(f"- [{name}]({name}.md)" for name in pages)
         text = f"# {title}\n\n{names}\n"
         (folder / kind / "index.md").write_text(text, encoding="utf-8")
-
-
-def _summary(name: str) -> str:
-    """Return the message of a diagnostic for its line in the index, and nothing for other pages."""
-    entry = catalogue().get(name)
-    return "" if entry is None else f": {entry.message.vi} / {entry.message.en}"
 
 
 def _replace(folder: Path, pages: Mapping[str, str]) -> None:
@@ -68,19 +63,28 @@ def fenced(text: str, language: str = "text") -> str:
 
 
 def diagnostics() -> Iterator[tuple[str, str]]:
-    """Yield a page for each code: what it says, how to mend it, and an example as it is printed."""
+    """Yield a page for each hundred of codes, errors and warnings together."""
     core = cr.Registry.of()
-    for code, entry in catalogue().items():
-        parts = [
-            f"# {code}\n",
-            f"{entry.message.vi[:1].upper()}{entry.message.vi[1:]}. **Cách sửa:** {entry.help.vi}.\n",
-            f"{entry.message.en[:1].upper()}{entry.message.en[1:]}. **Fix:** {entry.help.en}.\n",
-        ]
-        examples = sorted(BROKEN.glob(f"{code}-*"))
-        if examples:
-            found = check(examples[0], registry=core)
-            parts += [fenced(_rendered(found, examples[0], language)) for language in LANGUAGES]
-        yield code, "\n".join(parts)
+    by_number = sorted(catalogue(), key=lambda code: code[1:])
+    for hundred, codes in groupby(by_number, key=lambda code: code[1]):
+        name = f"{hundred}00-{hundred}99"
+        sections = [_diagnostic_section(code, core) for code in codes]
+        yield name, "\n".join([f"# {name}\n", *sections])
+
+
+def _diagnostic_section(code: str, registry: cr.Registry) -> str:
+    """Return the message of a code, its fix, and an example as it is printed."""
+    entry = catalogue()[code]
+    parts = [
+        f"## {code}\n",
+        f"{entry.message.vi[:1].upper()}{entry.message.vi[1:]}. **Cách sửa:** {entry.help.vi}.\n",
+        f"{entry.message.en[:1].upper()}{entry.message.en[1:]}. **Fix:** {entry.help.en}.\n",
+    ]
+    examples = sorted(BROKEN.glob(f"{code}-*"))
+    if examples:
+        problems = check(examples[0], registry=registry)
+        parts += [fenced(_rendered(problems, examples[0], language)) for language in LANGUAGES]
+    return "\n".join(parts)
 
 
 def _rendered(found: Iterable[Diagnostic], folder: Path, language: Language) -> str:

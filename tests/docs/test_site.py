@@ -32,11 +32,21 @@ def pages(site, kind):
 
 @pytest.mark.external
 def test_everything_that_has_a_name_has_its_page(site):
-    """Every diagnostic, installed rule, rule form and command has a page, and nothing else has."""
-    assert pages(site, "diagnostics") == set(catalogue())
-    assert pages(site, "forms") == {f"R{number}" for number in range(1, 38)}
+    """Every installed rule, rule form and command has a page, and nothing else has."""
+    forms = (DOCS.parent / "specs" / "rule-forms").iterdir()
+    assert pages(site, "forms") == {f"R{int(form.name[1:])}" for form in forms}
     assert pages(site, "rules") == set(Registry.discover().rules)
     assert pages(site, "commands") >= set(COMMANDS)
+
+
+@pytest.mark.external
+def test_every_diagnostic_has_a_section_in_both_languages(site):
+    markup = "".join(page.read_text(encoding="utf-8") for page in (site / "generated" / "diagnostics").glob("*.html"))
+    sections = dict(re.findall(r"<h2>([A-Z]\d+)<(.*?)</section>", markup, re.DOTALL))
+    assert set(sections) == set(catalogue())
+    for section in sections.values():
+        assert "Cách sửa:" in section
+        assert "Fix:" in section
 
 
 @pytest.mark.external
@@ -53,7 +63,6 @@ VIETNAMESE = re.compile(r"[ăđơưạảấầẩẫậắằẳẵặẹẻẽ
 @pytest.mark.parametrize(
     ("kind", "name", "vi", "en"),
     [
-        ("diagnostics", "E330", "Cách sửa:", "Fix:"),
         ("forms", "R5", "Điểm chuẩn được giữ cho đến khi", "Each case is deducted"),
         ("commands", "score", "Chấm điểm mọi đơn vị", "Score every unit"),
         ("rules", "core.stepped", "đơn vị như value", "in the unit of value"),
@@ -66,10 +75,7 @@ def test_pages_of_names_speak_both_languages(site, kind, name, vi, en):
     assert vi in told
     assert en in told
     for page in (site / "generated" / kind).glob("*.html"):
-        if kind == "diagnostics" and page.stem != "index":  # some quote the other language
-            assert vi in text_of(page)
-            assert en in text_of(page)
-        elif page.stem != "index":
+        if page.stem != "index":
             told = re.findall(r"<(?:p|pre)>(.*?)</(?:p|pre)>", page.read_text("utf-8"), re.DOTALL)
             own = [re.sub(r"`[^`]*`", "", one) for one in told]  # what is quoted may be in the other
             if kind == "rules":  # below its title, a rule cites its sources in Vietnamese

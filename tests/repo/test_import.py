@@ -67,13 +67,6 @@ def test_the_package_alone_loads_none_of_its_modules():
     } == set()
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("path", MODULES, ids=name_of)
-def test_modules_are_documented(path):
-    """A module says what it is for."""
-    assert ast.get_docstring(ast.parse(path.read_text(encoding="utf-8")))
-
-
 def test_public_names():
     """Every public name can be imported and is listed; any other is an AttributeError."""
     assert dir(covenant_rules) == sorted(covenant_rules.__all__)

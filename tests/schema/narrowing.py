@@ -4,6 +4,9 @@ A change counts as narrowing unless it is seen to widen: what cannot be compared
 an `if` asks only by definitions that the older schema had not is about a rule that it did not know.
 """
 
+import re
+
+LIST_OF_NAMES = re.compile(r"\^\(([\w\\.|-]+)\)(.*)")
 ANNOTATIONS = {"$schema", "$id", "$comment", "title", "description", "default", "examples", "markdownDescription"}
 AT_LEAST = {"minimum", "exclusiveMinimum", "minLength", "minItems", "minProperties"}
 AT_MOST = {"maximum", "exclusiveMaximum", "maxLength", "maxItems", "maxProperties"}
@@ -34,6 +37,8 @@ def _values(old, new, at):
     """Yield what is asked of a value itself: its type, its words, its limits."""
     if "type" in new and not _as_set(old.get("type", "any")) <= _as_set(new["type"]) | _implied(new["type"]):
         yield f"{at}: type"
+    if "pattern" in new and not _patterns(old.get("pattern", "")) <= _patterns(new["pattern"]):
+        yield f"{at}: pattern"
     words = _words(new)
     if words is not None and (_words(old) is None or any(word not in words for word in _words(old))):
         yield f"{at}: enum"
@@ -71,7 +76,7 @@ def _members(old, new, at, known):
 
 
 HANDLED = AT_LEAST | AT_MOST | WITHIN | {
-    "$defs", "type", "enum", "const", "required", "properties", "additionalProperties", "anyOf", "allOf",
+    "$defs", "type", "enum", "const", "pattern", "required", "properties", "additionalProperties", "anyOf", "allOf",
 }  # fmt: skip
 
 
@@ -84,6 +89,14 @@ def _references(schema):
     if not isinstance(schema, str | int | float | None):
         for part in schema:
             yield from _references(part)
+
+
+def _patterns(pattern):
+    """Return a pattern for each name of one that begins with a list of names, as that of the rules does."""
+    match = LIST_OF_NAMES.fullmatch(pattern)
+    if match is None:
+        return {pattern}
+    return {f"^({name}){match[2]}" for name in match[1].split("|")}
 
 
 def _as_set(kind):

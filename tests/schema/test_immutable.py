@@ -18,7 +18,6 @@ REVIEWED = {
     "#/$defs/violation/kind: minLength": "any text now; the pattern of an id asked for one character too",
     "#/$defs/violation/kind: pattern": "any text now, where it was an id",
     "#/$defs/criterion: oneOf": "one more way to write a criterion",
-    "#/$defs/rule: anyOf 178": "the pattern of rules with an edition lists more rules",
     "#/$defs/source: anyOf 9": "`of` was the id of a measure, and is any source now",
     "#/$defs/measure: oneOf": "`unit` was asked for, and is one of two now",
 }
@@ -93,6 +92,8 @@ def test_every_narrowing_is_noticed():
         ({}, {"maximum": 1}),
         ({"maxLength": 9}, {"maxLength": 8}),
         ({"pattern": "a|b"}, {"pattern": "a"}),
+        ({"pattern": "^(a|b)@1$"}, {"pattern": "^(a|c)@1$"}),
+        ({"pattern": "^(a|b)@1$"}, {"pattern": "^(a|b|c)@2$"}),
         ({"additionalProperties": True}, {"additionalProperties": False}),
         ({}, {"properties": {"a": {"type": "string"}}}),
         ({"items": {"enum": [1, 2]}}, {"items": {"enum": [1]}}),
@@ -133,6 +134,7 @@ def test_a_narrower_schema(old, new):
         ({"const": 1}, {"anyOf": [{"const": 1}, {"const": 2}]}),
         ({"allOf": [{"minimum": 1}, {"maximum": 2}]}, {"allOf": [{"maximum": 3}]}),
         ({"$defs": {"a": {"const": 1}}}, {"$defs": {"a": {"enum": [1, 2]}, "b": {"const": 1}}}),
+        ({"pattern": r"^(core\.a|core\.c)@1$"}, {"pattern": r"^(core\.a|core\.b|core\.c)@1$"}),
         (False, {"type": "string"}),
         (
             {"$defs": {}},
