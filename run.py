@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import argparse
 import os
+import re
 import subprocess
 import sys
-import time
 import venv
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor, as_completed
 from dataclasses import dataclass, field
@@ -76,9 +77,8 @@ class Suite:
 
     title: str
     arguments: Sequence[str]
-    folder: Path = ROOT
     variables: Mapping[str, str] = field(default_factory=dict)
-    profile: str = "ci"
+    profile: str = UNSHRUNK
 
     def run(self) -> subprocess.CompletedProcess[bytes]:
         """Run it with seeded examples, and keep what it prints."""
@@ -86,7 +86,7 @@ class Suite:
         command = [str(PYTHON), "-m", "pytest", profile, *self.arguments]
         return subprocess.run(  # noqa: S603
             command,
-            cwd=self.folder,
+            cwd=ROOT,
             env={**os.environ, **self.variables},
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
@@ -97,36 +97,48 @@ class Suite:
 def suites(library_options: Sequence[str]) -> list[Suite]:
     """Return the quick tests, the longest first."""
     properties = [f"tests/properties/test_{name}.py" for name in PROPERTIES]
+    cases = [str(folder / "cases") for folder in plugin_folders()]
     return [
-        Suite("library", ["--quiet", *PARALLEL, *QUICK, *library_options], profile=UNSHRUNK),
+        Suite("library", ["--quiet", *PARALLEL, *QUICK, *library_options]),
         Suite(
             "the invariants and the other properties of scores",
             ["--verbose", "--no-header", "-p", "no:randomly", *properties],
             variables={"COVENANT_RULES_FEW_EXAMPLES": "1"},
-            profile=UNSHRUNK,
         ),
-        Suite("server", ["--quiet", *QUICK, "server"]),
-        *(Suite(folder.name, ["--quiet"], folder) for folder in plugin_folders()),
+        Suite("a year on the server", ["--quiet", "-m", "whole_year", "server"], profile="ci"),
+        Suite("the worked cases of the plugins", ["--quiet", *cases], profile="ci"),
     ]
 
 
+def count_outcomes(output: bytes) -> Counter[str]:
+    """Return the counts in the closing line of pytest, such as "7 passed, 1 error in 2s"."""
+    closing_line = output.decode(errors="replace").strip().rpartition("\n")[2]
+    counts = re.findall(r"(\d+) (passed|failed|skipped|error)", closing_line)
+    return Counter({outcome: int(count) for count, outcome in counts})
+
+
 def run_tests(library_options: Sequence[str]) -> int:
-    """Run the suites side by side, print each as it ends, and return the exit code."""
-    started = time.monotonic()
-    failed = []
+    """Run the suites side by side, print each as it ends and then the total, and return the exit code."""
+    total: Counter[str] = Counter()
+    failed_suites = []
     sys.stderr.write("Đang chạy kiểm thử / running the tests\n")
     with ThreadPoolExecutor(max_workers=(os.cpu_count() or 1) + 1) as pool:
         running = {pool.submit(suite.run): suite for suite in suites(library_options)}
         for future in as_completed(running):
             title = running[future].title
             process = future.result()
-            sys.stdout.buffer.write(f"\n# {title}\n".encode() + process.stdout)
+            sys.stdout.buffer.write(f"# {title}\n".encode() + process.stdout + b"\n")
             sys.stdout.buffer.flush()
+            total += count_outcomes(process.stdout)
             if process.returncode:
-                failed.append(title)
-    verdict = f"FAILED: {', '.join(failed)}" if failed else f"All {len(running)} suites passed"
-    print(f"\n{verdict} ({time.monotonic() - started:.0f} s)")  # noqa: T201
-    return 1 if failed else 0
+                failed_suites.append(title)
+    if failed_suites:
+        sys.stdout.write(f"FAILED: {', '.join(failed_suites)}\n")
+    failures = max(total["failed"] + total["error"], len(failed_suites))  # a crash prints no count
+    sys.stdout.write(
+        f"Total: {total['passed']} passed, {failures} failed, {total['skipped']} skipped\n"
+    )
+    return 1 if failed_suites else 0
 
 
 def main() -> int:

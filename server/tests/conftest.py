@@ -44,6 +44,13 @@ def pytest_generate_tests(metafunc):
         metafunc.parametrize("long_sequence", sorted({*seeds, *TELLING_SEEDS}))
 
 
+@pytest.hookimpl(tryfirst=True)  # before `-m` chooses
+def pytest_collection_modifyitems(items):
+    for item in items:
+        if {"any_database", "installation"} & set(item.fixturenames):
+            item.add_marker(pytest.mark.sqlite)
+
+
 def execute(database, statement):
     import psycopg  # only runs on PostgreSQL need it
 

@@ -42,6 +42,7 @@ def open_year(terms, policy, kinds=(), **registered):
 
 
 @pytest.mark.slow
+@pytest.mark.whole_year
 def test_a_bloc_that_follows_the_advice_counts_every_jurors_mark(database):
     sample = open_sample("bloc", with_awards=True)
     finish(everybody(sample), Random(1))
