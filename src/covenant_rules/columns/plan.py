@@ -230,12 +230,13 @@ class Plan:
     ) -> Plan:
         roots = {name: self.results[name] for name in names}
         limits = _limits([*roots.values()], same)
-        ends = end_formulas(roots, limits, {symbol.name for symbol in opened})
+        open_names = {symbol.name for symbol in opened}
+        ends = end_formulas(roots, limits, open_names)
         for name in names:
             if name.endswith(UNROUNDED):  # a comparison is estimated, and an end is not
-                differ = tree.apply(Op.MORE, ends.pop(name + MOST), ends.pop(name + LEAST))
-                unbounded = [ends.pop(name + end + UNBOUNDED, tree.ZERO) for end in (LEAST, MOST)]
-                ends[name + APART] = tree.any_of(differ, *unbounded)
+                # No estimate can tell that two ends are equal, so those of a complete row are set apart.
+                margin = tree.when(_has_gap(roots[name], limits, open_names), tree.ZERO, tree.ONE)
+                ends[name + APART] = _pop_ends_differ(ends, name, margin)
         return Plan(ends)
 
     def _rows_to_try(self, names: Collection[str], known: Known, switches: Sequence[str]) -> Mask:
@@ -293,6 +294,21 @@ def places_of(denominators: tuple[int, int]) -> int | None:
     least, most = denominators
     places = decimal_places(Fraction(1, least)) if least == most else None
     return None if places is None or places > PLACES else places
+
+
+def _has_gap(root: Node, limits: Mapping[Node, Interval], open_names: Collection[str]) -> Node:
+    """Return the condition that some symbol of *root* is a range."""
+    figures = {symbol.name: symbol for symbol in symbols(root) if symbol.name in open_names}
+    own_limits: dict[Node, Interval] = {symbol: limits[symbol] for symbol in figures.values()}
+    ends = end_formulas(figures, own_limits, open_names)
+    return tree.any_of(*(_pop_ends_differ(ends, name, tree.ZERO) for name in figures))
+
+
+def _pop_ends_differ(ends: dict[str, Node], name: str, margin: Node) -> Node:
+    """Take the ends of *name* out of *ends*, and return the condition that over *margin* lies between them."""
+    differ = tree.apply(Op.MORE, ends.pop(name + MOST), tree.add(ends.pop(name + LEAST), margin))
+    unbounded = [ends.pop(name + end + UNBOUNDED, tree.ZERO) for end in (LEAST, MOST)]
+    return tree.any_of(differ, *unbounded)
 
 
 def _limits(roots: Sequence[Node], same: Mapping[str, Fraction]) -> dict[Node, Interval]:
