@@ -14,6 +14,7 @@ from attrs import evolve
 
 import covenant_rules as cr
 from benchmarks import workloads
+from benchmarks.agencies import agencies
 from benchmarks.officials import officials
 from benchmarks.on_spark import spark
 from benchmarks.peers import queries, script
@@ -198,6 +199,7 @@ GROUPS = {
     for group in (
         families,
         criterion,
+        agencies,
         officials,
         spark,
         records,
@@ -208,4 +210,4 @@ GROUPS = {
         proofs,
     )
 }
-ON_THE_PAGE = ("families", "criterion", "officials", "spark")
+ON_THE_PAGE = ("families", "criterion", "agencies", "officials", "spark")

@@ -1,4 +1,4 @@
-"""Officials under Decree 335, from the files of their marks and task lists to totals and classes."""
+"""Officials who lead nobody, from the files of their marks and task lists to totals."""
 
 from __future__ import annotations
 
@@ -14,12 +14,11 @@ from benchmarks.sizes import write_officials
 from benchmarks.timing import Comparison, Timing, middle_of, rounds_for, scaled, time_once
 
 OFFICIALS = 3000
-NATION = 2_000_000
 DECIMALS = 2
 
 
 def officials(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
-    """A year through `batch` beside polars, the same year to its classes, and the nation at these rates."""
+    """A year through `batch` beside polars."""
     count = scaled(OFFICIALS, scale)
     write_officials(folder, count, "csv")
     reports = folder / "reports"
@@ -36,16 +35,8 @@ def officials(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
         )
         tables = map(pl.read_parquet, (ours, theirs))
         results = compare(*tables, officials_in_polars.RESULTS, DECIMALS)
-        call = f"`batch` of {count:,} officials with task lists"
+        call = f"`batch` of {count:,} officials without leaders, to totals"
         return Comparison(call, seconds, "polars", peer_seconds, results)
 
-    to_totals = middle_of(measure, rounds_for(scale))
-    yield to_totals
-    class_seconds, _ = time_once(lambda: cr.conclude(cr.score(cr.load(folder))).classes)
+    yield middle_of(measure, rounds_for(scale))
     yield Timing(f"`load` of the covenant and {count:,} officials' registrations", load_seconds)
-    yield Timing(f"`conclude(score(load(…)))` of {count:,} officials", class_seconds)
-    factor = NATION / count
-    yield Timing(
-        "two million officials to totals, projected", factor * (load_seconds + to_totals.seconds)
-    )
-    yield Timing("two million officials to classes, projected", factor * class_seconds)

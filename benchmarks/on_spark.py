@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 import polars as pl
 
 import covenant_rules as cr
-from benchmarks.officials import DECIMALS, NATION
+from benchmarks.officials import DECIMALS
 from benchmarks.peers import officials_in_polars
 from benchmarks.results import compare
 from benchmarks.sizes import GROUP_SIZE, write_officials
@@ -73,7 +73,6 @@ def spark(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
     call = f"`spark.score` of {count:,} officials, Java warm"
     yield Comparison(call, seconds, "polars", peer_seconds, results)
     yield Timing(f"starting Spark, and a first job of {few:,} officials", warm - start)
-    yield Timing("two million officials to totals on Spark, projected", seconds * NATION / count)
 
 
 def _score(session: SparkSession, year: Path) -> pl.DataFrame:

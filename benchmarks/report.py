@@ -26,6 +26,37 @@ BEGIN = "<!-- measured: begin -->"
 END = "<!-- measured: end -->"
 UNITS = {"h": 3600, "min": 60, "s": 1, "ms": 1e-3, "µs": 1e-6}
 PACKAGES = ("covenant-rules", "polars", "duckdb", "zen-engine", "pyspark")
+ANSWERS_HEADER = "| How long does it take to score… | time | beside a peer |\n|---|---:|---|"
+# The rows that open the page, each with the call and the peer of its measurement.
+QUESTIONS = {
+    "one unit, in a running program": ("`evaluate` of one unit, later calls", "zen-engine, compiled expression"),
+    "a bloc of 30 units under a new covenant": ("`score(load(…))` of 30 units, a new covenant", ""),
+    "the country's 3,321 communes, as a data frame": ("`score`, frame of 3,321, first call", "polars, in memory"),
+    "30,000 units, from file to file": ("`batch`, CSV of 30,000", "polars, in memory"),
+    "3,000 officials with leaders and leave, to their classes": (
+        "3,000 officials with leaders and leave to classes, as one year",
+        "polars",
+    ),
+    "two million of them in parts of 3,000 (projected)": (
+        "two million such officials in parts of 3,000, projected",
+        "",
+    ),
+    "two million of them in agencies of 50 (projected)": ("two million such officials in parts of 50, projected", ""),
+}
+
+
+def answers(measurements: Sequence[Measurement]) -> str:
+    """Return the table of those `QUESTIONS` that were measured."""
+    rows = [ANSWERS_HEADER]
+    for question, (call, peer) in QUESTIONS.items():
+        chosen = [own for own in measurements if (own.call, getattr(own, "peer", "")) == (call, peer)]
+        if not chosen:
+            continue
+        beside = ""
+        if peer:
+            beside = f"{median(own.ratio for own in chosen):.1f} times as long as {peer}"
+        rows.append(f"| {question} | {_duration(median(own.seconds for own in chosen))} | {beside} |")
+    return "\n".join(rows)
 
 
 def tables(measurements: Sequence[Measurement]) -> str:
@@ -120,10 +151,8 @@ def update_page(page: Path, measurements: Sequence[Measurement]) -> None:
     """Replace what stands between `BEGIN` and `END`."""
     before, rest = page.read_text(encoding="utf-8").split(BEGIN)
     _, after = rest.split(END)
-    table = tables(measurements)
-    page.write_text(
-        f"{before}{BEGIN}\n\n{table}\n\n{describe_machine()}\n\n{END}{after}", encoding="utf-8"
-    )
+    parts = [BEGIN, answers(measurements), describe_machine(), "## In detail", tables(measurements), END]
+    page.write_text(before + "\n\n".join(parts) + after, encoding="utf-8")
 
 
 def draw_chart(path: Path, measurements: Sequence[Measurement]) -> None:

@@ -75,10 +75,10 @@ def _figures(communes: int, dice: Random) -> Iterator[Row]:
         yield f"u{unit}", stage, f"chi_so_{n}", dice.randint(500, 1000) / 10, note
 
 
-def write_officials(folder: Path, count: int, suffix: str) -> None:
+def write_officials(folder: Path, count: int, suffix: str, first: int = 0) -> None:
     """Write a year under Decree 335: each official has ten marks and ten tasks in each month."""
-    dice = Random(SEED)  # noqa: S311
-    names = [f"u{number}" for number in range(count)]
+    dice = Random(SEED + first)  # noqa: S311
+    names = [f"u{number}" for number in range(first, first + count)]
     copy(DECREE / "covenant.yaml", folder)
     units = [{"unit": name, "title": f"Công chức {name}", "post": "chuyen-mon"} for name in names]
     registrations = {"covenant": "nghi-dinh-335", "units": units}

@@ -21,7 +21,7 @@ EQUAL = "equal"
 MAX_ROUNDS = 3
 ENOUGH_SECONDS = 4
 # A child starts with the peak memory of its parent, so a small process stands between.
-_METER = """
+METER = """
 import resource, subprocess, sys
 subprocess.run(sys.argv[1:], check=True, stdout=subprocess.DEVNULL)
 used = resource.getrusage(resource.RUSAGE_CHILDREN)
@@ -112,7 +112,7 @@ def _run(words: Sequence[object], checkout: Path) -> tuple[float, float]:
     command = [
         sys.executable,
         "-c",
-        _METER,
+        METER,
         sys.executable,
         "-m",
         "covenant_rules",

@@ -13,6 +13,8 @@ from pathlib import Path
 import polars as pl
 import pyarrow as pa
 import pytest
+from benchmarks.agencies import count_differing, write_nation
+from benchmarks.peers import agencies_in_polars
 from benchmarks.sizes import write_officials
 from pyarrow import csv, parquet
 from tests.columns.frames import frame_of
@@ -258,19 +260,14 @@ def test_tasks_are_summed_once_and_at_their_stage(session, tmp_path):
     assert passes.value == len(tasks)
 
 
-def test_the_page_gives_each_bloc_the_classes_of_one_machine(session, tmp_path):
-    """The blocs differ in size, and so in their quotas."""
-    expected = set()
-    tables = {"marks": [], "tasks": []}
-    for name, count in (("so-a", 7), ("so-b", 13)):
-        (tmp_path / name).mkdir()
-        write_officials(tmp_path / name, count, "csv")
-        expected |= {(name, *pair) for pair in cr.conclude(cr.score(cr.load(tmp_path / name))).classes.items()}
-        for kind, own in tables.items():
-            own.append(pl.read_csv(tmp_path / name / f"reports/{kind}.csv").with_columns(bloc=pl.lit(name)))
-        shutil.rmtree(tmp_path / name / "reports")
-    names = {kind: session.createDataFrame(pl.concat(own).to_arrow()) for kind, own in tables.items()}
-    exec(code_under("### Classes on Spark").replace("/shared/2026", tmp_path.as_posix()), names)
+def test_the_page_gives_each_agency_its_classes(session, tmp_path, monkeypatch):
+    """The agencies differ in size, and so in their quotas."""
+    write_nation(tmp_path / "2026", 63)
+    expected = agencies_in_polars.classes(tmp_path / "2026")
+    (tmp_path / "2026/empty").mkdir()
+    monkeypatch.syspath_prepend(Path(__file__).parents[2] / "examples")
+    names = {"session": session}
+    exec(code_under("### The parts on Spark").replace("/shared", tmp_path.as_posix()), names)
 
-    assert set(map(tuple, names["classes"].collect())) == expected
-    assert len({named for _, _, named in expected}) > 1
+    assert names["faulty"] == ["empty"]
+    assert count_differing(pl.read_csv(tmp_path / "classes.csv"), expected) == 0
