@@ -98,6 +98,10 @@ Figures = Mapping[str, Mapping[str, LinkedValue]]  # by unit, then by measure
 class OwnLinks(Protocol):
     """Computes the figures that units take from other units of their own year."""
 
+    @property
+    def awaited(self) -> Figures:
+        """The figures that follow from other units, each as an open range."""
+
     def settle(self, bloc: Bloc, stage: str) -> tuple[Links, list[Diagnostic]]:
         """Return the links of *bloc* with these figures computed, and why any could not be."""
 

@@ -413,7 +413,9 @@ def _inspected(
 
     ordered = in_file_order(found)
     warnings = tuple(d for d in ordered if d.severity is Severity.WARNING)
-    bloc = evolve(bloc, warnings=warnings, texts=FrozenDict(texts))
+    # Nobody else has this bloc yet, and a copy would lose the links that were settled to check it.
+    object.__setattr__(bloc, "warnings", warnings)
+    object.__setattr__(bloc, "texts", FrozenDict(texts))
     return Loaded(bloc, ordered, definition.places, loading.award_places)
 
 

@@ -8,6 +8,7 @@ from functools import cached_property
 from attrs import frozen
 
 from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.formula import tree
 from covenant_rules.formula.tree import Symbol
 from covenant_rules.model.terms import Unknown
@@ -52,9 +53,9 @@ class Compiled:
                 *formula.ties,
                 *formula.vetoes.values(),
             ],
+            "terms": self._terms(),
             "bonus": [formula.sheet.bonus],
             "penalty": [formula.sheet.penalty],
-            "terms": self._terms(),
         }
         for section, ids in self.node_ids.items():
             parts = [formula.nodes[node] for node in ids]
@@ -98,3 +99,10 @@ class Compiled:
 def compile_covenant(covenant: Covenant, stated: frozenset[str], /) -> Compiled:
     """Return *covenant* as a formula, the points of the nodes in *stated* being given."""
     return Compiled(covenant, whole(covenant, stated))
+
+
+@once_per_value
+def compares_units(covenant: Covenant) -> bool:
+    """Say whether a unit's card under *covenant* depends on the figures of other units."""
+    symbols = compile_covenant(covenant, frozenset()).symbols
+    return any(role_of(symbol.name)[0] is Role.BLOC for symbol in symbols)

@@ -135,8 +135,9 @@ class UnitEvidence:
         self.participation = participation_of(self.covenant, registration, report)
         self.figures = _accepted(report)
         self.linked = every.bloc.links.figures_of(registration.unit, every.stage)
-        if self.linked and every.bloc.links.own is not None:
-            links, _ = every.bloc.links.own.settle(every.bloc, every.stage)
+        own = every.bloc.links.own
+        if self.linked and own is not None and registration.unit in own.awaited:
+            links, _ = own.settle(every.bloc, every.stage)
             self.linked = links.figures_of(registration.unit, every.stage)
         if self.linked:
             self.linked = {

@@ -198,16 +198,25 @@ class Scorecard(_LazyDetails):
         return scorecard_table(self, environment_language())
 
 
-@once_per_value
 def score_units(bloc: Bloc, stage: str, /) -> tuple[Scorecard, ...]:
     """Return the scorecard of every registered unit at *stage*, in the order of registration."""
-    every = evidence_of(bloc, stage)
-    return tuple(_card(every.of(unit)) for unit in tracked(every.registrations, "scores"))
+    units = evidence_of(bloc, stage).registrations
+    return tuple(scorecard_of(bloc, unit, stage) for unit in tracked(units, "scores"))
 
 
 def scorecard_of(bloc: Bloc, unit: str, stage: str) -> Scorecard:
     """Return the scorecard of one registered unit at *stage*, without those of the others."""
-    return _card(evidence_of(bloc, stage).of(unit))
+    evidence = evidence_of(bloc, stage).of(unit)
+    cards = _cards_so_far(bloc, stage)
+    if unit not in cards:
+        cards[unit] = _card(evidence)
+    return cards[unit]
+
+
+@once_per_value
+def _cards_so_far(_bloc: Bloc, _stage: str) -> dict[str, Scorecard]:
+    """Return the cards by unit; links ask for some of them before the bloc is scored."""
+    return {}
 
 
 def reach(bloc: Bloc) -> Interval:
@@ -302,21 +311,22 @@ def _plainly_earned(points: Pair, bonus: Pair, penalty: Pair, applies: bool = Tr
 
 
 @once_per_value
-def _standing_shortcut(_covenant: Covenant, compiled: Compiled) -> Shortcut:
+def _standing_shortcut(_covenant: Covenant, compiled: Compiled, last_section: str) -> Shortcut:
     formulas, sections = compiled.points
-    return Shortcut(lambda: formulas.roots[sections["standing"]])
+    return Shortcut(lambda: formulas.roots[: sections[last_section].stop])
 
 
 class _Details:
     """Works out the parts of one unit's card."""
 
-    __slots__ = ("_evaluation", "compiled", "evidence", "sections")
+    __slots__ = ("_evaluation", "_terms", "compiled", "evidence", "sections")
 
     def __init__(self, evidence: UnitEvidence) -> None:
         self.evidence = evidence
         self.compiled = compile_covenant(evidence.covenant, evidence.participation.stated)
         self.sections = self.compiled.points[1]
         self._evaluation: Evaluation | None = None
+        self._terms: Sequence[Pair | None] = ()
 
     @property
     def evaluation(self) -> Evaluation:
@@ -328,10 +338,13 @@ class _Details:
         return _DETAILS[name](self)
 
     def standing(self) -> list[Interval]:
-        shortcut = _standing_shortcut(self.evidence.covenant, self.compiled)
+        # Links often ask for each period's total, which lies on the way to the year's.
+        last_section = "standing" if self.evidence.bloc.links.shape is None else "terms"
+        shortcut = _standing_shortcut(self.evidence.covenant, self.compiled, last_section)
         numbers = shortcut.numbers(self.evidence)
         if numbers is not None:
-            return list(map(point, numbers))
+            self._terms = numbers[self.sections["terms"]]
+            return list(map(point, numbers[self.sections["standing"]]))
         if all(self.evaluation.numbers(self.sections["standing"])):
             shortcut.count(self.evidence)
         return self.values("standing")
@@ -367,14 +380,18 @@ class _Details:
     def periods(self) -> Mapping[str, Interval | None]:
         participation = self.evidence.participation
         assessed = set() if participation.lacks_post else set(participation.counting)
-        totals = self.values("terms")
-        terms = zip(terms_of(self.compiled.covenant).items(), totals, strict=True)
-        return FrozenDict(
-            {
-                name: None if assessed.isdisjoint(term.periods) else total
-                for (name, term), total in terms
-            }
-        )
+        numbers = self._terms or self.evaluation.numbers(self.sections["terms"])
+        ranges: list[Interval] = []
+        totals: dict[str, Interval | None] = {}
+        for place, (name, term) in enumerate(terms_of(self.compiled.covenant).items()):
+            if assessed.isdisjoint(term.periods):
+                totals[name] = None
+            elif numbers[place] is not None:
+                totals[name] = point(numbers[place])
+            else:
+                ranges = ranges or self.values("terms")
+                totals[name] = ranges[place]
+        return FrozenDict(totals)
 
 
 _DETAILS: Mapping[str, Callable[[_Details], object]] = {

@@ -19,7 +19,7 @@ from covenant_rules.files.links.extraction import unit_of_measure
 from covenant_rules.files.links.meaning import conversion_factor
 from covenant_rules.files.links.structuring import EACH_PERIOD, THIS_YEAR, column_key
 from covenant_rules.files.links.succession import Succession, listed, successions
-from covenant_rules.files.links.values import combine_results, fit_to_measure, merge_results
+from covenant_rules.files.links.values import combine_results, fit_to_measure, is_in, merge_results
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import IN_WORDS, Measure, Unit, unmistakable_text
 from covenant_rules.model import links as shapes
@@ -81,12 +81,9 @@ class LinkBuilder:
                 continue
             measure = name.partition("@")[0]
             matched: set[str] = set()
+            origins = self._origins_in_any_period(link)
             for single, periods in self._by_period(link, periods_of[name], path):
-                values = dict(self._values(single, path, covenant.measures[measure]))
-                if single is not link:
-                    values = {
-                        unit: self._in_any_period(link, unit, values[unit]) for unit in values
-                    }
+                values = dict(self._values(single, path, origins, covenant.measures[measure]))
                 matched.update(values)
                 for unit, figure in self._fitted(single, values, covenant.measures[measure], path):
                     figures[unit].update({at_period(measure, period): figure for period in periods})
@@ -99,7 +96,7 @@ class LinkBuilder:
         """Yield each group with whether each unit is a member."""
         for name, link in self.shape.groups.items():
             path = ("groups", name)
-            members = dict(self._values(link, path))
+            members = dict(self._values(link, path, {}))
             tables = [self.successions[source] for source in link.from_]
             if not members:
                 self._warn_of_strangers(list(self.units), link.from_, path)
@@ -145,14 +142,17 @@ class LinkBuilder:
                 self.problems.add(MISFITTING_KEY, (*path, "period"), name="period", remedy=remedy)
                 return
 
-    def _in_any_period(self, link: Link, unit: str, figure: LinkedValue) -> LinkedValue:
-        """Return *figure* with an origin that is the same in all periods."""
-        pairs = [
-            (source, name)
-            for source in link.from_
-            for name in self.counterparts[source].get(unit, ())
-        ]
-        return evolve(figure, origin=self._origin(link, unit, pairs)) if pairs else figure
+    def _origins_in_any_period(self, link: Link) -> dict[str, Text]:
+        """Return one origin for all figures of a unit, if *link* gives it one in each period."""
+        has_title = all(column_key(link) in self.extracts[name].columns for name in link.from_)
+        if link.period != EACH_PERIOD or not has_title:
+            return {}
+        counterparts = defaultdict[str, list[tuple[str, str]]](list)
+        for source in link.from_:
+            for unit, names in self.counterparts[source].items():
+                for name in names:
+                    counterparts[unit].append((source, name))
+        return {unit: self._origin(link, unit, pairs) for unit, pairs in counterparts.items()}
 
     def _fitted(
         self, link: Link, figures: Mapping[str, LinkedValue], measure: Measure, path: PathKey
@@ -183,9 +183,9 @@ class LinkBuilder:
             yield unit, evolve(figure, value=value)
 
     def _values(
-        self, link: Link, path: PathKey, measure: Measure | None = None
+        self, link: Link, path: PathKey, origins: Mapping[str, Text], measure: Measure | None = None
     ) -> Iterator[tuple[str, LinkedValue]]:
-        """Yield the value of each unit that has a counterpart with this result."""
+        """Yield the value of each unit that has a counterpart with this result; *origins* are worded already."""
         columns = {source: self._column(link, source, measure) for source in link.from_}
         counterparts = defaultdict[str, list[tuple[str, str]]](list)
         for source, column in columns.items():
@@ -197,7 +197,8 @@ class LinkBuilder:
         merged = {}
         if measure is not None and link.take is shapes.Take.FIGURE and not (link.is_ or link.over):
             merged = dict(self._merged(link, columns, measure.merge, path))
-        yield from merged.items()
+        for unit, figure in merged.items():
+            yield unit, evolve(figure, origin=origins.get(unit, figure.origin))
         # Of a leader's staff nobody may have worked in a month; then none of them failed.
         counts_nobody = link.over is shapes.Over.SUM and self._is_own(link.from_[0])
         for unit, pairs in counterparts.items():
@@ -207,13 +208,16 @@ class LinkBuilder:
                 self.problems.add(SEVERAL_RESULTS, path, key=True, unit=unit, count=len(pairs))
             if pairs or counts_nobody:
                 results = [columns[source].values[name] for source, name in pairs]
-                origin = self._origin(link, unit, pairs)
+                origin = origins.get(unit) or self._origin(link, unit, pairs)
                 yield unit, LinkedValue(combine_results(link, results), origin, _stages(link))
 
     def _column(self, link: Link, source: str, measure: Measure | None) -> ResultColumn:
-        """Return the results that *link* takes from *source*; figures in the multiplier of *measure*."""
+        """Return the results of *source*, held against the band of *link* or in the multiplier of *measure*."""
         column = self.extracts[source].columns[column_key(link)]
-        if measure is None or link.take is not shapes.Take.FIGURE or link.is_ is not None:
+        if link.is_ is not None:
+            answers = {name: is_in(link.is_, value) for name, value in column.values.items()}
+            return evolve(column, values=answers)
+        if measure is None or link.take is not shapes.Take.FIGURE:
             return column
         factor = conversion_factor(column.title.vi, measure)
         if factor == 1:

@@ -6,7 +6,7 @@ measure, and narrows as the units that it depends on get their results.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from graphlib import CycleError, TopologicalSorter
 
 from attrs import evolve, field, frozen
@@ -24,8 +24,9 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.model import links as shapes
 from covenant_rules.model.policy import Policy
 from covenant_rules.model.terms import Period
+from covenant_rules.scoring.compiled import compares_units
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.scoring.scorecard import scorecard_of
+from covenant_rules.scoring.scorecard import Scorecard, scorecard_of
 from covenant_rules.scoring.standing import Receipt, Standings, ranked
 from covenant_rules.text.diagnostics import Diagnostic, Severity
 from covenant_rules.text.frozen import FrozenDict
@@ -51,6 +52,11 @@ class OwnResults:
     periods: tuple[Period, ...]
     policy: Policy | None
     places: Places = field(repr=False)
+
+    @property
+    def takes_decisions(self) -> bool:
+        """Whether a figure follows from classes or awards, which need the results of everybody."""
+        return any(needs_decisions(self.shape, name) for name in self.shape.sources)
 
     def settle(self, bloc: Bloc, stage: str) -> tuple[Links, list[Diagnostic]]:
         """Return the links of *bloc* with these figures computed, and why any could not be."""
@@ -118,11 +124,40 @@ def _settle(bloc: Bloc, stage: str, own: OwnResults) -> tuple[Links, list[Diagno
     units = [registration.unit for registration in bloc.registrations]
     if not own.givers <= set(units) or _has_impossible_figures(year, stage):
         return links, []
-    concludes = any(needs_decisions(own.shape, name) for name in own.shape.sources)
+    scored = units if own.takes_decisions else own.givers
+    # Cards of the bloc itself serve again when it is scored.
+    home = bloc if year.covenant is bloc.covenant else year
+    independent = {
+        unit: scorecard_of(home, unit, stage)
+        for unit in scored
+        if unit not in own.awaited
+        and not compares_units(evidence_of(home, stage).of(unit).covenant)
+    }
+    if len(independent) < len(scored):
+        ahead = _with_first_level(year, stage, own, independent)
+        links, errors = _run_rounds(bloc, ahead, stage, own, scored, independent)
+        if not errors:  # else plain rounds find the first figure that does not fit
+            return links, []
+    return _run_rounds(bloc, year, stage, own, scored, independent)
+
+
+def _run_rounds(
+    bloc: Bloc,
+    year: Bloc,
+    stage: str,
+    own: OwnResults,
+    scored: Collection[str],
+    independent: Mapping[str, Scorecard],
+) -> tuple[Links, list[Diagnostic]]:
+    """Narrow the links of *year* until they stand; the *independent* cards are the same in every round."""
+    links = year.links
     for _ in own.awaited:  # each round settles at least one more level of superiors
         problems = Problems(own.places, [])
-        standings = _standings(year, stage, units if concludes else own.givers)
-        conclusions = conclude(standings, bloc.awards or own.policy) if concludes else None
+        cards = [independent.get(unit) or scorecard_of(year, unit, stage) for unit in scored]
+        standings = _standings(year, stage, cards)
+        conclusions = (
+            conclude(standings, bloc.awards or own.policy) if own.takes_decisions else None
+        )
         extracts = _extracts(standings, conclusions, own.shape, problems)
         if has_errors(problems):
             return links, problems.found
@@ -135,6 +170,32 @@ def _settle(bloc: Bloc, stage: str, own: OwnResults) -> tuple[Links, list[Diagno
             break
         year = evolve(year, links=links)
     return links, []
+
+
+def _with_first_level(
+    year: Bloc, stage: str, own: OwnResults, settled: Mapping[str, Scorecard]
+) -> Bloc:
+    """Return *year* with the figures that follow from the *settled* cards, if one more round then ends it.
+
+    The first round would give the same, after scoring their takers with open ranges, which is slow.
+    """
+    takes = {link.take for link in own.shape.figures.values()}
+    if not takes <= {shapes.Take.POINTS, shapes.Take.PERCENT}:
+        return year  # ranks and decisions depend on everybody
+    problems = Problems(own.places, [])
+    extracts = _extracts(_standings(year, stage, list(settled.values())), None, own.shape, problems)
+    if has_errors(problems):
+        return year  # the first round reports them
+    builder = LinkBuilder(year, own.shape, extracts, problems)
+    known = dict(builder.figures())
+    for matches in builder.counterparts.values():
+        for unit, givers in matches.items():
+            if not settled.keys() >= set(givers):
+                known.pop(unit, None)
+    if has_errors(problems) or not own.givers <= {*settled, *known}:
+        return year
+    figures = _replaced(year.links.figures, known, known)
+    return evolve(year, links=evolve(year.links, figures=figures))
 
 
 def _whole_year(bloc: Bloc, own: OwnResults) -> Bloc:
@@ -158,8 +219,7 @@ def _has_impossible_figures(bloc: Bloc, stage: str) -> bool:
     )
 
 
-def _standings(bloc: Bloc, stage: str, units: Collection[str]) -> Standings:
-    cards = [scorecard_of(bloc, unit, stage) for unit in units]
+def _standings(bloc: Bloc, stage: str, cards: Sequence[Scorecard]) -> Standings:
     return Standings(bloc, stage, ranked(bloc, cards), Receipt("", "", "", {}))
 
 

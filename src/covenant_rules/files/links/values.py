@@ -15,14 +15,18 @@ from covenant_rules.model.links import Link, Over
 from covenant_rules.scoring.evidence import merged_value
 
 
-def combine_results(link: Link, results: Sequence[Interval]) -> Interval:
-    """Return *results*, each held against the band of *link*, as one value."""
-    values = [value if link.is_ is None else _is_in(link.is_, value) for value in results]
+def combine_results(link: Link, values: Sequence[Interval]) -> Interval:
+    """Return the *values* of a unit's counterparts as one; under a band they are answers of `is_in`."""
     if link.over is Over.MINIMUM:
         return minimum(values)
     if link.over is Over.MAXIMUM:
         return maximum(values)
-    total = sum(values, NO)
+    if link.is_ is None:
+        total = sum(values, NO)
+    else:  # counting the answers is many times faster than adding them as fractions
+        sure = sum(answer is YES for answer in values)
+        possible = sum(answer is not NO for answer in values)
+        total = Interval.of(sure, possible)
     if link.over is Over.MEAN:
         return total * Interval.point(Fraction(1, len(values)))
     if link.over is Over.PERCENT:
@@ -40,7 +44,11 @@ def merge_results(merge: str, results: Sequence[Interval], shares: Sequence[Frac
     )
 
 
-def _is_in(band: Band, value: Interval) -> Interval:
+def is_in(band: Band, value: Interval) -> Interval:
+    """Return whether *value* lies in *band*: yes, no or maybe."""
+    exact = value.exact
+    if exact is not None:
+        return YES if band.holds(exact) else NO
     if not band.meets(value):
         return NO
     return MAYBE if any(other.meets(value) for other in outside(band)) else YES
