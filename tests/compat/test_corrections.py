@@ -43,6 +43,15 @@ def test_a_record_from_before_a_correction_names_it(correction):
         cr.verify(write(forged))
 
 
+@pytest.mark.slow
+def test_a_record_that_only_names_a_corrected_profile_verifies():
+    """In 0.1.0 a procuracy without cases had 5 × 10 points, and three bonuses of 100 - 95."""
+    verification = cr.verify((HERE / "profile-without-work.json").read_bytes())
+
+    assert verification.corrections == ("no-work-no-bonus",)
+    assert verification.standings["a"].total == 65
+
+
 def test_the_engine_asks_for_exactly_the_listed_corrections():
     sources = (path.read_text("utf-8") for path in Path(cr.__file__).parent.rglob("*.py"))
     asked = {name for source in sources for name in re.findall(r'\bundone\(\s*"([^"]+)"', source)}

@@ -3,14 +3,15 @@
 import os
 import random
 from fractions import Fraction
+from itertools import product
 from math import floor
 
 import pytest
 from tests.support.one_criterion import covenant_of, points, scored
 
 import covenant_rules as cr
-from covenant_rules.rules.indicators import SETTINGS
-from covenant_rules.rules.ready import indicator_of, shared_name
+from covenant_rules.rules.indicators import CHOICES, OF_THE_BONUS
+from covenant_rules.rules.ready import indicator_of, scored_by, shared_name
 
 pytestmark = pytest.mark.slow
 
@@ -164,31 +165,64 @@ def test_each_way_gives_what_the_manual_says(ready):
             assert "{" not in standings["a"].ledger.text(language)
 
 
-@pytest.mark.parametrize(
-    "ready",
-    [one for one in INDICATORS if one.indicator and one.definition["lines"]],
-    ids=lambda ready: ready.id,
-)
-def test_the_own_lines_and_the_shared_way_agree(ready):
-    """A setting that changes nothing, such as a cap out of reach, must not change the points by changing the way."""
-    for number in range(ROUNDS):
-        _, target, reports, typed = prepared(ready, random.Random(f"own{ready.id}{number}"))
-        own = dict.fromkeys(ready.required, target)
-        assert {shared_name(ready, name) for name in own} <= set(SETTINGS)
-        if "each" in ready.optional:
-            own["each"] = 1
-        idle = {"most": 10**9} if "each" in own else {"each": 0}
-        covenant = covenant_of(
-            {"use": ready.id, "with": own}, {"use": ready.id, "with": own | idle}
-        )
+def edge_reports(measures):
+    """Return every mixture of a few values, so that each whole is 0 somewhere, and each part above its whole."""
+    choices = []
+    for measure in measures.values():
+        limits = measure.quantity.range
+        values = {max(min(Fraction(value), limits.high), limits.low) for value in (0, 3, 4, 10)}
+        choices.append([as_typed(value, measure.quantity) for value in sorted(values)])
+    mixtures = product(*choices)
+    if len(choices) > 4:  # too many to try them all
+        chance = random.Random(0)
+        mixtures = [[*map(chance.choice, choices)] for _ in range(100)]
+    return {
+        f"u{number}": dict(zip(measures, values, strict=True))
+        for number, values in enumerate(mixtures)
+    }
 
-        standings = scored(covenant, typed)
 
-        # Some own lines give a bonus for no work at all, or for a part above its whole.
-        excess = {pair.part: pair.whole for pair in cr.load(covenant).covenant.parts}
-        for unit, report in reports.items():
-            is_usual = all(report.values()) and all(
-                report[part] <= report[whole] for part, whole in excess.items()
-            )
-            if is_usual or "each" not in own:
-                assert points(standings, "1.1")[unit] == points(standings, "1.2")[unit], report
+def own_settings(ready, target):
+    """Yield the settings that the criterion's own lines take, with each choice, with a bonus and without."""
+    plain = dict.fromkeys(ready.required, target)
+    yield plain
+    if "each" in ready.optional:
+        plain = plain | {"each": 2}
+        yield plain
+    for name in ready.defaults:
+        for word in CHOICES.get(shared_name(ready, name), ()):
+            yield plain | {name: word}
+
+
+def spelled_out(ready, settings):
+    """Return *settings* with every default written, and a bonus or a cap that cannot matter."""
+    shared = {shared_name(ready, name): value for name, value in settings.items()}
+    defaults = scored_by(ready, {}).defaults
+    names = ["target", "below"]
+    if ready.indicator or "each" not in ready.optional:
+        names += OF_THE_BONUS
+        shared = {"each": 0, "most": 10**9} | shared
+    return {name: defaults[name] for name in names if name in defaults} | shared
+
+
+def has_a_target(ready):
+    """Say whether its own lines compare with a target; the steps of a decree do not."""
+    names = {shared_name(ready, name) for name in ready.settings}
+    return "target" in names or "target" in indicator_of(ready).defaults
+
+
+@pytest.mark.parametrize("ready", [*filter(has_a_target, INDICATORS)], ids=lambda ready: ready.id)
+def test_spelling_out_settings_changes_no_points(ready):
+    criterion = {"use": ready.id, "points": ready.points or 10}
+    quantity, *_ = prepared(ready, random.Random(0))
+    targets = quantity.names[1:] or (3, 35)
+    ways = [settings for target in targets for settings in own_settings(ready, target)]
+    brief = covenant_of(*(criterion | {"with": way} for way in ways))
+    long = covenant_of(*(criterion | {"with": spelled_out(ready, way)} for way in ways))
+    reports = edge_reports(cr.load(brief).covenant.measures)
+
+    by_brief = scored(brief, reports)
+    by_long = scored(long, reports)
+
+    for number, way in enumerate(ways, start=1):
+        assert points(by_brief, f"1.{number}") == points(by_long, f"1.{number}"), way

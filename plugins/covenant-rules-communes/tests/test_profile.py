@@ -60,7 +60,8 @@ POINTS = {
     "1.3": Fraction(75, 8),  # 75 % online, 80 wanted
     "1.4": Fraction("9.5"),  # 38 of 40
     "1.5": 5,  # one of two
-    "1.6": 10 + Fraction("1.6"),  # 5800 against 1500 + 900 of the two before the merger, and 2600: 16 % more
+    "1.6": 10
+    + Fraction("1.6"),  # 5800 against 1500 + 900 of the two before the merger, and 2600: 16 % more
     "1.7": Fraction("7.5"),  # 30 households of 40
     "1.8": 10,  # 96 %, 95 wanted
     "1.9": 0,  # as many injured as before
@@ -73,8 +74,13 @@ def test_a_merged_commune_is_scored_by_the_profile(tmp_path: Path) -> None:
     tmp_path.joinpath("covenant.yaml").write_text(SHEET + slots, encoding="utf-8")
     tmp_path.joinpath("registrations.yaml").write_text(UNITS, encoding="utf-8")
     rows = [f"xa,communes.{name},{value}" for name, value in REPORTED.items()]
-    rows += [f"{unit},communes.budget_first_half_before,{value}" for unit, value in (("xa-cu", 1500), ("thi-tran-cu", 900))]
-    tmp_path.joinpath("reports.csv").write_text("\n".join(["unit,measure,value", *rows]), encoding="utf-8")
+    rows += [
+        f"{unit},communes.budget_first_half_before,{value}"
+        for unit, value in (("xa-cu", 1500), ("thi-tran-cu", 900))
+    ]
+    tmp_path.joinpath("reports.csv").write_text(
+        "\n".join(["unit,measure,value", *rows]), encoding="utf-8"
+    )
     assert [str(found) for found in check(tmp_path, registry=Registry.discover())] == []
     card = cr.score(cr.load(tmp_path))["xa"].card
     assert {name: node.points.exact for name, node in card.criteria.items()} == POINTS

@@ -95,6 +95,10 @@ quashed_or_amended = courts.criterion(
         }
     ],
     defaults={"above": "nothing"},
+    reading={
+        "vi": "Chỉ tiêu ngành tính trên số vụ, việc đã giải quyết: ghi số ấy làm số bản án, quyết định đã ban hành.",
+        "en": "The official target is a share of the cases settled: report those as the judgments and decisions given.",
+    },
     cases=[
         {
             "figures": {_decided: 1000, _quashed: 6, _amended: 9},

@@ -41,13 +41,7 @@ def settlement(
     better="higher",
 )
 def settlement_excess(
-    settled: Count,
-    received: Count,
-    /,
-    *,
-    target: ShareTarget,
-    per: PercentagePoints,
-    each: Value,
+    settled: Count, received: Count, /, *, target: ShareTarget, per: PercentagePoints, each: Value
 ) -> Amount:
     """Give *each* for every *per* percentage points above the target, parts of a step too.
 
@@ -131,13 +125,7 @@ def quashed_margin(
     en="Penalty for judgments quashed above the ceiling",
 )
 def quashed_excess(
-    quashed_cases: Count,
-    judged: Count,
-    /,
-    *,
-    ceiling: Share,
-    per: PercentagePoints,
-    each: Value,
+    quashed_cases: Count, judged: Count, /, *, ceiling: Share, per: PercentagePoints, each: Value
 ) -> Amount:
     """Give *each* for every *per* percentage points above the ceiling; for penalty lines.
 

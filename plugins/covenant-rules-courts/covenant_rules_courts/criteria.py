@@ -75,6 +75,11 @@ quashed = courts.criterion(
             },
         }
     },
+    reading={
+        "vi": "Mức 1,16 % của năm 2017 chỉ tính án bị hủy do lỗi chủ quan. Với mức ấy, chỉ báo cáo số án này.",
+        "en": "The ceiling of 1.16 % of 2017 counts only judgments quashed for a subjective fault. "
+        "Under that ceiling, report only those.",
+    },
     cases=[
         {
             "figures": {"judgments_quashed": 39, "judgments_reviewed": 10000},

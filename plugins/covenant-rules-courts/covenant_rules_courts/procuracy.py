@@ -24,9 +24,7 @@ from covenant_rules_courts.base import (
     en="Share of cases resolved by the procuracy",
     better="higher",
 )
-def resolution(
-    resolved: Share, /, *, target: ShareTarget, below: Missed, points: Points
-) -> Points:
+def resolution(resolved: Share, /, *, target: ShareTarget, below: Missed, points: Points) -> Points:
     """Give the standard where the share of cases resolved reaches the target; both in per cent.
 
     Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "đã giải quyết đạt 97,55% vụ, vượt 2,55%"; so the target
@@ -51,9 +49,7 @@ def resolution_excess(
     return each * passed(resolved, target) / per
 
 
-@courts.rule(
-    vi="Quyết định truy tố đúng hạn", en="Prosecutions decided in time", better="higher"
-)
+@courts.rule(vi="Quyết định truy tố đúng hạn", en="Prosecutions decided in time", better="higher")
 def prosecution_on_time(
     in_time: Share, /, *, target: ShareTarget, below: Missed, points: Points
 ) -> Points:
@@ -82,9 +78,7 @@ def prosecution_on_time_excess(
 
 
 @courts.rule(vi="Truy tố bị can đúng tội", en="Accused charged rightly", better="higher")
-def right_charges(
-    right: Share, /, *, target: ShareTarget, below: Missed, points: Points
-) -> Points:
+def right_charges(right: Share, /, *, target: ShareTarget, below: Missed, points: Points) -> Points:
     """Give the standard where the share of accused charged with the right offence reaches the target.
 
     Both in per cent of the accused.
@@ -149,9 +143,7 @@ def no_stay(stayed: Count, /, *, points: Points) -> Points:
     return when(equals(stayed, 0), points, 0)
 
 
-@courts.rule(
-    vi="Không có bị cáo Tòa án tuyên không phạm tội", en="No acquittal", better="lower"
-)
+@courts.rule(vi="Không có bị cáo Tòa án tuyên không phạm tội", en="No acquittal", better="lower")
 def no_acquittal(acquitted: Count, /, *, points: Points) -> Points:
     """Give the standard where no defendant was acquitted, and nothing from the first one on.
 

@@ -15,8 +15,9 @@ from covenant_rules_courts.base import courts
 
 courts.profile(
     "court",
-    vi="Tòa án nhân dân tỉnh, với mức án hủy 1,16 % của năm 2017 (Tòa án khu vực, từ 01/07/2025: chưa rõ tiêu chí)",
-    en="Provincial people's court, with 2017's ceiling of 1.16 % quashed "
+    vi="Tòa án nhân dân tỉnh, với mức án hủy do lỗi chủ quan 1,16 % của năm 2017 "
+    "(Tòa án khu vực, từ 01/07/2025: chưa rõ tiêu chí)",
+    en="Provincial people's court, with 2017's ceiling of 1.16 % quashed for a subjective fault "
     "(regional courts, since 2025-07-01: criteria unknown)",
     slots=[
         criteria.settlement.filling(target="registered", each=1),

@@ -31,6 +31,10 @@ fighters = courts.quota(
     en="The procuracy's grassroots fighters: 15 % of the advanced",
     source=_circular("khoản 3 Điều 15"),
     limit={"percent": 15},
+    reading={
+        "vi": "Khoản này còn giới hạn số lãnh đạo được tặng ở 50 % số lãnh đạo mỗi cấp; phần mềm không kiểm tra.",
+        "en": "The same clause allows the title to at most half of the leaders of each level; that is not checked.",
+    },
     cases=[{"of": 20, "with": DOWN, "gives": 3}],
 )
 excellent = courts.quota(

@@ -11,9 +11,7 @@ from covenant_rules_military.base import Below, Count, CountTarget, military, re
     en="Crime fought in the border area",
     better="higher",
 )
-def border_crime(
-    handled: Count, /, *, target: CountTarget, below: Below, points: Points
-) -> Points:
+def border_crime(handled: Count, /, *, target: CountTarget, below: Below, points: Points) -> Points:
     """Give the standard where as many cases of crime were handled as registered; counts of cases.
 
     Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "đẩy mạnh công tác đấu tranh với các loại tội phạm"; no

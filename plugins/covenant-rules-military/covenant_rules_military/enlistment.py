@@ -17,11 +17,11 @@ from covenant_rules_military.base import (
 
 
 @military.rule(
-    vi="Hoàn thành chỉ tiêu gọi thanh niên nhập ngũ", en="Enlistment quota fulfilled", better="higher"
+    vi="Hoàn thành chỉ tiêu gọi thanh niên nhập ngũ",
+    en="Enlistment quota fulfilled",
+    better="higher",
 )
-def enlistment(
-    fulfilled: Share, /, *, target: ShareTarget, below: Below, points: Points
-) -> Points:
+def enlistment(fulfilled: Share, /, *, target: ShareTarget, below: Below, points: Points) -> Points:
     """Give the standard where the share of the quota that was enlisted reaches the target.
 
     Both in per cent of the quota, so at a target of 100 it cannot be passed.

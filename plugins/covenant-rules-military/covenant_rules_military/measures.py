@@ -20,7 +20,11 @@ for _name, _vi, _en in (
     ("quota", "Chỉ tiêu giao quân", "Enlistment quota"),
     ("enlisted", "Số thanh niên nhập ngũ", "Young people enlisted"),
     ("volunteers", "Số thanh niên viết đơn tình nguyện nhập ngũ", "Volunteers among the enlisted"),
-    ("lessons_planned", "Số nội dung của chương trình huấn luyện", "Lessons of the training programme"),
+    (
+        "lessons_planned",
+        "Số nội dung của chương trình huấn luyện",
+        "Lessons of the training programme",
+    ),
     ("lessons_done", "Số nội dung huấn luyện đã thực hiện", "Lessons carried out"),
     ("trained", "Số người được kiểm tra huấn luyện", "Persons tested after training"),
     ("trained_passed", "Số người đạt yêu cầu", "Persons who passed"),
@@ -28,11 +32,19 @@ for _name, _vi, _en in (
     ("pupils", "Số học sinh được nhận đỡ đầu", "Pupils sponsored"),
     ("drills_planned", "Số cuộc diễn tập theo kế hoạch", "Drills planned"),
     ("drills_held", "Số cuộc diễn tập đã tổ chức, tham gia", "Drills held"),
-    ("readiness_breaches", "Số lần vi phạm nền nếp huấn luyện, sẵn sàng chiến đấu", "Breaches of readiness"),
+    (
+        "readiness_breaches",
+        "Số lần vi phạm nền nếp huấn luyện, sẵn sàng chiến đấu",
+        "Breaches of readiness",
+    ),
     ("plans_assigned", "Số kế hoạch được giao", "Plans assigned"),
     ("plans_carried_out", "Số kế hoạch đã thực hiện", "Plans that were carried out"),
     ("border_cases", "Số vụ tội phạm đã đấu tranh, xử lý", "Cases of crime handled"),
-    ("border_incidents", "Số vụ gây mất trật tự trên địa bàn biên giới", "Incidents in the border area"),
+    (
+        "border_incidents",
+        "Số vụ gây mất trật tự trên địa bàn biên giới",
+        "Incidents in the border area",
+    ),
     ("movements", "Số phong trào, đợt thi đua đã tổ chức", "Emulation movements held"),
 ):
     military.measure(_name, CASES, vi=_vi, en=_en, merge="sum", part_of=_WHOLES.get(_name, ()))

@@ -6,7 +6,9 @@ from covenant_rules.plugin import Amount, Points, equals, when
 from covenant_rules_military.base import Below, Count, Value, military, reached, share
 
 
-@military.rule(vi="Tổ chức các cuộc diễn tập theo kế hoạch", en="Drills held as planned", better="higher")
+@military.rule(
+    vi="Tổ chức các cuộc diễn tập theo kế hoạch", en="Drills held as planned", better="higher"
+)
 def drills(held: Count, planned: Count, /, *, below: Below, points: Points) -> Points:
     """Give the standard where all drills of the plan were held, or took place with the unit's part.
 

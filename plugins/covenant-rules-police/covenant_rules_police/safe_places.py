@@ -184,7 +184,12 @@ safe_commune = police.criterion(
         "Điều 4, Điều 5", vi="xã, phường, thị trấn", en="communes, wards and townships"
     ),
     lines=[{"award": commune_is_safe, "from": _COMMUNE}],
-    reading=YEAR,
+    reading={
+        "vi": f"{YEAR['vi']} Câu hỏi về khoản 4 Điều 4 gồm cả việc không có tội phạm nghiêm trọng trở lên "
+        "mà không kịp thời phát hiện, xử lý và báo cáo; tội phạm, sự cố do bất khả kháng thì không tính.",
+        "en": f"{YEAR['en']} The question on Article 4.4 also bars a serious crime that was not promptly "
+        "handled and reported; crimes and incidents by force majeure are excused.",
+    },
     cases=[
         {"figures": _SAFE_COMMUNE, "gives": 10},
         {"figures": {**_SAFE_COMMUNE, "safety_recognised": 13}, "gives": 0},
@@ -244,10 +249,10 @@ safe_office = police.criterion(
     en="The office or enterprise meets the standard of security and order",
     source=_circular(
         "Điều 6",
-        vi="cơ quan, doanh nghiệp và cơ sở giáo dục, trừ cơ quan, đơn vị lực lượng vũ trang, "
-        "doanh nghiệp nhỏ, siêu nhỏ, trường tiểu học, mầm non và nhà trẻ",
-        en="offices, enterprises and schools, but not the armed forces, small enterprises, "
-        "primary schools, preschools or nurseries",
+        vi="cơ quan, doanh nghiệp, trừ cơ quan, đơn vị lực lượng vũ trang, "
+        "doanh nghiệp nhỏ, siêu nhỏ; cơ sở giáo dục theo Điều 7, có thêm tiêu chí về bạo lực học đường",
+        en="offices and enterprises, but not the armed forces or small enterprises; "
+        "schools have Article 7, which adds school violence",
     ),
     lines=[{"award": office_is_safe, "from": _OFFICE}],
     reading=YEAR,

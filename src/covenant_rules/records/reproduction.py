@@ -12,6 +12,7 @@ from itertools import zip_longest
 from attrs import evolve, field, frozen
 
 from covenant_rules.compat.corrections import Correction, corrections_since, decisive_corrections
+from covenant_rules.compat.former_profiles import with_former_profiles
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiler.documents.in_memory import Given
 from covenant_rules.files.loader import Files, GivenSource, inspect
@@ -185,7 +186,7 @@ class _Replay:
         parts = self.record.parts
         try:
             with undoing(correction.name for correction in undone):
-                bloc = load_texts(parts, self.registry, f"{self.file}/")
+                bloc = load_texts(parts, with_former_profiles(self.registry), f"{self.file}/")
                 standings = score(bloc, stage=parts["decision"]["stage"])
                 results = results_of(standings, format_1="semantics" not in parts)
         except CovenantError as error:

@@ -108,7 +108,7 @@ class Indicator:
     def award(self, words: Mapping[str, str]) -> Line:
         """Return the line of the standard points; *words* are the covenant's choices."""
         if words.get(AGAINST) == LEADER:
-            evidence = {"actual": self._achieved}
+            evidence = {"actual": self.achieved}
             return {"award": AGAINST_LEADER, "with": {TARGET: "$target"}, "from": evidence}
         usual = "proportion" if AGAINST in words else self.defaults["below"]
         is_proportional = words.get("below", usual) == "proportion"
@@ -131,7 +131,7 @@ class Indicator:
                 "better": self.better,
                 "steps_of": "$steps_of",
             },
-            "from": {"actual": self._achieved},
+            "from": {"actual": self.achieved},
         }
         if is_capped:
             line["at_most"] = "$most"
@@ -142,11 +142,11 @@ class Indicator:
             return "$target"
         best = "maximum" if self.better == "higher" else "minimum"
         aggregate = best if words[AGAINST] == "best" else "mean"
-        figure = self._achieved if words[AGAINST] == "best" else self.figure
+        figure = self.achieved if words[AGAINST] == "best" else self.figure
         return {"from": {"bloc": aggregate, "of": figure}}
 
     @property
-    def _achieved(self) -> Any:
+    def achieved(self) -> Any:
         """The figure, at its worst where it is a share of nothing: no work is no excess, and does not lead."""
         if not isinstance(self.figure, Mapping) or "ratio" not in self.figure:
             return self.figure

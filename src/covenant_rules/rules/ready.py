@@ -222,7 +222,7 @@ class Ready(AddedFields):
         >>> clearance.filling(target=75)["lines"][0]["with"]
         {'target': 75, 'below': 'nothing'}
         """
-        ready = self
+        ready = with_bonus_for_work(self)
         if is_shared_way(self, settings):
             settings = {shared_name(self, name): value for name, value in settings.items()}
             ready = scored_by(self, {name: str(value) for name, value in settings.items()})
@@ -308,6 +308,20 @@ def scored_by(ready: Ready, words: Mapping[str, str]) -> Ready:
         optional=FrozenDict(optional),
         points=None,
     )
+
+
+def with_bonus_for_work(ready: Ready) -> Ready:
+    """Return *ready* with its own bonus reading the indicator as the shared one does: no work is no excess."""
+    if not ready.indicator or "from" not in ready.optional.get(EACH, {}):
+        return ready
+    indicator = Indicator.declared(ready.indicator)
+    bonus = ready.optional[EACH]
+    sources = dict(bonus["from"])
+    for name, source in bonus["from"].items():
+        if source == indicator.figure:
+            sources[name] = indicator.achieved
+    optional = {**ready.optional, EACH: {**bonus, "from": sources}}
+    return evolve(ready, optional=FrozenDict(optional))
 
 
 def choices_among(ready: Ready, given: Mapping[str, object]) -> set[str]:

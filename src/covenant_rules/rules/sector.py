@@ -339,9 +339,9 @@ class Sector:
 
         >>> tourism = Sector("tourism", vi="Du lịch", en="Tourism", api=1)
         >>> plan = Citation("Kế hoạch 12/KH-UBND", "mục 2", read="text")
-        >>> line = {"award": "core.achievement", "with": {"target": "$plan"}, "from": {"actual": "tourism.guests"}}
-        >>> tourism.criterion("guests", vi="Lượt khách", en="Guests", source=plan, lines=[line]).required
-        ('plan',)
+        >>> guests = {"figure": "tourism.guests", "better": "higher"}
+        >>> tourism.criterion("guests", vi="Lượt khách", en="Guests", source=plan, indicator=guests).required
+        ('target',)
         """
         self._check_owner(_caller())
         definition: dict[str, Any] = {} if combine is None else {"combine": combine}

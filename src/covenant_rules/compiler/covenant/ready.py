@@ -26,8 +26,10 @@ from covenant_rules.rules.ready import (
     placeholders,
     scored_by,
     shared_name,
+    with_bonus_for_work,
 )
 from covenant_rules.text.language import Text
+from covenant_rules.text.semantics import undone
 
 if TYPE_CHECKING:
     from covenant_rules.compiler.covenant.lines import LineScope
@@ -144,6 +146,8 @@ def _choose_way(
         given = _by_shared_names(ready, given, path, problems)
         ready = scored_by(ready, _choices(ready, given, path, problems))
         _check_all_count(ready, given, path, problems)
+    elif EACH in given and not undone("no-work-no-bonus"):
+        ready = with_bonus_for_work(ready)
     if len(problems.found) > before:
         return None
     return ready, given

@@ -1,0 +1,48 @@
+"""The sectors' profiles as they were for the records of format 1, which name a profile and do not hold it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from attrs import evolve
+
+from covenant_rules.rules.loading import Plugin
+from covenant_rules.rules.registry import Registry
+from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.semantics import undone
+
+# These read the same share as the line of the standard points, which is at its best where there was no work.
+_BONUSES_FOR_NO_WORK = (
+    "courts.prosecution_on_time_excess",
+    "courts.quashed_margin",
+    "courts.resolution_excess",
+    "courts.right_charges_excess",
+    "districts.cultural_hamlets_excess",
+    "districts.health_insurance_excess",
+)
+
+
+def with_former_profiles(registry: Registry) -> Registry:
+    """Return *registry* without those corrections of its profiles that are being undone."""
+    if not undone("no-work-no-bonus"):
+        return registry
+    return evolve(registry, plugins=tuple(map(_former_plugin, registry.plugins)))
+
+
+def _former_plugin(plugin: Plugin) -> Plugin:
+    if plugin.sector not in ("courts", "districts") or plugin.outcome.sector is None:
+        return plugin
+    sector = plugin.outcome.sector
+    profiles = {
+        name: evolve(profile, slots=tuple(map(_former_slot, profile.slots)))
+        for name, profile in sector.profiles.items()
+    }
+    return Plugin.of(evolve(sector, profiles=FrozenDict(profiles)))
+
+
+def _former_slot(slot: Mapping[str, Any]) -> Mapping[str, Any]:
+    match slot.get("lines"):
+        case [award, bonus] if bonus.get("bonus") in _BONUSES_FOR_NO_WORK:
+            return {**slot, "lines": [award, {**bonus, "from": award["from"]}]}
+    return slot
