@@ -122,6 +122,7 @@ ELSEWHERE = {
     ),
     "E560": "speaks of the file to write",
     "E561": "speaks of the file to write",
+    "E574": "speaks of the options of a command",
     "W573": "speaks of forms for no unit: made in tests/forms",
     "W572": "needs forms of an earlier run: made in tests/forms",
     **dict.fromkeys(

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Any
 
 from attrs import Attribute, asdict
 
 from covenant_rules.account.html_table import AccountRow, table
+from covenant_rules.account.notes import FigureNote, figure_notes
 from covenant_rules.compiled.printed_numbers import points_number, points_text
 from covenant_rules.formula.interval import Interval
 from covenant_rules.scoring.subtotals import subtotals
@@ -18,13 +19,14 @@ if TYPE_CHECKING:
 
 
 def _rows(
-    ledger: Ledger, language: Language, named: str | None, *, arithmetic: bool
+    ledger: Ledger, language: Language, named: str | None, *, arithmetic: bool, notes: bool
 ) -> Iterator[AccountRow]:
     """Yield a sentence for each criterion, or else the arithmetic of every line."""
     from covenant_rules.account.rows import RowKind, statement  # noqa: PLC0415  (ranks need no words)
 
+    noted = list(figure_notes(ledger)) if notes else []
     if arithmetic:
-        yield from _arithmetic_rows(ledger, language, named)
+        yield from _arithmetic_rows(ledger, language, named, noted)
         return
     for row in statement(ledger, language, named):
         amount = row.amount(language)
@@ -40,11 +42,25 @@ def _rows(
         )
         for sentence in row.sentences:
             yield AccountRow((sentence, ""), row.depth + 1)
+        yield from _note_rows(noted, row.id, row.depth + 1, language)
         if row.source is not None:
             yield AccountRow((say("ledger.rests_on", language, row.source), ""), row.depth + 1)
 
 
-def _arithmetic_rows(ledger: Ledger, language: Language, named: str | None) -> Iterator[AccountRow]:
+def _note_rows(
+    notes: Sequence[FigureNote], criterion: str, depth: int, language: Language
+) -> Iterator[AccountRow]:
+    for figure in notes:
+        if figure.criterion == criterion:
+            # On one line, or a note could pass for rows of the account.
+            note = " ".join(figure.note.split())
+            said = say("ledger.figure_note", language, figure.title.in_(language), note)
+            yield AccountRow((said, ""), depth)
+
+
+def _arithmetic_rows(
+    ledger: Ledger, language: Language, named: str | None, notes: Sequence[FigureNote]
+) -> Iterator[AccountRow]:
     """Yield the rows: each content, its criteria with their entries, then what the content changes."""
     for content in ledger.chapters(named):
         yield from _heading(content.account, language)
@@ -53,6 +69,7 @@ def _arithmetic_rows(ledger: Ledger, language: Language, named: str | None) -> I
                 yield from _heading(account, language)
             for entry in part.entries:
                 yield from _entry(entry, part.account.depth + 1, language)
+            yield from _note_rows(notes, part.account.id, part.account.depth + 1, language)
         for entry in content.entries:
             yield from _entry(entry, 1, language)
     if named is None:
@@ -94,9 +111,16 @@ WIDTH = 80
 
 
 def text(
-    ledger: Ledger, language: Language, criterion: str | None = None, *, arithmetic: bool = False
+    ledger: Ledger,
+    language: Language,
+    criterion: str | None = None,
+    *,
+    arithmetic: bool = False,
+    notes: bool = False,
 ) -> str:
     """Return the account as plain text: a sentence for each criterion, or with *arithmetic* every step.
+
+    With *notes*, the note on each figure stands under its criterion. Notes may name people.
 
     >>> import covenant_rules as cr
     >>> ledger = cr.score(cr.load("specs/kien-giang/khoi-1/2017"))["cong-an-tinh"].ledger
@@ -105,7 +129,7 @@ def text(
     """
     card = ledger.card
     lines = [ledger.title.in_(language), card.title.in_(language), ""]
-    for row in _rows(ledger, language, criterion, arithmetic=arithmetic):
+    for row in _rows(ledger, language, criterion, arithmetic=arithmetic, notes=notes):
         if row.heading and row.depth == 0 and lines[-1]:
             lines.append("")
         said, amount = row.cells
@@ -116,11 +140,16 @@ def text(
 
 
 def markdown(
-    ledger: Ledger, language: Language, criterion: str | None = None, *, arithmetic: bool = False
+    ledger: Ledger,
+    language: Language,
+    criterion: str | None = None,
+    *,
+    arithmetic: bool = False,
+    notes: bool = False,
 ) -> str:
     """Return the account as Markdown: nested lists, amounts in bold."""
     lines = [f"# {ledger.card.title.in_(language)}", "", ledger.title.in_(language), ""]
-    for row in _rows(ledger, language, criterion, arithmetic=arithmetic):
+    for row in _rows(ledger, language, criterion, arithmetic=arithmetic, notes=notes):
         said, amount = map(_plain, row.cells)
         shown = f"**{said}**" if row.heading else said
         lines.append(f"{'  ' * row.depth}- {shown}" + (f" **{amount}**" if amount else ""))
@@ -133,20 +162,28 @@ def _plain(words: str) -> str:
 
 
 def html(
-    ledger: Ledger, language: Language, criterion: str | None = None, *, arithmetic: bool = False
+    ledger: Ledger,
+    language: Language,
+    criterion: str | None = None,
+    *,
+    arithmetic: bool = False,
+    notes: bool = False,
 ) -> str:
     """Return the account as an HTML fragment: one table, headings in it."""
     caption = f"{ledger.card.title.in_(language)} · {ledger.title.in_(language)}"
     return table(
-        "ledger", caption, _rows(ledger, language, criterion, arithmetic=arithmetic), language
+        "ledger",
+        caption,
+        _rows(ledger, language, criterion, arithmetic=arithmetic, notes=notes),
+        language,
     )
 
 
-def data(ledger: Ledger) -> dict[str, Any]:
+def data(ledger: Ledger, *, notes: bool = False) -> dict[str, Any]:
     """Return the account as plain data: the entries alone give every sum again."""
     card = ledger.card
     sums = {heading: _value(points) for heading, points in subtotals(card).items()}
-    return {
+    account: dict[str, Any] = {
         "unit": card.unit,
         "stage": card.stage,
         "status": str(card.status),
@@ -158,6 +195,9 @@ def data(ledger: Ledger) -> dict[str, Any]:
         **({"subtotals": sums} if sums else {}),
         "entries": [asdict(entry, value_serializer=_shown) for entry in ledger.entries],
     }
+    if notes:
+        account["notes"] = [asdict(note) for note in figure_notes(ledger)]
+    return account
 
 
 def _shown(_: object, __: Attribute[Any] | None, value: object) -> object:

@@ -52,6 +52,7 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
     stage: Stage = None,
     reports: Reports = None,
     arithmetic: bool = False,
+    notes: bool = False,
     gains: bool = False,
     goal_rank: Annotated[int | None, Parameter(validator=validators.Number(gte=1))] = None,
     goal_total: str | None = None,
@@ -74,6 +75,8 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
         Only this content or criterion.
     arithmetic
         Every step of the arithmetic, with file and line of each figure, instead of sentences.
+    notes : bool
+        Show the note on each figure, in text, markdown or json.
     gains
         Show how to gain a point and the next rank.
     goal_rank
@@ -92,6 +95,8 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
         text or markdown for people, json for programs; html is a page of its own, with all advice.
     """
     language = language_of(lang)
+    if notes and (out is not None or format == "html"):
+        raise ReportError(diagnostic("E574"))
     with opened(
         Files.of(path, reports=reports), language=language, doubts=format == "html"
     ) as bloc:
@@ -122,7 +127,7 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
         return CLEAN
     sections = []
     ledger = result.ledger
-    data: dict[str, Any] = ledger.to_dict()
+    data: dict[str, Any] = ledger.to_dict(notes=notes)
     if gains:
         found = find_gains(bloc, result.card)
         sections.append(gains_section(found, result.card))
@@ -139,10 +144,10 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
         write(json_document(data))
     else:
         account = ledger.text if format == "text" else ledger.markdown
-        told = account(language, criterion, arithmetic=arithmetic)
-        notes = [word("sentences.arithmetic")] if arithmetic else []
-        notes += [*broken_ties(standings, unit), *awaited(bloc, [result.card])]
-        told += "".join(f"{note.in_(language)}\n" for note in notes)
+        told = account(language, criterion, arithmetic=arithmetic, notes=notes)
+        remarks = [word("sentences.arithmetic")] if arithmetic else []
+        remarks += [*broken_ties(standings, unit), *awaited(bloc, [result.card])]
+        told += "".join(f"{remark.in_(language)}\n" for remark in remarks)
         told += render(sections, format, language)
         write(fitted(told) if format == "text" else told)
     return CLEAN

@@ -125,8 +125,19 @@ else:
 class Measure(AddedFields):
     """A figure that units report, or that is computed from other measures.
 
-    With a *rule*, *from_* and *with_* are its evidence and settings, as in a criterion. A report is refused where
-    the figure exceeds a measure that it is *part_of*.
+    Attributes:
+        title: what forms and accounts call it.
+        unit: its kind, such as `count`, `percent`, `money`, `yes_no` or `level`.
+        low: the least that may be reported.
+        high: the most that may be reported.
+        decimals: how many decimals it may have.
+        names: the names of its levels.
+        merge: how the figures of merged units become one.
+        from_: the measures that it is computed from.
+        juror: the unit that gives this score as a juror.
+        part_of: the measures that it may not exceed.
+        rule: the rule that computes it.
+        with_: the settings of that rule.
 
     >>> from covenant_rules import model
     >>> rate = model.Measure("Tỷ lệ đúng hạn", model.Unit.PERCENT, low=0, high=100)
@@ -217,12 +228,30 @@ class Review:
 class Criterion(AddedFields):
     """A scored item; one line may be written flat, as `rule`, `with` and `from`.
 
-    Where somebody gives the points, *graded* says in which steps, and nothing else is written. One that is scored
-    *like* an earlier criterion writes only what differs, and under `from` its own measures for those of the other.
-    One that names a sector's ready criterion in *use* gives it only settings, under `with`.
-    One that holds *criteria* is a heading: it shows their subtotal.
-    *wording* is its rule in the words of the office: forms and papers print it, and it changes no points.
-    Loading warns where it gives another rule than the one applied, and where its *review* is open.
+    Attributes:
+        id: its number or name, unique in the covenant.
+        title: what forms and accounts call it.
+        points: its standard points.
+        registered: makes it a slot, which each unit fills in its registration.
+        graded: the steps in which somebody gives the points; it then needs no rule.
+        like: an earlier criterion that it is scored like; *from_* gives its own measures for those of the other.
+        rule: the rule that awards its points, by name or as a function.
+        with_: the settings of the rule, such as a target.
+        from_: the measure for each figure that the rule takes.
+        round_to: the step to which the rule's points are rounded.
+        lines: several awards, bonuses, penalties or vetoes, instead of one *rule*.
+        combine: how several awards give its points.
+        weight: its weight in a mean.
+        limits: its caps and its floor.
+        not_applicable: what a unit gets to which it does not apply.
+        when_missing: what a missing figure counts.
+        when_invalid: what a rejected figure counts.
+        owner: the body that appraises it.
+        source: the provision that it rests on.
+        criteria: makes it a heading, which shows their subtotal.
+        wording: its rule in the words of the office. Papers print it, and loading warns if it gives another rule.
+        use: a sector's ready criterion, which takes only settings.
+        review: how far its rule was checked against *wording*; loading warns while that is open.
 
     >>> import covenant_rules as cr
     >>> cr.Criterion("1.1", "Dự họp", 4, graded=1).points
@@ -262,6 +291,18 @@ class Criterion(AddedFields):
 class Content:
     """A top-level group of criteria.
 
+    Attributes:
+        id: its number or name, unique in the covenant.
+        title: what forms and accounts call it.
+        points: its standard points, which those of its criteria must give.
+        criteria: what is scored in it.
+        combine: how the criteria give its points.
+        weight: its weight in a mean.
+        limits: its caps and its floor.
+        not_applicable: what a unit gets to which it does not apply.
+        when_missing: what a missing figure counts, unless a criterion says otherwise.
+        source: the provision that it rests on.
+
     >>> import covenant_rules as cr
     >>> cr.Content("1", "Hoạt động", 4, [cr.Criterion("1.1", "Dự họp", 4, graded=1)]).points
     Fraction(4, 1)
@@ -285,7 +326,34 @@ class Content:
 
 @frozen(field_transformer=freeze_items)
 class Covenant:
-    """A whole `covenant.yaml`."""
+    """A whole `covenant.yaml`. `covenant_of` makes one from a list of criteria.
+
+    Attributes:
+        covenant: its id, which registrations and awards repeat.
+        edition: its version, usually the year.
+        title: what papers call it.
+        rounding: how and where points are rounded.
+        ranking: how totals give ranks, and what decides a tie.
+        contents: its groups of criteria.
+        source: the document that it rests on.
+        scale: the standard points of the whole.
+        year: the days that it covers.
+        registration_due: the last day to register.
+        combine: how the contents give the total.
+        limits: the caps and the floor of the total.
+        when_missing: what a missing figure counts; `pending` leaves a range.
+        periods: parts of the year that are scored on their own.
+        tasks: lists of tasks whose sums are figures, by id.
+        corrects: for each stage that holds only corrections, the stage that it corrects.
+        posts: the parts that apply to each post, where people are rated.
+        measures: the figures, by id.
+
+    >>> from covenant_rules import model as m
+    >>> work = m.Content("1", "Hoạt động", 4, [m.Criterion("1.1", "Dự họp", 4, graded=1)])
+    >>> covenant = m.Covenant(
+    ...     "xa", "2026", "Giao ước", contents=[work], when_missing="pending", **m.USUAL
+    ... )
+    """
 
     covenant: Id
     edition: str

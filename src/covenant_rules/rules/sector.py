@@ -46,7 +46,7 @@ def hookimpl(function: F) -> F:
 
     It does what pluggy's marker does, without importing pluggy.
 
-    >>> tourism = Sector("tourism", vi="Du lịch", en="Tourism", api=1)
+    >>> tourism = Sector("tourism", vi="Du lịch", en="Tourism")
     >>> @hookimpl
     ... def covenant_rules_sector():
     ...     return tourism
@@ -65,7 +65,7 @@ class Profile:
     Attributes:
         until: the last day of the bodies that it is for; None while they exist.
 
-    >>> tourism = Sector("tourism", vi="Du lịch", en="Tourism", api=1)
+    >>> tourism = Sector("tourism", vi="Du lịch", en="Tourism")
     >>> slot = {"title": "Khách", "lines": [{"award": "core.full"}]}
     >>> tourism.profile("province", vi="Cấp tỉnh", en="Province", slots=[slot]).id
     'province'
@@ -175,13 +175,13 @@ class Sector:
     it is for: the rules stay for the years in which they existed. With *lazy* each rule is read and proved when it is
     first used, not when the sector is loaded; it is for sectors whose own tests run the conformance kit.
 
-    >>> tourism = Sector("tourism", vi="Du lịch", en="Tourism", api=1)
+    >>> tourism = Sector("tourism", vi="Du lịch", en="Tourism")
     """
 
     id: str
     vi: str = field(kw_only=True)
     en: str = field(kw_only=True)
-    api: int = field(kw_only=True)
+    api: int = field(default=1, kw_only=True)  # for ever: a later interface must be asked for
     until: date | None = field(default=None, kw_only=True)
     lazy: bool = field(default=False, kw_only=True)
     drafts: list[RuleDraft] = field(factory=list, init=False)
@@ -258,7 +258,7 @@ class Sector:
         A figure that exceeds a measure that it is *part_of* gets a warning. With a *rule* nobody reports the
         measure: it is computed *from_* other measures, *with_* these settings.
 
-        >>> tourism = Sector("tourism", vi="Du lịch", en="Tourism", api=1)
+        >>> tourism = Sector("tourism", vi="Du lịch", en="Tourism")
         >>> people = Quantity("count", low=0, high=10**8)
         >>> visitors = tourism.measure("visitors", people, vi="Lượt khách", en="Visitors")
         >>> tourism.measure("foreign", people, vi="Quốc tế", en="Foreign", part_of=visitors).part_of
@@ -337,7 +337,7 @@ class Sector:
             reading: how an unclear text was read, under `vi` and `en`.
             cases: worked examples, each with `figures`, `gives`, and maybe `with`, `points` and `says`.
 
-        >>> tourism = Sector("tourism", vi="Du lịch", en="Tourism", api=1)
+        >>> tourism = Sector("tourism", vi="Du lịch", en="Tourism")
         >>> plan = Citation("Kế hoạch 12/KH-UBND", "mục 2", read="text")
         >>> guests = {"figure": "tourism.guests", "better": "higher"}
         >>> tourism.criterion("guests", vi="Lượt khách", en="Guests", source=plan, indicator=guests).required
@@ -375,7 +375,7 @@ class Sector:
 
         *when* is written as in `awards.yaml`. A case has `figures`, and `gives` True or False.
 
-        >>> tourism = Sector("tourism", vi="Du lịch", en="Tourism", api=1)
+        >>> tourism = Sector("tourism", vi="Du lịch", en="Tourism")
         >>> plan = Citation("Kế hoạch 12/KH-UBND", "mục 3", read="text")
         >>> tourism.condition("leads", vi="Dẫn đầu", en="Leads", source=plan, when=[{"rank": 1}]).id
         'tourism.leads'
@@ -404,7 +404,7 @@ class Sector:
         *limit* holds the keys of a quota that the source decides; the award states the others. A case has `of`,
         how many the base counts, and `gives`, the places.
 
-        >>> tourism = Sector("tourism", vi="Du lịch", en="Tourism", api=1)
+        >>> tourism = Sector("tourism", vi="Du lịch", en="Tourism")
         >>> plan = Citation("Kế hoạch 12/KH-UBND", "mục 4", read="text")
         >>> tourism.quota("flags", vi="Số cờ", en="Flags", source=plan, limit={"at_most": 2}).id
         'tourism.flags'

@@ -1,0 +1,53 @@
+"""What a report notes beside its figures, such as the cases that were counted."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from attrs import frozen
+
+from covenant_rules.compiled.covenant import Covenant, Criterion, measures_behind
+from covenant_rules.compiled.switches import at_period
+from covenant_rules.text.language import Text
+
+if TYPE_CHECKING:
+    from covenant_rules.account.ledger import Ledger
+
+
+@frozen
+class FigureNote:
+    """The *note* on a figure that *criterion* rests on; *measure* is its key in a report."""
+
+    criterion: str
+    measure: str
+    title: Text
+    note: str
+
+
+def figure_notes(ledger: Ledger) -> Iterator[FigureNote]:
+    """Yield the notes of a unit, and of those merged into it, in the order of the criteria."""
+    if ledger.bloc is None:
+        return
+    card = ledger.card
+    by_unit = ledger.bloc.at(card.stage)
+    signed = next(one for one in ledger.bloc.registrations if one.unit == card.unit)
+    reports = [by_unit[unit] for unit in (*signed.merged_from, card.unit) if unit in by_unit]
+    for criterion in card.filled.criteria:
+        for key, title in dict(_figures(criterion, card.filled)).items():
+            for report in reports:
+                if report.notes.get(key):
+                    yield FigureNote(criterion.id, key, title, report.notes[key])
+
+
+def _figures(criterion: Criterion, covenant: Covenant) -> Iterator[tuple[str, Text]]:
+    """Yield the key and the title of each reported figure behind *criterion*."""
+    used = [name for line in criterion.lines for name in line.measures]
+    reported = [name for figure in used for name in measures_behind(figure, covenant)]
+    for name in reported:
+        if name not in covenant.measures:
+            continue  # a fact of the registration
+        title = covenant.measures[name].title
+        yield name, title
+        for period in covenant.periods:
+            yield at_period(name, period.id), Text.same("{}, {}").filled(title, period.title)
