@@ -72,6 +72,7 @@ __all__ = [
     "check",
     "compare_editions",
     "conclude",
+    "covenant_of",
     "definition",
     "evaluate",
     "import_table",
@@ -86,6 +87,7 @@ __all__ = [
     "read_value",
     "record",
     "render",
+    "rule_in_words",
     "score",
     "score_unit",
     "steps",
@@ -152,6 +154,7 @@ _HOMES = {
     "check": "files.loader",
     "compare_editions": "analysis.impact:impact",
     "conclude": "awards.conclude",
+    "covenant_of": "compiler.listed_criteria",
     "definition": "files.definition",
     "evaluate": "evaluation",
     "apply_wording": "compiler.rule_text.typed",
@@ -167,6 +170,7 @@ _HOMES = {
     "read_value": "files.reports.entries",
     "record": "records.replay",
     "render": "output.formats",
+    "rule_in_words": "wording.criterion_words",
     "score": "engine",
     "score_unit": "scoring.standing",
     "steps": "analysis.assumptions",
@@ -192,6 +196,7 @@ if TYPE_CHECKING:
     from covenant_rules.compat.watch import Watch
     from covenant_rules.compiled.bloc import Bloc, Registration, Report
     from covenant_rules.compiled.covenant import Covenant
+    from covenant_rules.compiler.listed_criteria import covenant_of
     from covenant_rules.compiler.rule_text.typed import apply_wording
     from covenant_rules.drafting.draft import Draft
     from covenant_rules.drafting.draft import draft as import_table
@@ -229,6 +234,7 @@ if TYPE_CHECKING:
     )
     from covenant_rules.text.labels import label
     from covenant_rules.text.language import Text
+    from covenant_rules.wording.criterion_words import rule_in_words
 
 
 def _import_name(name: str) -> Any:

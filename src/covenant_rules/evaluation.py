@@ -54,7 +54,7 @@ from covenant_rules.text.added_fields import DeferredField, defer
 from covenant_rules.text.diagnostics import Diagnostic, Findings, UnknownUnitError
 from covenant_rules.text.language import Language, exact_text, word
 from covenant_rules.text.memo import once_per_value
-from covenant_rules.text.names import unit_id
+from covenant_rules.text.names import UnitKey, unit_id
 
 ANY_UNIT = "don-vi"
 _NO_REASON = "—"  # nothing is recorded, so a mark need not say why it holds
@@ -138,7 +138,7 @@ def evaluate(  # noqa: PLR0913  (keywords for each thing that is scored)
     what: Scored,
     figures: Mapping[str, object] | object,
     *,
-    unit: str | int | None = None,
+    unit: UnitKey | None = None,
     stage: str | None = None,
     measures: Mapping[str, model.Measure] | None = None,
     registry: Registry | None = None,

@@ -37,6 +37,7 @@ from covenant_rules.text.diagnostics import (
     diagnostic,
     did_you_mean,
 )
+from covenant_rules.text.names import unit_id
 
 MOST_VALUES = 100_000  # of one assumption
 NO_SUCH_LIMIT = "E850"
@@ -86,7 +87,7 @@ class Assumption:
     values: tuple[Fraction, ...] = field(converter=_exact)
     name: str = ""
     at: Fraction | None = field(default=None, converter=optional(exact_as_written))
-    unit: str | None = None
+    unit: str | None = field(default=None, converter=optional(unit_id))
 
     def __repr__(self) -> str:
         """Return what is assumed, and of how many values."""

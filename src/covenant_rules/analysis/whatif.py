@@ -26,6 +26,7 @@ from covenant_rules.scoring.standing import Place, Position, choose_stage, decid
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import SpecError, UnknownUnitError, diagnostic, from_extra
 from covenant_rules.text.language import exact_text
+from covenant_rules.text.names import UnitKey, unit_id
 
 __all__ = ["Assumption", "Draws", "Scenarios", "steps", "what_if"]
 
@@ -73,7 +74,7 @@ class Scenarios:
         chosen = zip(self.assumptions, self.picks[scenario], strict=True)
         return {one.title: one.values[number] for one, number in chosen}
 
-    def ranks(self, unit: str) -> list[int | None]:
+    def ranks(self, unit: UnitKey) -> list[int | None]:
         """Return the rank of a unit in every scenario, None where it is not decided.
 
         Raises:
@@ -81,22 +82,22 @@ class Scenarios:
         """
         return [standing.rank for standing in self._of(unit, self.standings)]
 
-    def total(self, unit: str, scenario: int) -> Interval:
+    def total(self, unit: UnitKey, scenario: int) -> Interval:
         """Return the total of a unit in one scenario, as the covenant rounds it."""
         return self._of(unit, self.cards)[scenario].total
 
-    def shares(self, unit: str) -> Mapping[int | None, Fraction]:
+    def shares(self, unit: UnitKey) -> Mapping[int | None, Fraction]:
         """Return in what share of the scenarios a unit has each rank; None: not decided."""
         counts = Counter(self.ranks(unit))
         order = sorted(counts, key=lambda rank: (rank is None, rank or 0))
         return {rank: Fraction(counts[rank], len(self)) for rank in order}
 
-    def extremes(self, unit: str) -> tuple[int, int]:
+    def extremes(self, unit: UnitKey) -> tuple[int, int]:
         """Return the best and the worst place of a unit over all scenarios."""
         places = [(one.best or 0, one.worst or 0) for one in self._of(unit, self.standings)]
         return min(best for best, _ in places), max(worst for _, worst in places)
 
-    def classes(self, unit: str) -> list[str | None]:
+    def classes(self, unit: UnitKey) -> list[str | None]:
         """Return the class of a unit by its points in every scenario, None while it is not decided.
 
         Points alone decide here: a class may still be lost to a floor, a condition, a veto or a
@@ -107,17 +108,18 @@ class Scenarios:
         """
         return [self._class_of(card) for card in self._of(unit, self.cards)]
 
-    def class_shares(self, unit: str) -> Mapping[str | None, Fraction]:
+    def class_shares(self, unit: UnitKey) -> Mapping[str | None, Fraction]:
         """Return in what share of the scenarios a unit has each class by points, the best first."""
         counts = Counter(self.classes(unit))
         known = () if self.bloc.awards is None else self.bloc.awards.classes
         order = (*(one.id for one in known), None)
         return {one: Fraction(counts[one], len(self)) for one in order if counts[one]}
 
-    def _of(self, unit: str, found: Mapping[str, Sequence[_Found]]) -> Sequence[_Found]:
+    def _of(self, unit: UnitKey, found: Mapping[str, Sequence[_Found]]) -> Sequence[_Found]:
+        unit = unit_id(unit)
         if unit not in found:
             titles = {one.unit: one.title for one in self.bloc.registrations if one.unit in found}
-            raise UnknownUnitError(unknown_unit(str(unit), titles))
+            raise UnknownUnitError(unknown_unit(unit, titles))
         return found[unit]
 
     def _class_of(self, card: Scorecard) -> str | None:

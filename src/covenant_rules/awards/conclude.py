@@ -37,7 +37,7 @@ from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import Diagnostic
 from covenant_rules.text.language import environment_language
-from covenant_rules.text.names import unit_id
+from covenant_rules.text.names import UnitKey, unit_id
 from covenant_rules.text.semantics import undone
 
 
@@ -127,7 +127,7 @@ class Conclusions(AddedFields):
             verdicts[verdict.who].append(verdict)
         return dict(verdicts)
 
-    def of(self, who: str | int, *, with_class: bool = False) -> tuple[str, ...]:
+    def of(self, who: UnitKey, *, with_class: bool = False) -> tuple[str, ...]:
         """Return the ids of the awards and offices that *who* gets; *with_class* puts their class first.
 
         >>> import covenant_rules as cr
@@ -147,7 +147,7 @@ class Conclusions(AddedFields):
             if verdict.sort == sort and verdict.state is State.GIVEN
         )
 
-    def verdict(self, name: str, who: str | int) -> Verdict:
+    def verdict(self, name: str, who: UnitKey) -> Verdict:
         """Return what was decided on the award or class *name* for *who*.
 
         Raises:

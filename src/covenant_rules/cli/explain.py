@@ -95,16 +95,12 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
         text or markdown for people, json for programs; html is a page of its own, with all advice.
     """
     language = language_of(lang)
-    if notes and (out is not None or format == "html"):
-        raise ReportError(diagnostic("E574"))
+    _check_notes(notes=notes, is_paper=out is not None or format == "html")
     with opened(
         Files.of(path, reports=reports), language=language, doubts=format == "html"
     ) as bloc:
         standings = score(bloc, stage=stage)
-    units = {result.card.unit: result.card.title for result in standings}
-    unit = called(unit, units)
-    if unit not in units:
-        raise ReportError(unknown_unit(unit, units))
+    unit = _known_unit(standings, unit)
     _check_node(bloc, criterion)
     if out is not None:
         _write_file(out, standings, unit, document_language(lang), path, templates)
@@ -151,6 +147,21 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
         told += render(sections, format, language)
         write(fitted(told) if format == "text" else told)
     return CLEAN
+
+
+def _known_unit(standings: Standings, name: str) -> str:
+    """Return the id of the unit with that id or title."""
+    units = {result.card.unit: result.card.title for result in standings}
+    unit = called(name, units)
+    if unit not in units:
+        raise ReportError(unknown_unit(unit, units))
+    return unit
+
+
+def _check_notes(*, notes: bool, is_paper: bool) -> None:
+    """Refuse to leave out the notes that were asked for (E574)."""
+    if notes and is_paper:
+        raise ReportError(diagnostic("E574"))
 
 
 def _check_node(bloc: Bloc, name: str | None) -> None:

@@ -27,6 +27,7 @@ from covenant_rules.text.diagnostics import (
     did_you_mean,
 )
 from covenant_rules.text.language import Text, word
+from covenant_rules.text.names import UnitKey, unit_id
 
 _SORT = Text(vi="loại vi phạm", en="kind of violation")
 _BALLOT = Text(vi="cuộc bỏ phiếu", en="ballot")
@@ -119,13 +120,14 @@ class Watch:
         )
         return self._take(evolve(self.bloc, reports=(*others, report)), self._policy)
 
-    def correct(self, unit: str, measure: str, value: str | int | Fraction) -> Update:
+    def correct(self, unit: UnitKey, measure: str, value: str | int | Fraction) -> Update:
         """Take another value for one measure of one unit.
 
         Raises:
             ReportError: no such unit or measure.
             NumberError: the value is not one that the measure may have.
         """
+        unit = unit_id(unit)
         self._known(unit)
         exact = self._measured(measure, value)
         if unit not in self.bloc.at(self.stage):
@@ -135,12 +137,13 @@ class Watch:
         reports = [corrected if report is earlier else report for report in self.bloc.reports]
         return self._take(evolve(self.bloc, reports=reports), self._policy)
 
-    def violation(self, who: str, kind: str, note: str = "", source: str = "") -> Update:
+    def violation(self, who: UnitKey, kind: str, note: str = "", source: str = "") -> Update:
         """Take a violation of a unit or person.
 
         Raises:
             ReportError: nobody of that name, or a kind that the policy never asks for.
         """
+        who = unit_id(who)
         self._known(who)
         kinds = _kinds(self._policy)
         if ANY not in kinds and kind not in kinds:
@@ -174,12 +177,13 @@ class Watch:
         year = self._policy.year
         return self._year(evolve(year, ballots={**year.ballots, count.ballot: result}))
 
-    def disqualify(self, who: str, because: str, source: str = "") -> Update:
+    def disqualify(self, who: UnitKey, because: str, source: str = "") -> Update:
         """Take that a unit or person loses every award of the year.
 
         Raises:
             ReportError: nobody of that name, or the policy does not say who moves up.
         """
+        who = unit_id(who)
         self._known(who)
         if self._policy.disqualification is None:
             raise ReportError(diagnostic("E896", missing="disqualification"))
@@ -187,12 +191,13 @@ class Watch:
         said = Gone(Id(who), because, source=source)
         return self._year(evolve(year, disqualified=(*year.disqualified, said)))
 
-    def withdraw(self, who: str, award: str, because: str) -> Update:
+    def withdraw(self, who: UnitKey, award: str, because: str) -> Update:
         """Take that a unit or person withdraws from an award; it keeps its points and its rank.
 
         Raises:
             ReportError: nobody or nothing of that name, or the policy does not say who moves up.
         """
+        who = unit_id(who)
         self._known(who)
         awards = [one.id for one in self._policy.awards]
         if award not in awards:

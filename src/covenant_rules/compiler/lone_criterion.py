@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from fractions import Fraction
 from typing import Any, TypeVar
 
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 
 from covenant_rules import model
 from covenant_rules.compiled.bloc import FACTS
@@ -16,6 +16,7 @@ from covenant_rules.model.values import python_values
 from covenant_rules.rules.registry import Registry, registry_for
 from covenant_rules.rules.rule import Rule
 from covenant_rules.text.diagnostics import UnknownRuleError
+from covenant_rules.text.language import Text
 
 # Every measure needs limits. These lie beyond any figure, even a budget in đồng.
 LARGEST = 10**17
@@ -28,30 +29,64 @@ def covenant_around(
     criterion: model.Criterion, measures: Mapping[str, model.Measure], registry: Registry | None
 ) -> model.Covenant:
     """Return a covenant of *criterion* alone; what its rules take and *measures* lacks is declared from the rules."""
-    declarer = _Declarer(registry_for(criterion, given=registry), dict(measures))
+    declarer = Declarer(registry_for(criterion, given=registry), dict(measures))
     criterion = declarer.criterion(criterion)
     if not measures and len(declarer.measures) == 1:  # a sentence then need not call it `value`
         ((name, measure),) = declarer.measures.items()
         declarer.measures[name] = evolve(measure, title=criterion.title)
-    return model.Covenant(
-        covenant="criterion",
-        edition="1",
-        title=criterion.title,
-        contents=[model.Content("_", criterion.title, criterion.points, [criterion])],
-        measures=declarer.measures or None,
-        when_missing=model.Unknown.PENDING,
+    content = model.Content("_", criterion.title, criterion.points, [criterion])
+    return on_usual_terms(criterion.title, content, declarer.measures, {"covenant": "criterion"})
+
+
+def on_usual_terms(
+    title: str | Text,
+    content: model.Content,
+    measures: dict[str, model.Measure],
+    terms: Mapping[str, Any],
+) -> model.Covenant:
+    """Return a covenant of one content; *terms* replace the usual ones."""
+    chosen: dict[str, Any] = {
+        "covenant": "covenant",
+        "edition": "1",
+        "when_missing": model.Unknown.PENDING,
         **model.USUAL,
-    )
+        **terms,
+    }
+    return model.Covenant(title=title, contents=[content], measures=measures or None, **chosen)
 
 
 @frozen
-class _Declarer:
+class Declarer:
     """Gives each line its sources, and adds to *measures* those that nobody declared."""
 
     registry: Registry
     measures: dict[str, model.Measure]
+    # The measure of each parameter that `from` leaves out; one that is not here is added under its own name.
+    default_names: dict[str, str] = field(factory=dict)
+
+    def with_own_figures(self, criterion: model.Criterion) -> model.Criterion:
+        """Name the figures after *criterion*, so that two criteria with one rule do not share them."""
+        if criterion.criteria is not None:
+            parts = [self.with_own_figures(part) for part in criterion.criteria]
+            return evolve(criterion, criteria=parts)
+        trial = Declarer(self.registry, {})
+        trial.criterion(criterion)
+        names = {parameter: f"{criterion.id}_{parameter}" for parameter in trial.default_names}
+        if len(names) == 1:
+            names = dict.fromkeys(names, str(criterion.id))
+
+        earlier = set(self.measures)
+        criterion = evolve(self, default_names=names).criterion(criterion)
+        added = [name for name in self.measures if name not in earlier]
+        for name in added:
+            title = criterion.title
+            if len(trial.measures) > 1 and name != str(criterion.id):
+                title = Text.same("{} ({})").filled(title, name.removeprefix(f"{criterion.id}_"))
+            self.measures[name] = evolve(self.measures[name], title=title)
+        return criterion
 
     def criterion(self, criterion: model.Criterion) -> model.Criterion:
+        """Return *criterion* with a source for each figure that its rules take."""
         if criterion.criteria is not None:
             return evolve(criterion, criteria=[self.criterion(part) for part in criterion.criteria])
         if criterion.lines is not None:
@@ -75,7 +110,10 @@ class _Declarer:
         except UnknownRuleError:
             return leaf  # loading names it, with its place
         own_names = [] if rule.takes_every_evidence else [p.name for p in rule.evidence]
-        sources: dict[str, Any] = {name: name for name in own_names}
+        sources: dict[str, Any] = dict.fromkeys(own_names)
+        for parameter in own_names:
+            if parameter not in (leaf.from_ or {}):
+                sources[parameter] = self.default_names.setdefault(parameter, parameter)
         sources.update(leaf.from_ or {})
         for parameter, source in sources.items():
             name = python_values(source)
@@ -84,6 +122,8 @@ class _Declarer:
         return evolve(leaf, from_=sources or None)
 
     def _is_known(self, name: str) -> bool:
+        if name in self.default_names.values():
+            return name in self.measures
         # A name with a dot is a sector's, whose misspelling must be told.
         return name in self.measures or name in FACTS or "." in name
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from typing import Any
+from uuid import UUID
 
 import attrs
 
@@ -33,6 +34,8 @@ def unstructure(value: object) -> object:
             return python_values(value)
         case Text():
             return value.vi if value.vi == value.en else {"vi": value.vi, "en": value.en}
+        case UUID():
+            return str(value)
         case Ready():
             return value.id
         case Band():

@@ -40,7 +40,7 @@ from covenant_rules.text.diagnostics import (
 from covenant_rules.text.former import also_accepts, former_position, was_called
 from covenant_rules.text.language import Text, environment_language
 from covenant_rules.text.memo import once_per_value
-from covenant_rules.text.names import unit_id
+from covenant_rules.text.names import UnitKey, unit_id
 from covenant_rules.text.semantics import undone
 from covenant_rules.text.stages import FINAL, stage_key
 from covenant_rules.version import engine
@@ -206,7 +206,7 @@ class Standings:
         """Say whether a unit is registered, by its id."""
         return self.get(unit) is not None  # type: ignore[arg-type]
 
-    def __getitem__(self, unit: str | int) -> Result:
+    def __getitem__(self, unit: UnitKey) -> Result:
         """Return the result of *unit*.
 
         Raises:
@@ -217,7 +217,7 @@ class Standings:
             raise UnknownUnitError(unknown_unit(str(unit), {one.unit: one.title for one in self}))
         return found
 
-    def get(self, unit: str | int) -> Result | None:
+    def get(self, unit: UnitKey) -> Result | None:
         """Return the result of *unit*, or None where no such unit is registered."""
         return self._units.get(unit_id(unit))
 
@@ -316,7 +316,7 @@ def score(bloc: Bloc, *, stage: str | None = None, period: str | None = None) ->
     return Standings(bloc, chosen, ranked(bloc, cards), receipt)
 
 
-def score_unit(bloc: Bloc, unit: str | int, *, stage: str | None = None) -> Scorecard:
+def score_unit(bloc: Bloc, unit: UnitKey, *, stage: str | None = None) -> Scorecard:
     """Score the report of one unit of *bloc* alone: its points, without a rank. `evaluate` takes new figures.
 
     Args:

@@ -6,10 +6,12 @@ import re
 import unicodedata
 from collections.abc import Collection, Iterable, Mapping
 from functools import lru_cache
-from numbers import Integral
+from uuid import UUID
 from zlib import crc32
 
 from covenant_rules.text.language import Text, id_of, unmarked
+
+UnitKey = str | int | UUID
 
 _INVISIBLE = frozenset({"Cc", "Cf", "Cs", "Co", "Zl", "Zp"})
 # Word stores characters of the Symbol font in the private use area.
@@ -137,6 +139,8 @@ class NameIndex:
         return tables
 
 
-def unit_id(key: str | int) -> str:
-    """Return the id of a unit that a program calls by its key; a whole number is read as its digits."""
-    return str(key) if isinstance(key, Integral) else key  # type: ignore[return-value]
+def unit_id(key: UnitKey) -> str:
+    """Return the id of a unit that a program calls by its key, as a report's cell is read."""
+    if isinstance(key, str):
+        return " ".join(clean_text(key).split())
+    return str(key)

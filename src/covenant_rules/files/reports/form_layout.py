@@ -43,6 +43,7 @@ from covenant_rules.model.terms import ALWAYS
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import ReportError
 from covenant_rules.text.language import Language, Text, number_text, say, word
+from covenant_rules.text.names import UnitKey, unit_id
 from covenant_rules.text.reprs import brief_repr
 from covenant_rules.wording.methods import Method, stands_alone
 
@@ -158,7 +159,7 @@ class Page:
 
 
 def questions(
-    bloc: Bloc, unit: str, *, language: Language = "vi", complete: bool = False
+    bloc: Bloc, unit: UnitKey, *, language: Language = "vi", complete: bool = False
 ) -> tuple[Page, ...]:
     """Return a unit's form as data: a page for each content, and one for special cases.
 
@@ -181,6 +182,7 @@ def questions(
     ('police.solved_cases', 'Offences cleared up (cases)')
     """
     expect(bloc, Bloc, "bloc")
+    unit = unit_id(unit)
     if not bloc.registrations:
         bloc = evolve(bloc, registrations=(Registration(unit, Text.same(unit)),))
     more = {unit: tuple(_further_keys(bloc.covenant))} if complete else {}

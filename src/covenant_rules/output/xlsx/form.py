@@ -44,6 +44,7 @@ from covenant_rules.output.xlsx.writer import Book, as_number, fit, page, text
 from covenant_rules.scoring.standing import choose_stage
 from covenant_rules.text.diagnostics import column_letters
 from covenant_rules.text.language import Language, exact_text, key_for_count, say
+from covenant_rules.text.names import UnitKey, unit_id
 from covenant_rules.text.stages import stage_name
 
 if TYPE_CHECKING:
@@ -97,7 +98,7 @@ def write_form(
     bloc: Bloc,
     path: str | Path,
     *,
-    unit: str | None = None,
+    unit: UnitKey | None = None,
     stage: str = DEFAULT_STAGE,
     language: Language = "vi",
     prefill: str | None = None,
@@ -116,6 +117,8 @@ def write_form(
     >>> with TemporaryDirectory() as folder:
     ...     cr.write_form(bloc, f"{folder}/form.xlsx", unit="don-vi-a")
     """
+    if unit is not None:
+        unit = unit_id(unit)
     data = form(bloc, unit=unit, stage=stage, language=language, prefill=prefill)
     backups = Backups()
     write_over_form(Path(path), data, backups)

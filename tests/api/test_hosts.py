@@ -1,0 +1,129 @@
+"""What a host program needs: a covenant in one call, the words of a rule, notes, and its own keys."""
+
+import json
+import subprocess
+import sys
+from decimal import Decimal
+from unicodedata import normalize
+from uuid import UUID
+
+import pytest
+from attrs import evolve
+from hypothesis import given
+from hypothesis import strategies as st
+
+import covenant_rules as cr
+from covenant_rules import model as m
+
+LATE = cr.Criterion("late", "Late files", 10, rule="core.declining", with_={"each": 2})
+COVENANT = cr.covenant_of("Covenant", [LATE])
+KEY = UUID("65aa9c82-79f2-48b0-8cb4-a0d7d6225675")
+
+
+@given(st.dictionaries(st.sampled_from(["1", "1.1", "1.10", "A", "AA", "TC-01", "count"]), st.integers(0, 9), min_size=1))
+def test_criteria_with_one_rule_each_have_their_own_figure(counts):
+    covenant = cr.covenant_of("Covenant", (evolve(LATE, id=name) for name in counts))
+
+    result = cr.score(cr.load(covenant, reports=[{"unit": "a", **counts}]))["a"]
+
+    assert result.total == sum(max(10 - 2 * count, 0) for count in counts.values())
+
+
+def test_several_figures_are_named_after_their_parameters_also_under_a_heading():
+    lines = [cr.Line(award="core.percentage"), cr.Line(bonus="core.per_case", with_={"each": 1})]
+    heading = cr.Criterion("1", "Work", 20, criteria=[LATE, cr.Criterion("1.1", "Files", 10, lines=lines)])
+    covenant = cr.covenant_of("Covenant", [heading], limits=m.Limits(bonus=3))
+
+    assert cr.evaluate(covenant, {"late": 1, "1.1_value": 50, "1.1_count": 7}).points == 8 + 5 + 3
+
+
+@pytest.mark.parametrize(
+    ("rule", "measures"),
+    [
+        ({"rule": "core.percentage"}, {}),
+        ({"rule": "core.achievement", "with_": {"target": 90}}, {"rate": cr.Measure("Rate", "percent", low=0, high=100)}),
+    ],
+)
+def test_a_percentage_keeps_its_limits(rule, measures):
+    covenant = cr.covenant_of("Covenant", [cr.Criterion("rate", "Rate", 10, **rule)], measures=measures)
+
+    with pytest.raises(cr.CovenantError, match="E156"):
+        cr.load(covenant, reports=[{"unit": "a", "rate": 950}])
+
+
+def test_records_proofs_and_papers_take_the_covenant():
+    bloc = cr.load(COVENANT, reports=[{"unit": "a", "late": 3}])
+
+    assert cr.verify(cr.record(bloc)).standings["a"].total == 4
+    assert "The greatest total is 10." in cr.prove(COVENANT).text("en")
+    assert all(cr.papers(cr.score(bloc)).values())
+
+
+def test_the_words_of_a_slot_are_those_of_the_unit():
+    covenant = cr.covenant_of("Covenant", [cr.Criterion("task", "Task", 10, registered=m.Slot("zero"))])
+    filling = m.Filling(use="police.clearance", with_={"target": 77})
+    units = m.Registrations("covenant", [m.Registration(7, "Police", slots={"task": filling})])
+    bloc = cr.load(covenant, registrations=units)
+
+    assert "77 %" in cr.rule_in_words(bloc, "task", unit=7, language="en")
+    assert cr.rule_in_words(bloc, "task", language="en") == "As each unit registers"
+    with pytest.raises(cr.CovenantError, match="E515"):
+        cr.rule_in_words(bloc, "tasks")
+    with pytest.raises(cr.UnknownUnitError):
+        cr.rule_in_words(bloc, "task", unit=8)
+
+
+@pytest.mark.parametrize("arithmetic", [False, True])
+@pytest.mark.parametrize(("kind", "shown"), [("text", "HS-1 <b>"), ("markdown", r"HS-1 \<b\>"), ("html", "HS-1 &lt;b&gt;")])
+def test_a_note_is_shown_as_text_and_only_on_request(kind, shown, arithmetic):
+    rows = [{"unit": "a", "measure": "late", "value": 2, "note": "HS-1\n<b>"}]
+    account = getattr(cr.score(cr.load(COVENANT, reports=rows))["a"].ledger, kind)
+
+    assert account("vi", arithmetic=arithmetic, notes=True).count(shown) == 1
+    assert "HS-1" not in account("vi", arithmetic=arithmetic)
+
+
+def test_a_note_goes_with_the_figure_that_counts_after_a_correction():
+    covenant = cr.covenant_of("Covenant", [LATE, evolve(LATE, id="absent")], corrects={"final": "self"})
+    table = b"unit,stage,measure,value,note\na,self,late,1,kept\na,self,absent,2,outdated\na,final,absent,0,\n"
+    ledger = cr.score(cr.load(covenant, reports=table), stage="final")["a"].ledger
+
+    assert [note["note"] for note in ledger.to_dict(notes=True)["notes"]] == ["kept"]
+
+
+@pytest.mark.slow
+def test_explain_shows_notes_or_says_that_it_cannot(tmp_path):
+    (tmp_path / "covenant.yaml").write_text(m.to_yaml(COVENANT), encoding="utf-8")
+    (tmp_path / "reports.csv").write_text("unit,measure,value,note\na,late,1,HS-1\n", encoding="utf-8")
+
+    def explain(kind):
+        command = [sys.executable, "-m", "covenant_rules", "explain", tmp_path, "a", "--notes", "--format", kind]
+        return subprocess.run(command, capture_output=True, encoding="utf-8", check=False)
+
+    assert "HS-1" in explain("text").stdout
+    assert json.loads(explain("json").stdout)["notes"][0]["note"] == "HS-1"
+    assert "E574" in explain("html").stderr
+
+
+@pytest.mark.parametrize("key", [7, KEY, Decimal(7), 7.0, " An  Binh ", normalize("NFD", "Bình")], ids=repr)
+def test_a_key_that_loads_works_in_every_call(key, tmp_path):
+    awards = cr.Awards("covenant", "rounded", classes=[cr.ClassRule("any", "Any", ">= 0")])
+    bloc = cr.load(COVENANT, reports=[{"unit": key, "late": 1}], awards=awards)
+    standings = cr.score(bloc)
+    scenarios = cr.what_if(bloc, [cr.Assumption("evidence", "late", [3], unit=key)])
+
+    assert standings[key].total == cr.score_unit(bloc, key).total.exact == 8
+    assert cr.evaluate(bloc, {"late": 2}, unit=key).points == 6
+    assert scenarios.total(key, 0).exact == 4
+    assert cr.conclude(standings).of(key, with_class=True) == ("any",)
+    assert cr.questions(bloc, key)
+    assert cr.rule_in_words(bloc, "late", unit=key)
+    cr.write_form(bloc, tmp_path / "form.xlsx", unit=key)
+
+
+def test_registrations_take_a_uuid():
+    as_dict = {"covenant": "covenant", "units": [{"unit": KEY, "title": "Office"}]}
+    for units in (as_dict, m.Registrations("covenant", [m.Registration(KEY, "Office")])):
+        bloc = cr.load(COVENANT, registrations=units, reports=[{"unit": KEY, "late": 1}])
+
+        assert cr.score(bloc)[KEY].title.en == "Office"
