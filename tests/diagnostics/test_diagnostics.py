@@ -35,7 +35,10 @@ CORE = Registry.of()
 
 # Codes that no folder of the corpus can show, with the reason.
 ELSEWHERE = {
-    **dict.fromkeys(("W907", "W908"), "speaks of the worksheet Review: made in tests/drafting/test_review_worksheet.py"),
+    **dict.fromkeys(
+        ("W907", "W908"),
+        "speaks of the worksheet Review: made in tests/drafting/test_review_worksheet.py",
+    ),
     **dict.fromkeys(
         [
             *(f"E{n}" for n in range(450, 485) if n not in (468, 470)),
@@ -47,7 +50,10 @@ ELSEWHERE = {
         ("E370", "E371", "E372", "E373", "E374", "W375", "W376", "E378", "E379"),
         "made in tests/plugins/test_ready.py",
     ),
-    **dict.fromkeys(("W380", "E381", "E382", "E383", "E384"), "made in tests/plugins/test_indicators.py and test_standing.py"),
+    **dict.fromkeys(
+        ("W380", "E381", "E382", "E383", "E384"),
+        "made in tests/plugins/test_indicators.py and test_standing.py",
+    ),
     "E598": "made in tests/plugins/test_user_invariants.py",
     **dict.fromkeys(
         ("W345", "W346", "W347", "W348", "W349"),
@@ -63,12 +69,31 @@ ELSEWHERE = {
     "E116": "needs a sheet of over 2 000 lines: made below",
     "W625": "comes with the warning of what was skipped: made in the tests of files",
     **dict.fromkeys(
-        ("E166", "E167", "E168", "W169", "E170", "E171", "W626", "W627", "W628", "W629", "E630", "W631", "W632", "E633", "E634"),
+        (
+            "E166",
+            "E167",
+            "E168",
+            "W169",
+            "E170",
+            "E171",
+            "W626",
+            "W627",
+            "W628",
+            "W629",
+            "E630",
+            "W631",
+            "W632",
+            "E633",
+            "E634",
+        ),
         "speaks of how a file displays or encodes its values: made in the tests of files",
     ),
     "W635": "speaks of a file that is written over: made in the tests of output",
     "E624": "comes with the diagnostic of another date: made in the tests of files",
-    **dict.fromkeys([*(f"E{n}" for n in (*range(262, 270), 271, 272, 274)), "W270", "W273"], "made in the tests of computed figures, wholes and rounding"),
+    **dict.fromkeys(
+        [*(f"E{n}" for n in (*range(262, 270), 271, 272, 274)), "W270", "W273"],
+        "made in the tests of computed figures, wholes and rounding",
+    ),
     "E259": "needs dozens of marks: made in the tests of computed measures",
     "E879": "needs a policy of over 400 conditions: made below",
     "E523": "needs reports of over 60 stages: made with hostile files",
@@ -98,6 +123,12 @@ ELSEWHERE = {
             "E436",
             "E437",
             "W438",
+            "E275",
+            "E276",
+            "E277",
+            "E412",
+            "E413",
+            "W414",
             "E439",
             "E440",
             "W656",

@@ -245,7 +245,8 @@ def value_text(value: object, name_of: Callable[[str], Text] = Text.same) -> Tex
             return Text.same(f"{first or '…'}..{last or '…'}")
         case Slot(unfilled, floors):
             limits = ", ".join(f"{k} ≥ {number_text(v, 'en')}" for k, v in floors.items())
-            return Text.same(f"{unfilled}; {limits}" if limits else str(unfilled))
+            rule = ", ".join(f"{name}: {text}" for name, text in (value.with_ or {}).items())
+            return Text.same("; ".join(filter(None, (str(unfilled), limits, rule))))
         case Period():
             return Text.same(f"{value.id} × {value.weight}")
         case TieBreaker():

@@ -203,6 +203,19 @@ class Line:
     __repr__ = brief_repr
 
 
+@frozen
+class Indicator:
+    """What a criterion measures: a *figure*, which is any source, and whether `higher` or `lower` is *better*.
+
+    >>> from covenant_rules import model
+    >>> patrols = model.Indicator("patrols", "higher")
+    >>> criterion = model.Criterion("1.1", "Tuần tra", 10, indicator=patrols, with_={"target": 1200})
+    """
+
+    figure: Free = field(converter=as_given, eq=to_optional_plain)
+    better: str
+
+
 @frozen(kw_only=True)
 class Review:
     """How far the rule of a criterion has been checked against the office's words. It changes no points.
@@ -283,6 +296,7 @@ class Criterion(AddedFields):
     wording: str | None = field(default=None, kw_only=True)
     use: str | None = field(default=None, converter=to_ready_name, kw_only=True)
     review: Review | None = field(default=None, kw_only=True)
+    indicator: Indicator | None = field(default=None, kw_only=True)
 
     __repr__ = brief_repr
 
@@ -391,6 +405,7 @@ class Filling(AddedFields):
     when_missing: Unknown | None = field(default=None, converter=optional(to_unknown))
     when_invalid: Unknown | None = field(default=None, converter=optional(to_unknown))
     use: str | None = field(default=None, converter=to_ready_name, kw_only=True)
+    indicator: Indicator | None = field(default=None, kw_only=True)
 
     __repr__ = brief_repr
 

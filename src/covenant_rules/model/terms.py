@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from datetime import date
 from enum import StrEnum
 from fractions import Fraction
-from typing import TYPE_CHECKING, Annotated, Literal, NewType, TypeVar
+from typing import TYPE_CHECKING, Annotated, Any, Literal, NewType, TypeVar
 
 from attrs import field, frozen
 
@@ -18,6 +18,7 @@ from covenant_rules.model.converters import (
     to_rounding_mode,
     to_text,
 )
+from covenant_rules.model.values import scalar_text
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text  # read by cattrs
@@ -164,6 +165,12 @@ class TaskList:
     none_assigned: Fraction = field(converter=to_number)
 
 
+def _to_slot_rule(settings: Mapping[str, Any] | None) -> Mapping[str, str] | None:
+    if settings is None:
+        return None
+    return FrozenDict({name: scalar_text(value) for name, value in settings.items()})
+
+
 @frozen
 class Slot(AddedFields):
     """A criterion that each unit fills by registration.
@@ -173,11 +180,15 @@ class Slot(AddedFields):
         floors: the lowest target that may be registered, by name of the setting.
         bounded: whether a filling must award from nothing to the standard points, with no veto, and with no
             bonus or penalty that the criterion does not limit.
+        with_: the settings by which every unit's indicator is scored, as text. With None, units bring their own rules.
     """
 
     unfilled: Unknown = field(converter=to_unknown)
     floors: Mapping[str, Fraction] = field(factory=FrozenDict, converter=to_numbers, hash=False)
     bounded: bool = False
+    with_: Mapping[str, str] | None = field(
+        default=None, converter=_to_slot_rule, hash=False, kw_only=True
+    )
 
 
 @frozen

@@ -150,8 +150,18 @@ class Indicator:
         """The figure, at its worst where it is a share of nothing: no work is no excess, and does not lead."""
         if not isinstance(self.figure, Mapping) or "ratio" not in self.figure:
             return self.figure
-        worst = self.figure["low" if self.better == "higher" else "high"]
+        worst = self.figure.get("low" if self.better == "higher" else "high")
+        if worst is None or not isinstance(self.figure["ratio"], Mapping):
+            return self.figure  # the compiler says what it lacks
         return {**self.figure, "ratio": {**self.figure["ratio"], "if_zero": worst}}
+
+
+def with_usual(rule: Mapping[str, str]) -> dict[str, str]:
+    """Return the settings of a slot with those that it leaves out, which are the same for all sectors."""
+    settings = {name: str(value) for name, value in USUAL.items()} | dict(rule)
+    if EACH in rule:
+        return settings
+    return {name: text for name, text in settings.items() if name not in OF_THE_BONUS}
 
 
 def is_well_written(written: Mapping[str, Any], lines: int) -> bool:

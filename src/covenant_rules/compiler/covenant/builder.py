@@ -15,12 +15,13 @@ from covenant_rules.compiler.covenant.measures import source
 from covenant_rules.compiler.covenant.nesting import check_headings, scored_criteria, walk_criteria
 from covenant_rules.compiler.covenant.posts import check_posts
 from covenant_rules.compiler.covenant.ready import expand
+from covenant_rules.compiler.covenant.slot_rules import checked_rule
 from covenant_rules.compiler.covenant.wholes import parts_of
 from covenant_rules.compiler.structuring import made
 from covenant_rules.formula.quantity import Measure, Quantity, Unit
 from covenant_rules.model import covenant as shapes
 from covenant_rules.model.caps import CAPS, NO_LIMITS, OF_MEASURES, TIE_BREAKERS, Limits
-from covenant_rules.model.terms import Combine, Method, NotApplicable
+from covenant_rules.model.terms import Combine, Method, NotApplicable, Slot
 from covenant_rules.model.values import Plain, Scalar
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import exact_text, word
@@ -127,11 +128,13 @@ def _content(shape: shapes.Content, around: Combine, path: PathKey, scope: LineS
 def _criterion(shape: shapes.Criterion, path: PathKey, scope: LineScope) -> Criterion:
     problems = scope.problems
     problems.places.nodes[shape.id] = path
-    if shape.use is not None:
+    if shape.use is not None or shape.indicator is not None:
         expanded = expand(shape, shape.points, path, scope)
         if expanded is None:
             return Criterion(shape.id, shape.title, shape.points)
-        shape, scope.made_from[shape.id] = expanded
+        shape, ready = expanded
+        if ready is not None:
+            scope.made_from[shape.id] = ready
     if shape.like is not None:
         known = scope.criteria.get(shape.like)
         if known is None:
@@ -151,26 +154,30 @@ def _criterion(shape: shapes.Criterion, path: PathKey, scope: LineScope) -> Crit
         problems.add("E229", (*path, "registered"), key=True)
     elif slot is not None:
         problems.idle(shape, OF_A_FILLING, path, "idle_slot")
-        rules = (
-            scope.registry.rules.values() if slot.floors else ()
-        )  # all sectors are read for them
-        for name in (slot.floors or {}).keys() - {p.name for one in rules for p in one.settings}:
-            at, remedy = (*path, "registered", "floors", name), word("files.idle_floor")
-            problems.add("E256", at, key=True, name=name, remedy=remedy)
+        slot = _checked_slot(slot, path, scope)
     if slot is None and not (shape.rule or shape.lines):
         problems.add("E249", path, criterion=shape.id)
     _check_weight(shape.weight, path, problems)
     items, limits = scope.lines(shape, shape, path), _limits(shape.limits, path, problems)
-    kept = slot and evolve(slot, floors=FrozenDict(slot.floors))
     return made(
         Criterion,
         shape,
         items=items,
         limits=limits,
-        slot=kept,
+        slot=slot,
         made_of=(shape.points,),
         ready=scope.made_from.get(shape.id),
     )
+
+
+def _checked_slot(slot: Slot, path: PathKey, scope: LineScope) -> Slot:
+    problems = scope.problems
+    rules = scope.registry.rules.values() if slot.floors else ()  # all sectors are read for them
+    for name in (slot.floors or {}).keys() - {p.name for one in rules for p in one.settings}:
+        at, remedy = (*path, "registered", "floors", name), word("files.idle_floor")
+        problems.add("E256", at, key=True, name=name, remedy=remedy)
+    rule = checked_rule(slot.with_, (*path, "registered", "with"), problems)
+    return evolve(slot, floors=FrozenDict(slot.floors), with_=rule)
 
 
 def _as(

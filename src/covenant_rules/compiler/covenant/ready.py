@@ -1,4 +1,4 @@
-"""`use:` in a criterion or a slot: a sector's ready criterion is written out as ordinary lines."""
+"""`use:` and `indicator:` in a criterion or a slot are written out as ordinary lines."""
 
 from __future__ import annotations
 
@@ -8,15 +8,18 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from attrs import evolve, frozen
 
+from covenant_rules.compiler.covenant import slot_rules
+from covenant_rules.compiler.covenant.measures import source
 from covenant_rules.compiler.documents.problems import Document, Problems
 from covenant_rules.compiler.structuring import structure
 from covenant_rules.model import covenant as shapes
 from covenant_rules.model.plain_converters import to_plain
 from covenant_rules.model.terms import Combine
-from covenant_rules.model.values import Plain, Scalar
+from covenant_rules.model.values import Plain, Scalar, python_values
 from covenant_rules.rules.indicators import AGAINST, CHOICES, EACH, LEADER, OF_THE_BONUS, SETTINGS
 from covenant_rules.rules.ready import (
     PLACEHOLDER,
+    Citation,
     Kind,
     Ready,
     all_settings,
@@ -28,6 +31,7 @@ from covenant_rules.rules.ready import (
     shared_name,
     with_bonus_for_work,
 )
+from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text
 from covenant_rules.text.semantics import undone
 
@@ -46,6 +50,8 @@ IDLE_SETTING = "E381"
 NO_LEADER = "E383"
 
 Shape = TypeVar("Shape", shapes.Criterion, shapes.Filling)
+OWN_INDICATOR = "indicator"  # the id of one that no sector ships
+DIRECTIONS = ("higher", "lower")
 # What a ready criterion decides itself.
 ITS_OWN = ("rule", "round_to")
 ITS_OWN_IN_A_CRITERION = ("graded", "like", "registered")
@@ -68,21 +74,28 @@ def find_ready(name: str, kind: Kind, path: PathKey, scope: LineScope) -> Ready 
 
 
 def expand(
-    shape: Shape, points: Fraction, path: PathKey, scope: LineScope
-) -> tuple[Shape, Ready] | None:
+    shape: Shape,
+    points: Fraction,
+    path: PathKey,
+    scope: LineScope,
+    rule: slot_rules.SlotRule | None = None,
+) -> tuple[Shape, Ready | None] | None:
     """Return *shape* with the lines of the ready criterion that it uses, and that criterion as the settings make it.
 
-    None means that problems were added.
+    An own indicator has no ready criterion. *rule* is that of the slot. None means that problems were added.
     """
     problems = scope.problems
     problems.idle(shape, ITS_OWN, path, "idle_ready")
     if isinstance(shape, shapes.Criterion):
         problems.idle(shape, ITS_OWN_IN_A_CRITERION, path, "idle_ready")
         shape = evolve(shape, graded=None, like=None, registered=None)
-    declared = find_ready(shape.use or "", Kind.CRITERION, (*path, "use"), scope)
+    declared = _declared(shape, path, scope)
     if declared is None:
         return None
-    chosen = _choose_way(declared, shape.with_ or {}, points, path, problems)
+    if rule is None:
+        chosen = _choose_way(declared, shape.with_ or {}, points, path, problems)
+    else:
+        chosen = _way_of_slot(declared, shape.with_ or {}, rule, path, problems)
     if chosen is None:
         return None
     ready, given = chosen
@@ -107,7 +120,7 @@ def expand(
     if filling.combine is not None or not shape.lines:
         problems.idle(shape, ("combine",), path, "idle_ready")
     # Where a file gives no title, the name stands in for it.
-    is_untitled = shape.title in (None, Text.same(ready.id))
+    is_untitled = shape.title in (None, Text.same(ready.id)) and bool(ready.title.vi)
     expanded = evolve(
         shape,
         title=ready.title if is_untitled else shape.title,
@@ -117,8 +130,32 @@ def expand(
         with_=None,
         from_=None,
         round_to=None,
+        indicator=None,
     )
+    if shape.use is None:
+        return expanded, None
     return expanded, ready
+
+
+def _declared(shape: Shape, path: PathKey, scope: LineScope) -> Ready | None:
+    """Return the ready criterion that *shape* uses, or its own indicator as a sector would declare it."""
+    problems = scope.problems
+    if shape.use is not None or shape.indicator is None:
+        problems.idle(shape, ("indicator",), path, "idle_ready")
+        return find_ready(shape.use or "", Kind.CRITERION, (*path, "use"), scope)
+    here = (*path, "indicator")
+    better = shape.indicator.better
+    if better not in DIRECTIONS:
+        problems.unknown("E216", (*here, "better"), word=better, words=DIRECTIONS)
+        return None
+    figure = python_values(to_plain(shape.indicator.figure))
+    if source(shape.indicator.figure, (*here, "figure"), scope) is None:
+        return None
+    measure = scope.measures.get(str(figure))
+    title = Text.same("") if measure is None else measure.title
+    indicator = {"figure": figure, "better": better}
+    no_source = Citation("", "", read="text")
+    return Ready(OWN_INDICATOR, Kind.CRITERION, title, no_source, {}, indicator=indicator)
 
 
 @frozen
@@ -136,8 +173,10 @@ def _choose_way(
     before = len(problems.found)
     known = all_settings(ready)
     for key in written:
-        if key not in known:
-            at = (*path, "with", key)
+        at = (*path, "with", key)
+        if key not in known and ready.id == OWN_INDICATOR:
+            problems.unknown(slot_rules.UNKNOWN_SETTING, at, key=True, setting=key, settings=known)
+        elif key not in known:
             problems.unknown(
                 UNKNOWN_SETTING, at, key=True, setting=key, settings=known, name=ready.id
             )
@@ -151,6 +190,32 @@ def _choose_way(
     if len(problems.found) > before:
         return None
     return ready, given
+
+
+def _way_of_slot(
+    ready: Ready,
+    written: Mapping[str, Plain],
+    rule: slot_rules.SlotRule,
+    path: PathKey,
+    problems: Problems,
+) -> tuple[Ready, dict[str, _Setting]] | None:
+    """Return *ready* with the lines that a slot's *rule* makes of its indicator, and their settings."""
+    if indicator_of(ready) is None:
+        problems.add(
+            slot_rules.NO_INDICATOR, (*path, "use"), slot=path[-1], rule=slot_rules.rule_text(rule)
+        )
+        return None
+    before = len(problems.found)
+    settings = slot_rules.settings_under(rule, ready, written, path, problems)
+    if settings is None:
+        return None
+    given = {key: _Setting(key, value) for key, value in settings.items()}
+    given = _by_shared_names(ready, given, path, problems)
+    words = _choices(ready, given, path, problems)
+    if len(problems.found) > before:
+        return None
+    without_own_bonus = evolve(ready, optional=FrozenDict())
+    return scored_by(without_own_bonus, words), given
 
 
 def _by_shared_names(
@@ -212,7 +277,10 @@ def _has_its_settings(
             missing.append(switch)
     for name in missing:
         at = problems.places.part(path, "with", "use")
-        problems.add(MISSING_SETTING, at, key=True, name=ready.id, setting=name)
+        if ready.id == OWN_INDICATOR:
+            problems.add(slot_rules.MISSING_SETTING, at, key=True, setting=name)
+        else:
+            problems.add(MISSING_SETTING, at, key=True, name=ready.id, setting=name)
     return not missing
 
 

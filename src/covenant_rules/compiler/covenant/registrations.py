@@ -13,7 +13,9 @@ from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line
 from covenant_rules.compiled.roster import Roster
 from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.compiler.covenant.posts import read_posts
+from covenant_rules.compiler.covenant.profile_indicators import as_indicator
 from covenant_rules.compiler.covenant.ready import expand, spread_targets
+from covenant_rules.compiler.covenant.slot_rules import NO_INDICATOR, doubt_unequal_slots, rule_text
 from covenant_rules.compiler.documents.problems import Document, PathKey, Problems
 from covenant_rules.compiler.structuring import made, structure
 from covenant_rules.compiler.thresholds import held_as_fractions
@@ -65,6 +67,7 @@ def registrations(
             problems.add("E411", (*path, "merged_from"), unit=unit.unit)
         found.append(_registration(unit, path, covenant, scope, asked))
     _doubt_shares(shape, found, asked, problems)
+    doubt_unequal_slots(covenant, found, problems)
     roster = Roster(covenant, tuple(found))
     _check_divisions(roster, seen, problems)
     if len(roster.bloc_names) > 1:
@@ -139,7 +142,7 @@ def _registration(
         problems.idle(shape, ("because",), path, "idle_because")
     slots = _slots(shape, path, covenant, scope)
     asked = {**asked, **_open_targets(line for one in slots.values() for line in one.lines)}
-    if shape.targets and scope.ready:
+    if shape.targets and (scope.ready or shape.targets.keys() - asked.keys()):
         lines = _lines_of_ready(covenant, slots, asked)
         shape = evolve(shape, targets=spread_targets(shape.targets, lines, path, problems))
     targets = _targets(shape, path, asked, problems)
@@ -171,14 +174,19 @@ def _registration(
 def _lines_of_ready(
     covenant: Covenant, slots: Mapping[str, Filling], asked: Targets
 ) -> dict[str, Targets]:
-    """Return the open targets of each ready criterion, by line."""
+    """Return the open targets of each ready criterion and indicator, by line."""
     nodes: dict[str, Criterion | Filling] = {one.id: one for one in covenant.criteria}
     nodes.update(slots)
     return {
         name: {line.id: asked[line.id] for line in node.lines if line.id in asked}
         for name, node in nodes.items()
-        if node.ready is not None
+        if node.ready is not None or (name not in asked and _has_one_figure(node, asked))
     }
+
+
+def _has_one_figure(node: Criterion | Filling, asked: Targets) -> bool:
+    """Say whether all lines with open targets read the same measures, as those of an indicator do."""
+    return len({frozenset(line.measures) for line in node.lines if line.id in asked}) == 1
 
 
 def _former(shape: shapes.Registration, path: PathKey, problems: Problems) -> Mapping[str, Text]:
@@ -213,16 +221,10 @@ def _slots(
         here = (*path, "slots", name)
         if name not in opened:
             problems.unknown("E405", here, key=True, slot=name, slots=opened)
-        elif filling.use is not None:
-            expanded = expand(filling, opened[name].points, here, scope)
-            if expanded is not None:
-                written_out, ready = expanded
-                items = scope.lines(written_out, opened[name], here)
-                found[name] = made(Filling, written_out, items=items, ready=ready)
-        elif filling.rule is None and filling.lines is None:
-            problems.add("E249", here, key=True, criterion=name)
-        else:
-            found[name] = made(Filling, filling, items=scope.lines(filling, opened[name], here))
+            continue
+        own = _filling(filling, opened[name], here, scope)
+        if own is not None:
+            found[name] = own
     for name, filled in found.items():
         criterion = opened[name]
         if (
@@ -236,6 +238,28 @@ def _slots(
     return {name: scope.fillings.setdefault(filled, filled) for name, filled in found.items()}
 
 
+def _filling(
+    shape: shapes.Filling, slot: Criterion, path: PathKey, scope: LineScope
+) -> Filling | None:
+    """Return what *shape* puts into a slot, or None with the problems added."""
+    rule = slot.slot.with_ if slot.slot else None
+    has_own_rule = shape.rule is not None or shape.lines is not None
+    is_named = shape.use is not None or shape.indicator is not None
+    if rule is not None and (has_own_rule or not is_named):
+        scope.problems.add(NO_INDICATOR, path, key=True, slot=slot.id, rule=rule_text(rule))
+        return None
+    ready = None
+    if is_named:
+        expanded = expand(shape, slot.points, path, scope, rule)
+        if expanded is None:
+            return None
+        shape, ready = expanded
+    elif not has_own_rule:
+        scope.problems.add("E249", path, key=True, criterion=slot.id)
+        return None
+    return made(Filling, shape, items=scope.lines(shape, slot, path), ready=ready)
+
+
 def _of_profile(
     written: object, slot: Criterion, profile: str | None, path: PathKey, scope: LineScope
 ) -> Filling | None:
@@ -244,11 +268,12 @@ def _of_profile(
         return scope.of_profiles[profile, slot.id]
     problems = scope.problems
     inner = Problems(problems.places)
+    if slot.slot is not None and slot.slot.with_ is not None:
+        written = as_indicator(written, slot.slot.with_, scope.registry)
     shape = structure(Document(plain(written), problems.places), shapes.Filling, inner)
     filling = None
     if shape is not None:
-        items = evolve(scope, problems=inner).lines(shape, slot, path)
-        filling = made(Filling, shape, items=items)
+        filling = _filling(shape, slot, path, evolve(scope, problems=inner))
     if filling is not None and not inner.found:
         scope.of_profiles[profile, slot.id] = filling
     at = problems.places.of(path)
@@ -312,6 +337,8 @@ LOST_LINES = (
     "E206",
     "E230",
     "E234",
+    "E275",
+    "E276",
     "E370",
     "E371",
     "E372",
@@ -320,6 +347,8 @@ LOST_LINES = (
     "E382",
     "E383",
     "E406",
+    "E412",
+    "E413",
 )
 
 

@@ -46,6 +46,7 @@ from covenant_rules.text.language import Language, Text, number_text, say, word
 from covenant_rules.text.names import UnitKey, unit_id
 from covenant_rules.text.reprs import brief_repr
 from covenant_rules.wording.methods import Method, stands_alone
+from covenant_rules.wording.slot_rules import slot_rule_texts
 
 COLUMNS = (
     "number", "title", "points", "target", "how", "value", "evidence", SELF_SCORE, "note",
@@ -356,6 +357,8 @@ class _Unit:
         shared = [line for line in criterion.lines if alone[line.id] is None]
         line_texts, other_texts = self._rule_texts(criterion)
         how = [*wording_text(criterion, self.language), *other_texts]
+        if not criterion.items:
+            how += slot_rule_texts(criterion, self.language)
         told = "\n".join(filter(None, how))
         yield self._node(criterion, Kind.CRITERION, self._targets(shared), told)
         if not criterion.items and criterion.slot is not None:

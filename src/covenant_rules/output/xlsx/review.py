@@ -27,6 +27,7 @@ from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import Severity, SpecError
 from covenant_rules.text.language import Language, number_text, say
 from covenant_rules.wording.methods import Method
+from covenant_rules.wording.slot_rules import slot_rule_texts
 
 _WIDTHS = {
     layout.NUMBER: 6,
@@ -130,6 +131,7 @@ def _as_on_forms(criterion: Criterion, covenant: Covenant, language: Language) -
     yield say("rule_review.not_typed", language)
     if criterion.slot is not None:
         yield say("rule_review.registered", language)
+        yield from slot_rule_texts(criterion, language)
     method = Method(criterion, covenant, language)
     yield from method.texts()
     yield from method.limits()

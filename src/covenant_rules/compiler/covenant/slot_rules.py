@@ -1,0 +1,140 @@
+"""A slot's `with`: the one rule by which the indicator of every unit becomes points."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING
+
+from covenant_rules.formula.quantity import ANY
+from covenant_rules.model.terms import REGISTERED
+from covenant_rules.model.values import Plain, Scalar
+from covenant_rules.rules.indicators import (
+    AGAINST,
+    CHOICES,
+    EACH,
+    OF_THE_BONUS,
+    OTHER_NAMES,
+    SETTINGS,
+    TARGET,
+    with_usual,
+)
+from covenant_rules.rules.ready import Ready, scored_by, shared_name
+from covenant_rules.text.frozen import FrozenDict
+
+if TYPE_CHECKING:
+    from covenant_rules.compiled.bloc import Filling, Registration
+    from covenant_rules.compiled.covenant import Covenant
+    from covenant_rules.compiler.documents.problems import PathKey, Problems
+
+UNKNOWN_SETTING = "E275"
+MISSING_SETTING = "E276"
+NOT_ABOVE_ZERO = "E277"
+OWN_SETTING = "E412"
+NO_INDICATOR = "E413"
+SCORED_DIFFERENTLY = "W414"
+
+SlotRule = Mapping[str, str]
+
+
+def checked_rule(rule: SlotRule | None, path: PathKey, problems: Problems) -> SlotRule | None:
+    """Return the sound settings of a slot; the others are told here, and not again for each unit."""
+    if rule is None:
+        return None
+    known = [name for name in SETTINGS if name != AGAINST]
+    sound = {}
+    for name, text in rule.items():
+        here = (*path, name)
+        before = len(problems.found)
+        if name == AGAINST:
+            problems.add("E382", here, key=True)
+        elif name not in known:
+            problems.unknown(UNKNOWN_SETTING, here, key=True, setting=name, settings=known)
+        elif name in OF_THE_BONUS and EACH not in rule:
+            problems.add(MISSING_SETTING, here, key=True, setting=EACH)
+        elif text != REGISTERED:
+            _check_value(name, text, here, problems)
+        if len(problems.found) == before:
+            sound[name] = text
+    return FrozenDict(sound)
+
+
+def _check_value(name: str, text: str, path: PathKey, problems: Problems) -> None:
+    if name in CHOICES:
+        if text not in CHOICES[name]:
+            problems.unknown("E216", path, word=text, words=CHOICES[name])
+        return
+    number = problems.amount(text.removesuffix("%").strip(), ANY, path)
+    if name != TARGET and number is not None and number <= 0:
+        problems.add(NOT_ABOVE_ZERO, path, setting=name)
+
+
+def rule_text(rule: SlotRule) -> str:
+    """Return a slot's rule as a file writes it, with its defaults."""
+    return ", ".join(f"{name}: {text}" for name, text in with_usual(rule).items())
+
+
+def left_to_units(rule: SlotRule, ready: Ready) -> list[str]:
+    """Return the settings that a unit gives, among them those that a further condition of *ready* needs."""
+    names = [name for name, text in {TARGET: REGISTERED, **rule}.items() if text == REGISTERED]
+    return names + [name for name in scored_by(ready, {}).required if name not in SETTINGS]
+
+
+def settings_under(
+    rule: SlotRule, ready: Ready, written: Mapping[str, Plain], path: PathKey, problems: Problems
+) -> dict[str, Plain] | None:
+    """Return the settings of a slot with those that a unit has *written*, or None with the problems added."""
+    before = len(problems.found)
+    fixed = with_usual(rule)
+    allowed = left_to_units(rule, ready)
+    settings = dict(written)
+    for key, value in written.items():
+        name = shared_name(ready, key)
+        is_repeated = isinstance(value, Scalar) and value.text == fixed.get(name)
+        if name not in allowed and not is_repeated:
+            problems.add(
+                OWN_SETTING, (*path, "with", key), key=True, setting=key, rule=rule_text(rule)
+            )
+    given = {shared_name(ready, key) for key in written}
+    for name, text in fixed.items():
+        if name in given:
+            continue
+        # These choose the lines, so they cannot wait as a target can.
+        if text == REGISTERED and name in (*CHOICES, "most"):
+            problems.add(MISSING_SETTING, path, key=True, setting=name)
+        settings[name] = Scalar(text)
+    return settings if len(problems.found) == before else None
+
+
+def doubt_unequal_slots(
+    covenant: Covenant, units: Sequence[Registration], problems: Problems
+) -> None:
+    """Warn of each slot whose words give one rule while its units have signed several."""
+    for criterion in covenant.criteria:
+        if criterion.slot is None or criterion.slot.with_ is not None or not criterion.wording:
+            continue
+        first_with: dict[object, int] = {}
+        for number, unit in enumerate(units):
+            if criterion.id in unit.slots:
+                first_with.setdefault(_scoring(unit.slots[criterion.id]), number)
+        if len(first_with) > 1:
+            first, second, *_ = first_with.values()
+            problems.add(
+                SCORED_DIFFERENTLY,
+                ("units", second, "slots", criterion.id),
+                slot=criterion.id,
+                unit=units[first].title,
+                other=units[second].title,
+            )
+
+
+def _scoring(filling: Filling) -> object:
+    """Return how a filling gives points, without what it measures and aims at."""
+    lines = set()
+    for line in filling.lines:
+        rates = frozenset(
+            (name, value)
+            for name, value in line.settings.items()
+            if OTHER_NAMES.get(name, name) not in (TARGET, "better")
+        )
+        lines.add((line.effect, line.rule.id, rates, line.at_most))
+    return frozenset(lines)
