@@ -7,6 +7,7 @@ import sys
 
 import covenant_rules as cr
 import pytest
+import yaml
 from django.test import Client, override_settings
 
 from covenant_rules_server.models import Token
@@ -41,11 +42,70 @@ def test_a_mistake_in_a_request_is_named(body, words):
     assert words in problem["message"]["en"]
 
 
+OBJECTS = {f"{part}_object": yaml.load(YEAR[part], yaml.BaseLoader) for part in PARTS}  # noqa: S506  (gives only text)
+ROWS = [{"unit": "xa-a", "rate": 50.0, "trees": 5, "plan": True}, {"unit": "xa-b", "rate": 80}]
+
+
+def test_plain_json_scores_and_records_like_text():
+    year = OBJECTS | {"rows": ROWS}
+    units = post("score", YEAR).json()["units"]
+
+    assert post("score", year).json()["units"] == units
+    assert post("verify", post("record", year).json()).json()["units"] == units
+
+
+@pytest.mark.parametrize("value", ["50.00000000000000000001", "1e-999999999", "1e999999999", "NaN", "[1]", '{"a": 1}', "-1"])
+def test_a_wrong_figure_is_named_by_row_and_key(value):
+    body = json.dumps(OBJECTS | {"rows": [ROWS[0], {"unit": "xa-b", "rate": "VALUE"}]})
+
+    (problem,) = post("score", body.replace('"VALUE"', value)).json()
+
+    assert problem["path"] == "[1].rate"
+
+
+@pytest.mark.parametrize(
+    ("body", "code", "path"),
+    [
+        ({"rows": ROWS}, "E202", "covenant"),
+        (YEAR | OBJECTS, "E575", None),
+        (YEAR | {"rows": ROWS}, "E575", None),
+        ({"covenant_object": str(SMALL)}, "E201", "covenant_object"),
+        (OBJECTS | {"rows": [ROWS[0], str(SMALL)]}, "E201", "rows[1]"),
+    ],
+)
+def test_a_part_is_given_once_and_is_no_path(body, code, path):
+    (problem,) = post("score", body).json()
+    assert (problem["code"], problem.get("path")) == (code, path)
+
+
+def test_links_as_an_object_open_no_path():
+    links = {"sources": {"other": str(SMALL)}}
+    as_text = post("score", OBJECTS | {"links": json.dumps(links)})
+    as_object = post("score", OBJECTS | {"links_object": links})
+
+    assert (as_object.status_code, as_object.json()[0]["code"]) == (422, as_text.json()[0]["code"])
+
+
+@pytest.mark.parametrize("depth", [200, 800, 100_000])
+@pytest.mark.parametrize("part", [{"covenant_object": {"title": "DEEP"}}, {"rows": [{"unit": "xa-a", "rate": "DEEP"}]}])
+def test_deep_nesting_is_refused(part, depth):
+    body = json.dumps(OBJECTS | part).replace('"DEEP"', "[" * depth + "]" * depth)
+    assert post("score", body).status_code == 422
+
+
+def test_notes_are_given_only_on_request():
+    body = OBJECTS | {"unit": "xa-a", "rows": [{"unit": "xa-a", "measure": "trees", "value": 2, "note": "HS-1"}]}
+
+    assert "notes" not in post("explain", body).json()
+    (note,) = post("explain", body | {"notes": True}).json()["notes"]
+    assert (note["measure"], note["note"]) == ("trees", "HS-1")
+
+
 def test_each_field_has_one_type():
     for schema in Client().get("/api/v1/openapi.json").json()["components"]["schemas"].values():
-        for field in schema["properties"].values():
+        for name, field in schema["properties"].items():
             (kind,) = (choice for choice in field.get("anyOf", [field]) if choice != {"type": "null"})
-            assert "$ref" in kind or kind["type"] != "object"
+            assert "$ref" in kind or kind["type"] != "object" or name.endswith("_object")
 
 
 def test_the_open_routes_can_be_switched_off():
@@ -103,7 +163,7 @@ def test_the_examples_of_the_manual(published, monkeypatch):
 @pytest.mark.slow
 @pytest.mark.parametrize("prefix", ["", "/api/v1"])
 def test_schemathesis_finds_nothing(published, tmp_path, prefix):
-    """Every check is on. No schema can say that a string is a covenant or a record, so four routes may answer 422."""
+    """Every check is on. No schema can say that a string is a covenant or a record, or that one of two fields is needed, so a POST may answer 422."""
     server, token = published
     description = json.loads(Remote(server.url).get(f"{prefix}/openapi.json").content)
     year = YEAR if prefix else YEAR | {"reports": TABLES[0]}
@@ -112,7 +172,7 @@ def test_schemathesis_finds_nothing(published, tmp_path, prefix):
         description["paths"][f"{prefix}/{name}"]["post"]["requestBody"]["content"]["application/json"]["example"] = examples.get(name, year)
     (tmp_path / "openapi.json").write_text(json.dumps(description))
     (tmp_path / "schemathesis.toml").write_text(
-        '[[operations]]\ninclude-path-regex = "/(score|explain|record|verify)$"\nchecks.positive_data_acceptance.expected-statuses = [200, 422]\n'
+        '[[operations]]\ninclude-path-regex = "/(check|score|explain|record|verify)$"\nchecks.positive_data_acceptance.expected-statuses = [200, 422]\n'
     )
     options = "--phases examples,fuzzing --max-examples 20 --generation-deterministic --checks all --suppress-health-check all --request-timeout 300"
     command = [sys.executable, "-c", "from schemathesis.cli import schemathesis; schemathesis()", "run", "openapi.json", "--url", server.url]

@@ -154,6 +154,7 @@ ELSEWHERE = {
     "E560": "speaks of the file to write",
     "E561": "speaks of the file to write",
     "E574": "speaks of the options of a command",
+    "E575": "speaks of a request over HTTP",
     "W573": "speaks of forms for no unit: made in tests/forms",
     "W572": "needs forms of an earlier run: made in tests/forms",
     **dict.fromkeys(

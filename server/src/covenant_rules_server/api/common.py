@@ -24,7 +24,7 @@ NO_JSON = cr.Text(vi="nội dung không phải JSON hợp lệ", en="a body that
 OBJECT = cr.Text(vi="một đối tượng JSON", en="a JSON object")
 STRING = cr.Text(vi="một chuỗi", en="a string")
 HOW_TO_CALL = (
-    "A request holds the texts of a year's files; `covenant-rules schema` prints the JSON Schema of each file."
+    "A request holds a year's files, as text or as plain JSON; `covenant-rules schema` prints the JSON Schema of each file."
     f" One address may send {PROGRAMS.limit} requests a minute."
 )
 WANTED = {  # by the kind of error that pydantic reports
@@ -87,13 +87,22 @@ def _unreadable(request: HttpRequest, error: Any) -> HttpResponse:
 def _misshapen(request: HttpRequest, error: Any) -> HttpResponse:
     kinds: dict[str, list[str]] = {}  # a field that takes two types has an error for each
     for problem in error.errors:
-        kinds.setdefault("".join(map(str, problem["loc"][2:3])), []).append(problem["type"])
+        kinds.setdefault(_field_of(problem["loc"][2:]), []).append(problem["type"])
     diagnostics = []
     for key, failed in kinds.items():
         wanted = dict.fromkeys(WANTED.get(kind, DESCRIBED) if key else OBJECT for kind in failed)
         code = CODES.get(failed[0], WRONG_KIND) if key else WRONG_KIND
         diagnostics.append(_of_request(code, key, OTHER, cr.Text.joined(" / ", list(wanted))))
     return _unprocessable(diagnostics)
+
+
+def _field_of(location: tuple[str | int, ...]) -> str:
+    match location:
+        case ("rows", int(row), *_):
+            return f"rows[{row}]"
+        case (field, *_):
+            return str(field)
+    return ""
 
 
 def _of_request(code: str, key: str, found: cr.Text, wanted: cr.Text) -> dict[str, Any]:

@@ -17,6 +17,7 @@ from ninja.security import HttpBearer
 from covenant_rules_server.api import v1_documents as documents
 from covenant_rules_server.api.common import make_api, remarks_of, warnings_of
 from covenant_rules_server.api.documents import Diagnostic, Failure
+from covenant_rules_server.api.v1_requests import ExactParser, load_arguments
 from covenant_rules_server.models import Audience, Publication, Token
 from covenant_rules_server.services.accounts import digest_of
 from covenant_rules_server.state.results import summary_of
@@ -27,7 +28,7 @@ DECIMALS = 6
 FAILURES: dict[int, Any] = {400: Failure, 404: Failure, 422: list[Diagnostic], 429: Failure}
 WITH_TOKEN = {**FAILURES, 401: Failure}
 
-api = make_api(version="1", urls_namespace="v1")
+api = make_api(version="1", urls_namespace="v1", parser=ExactParser())
 
 
 class TokenAuth(HttpBearer):
@@ -41,29 +42,33 @@ class TokenAuth(HttpBearer):
 @api.post("/check", operation_id="check", response={200: list[Diagnostic], **FAILURES})
 def check(request: HttpRequest, year: documents.BlocYear) -> list[Json]:
     """Report all that is wrong with a bloc-year, or worth saying."""
-    return [diagnostic.to_dict() for diagnostic in cr.check(year.covenant, **_parts(year))]
+    return [diagnostic.to_dict() for diagnostic in cr.check(**load_arguments(year))]
 
 
 @api.post("/score", operation_id="score", response={200: documents.Results, **FAILURES})
 def score(request: HttpRequest, year: documents.BlocYear) -> Json:
     """Score every unit and rank them."""
-    return _results(cr.score(cr.load(year.covenant, **_parts(year)), stage=year.stage))
+    return _results(cr.score(cr.load(**load_arguments(year)), stage=year.stage))
 
 
-@api.post("/explain", operation_id="explain", response={200: documents.Explanation, **FAILURES})
+@api.post("/explain", operation_id="explain", exclude_unset=True, response={200: documents.Explanation, **FAILURES})
 def explain(request: HttpRequest, year: documents.UnitOfYear) -> Json:
     """Account for every point of one unit."""
-    result = cr.score(cr.load(year.covenant, **_parts(year)), stage=year.stage)[year.unit]
+    result = cr.score(cr.load(**load_arguments(year)), stage=year.stage)[year.unit]
     ledger = result.ledger
-    described = zip(ledger.entries, ledger.to_dict()["entries"], strict=True)
+    account = ledger.to_dict(notes=year.notes)
+    described = zip(ledger.entries, account["entries"], strict=True)
     entries = [{**fields, "points": _points(entry.points)} for entry, fields in described]
-    return {"unit": result.unit, "total": _points(result.card.total), "entries": entries}
+    answer = {"unit": result.unit, "total": _points(result.card.total), "entries": entries}
+    if year.notes:
+        answer["notes"] = account["notes"]
+    return answer
 
 
 @api.post("/record", operation_id="record", response={200: documents.RecordText, **FAILURES})
 def record(request: HttpRequest, year: documents.Decision) -> Json:
     """Make the record of a decision, from which anybody can compute it again years later."""
-    bloc = cr.load(year.covenant, **_parts(year))
+    bloc = cr.load(**load_arguments(year))
     return {"record": cr.record(bloc, stage=year.stage, at=year.at, previous=year.previous).decode()}
 
 
@@ -93,16 +98,6 @@ def get_results(request: HttpRequest, number: int) -> Json:
     publication = get_object_or_404(_readable(request), pk=number)
     units = [{**row, "total": row["total"] and _amount(Fraction(row["total"]))} for row in summary_of(publication)]
     return {**_published(publication), "units": units}
-
-
-def _parts(year: documents.BlocYear) -> Json:
-    return {
-        "registrations": year.registrations,
-        "awards": year.awards,
-        "reports": year.reports or None,
-        "links": year.links,
-        "sources": {source.name: source.record for source in year.sources},
-    }
 
 
 def _readable(request: Any) -> QuerySet[Publication]:

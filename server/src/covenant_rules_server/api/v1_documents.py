@@ -10,6 +10,8 @@ from pydantic import BaseModel, ConfigDict, Field
 from covenant_rules_server.api.common import Day, FileText
 from covenant_rules_server.api.documents import Diagnostic, Status, Text
 
+Values = dict[str, Any]
+
 EXAMPLE_COVENANT = """\
 covenant: xa
 edition: "2026"
@@ -35,11 +37,11 @@ class Source(BaseModel, extra="forbid"):
 
 
 class BlocYear(BaseModel):
-    """A bloc-year, each part as the text of its file. JSON text is YAML, too."""
+    """A bloc-year, each part as the text of its file or as plain JSON. Only the covenant is required."""
 
     model_config = _with_example()
 
-    covenant: FileText = Field(description="The text of `covenant.yaml`: the criteria and their rules.")
+    covenant: FileText | None = Field(None, description="The text of `covenant.yaml`: the criteria and their rules.")
     registrations: FileText | None = Field(
         None, description="The text of `registrations.yaml`; without it, the units are those of the reports."
     )
@@ -52,6 +54,14 @@ class BlocYear(BaseModel):
     links: FileText | None = Field(None, description="The text of `links.yaml`: figures taken from other years.")
     sources: list[Source] = Field([], description="The years that `links` names.")
     stage: str | None = Field(None, description="Whose figures count; by default the last ones.")
+    covenant_object: Values | None = Field(None, description="Instead of `covenant`: the same as an object.")
+    registrations_object: Values | None = Field(None, description="Instead of `registrations`: the same as an object.")
+    awards_object: Values | None = Field(None, description="Instead of `awards`: the same as an object.")
+    links_object: Values | None = Field(None, description="Instead of `links`: the same as an object.")
+    # Some generators of clients require a field whose default is in the description; a factory is not.
+    rows: list[Values] = Field(
+        default_factory=list, description="Instead of `reports`: an object for each row, with its columns as keys."
+    )
 
 
 class UnitOfYear(BlocYear):
@@ -60,6 +70,7 @@ class UnitOfYear(BlocYear):
     model_config = _with_example(unit="xa-a")
 
     unit: str = Field(description="The id of the unit.")
+    notes: bool = Field(default_factory=bool, strict=True, description="Whether to give the note on each figure.")
 
 
 class Decision(BlocYear):
@@ -150,12 +161,22 @@ class Step(BaseModel):
     steps: list[Text]
 
 
+class FigureNote(BaseModel):
+    """The note on a figure that a criterion rests on."""
+
+    criterion: str
+    measure: str
+    title: Text
+    note: str
+
+
 class Explanation(BaseModel):
     """Every point of a unit: the entries add up to the total."""
 
     unit: str
     total: Points
     entries: list[Step]
+    notes: list[FigureNote] = Field(default_factory=list, description="Only if the request asks for them.")
 
 
 class Published(BaseModel):
