@@ -42,7 +42,7 @@ def test_a_mistake_in_a_request_is_named(body, words):
     assert words in problem["message"]["en"]
 
 
-OBJECTS = {f"{part}_object": yaml.load(YEAR[part], yaml.BaseLoader) for part in PARTS}  # noqa: S506  (gives only text)
+OBJECTS = {f"{part}_object": yaml.load(YEAR[part], yaml.BaseLoader) for part in PARTS}
 ROWS = [{"unit": "xa-a", "rate": 50.0, "trees": 5, "plan": True}, {"unit": "xa-b", "rate": 80}]
 
 

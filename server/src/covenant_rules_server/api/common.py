@@ -24,7 +24,7 @@ NO_JSON = cr.Text(vi="nội dung không phải JSON hợp lệ", en="a body that
 OBJECT = cr.Text(vi="một đối tượng JSON", en="a JSON object")
 STRING = cr.Text(vi="một chuỗi", en="a string")
 HOW_TO_CALL = (
-    "A request holds a year's files, as text or as plain JSON; `covenant-rules schema` prints the JSON Schema of each file."
+    "A request holds a year's files, as text or JSON; `covenant-rules schema` prints the JSON Schema of each file."
     f" One address may send {PROGRAMS.limit} requests a minute."
 )
 WANTED = {  # by the kind of error that pydantic reports

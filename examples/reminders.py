@@ -1,0 +1,57 @@
+"""React to reports with your own durable-rules ruleset. It needs the extra `durable`."""
+
+from contextlib import suppress
+from typing import Any
+
+from durable.engine import MessageNotHandledException
+from durable.lang import m, post, ruleset, when_all
+
+import covenant_rules as cr
+from covenant_rules import model
+
+WEAK_BELOW = 70
+
+with ruleset("office"):
+
+    @when_all(m.total < WEAK_BELOW)
+    def remind(context: Any) -> None:
+        """Stand in for a letter to the unit."""
+        print(f"  remind {context.m.unit}: {context.m.total:g} points")
+
+    @when_all(m.award == "flag")
+    def congratulate(context: Any) -> None:
+        """Stand in for a letter to the council."""
+        print(f"  the flag is certain: {context.m.unit}")
+
+
+def events_of(standings: cr.Standings) -> list[dict[str, object]]:
+    """Return the totals and awards that no missing report can change."""
+    events: list[dict[str, object]] = []
+    for result in standings:
+        if result.total is None:
+            continue
+        # durable-rules takes no fractions, and would compare text letter by letter.
+        events.append({"unit": result.unit, "total": float(result.total)})
+    awarded = cr.conclude(standings).awards
+    events.extend({"unit": award.unit, "award": award.name} for award in awarded)
+    return events
+
+
+on_time = cr.Criterion("on_time", "Files on time", 100, rule="core.percentage")
+covenant = cr.covenant_of("Covenant of 2026", [on_time])
+flag = cr.AwardRule("flag", "Flag", when=[model.Measured("rank", 1)], quota=None)
+awards = cr.Awards(covenant.covenant, "rounded", awards=[flag])
+
+arriving = {"an-binh": 96, "hoa-loi": 62.5, "tan-phu": 88}
+# Every unit has a row from the start, so that the flag waits for those yet to report.
+rows: dict[str, dict[str, object]] = {unit: {"unit": unit, "on_time": None} for unit in arriving}
+posted = []
+for unit, figure in arriving.items():
+    print(f"{unit} reports")
+    rows[unit] = {"unit": unit, "on_time": figure}
+    bloc = cr.load(covenant, reports=rows.values(), awards=awards)
+    for event in events_of(cr.score(bloc)):
+        if event not in posted:
+            posted.append(event)
+            with suppress(MessageNotHandledException):  # no rule is about this event
+                post("office", event)

@@ -1,0 +1,38 @@
+// Score rows over HTTP: node score.mjs http://127.0.0.1:8000
+const server = process.argv[2];
+
+const onTime = {
+  id: "1.1",
+  title: "Files on time",
+  points: 100,
+  rule: "core.achievement",
+  with: { target: 90 },
+  from: { actual: "on_time" },
+};
+const covenant = {
+  covenant: "communes",
+  edition: "2026",
+  title: "Covenant of 2026",
+  rounding: { decimals: 2, mode: "half_up", at: "total" },
+  ranking: { method: "competition", precision: "rounded", ties: "shared" },
+  when_missing: "pending",
+  measures: { on_time: { title: "On time", unit: "percent", low: 0, high: 100, decimals: 1 } },
+  contents: [{ id: "1", title: "Tasks", points: 100, criteria: [onTime] }],
+};
+const rows = [
+  { unit: "an-binh", on_time: 85.5 },
+  { unit: "hoa-loi", on_time: 92 },
+];
+
+const response = await fetch(`${server}/api/v1/score`, {
+  method: "POST",
+  headers: { "Content-Type": "application/json" },
+  body: JSON.stringify({ covenant_object: covenant, rows }),
+});
+if (!response.ok) {
+  throw new Error(await response.text());
+}
+const { units } = await response.json();
+for (const { rank, unit, total } of units) {
+  console.log(`${rank} ${unit} ${total.value?.exact ?? "pending"}`);
+}

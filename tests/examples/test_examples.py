@@ -1,0 +1,69 @@
+"""The programs in `examples/`. These tests also run against the built wheels, so they use no other file."""
+
+import os
+import shutil
+import socket
+import subprocess
+import sys
+import time
+from importlib.util import find_spec
+from pathlib import Path
+
+import pytest
+
+EXAMPLES = Path(__file__).parents[2] / "examples"
+
+pytestmark = pytest.mark.slow
+
+
+def printed(program, name, *arguments):
+    environment = {**os.environ, "PYTHONUTF8": "1"}
+    done = subprocess.run([program, EXAMPLES / name, *arguments], capture_output=True, encoding="utf-8", env=environment, check=False)
+    assert done.returncode == 0, done.stderr
+    return done.stdout.splitlines()
+
+
+def test_the_database_gets_totals_classes_and_points():
+    units, points, *account = printed(sys.executable, "database.py")
+
+    # Two late files cost 2.5 each, one missed meeting 15, and the third unit has no violation.
+    assert units == "(1, '95.00', 'good') (2, '85.00', 'fair') (3, '100.00', 'good')"
+    assert points == "('1', '55') ('2', '40')"
+    assert any("HS-0042" in line and "HS-0077" in line for line in account)
+
+
+@pytest.mark.skipif(find_spec("durable") is None, reason="durable-rules is not installed")
+def test_the_weak_unit_is_reminded_once_and_the_flag_waits_for_the_last_report():
+    assert printed(sys.executable, "reminders.py") == [
+        "an-binh reports",
+        "hoa-loi reports",
+        "  remind hoa-loi: 62.5 points",
+        "tan-phu reports",
+        "  the flag is certain: an-binh",
+    ]
+
+
+def listens(port):
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) == 0
+
+
+@pytest.fixture
+def server(tmp_path):
+    with socket.create_server(("127.0.0.1", 0)) as free:
+        port = free.getsockname()[1]
+    program = shutil.which("covenant-rules-server", path=Path(sys.executable).parent)
+    with subprocess.Popen([program, "--data", tmp_path / "data", "--host", "127.0.0.1", "--port", str(port)]) as process:
+        try:
+            while not listens(port):
+                assert process.poll() is None, "the server stopped"
+                time.sleep(0.1)
+            yield f"http://127.0.0.1:{port}"
+        finally:
+            process.terminate()
+
+
+@pytest.mark.skipif(shutil.which("node") is None, reason="Node is not installed")
+@pytest.mark.skipif(find_spec("covenant_rules_server") is None, reason="the server is not installed")
+def test_node_scores_rows_over_http(server):
+    assert printed("node", "score.mjs", server) == ["1 hoa-loi 100", "2 an-binh 95"]  # 85.5 of 90
