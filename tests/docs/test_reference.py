@@ -71,7 +71,7 @@ def test_the_key_tables_have_every_field_of_the_model(language):
 
 
 def test_the_api_page_has_every_public_name():
-    text = (DOCS / "python.md").read_text(encoding="utf-8")
+    text = (DOCS / "api.md").read_text(encoding="utf-8")
     assert ".. automodule:: covenant_rules\n   :members:\n" in text
     assert [name for name in cr.__all__ if not getattr(cr, name).__doc__] == []
 
