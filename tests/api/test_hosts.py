@@ -51,6 +51,28 @@ def test_a_percentage_keeps_its_limits(rule, measures):
         cr.load(covenant, reports=[{"unit": "a", "rate": 950}])
 
 
+def test_a_criterion_like_another_has_its_own_figure():
+    criteria = [LATE, cr.Criterion("absent", "Absent", 10, like="late"), cr.Criterion("lost", "Lost", 10, like="absent")]
+
+    assert cr.evaluate(cr.covenant_of("Covenant", criteria), {"late": 1, "absent": 2, "lost": 4}).points == 8 + 6 + 2
+
+
+def test_an_own_indicator_stands_beside_a_ready_criterion():
+    rule = {"target": 80, "below": "proportion"}
+    patrols = cr.Criterion("1", "Patrols", 10, indicator=m.Indicator("patrols", "higher"), with_=rule)
+    cleared = cr.Criterion("2", "Cleared", 20, use="police.clearance", with_=rule)
+    figures = {"patrols": 40, "police.solved_cases": 6, "police.offences": 10}
+
+    assert cr.evaluate(cr.covenant_of("Covenant", [patrols, cleared]), figures).points == 5 + 15
+
+
+def test_the_words_of_a_slot_hold_the_rule_that_it_states():
+    slot = m.Slot("pending", with_={"target": 77, "below": "proportion"})
+    bloc = cr.load(cr.covenant_of("Covenant", [cr.Criterion("1", "Task", 10, registered=slot)]))
+
+    assert "77" in cr.rule_in_words(bloc, "1")
+
+
 def test_records_proofs_and_papers_take_the_covenant():
     bloc = cr.load(COVENANT, reports=[{"unit": "a", "late": 3}])
 

@@ -7,7 +7,7 @@ import pytest
 from .pages import DOCS, blocks
 
 ENGLISH_ONLY = """
-    architecture benchmarks changelog evidence json-and-http large-tables legacy limits plugins proofs python reference security
+    api architecture benchmarks changelog evidence json-and-http large-tables legacy limits plugins proofs python reference security
 """
 ALONE = {*ENGLISH_ONLY.split(), "vi/index"}
 SHORTER_IN_VIETNAMESE = {"covenant", "awards", "glossary"}

@@ -63,25 +63,29 @@ class Declarer:
     measures: dict[str, model.Measure]
     # The measure of each parameter that `from` leaves out; one that is not here is added under its own name.
     default_names: dict[str, str] = field(factory=dict)
+    own_figures: dict[str, list[str]] = field(factory=dict)  # those named after each criterion
 
     def with_own_figures(self, criterion: model.Criterion) -> model.Criterion:
         """Name the figures after *criterion*, so that two criteria with one rule do not share them."""
         if criterion.criteria is not None:
             parts = [self.with_own_figures(part) for part in criterion.criteria]
             return evolve(criterion, criteria=parts)
+        if criterion.like is not None:
+            return self._like_with_own_figures(criterion)
         trial = Declarer(self.registry, {})
         trial.criterion(criterion)
         names = {parameter: f"{criterion.id}_{parameter}" for parameter in trial.default_names}
         if len(names) == 1:
             names = dict.fromkeys(names, str(criterion.id))
+        self.own_figures[str(criterion.id)] = list(names.values())
 
         earlier = set(self.measures)
         criterion = evolve(self, default_names=names).criterion(criterion)
         added = [name for name in self.measures if name not in earlier]
         for name in added:
             title = criterion.title
-            if len(trial.measures) > 1 and name != str(criterion.id):
-                title = Text.same("{} ({})").filled(title, name.removeprefix(f"{criterion.id}_"))
+            if len(trial.measures) > 1:
+                title = _title_among_several(criterion, name)
             self.measures[name] = evolve(self.measures[name], title=title)
         return criterion
 
@@ -91,7 +95,24 @@ class Declarer:
             return evolve(criterion, criteria=[self.criterion(part) for part in criterion.criteria])
         if criterion.lines is not None:
             return evolve(criterion, lines=[self._line(line) for line in criterion.lines])
+        if criterion.indicator is not None:
+            self._declare(criterion.indicator.figure, Quantity(Unit.ANY, decimals=None))
         return self._with_sources(criterion, criterion.rule)
+
+    def _like_with_own_figures(self, criterion: model.Criterion) -> model.Criterion:
+        """Give *criterion* a copy of each figure that is named after the one that it is like."""
+        other = str(criterion.like)
+        sources = dict(criterion.from_ or {})
+        for name in self.own_figures.get(other, ()):
+            if name in sources:
+                continue
+            suffix = name.removeprefix(other)
+            own_name = f"{criterion.id}{suffix}"
+            sources[name] = own_name
+            title = _title_among_several(criterion, own_name)
+            self.measures.setdefault(own_name, evolve(self.measures[name], title=title))
+            self.own_figures.setdefault(str(criterion.id), []).append(own_name)
+        return evolve(criterion, from_=sources or None)
 
     def _line(self, line: model.Line) -> model.Line:
         for group in GROUPS:
@@ -116,16 +137,25 @@ class Declarer:
                 sources[parameter] = self.default_names.setdefault(parameter, parameter)
         sources.update(leaf.from_ or {})
         for parameter, source in sources.items():
-            name = python_values(source)
-            if isinstance(name, str) and not self._is_known(name):
-                self.measures[name] = _measure(name, _quantity(rule, parameter, leaf))
+            self._declare(source, _quantity(rule, parameter, leaf))
         return evolve(leaf, from_=sources or None)
+
+    def _declare(self, source: Any, quantity: Quantity) -> None:
+        name = python_values(source)
+        if isinstance(name, str) and not self._is_known(name):
+            self.measures[name] = _measure(name, quantity)
 
     def _is_known(self, name: str) -> bool:
         if name in self.default_names.values():
             return name in self.measures
         # A name with a dot is a sector's, whose misspelling must be told.
         return name in self.measures or name in FACTS or "." in name
+
+
+def _title_among_several(criterion: model.Criterion, figure: str) -> Text:
+    if figure == str(criterion.id):
+        return criterion.title
+    return Text.same("{} ({})").filled(criterion.title, figure.removeprefix(f"{criterion.id}_"))
 
 
 def _quantity(rule: Rule, parameter: str, leaf: model.Criterion | model.Line) -> Quantity:

@@ -264,6 +264,7 @@ class Criterion(AddedFields):
         criteria: makes it a heading, which shows their subtotal.
         wording: its rule in the words of the office. Papers print it, and loading warns if it gives another rule.
         use: a sector's ready criterion, which takes only settings.
+        indicator: a figure of your own that is scored against the target in *with_*.
         review: how far its rule was checked against *wording*; loading warns while that is open.
 
     >>> import covenant_rules as cr

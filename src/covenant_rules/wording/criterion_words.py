@@ -9,6 +9,7 @@ from covenant_rules.text.language import Language, say
 from covenant_rules.text.names import UnitKey, unit_id
 from covenant_rules.wording.line_clauses import NO_TARGETS
 from covenant_rules.wording.methods import Method
+from covenant_rules.wording.slot_rules import slot_rule_texts
 
 
 def rule_in_words(
@@ -46,9 +47,8 @@ def rule_in_words(
     method = Method(criteria[criterion], covenant, language, targets)
     texts = method.texts()
     if not texts and method.criterion.slot is not None:
-        texts = [
-            say("ledger.as_each_unit_registers" if unit is None else "papers.unfilled", language)
-        ]
+        state = "ledger.as_each_unit_registers" if unit is None else "papers.unfilled"
+        texts = [say(state, language), *slot_rule_texts(method.criterion, language)]
     return "\n".join([*texts, *method.limits()])
 
 
