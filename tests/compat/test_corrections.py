@@ -17,6 +17,7 @@ RECORDS = {
     "dot-may-group-thousands": RELEASED / "666de8e/records/corrected-thousands-with-a-dot.json",
     "idle-keys-refused": RELEASED / "666de8e/records/corrected-weight-in-a-sum.json",
     "mark-can-say-no": RELEASED / "666de8e/records/corrected-does-not-apply-no.json",
+    "other-currency-is-read": RELEASED / "7a01b04-more/records/thousands.json",
     "reason-alone-means-yes": RELEASED / "dc4eef3/records/reason-only-counted-as-no.json",
     "rescale-keeps-bonus": RELEASED / "666de8e/records/corrected-rescale-lifts-bonus.json",
     "rescale-whole-content": RELEASED / "666de8e/records/corrected-rescale-whole-content.json",

@@ -25,6 +25,7 @@ from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.semantics import undone
 
 MAX_TITLE_ROWS = 40
+_DASHES = "-–—"
 _NO_CAPTION = Figures()
 _HEADING = re.compile(r"([IVX]+|[A-Z])[.)] |(?i:cụm|khối|nhóm|biểu|bảng|phụ lục) |.*: ")
 _GROUP_NUMBER = re.compile(r"([IVX]+|[A-H])([.)]|$)")
@@ -208,6 +209,8 @@ def _layout_at(
             if vocabulary.units(name) or vocabulary.keys(name):
                 return layout if layout.is_recognised else None
         texts = [grid.text(row, column) for column in layout.figures]
+        if not undone("dash-hides-no-header"):
+            texts = [text for text in texts if text.strip(_DASHES)]
         if any(text and not is_figure(text.strip("()")) for text in texts):
             break
     return None
@@ -279,7 +282,7 @@ class _RowSorter:
         name = self.grid.merged_text(row, self.column)
         first = next(filter(None, map(cell_text, self.grid.values[row])), "")
         is_rule = not name and not any(
-            cell_text(value).strip("-–—") for value in self.grid.values[row]
+            cell_text(value).strip(_DASHES) for value in self.grid.values[row]
         )
         if is_rule or is_total(name or first) or self._numbers_columns(row):
             return False

@@ -10,6 +10,7 @@ from attrs import frozen
 
 from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit
 from covenant_rules.text.names import NameIndex, clean_name, name_key
+from covenant_rules.text.semantics import undone
 
 _SCALES = {
     10**12: "(?:nghìn|ngàn) t[ỷỉ]",
@@ -36,6 +37,7 @@ _NOUNS = {
     Unit.LEVEL: "mức",
 }
 _OTHER_CURRENCIES = ("usd", "eur", "euro", "đô la", "đô la mỹ")  # never converted
+_OTHER_CURRENCY = rf"\b(?i:{'|'.join(_OTHER_CURRENCIES)})\b"
 _DURATIONS = {Unit.MINUTE, Unit.HOUR, Unit.DAY}
 SECONDS: dict[object, int] = {Unit.MINUTE: 60, Unit.HOUR: 3_600}
 _SHORT_TIMES = {"giây": 1, "s": 1, "seconds": 1, "p": 60, "ph": 60, "min": 60, "tiếng": 3_600}
@@ -87,6 +89,17 @@ def is_currency(unit: str) -> bool:
     return Unit.MONEY in _nouns().matches(unit)
 
 
+def _is_other_currency(noun: str) -> bool:
+    return noun in _OTHER_CURRENCIES and not undone("other-currency-is-read")
+
+
+def _is_amount(quantity: Quantity, title: str) -> bool:
+    """Say whether a measure is money, or its title states a currency or a multiplier."""
+    if quantity.unit is Unit.MONEY or title_scale(title) > 1:
+        return True
+    return bool(money_unit(title) or re.search(_OTHER_CURRENCY, title))
+
+
 def is_unit_of_measure(text: str) -> bool:
     """Say whether *text* is a known unit of measure."""
     scale, noun = split_multiplier(text)
@@ -101,7 +114,7 @@ def stated_unit(text: str) -> str:
     match = _LEAD.fullmatch(text)
     if match is None:
         return ""
-    is_other_currency = split_multiplier(match[1])[1] in _OTHER_CURRENCIES
+    is_other_currency = _is_other_currency(split_multiplier(match[1])[1])
     return match[1] if is_other_currency or is_unit_of_measure(match[1]) else ""
 
 
@@ -145,7 +158,9 @@ def bears_on(unit: str, quantity: Quantity, title: str) -> bool:
         return quantity.unit in (Unit.COUNT, Unit.MONEY) or bool(money_unit(title))
     if kinds & _DURATIONS:
         return quantity.unit in _DURATIONS
-    return scale > 1 or Unit.MONEY in kinds or noun in _OTHER_CURRENCIES
+    if scale > 1 or Unit.MONEY in kinds:
+        return True
+    return _is_other_currency(noun) and _is_amount(quantity, title)
 
 
 def conversion_factor(unit: str, quantity: Quantity, title: str) -> Fraction | None:
@@ -172,9 +187,15 @@ def conversion_factor(unit: str, quantity: Quantity, title: str) -> Fraction | N
     return None
 
 
-@lru_cache(maxsize=1024)
 def title_scale(title: str) -> int:
     """Return the multiplier in a title such as `Thu (triệu đồng)` or `Thu tính bằng tỷ đồng`."""
+    if undone("multiplier-before-any-currency"):
+        return _title_scale(title, "đồng|VND")
+    return _title_scale(title, f"đồng|VND|{_OTHER_CURRENCY}")
+
+
+@lru_cache(maxsize=1024)
+def _title_scale(title: str, currencies: str) -> int:
     clauses = re.split(r"[(\[:–-]|, |\b(?:bằng|theo|in) ", title)[1:]
-    clauses += re.findall(r"(?<!\d )\b(?:nghìn )?\w+ (?:đồng|VND)$", title)
+    clauses += re.findall(rf"(?<!\d )\b(?:nghìn )?\w+ (?:{currencies})$", title)
     return max((split_multiplier(clause)[0] for clause in clauses), default=1)
