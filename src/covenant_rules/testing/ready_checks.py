@@ -91,7 +91,8 @@ def _holds(ready: Ready, case: Case, registry: Registry) -> bool | None:
 
 
 def _places(ready: Ready, case: Case, registry: Registry) -> int:
-    chosen = {"of": "units", "order": "rank", "ties": "none", "unused": "lost"}
+    usual = {"of": "units", "order": "rank", "ties": "none", "unused": "lost"}
+    chosen = {key: value for key, value in usual.items() if key not in ready.definition}
     awards = _awards([], {**chosen, **case.get("with", {}), "use": ready.id})
     rows = [{"unit": f"unit-{number}", "1.1": number} for number in range(case["of"])]
     bloc = load(COVENANT, registry=registry, reports=rows, awards=awards)

@@ -119,18 +119,16 @@ HEAVY = (
     "urllib.request", "aiohttp", "smtplib", "ftplib",
 )  # fmt: skip
 
+# `date` stays as it is, since rules may hold dates of just that type. Its `today` asks `time.time`.
 _LOOK = """
 import datetime, json, sys, time
 from covenant_rules.testing.subject import fingerprints, subject
 ahead, now, before = float(sys.argv[2]) * 86400, time.time, set(sys.modules)
-class date(datetime.date):
-    @classmethod
-    def today(cls): return cls.fromtimestamp(now() + ahead)
 class moment(datetime.datetime):
     @classmethod
     def now(cls, tz=None): return cls.fromtimestamp(now() + ahead, tz)
     today = now
-if ahead: datetime.date, datetime.datetime, time.time = date, moment, lambda: now() + ahead
+if ahead: datetime.datetime, time.time = moment, lambda: now() + ahead
 sector = subject(sys.argv[1]).sector
 json.dump({"marks": fingerprints(sector), "loads": sorted(set(sys.modules) - before)}, sys.stdout)
 """
