@@ -51,7 +51,13 @@ def with_task_sums(df: DataFrame, tasks: DataFrame, signed: Bloc) -> DataFrame:
     sums = numbered(tasks).repartition(f"c{units[0]}").mapInArrow(summed, schema)
     if STAGE not in map(column_role, names):
         sums = sums.drop(STAGE)
+    has_floats = dict(df.dtypes)[VALUE] in ("float", "double")
     df = df.withColumns({name: F.col(name).cast("string") for name in (UNIT, VALUE)})
+    if has_floats:
+        # Spark writes 25,000,000 as `2.5E7`, which as text would be a number that Excel has cut.
+        padded = F.expr(f"try_cast({VALUE} as decimal(38, 20))").cast("string")
+        digits = F.regexp_replace(padded, r"\.?0+$", "")
+        df = df.withColumn(VALUE, F.coalesce(F.when(F.col(VALUE).contains("E"), digits), VALUE))
     if BLOC in df.columns:
         sums = sums.join(df.groupBy(UNIT).agg(F.min(BLOC).alias(BLOC)), UNIT, "left")
     return df.unionByName(sums, allowMissingColumns=True)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Hashable, Mapping
 from threading import Lock
 from typing import Generic, TypeVar
@@ -36,7 +37,12 @@ class DefinitionCache(Generic[Definition]):
     """
 
     _entries: dict[Hashable, _Entry[Definition]] = field(factory=dict)
-    _lock: Lock = field(factory=Lock)
+    _locks: dict[int, Lock] = field(factory=dict)
+
+    @property
+    def _lock(self) -> Lock:
+        """The lock of this process. A fork may inherit its parent's while another thread holds it."""
+        return self._locks.setdefault(os.getpid(), Lock())
 
     def get(self, key: Hashable, registry: Registry) -> Definition | None:
         """Return the definition under *key*; None if there is none, or *registry* would give another."""

@@ -12,6 +12,7 @@ from decimal import Decimal
 from enum import Enum
 from fractions import Fraction
 from functools import lru_cache
+from hashlib import sha256
 from types import FunctionType, NoneType
 from typing import Any
 
@@ -26,7 +27,7 @@ from covenant_rules.rules.rule import Rule
 from covenant_rules.rules.sector import DeclaredName
 from covenant_rules.text.frozen import FrozenDict, FrozenList
 
-_SCALARS = frozenset({NoneType, str, bytes, bool, int, float, Fraction, date})
+_SCALARS = frozenset({NoneType, str, bool, int, float, Fraction, date})
 _MAPPINGS = frozenset({dict, FrozenDict})
 _SEQUENCES = frozenset({list, tuple, FrozenList})
 _BY_IDENTITY = (Ready, Registry, Rule, Measure, DeclaredName, FunctionType, Enum)
@@ -70,6 +71,8 @@ def _flattened(root: object) -> Hashable | None:
         elif kind in _SEQUENCES:
             key += (list, len(value))
             waiting += value
+        elif kind is bytes:  # a workbook may hold large pictures
+            key += (kind, sha256(value).digest())
         elif kind is Decimal:
             key += (kind, str(value))
         elif isinstance(value, _BY_IDENTITY):
