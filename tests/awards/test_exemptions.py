@@ -164,7 +164,7 @@ def test_the_value_of_a_mark_may_be_its_reason(mark):
 
     assert cr.score(bloc)["an"].total == (30 if mark == "invalid:care" else 50)
     assert list((report.not_applicable | report.invalid).values()) == ["decided in March"]
-    assert "W619" not in [warning.code for warning in bloc.warnings]
+    assert "W619" in [warning.code for warning in bloc.warnings]
     with pytest.raises(cr.CovenantError, match="E519"):
         cr.load(definition, reports=[row | {mark: "yse"}])
 

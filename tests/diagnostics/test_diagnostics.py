@@ -54,6 +54,7 @@ ELSEWHERE = {
         ("W380", "E381", "E382", "E383", "E384"),
         "made in tests/plugins/test_indicators.py and test_standing.py",
     ),
+    **{code: "retired" for code in tomllib.loads(CATALOGUE.joinpath("messages", "retired.toml").read_text("utf-8")) if code[0] in "EW"},
     "E598": "made in tests/plugins/test_user_invariants.py",
     **dict.fromkeys(
         ("W345", "W346", "W347", "W348", "W349"),

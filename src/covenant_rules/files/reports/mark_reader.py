@@ -91,7 +91,7 @@ class MarkReader:
             if _holds_its_reason(mark, cell):
                 cell = cell._replace(note=cell_text(cell.value))
                 draft.notes[cell.measure] = cell.note
-            elif not is_clear_answer(mark, cell.value):
+            if not is_clear_answer(mark, cell.value):
                 answer = word("ledger.yes" if holds else "ledger.no")
                 self.problems.append(
                     diagnostic(
