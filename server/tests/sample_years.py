@@ -75,12 +75,15 @@ def awards(kind):
     }
 
 
-def open_sample(kind, *, with_awards=False, **settings):
+def open_sample(kind, *, with_awards=False, adapt=None, **settings):
+    """Open a year; *adapt* may change its parts first."""
     parts = {"covenant": covenant(kind), "registrations": {"covenant": "thu", "units": [{"unit": unit, "title": NAMES[unit]} for unit in UNITS]}}
     if kind == "staff":
         parts["links"] = {"sources": {"staff": {"path": ".", "match": {"a": ["b"]}}}, "figures": {"failing": FAILING}}
     if with_awards:
         parts["awards"] = awards(kind)
+    if adapt:
+        adapt(parts)
     rules = load_rules(parts, {})
     year = years.open_year(Actor(), Draft(rules, []), rates_persons=kind == "staff", **settings)
     add_rounds(year, rules, [Round.Kind.PERIOD])

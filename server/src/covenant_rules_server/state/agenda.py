@@ -261,7 +261,7 @@ def _agendas(access: Access, staffing: Staffing, due: Round) -> Iterator[_RoundA
     without_targets: set[str] = set()
     without_months: set[str] = set()
     for round_ in rounds_under_way(access, due):
-        snapshot = Snapshot.of(round_)
+        snapshot = access.view_of(round_)
         progress = progress_of_all(snapshot)
         behind = without_targets | without_months if round_.kind == Round.Kind.FINAL else without_targets
         yield _RoundAgenda(access, staffing, snapshot, progress, frozenset(behind), is_due=round_ == due)
@@ -305,7 +305,7 @@ def _set_up(year: Year, due: Round) -> NextStep | None:
 
 
 def _lacks_mark(snapshot: Snapshot, unit: str, juror: str) -> bool:
-    given = {key for key, answer in snapshot.answers(unit).own.items() if answer.value}
+    given = {key for key, answer in snapshot.whole.answers(unit).own.items() if answer.value}
     lacking = [question for key, question in marks_of(snapshot, unit, juror).items() if key not in given]
     if not lacking:
         return False

@@ -15,10 +15,10 @@ from covenant_rules_server.state.snapshots import Snapshot
 
 @frozen
 class MovedTotal:
-    """A total that is no longer the approved one."""
+    """A total that is no longer the approved one. It has no numbers where they might tell of a hidden draft."""
 
-    approved: cr.Interval
-    now: cr.Interval
+    approved: cr.Interval | None = None
+    now: cr.Interval | None = None
 
 
 def total_of(snapshot: Snapshot, unit: str) -> cr.Interval | None:
@@ -37,7 +37,21 @@ def dump_total(total: cr.Interval | None) -> str:
 
 
 def moved_total(snapshot: Snapshot, approval: Signature) -> MovedTotal | None:
-    """Return how the total differs from the approved one, if it does."""
+    """Return how the total differs from the approved one, if it does by figures that are not hidden."""
+    moved = _moved_total(snapshot.whole, approval)
+    if moved is None or not snapshot.hides_figures_for(approval.unit):
+        return moved
+    before = _total_then(_at_approval(snapshot, approval), approval.unit)
+    if dump_total(before) == dump_total(total_of(snapshot, approval.unit)):
+        return None
+    return MovedTotal()
+
+
+def _at_approval(snapshot: Snapshot, approval: Signature) -> Snapshot:
+    return snapshot.as_seen(snapshot.version._replace(figure=approval.figure))
+
+
+def _moved_total(snapshot: Snapshot, approval: Signature) -> MovedTotal | None:
     now = total_of(snapshot, approval.unit)
     if now is None:
         return None
@@ -45,7 +59,7 @@ def moved_total(snapshot: Snapshot, approval: Signature) -> MovedTotal | None:
         low, high = (Fraction(end) if end else None for end in approval.total.split(".."))
         approved: cr.Interval | None = cr.Interval(low, high)
     else:
-        approved = _total_then(snapshot.as_seen(snapshot.version._replace(figure=approval.figure)), approval.unit)
+        approved = _total_then(_at_approval(snapshot, approval), approval.unit)
     if approved is None or dump_total(approved) == dump_total(now):
         return None
     return MovedTotal(approved, now)
@@ -53,7 +67,7 @@ def moved_total(snapshot: Snapshot, approval: Signature) -> MovedTotal | None:
 
 @cached(MAX_UNITS)
 def _total_then(snapshot: Snapshot, unit: str) -> cr.Interval | None:
-    """Work out the total of an approval that an earlier version stored without one."""
+    """Work out the total of an approval: without hidden drafts, or where an earlier version stored none."""
     try:
         return total_of(snapshot, unit)
     except cr.CovenantError:  # a later edition cleared a figure of then, and revoked what that changed

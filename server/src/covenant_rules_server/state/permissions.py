@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from functools import cached_property
 
-from attrs import frozen
+from attrs import evolve, frozen
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.models import Audience, Member, Membership, Publication, Role, Round, Year
 from covenant_rules_server.state.keys import period_of
-from covenant_rules_server.state.progress import Progress, Status, has_hidden_draft, progress_of
+from covenant_rules_server.state.progress import Progress, Status, drafts_of, progress_of
 from covenant_rules_server.state.questions import Question
 from covenant_rules_server.state.snapshots import FINAL, SELF, Snapshot
 
@@ -95,9 +95,19 @@ class Access:
         """Say whether the figures of a unit are shown."""
         return self.is_insider(unit) or self.comments(progress)
 
-    def reads_points(self, snapshot: Snapshot, unit: str, progress: Progress) -> bool:
-        """Say whether the points on a form that it reads are shown. Until approved, they may give a draft away."""
-        return self.is_insider(unit) or progress.status == Status.APPROVED or not has_hidden_draft(snapshot, unit)
+    def view_of(self, round_: Round) -> Snapshot:
+        """Return a round as it is now, without the drafts that it may not read. Pages compute only from this."""
+        snapshot = Snapshot.of(round_)
+        if self.oversees:
+            return snapshot
+        hidden = frozenset(draft for draft in drafts_of(snapshot) if not self.is_insider(draft.unit))
+        return evolve(snapshot, hidden=hidden)
+
+    def reads_points(self, view: Snapshot, unit: str, progress: Progress) -> bool:
+        """Say whether the points on a form that it reads are shown: not where its months or predecessors are hidden."""
+        if self.is_insider(unit) or progress.status == Status.APPROVED:
+            return True
+        return view.hidden_periods.keys().isdisjoint(view.rules.scored_together(unit))
 
     def comments(self, progress: Progress) -> bool:
         """Say whether it is a peer who may give opinions on another unit; peers see no draft."""

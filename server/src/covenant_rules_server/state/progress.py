@@ -10,12 +10,12 @@ from attrs import evolve, frozen
 from django.db.models import TextChoices
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.models import Figure, Opinion, Signature
+from covenant_rules_server.models import Figure, Opinion, Round, Signature
 from covenant_rules_server.state.approvals import MovedTotal, moved_total
 from covenant_rules_server.state.caching import MAX_UNITS, MAX_YEARS, cached
 from covenant_rules_server.state.keys import period_of
 from covenant_rules_server.state.rules import Rules
-from covenant_rules_server.state.snapshots import FINAL, Answers, Snapshot, last_id
+from covenant_rules_server.state.snapshots import FINAL, Answers, DraftFigures, Snapshot, last_id
 
 Step = Signature.Kind
 
@@ -88,8 +88,7 @@ def progress_of(snapshot: Snapshot, unit: str) -> Progress:
 
 def progress_of_all(snapshot: Snapshot) -> dict[str, Progress]:
     """Return how far each unit is that takes part in the round."""
-    round_ = snapshot.round
-    signatures = _signatures(snapshot.rules, round_.pk, last_id(Signature.objects.filter(round=round_)))
+    signatures = _signatures_of(snapshot)
     disputes = _disputes(snapshot)
     return {
         unit: _with_total(snapshot, unit, signatures.get(unit, ()), disputes.get(unit, ()))
@@ -109,18 +108,48 @@ def participants(snapshot: Snapshot) -> list[str]:
                 for unit, registration in rules.registrations.items()
                 if registration.merged_from or period.valid.meets(registration.active)
             ]
-    return [unit for unit in rules.titles if not _has_left(snapshot, unit)]
+    return [unit for unit in rules.titles if not _has_left(snapshot.whole, unit)]
 
 
-def has_hidden_draft(snapshot: Snapshot, unit: str) -> bool:
-    """Say whether the points of a form rest on a draft: of a month, or of a unit that was merged into it."""
-    forms = [snapshot, *(snapshot.of_round(part) for part in snapshot.round.parts.all())]
-    for form in forms:
-        for member in snapshot.rules.scored_together(unit):
-            has_figures = any(period_of(key) == form.round.period for key in form.answers(member).at(FINAL))
-            if has_figures and progress_of(form, member).status == Status.DRAFT:
-                return True
-    return False
+def drafts_of(snapshot: Snapshot) -> list[DraftFigures]:
+    """Return what is not handed in, of a round and of those that share its figures."""
+    holder = snapshot.of_round(snapshot.round.part_of or snapshot.round)
+    last_signature = last_id(Signature.objects.filter(round__year=holder.round.year_id))
+    return _drafts(holder, tuple(holder.round.parts.all()), last_signature)
+
+
+@cached(MAX_YEARS)
+def _drafts(holder: Snapshot, parts: tuple[Round, ...], _last_signature: int) -> list[DraftFigures]:
+    months = {part.period: _draft_units(holder.of_round(part)) for part in parts}
+    on_own_form = {"", *(period.id for period in holder.rules.bloc.covenant.periods)} - months.keys()
+    signatures = _signatures_of(holder)
+    drafts = []
+    for unit in participants(holder):
+        status = _signed_status(holder, unit, signatures.get(unit, ()))
+        periods = {period for period, units in months.items() if unit in units}
+        if status == Status.DRAFT:
+            periods |= on_own_form
+        if periods and status != Status.APPROVED:  # an approved year-end vouches for its months
+            drafts.append(DraftFigures(unit, frozenset(periods)))
+    return drafts
+
+
+def _draft_units(snapshot: Snapshot) -> set[str]:
+    signatures = _signatures_of(snapshot)
+    drafts = set()
+    for unit in participants(snapshot):
+        signed = signatures.get(unit, ())
+        # What is handed in is no draft whatever its figures, which need not be read then.
+        if Step.SUBMIT not in _steps_in_force(signed) and _signed_status(snapshot, unit, signed) == Status.DRAFT:
+            drafts.add(unit)
+    return drafts
+
+
+def _signed_status(snapshot: Snapshot, unit: str, signatures: tuple[Signature, ...]) -> Status:
+    """Return the state that a form has by itself, whatever other units do to its total."""
+    if not signatures:
+        return Status.DRAFT
+    return _progress(snapshot.answers(unit), snapshot.round.period, signatures, ()).status
 
 
 def late_units(snapshot: Snapshot, progress: Mapping[str, Progress]) -> list[str]:
@@ -143,7 +172,7 @@ def _with_total(
     snapshot: Snapshot, unit: str, signatures: tuple[Signature, ...], disputes: tuple[tuple[str, int], ...]
 ) -> Progress:
     """Return the progress of a unit, whose approval holds only as long as its total does."""
-    answers = snapshot.answers(unit)
+    answers = snapshot.whole.answers(unit)
     progress = _progress(answers, snapshot.round.period, signatures, disputes)
     if progress.status != Status.APPROVED:
         return progress
@@ -193,6 +222,10 @@ def _steps_in_force(signatures: tuple[Signature, ...]) -> dict[str, Signature]:
         steps = {kind: step for kind, step in steps.items() if kind in survivors[signature.kind]}
         steps[signature.kind] = signature
     return steps
+
+
+def _signatures_of(snapshot: Snapshot) -> dict[str, tuple[Signature, ...]]:
+    return _signatures(snapshot.rules, snapshot.round.pk, last_id(Signature.objects.filter(round=snapshot.round)))
 
 
 @cached(MAX_YEARS)

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from functools import cached_property
 from typing import NamedTuple
 
-from attrs import frozen
+from attrs import evolve, frozen
 from django.db.models import Max, QuerySet
 
 from covenant_rules_server.models import Act, Figure, Round, Sheet, Votes
@@ -67,12 +67,21 @@ class Answers:
 
 
 @frozen
+class DraftFigures:
+    """The figures that a unit has not handed in: those of some *periods*, where "" stands for the whole year."""
+
+    unit: str
+    periods: frozenset[str]
+
+
+@frozen
 class Snapshot:
-    """A round as the acts up to *version* left it."""
+    """A round as the acts up to *version* left it. What is *hidden* from its reader counts as missing."""
 
     round: Round
     version: Version
     cache_key: str
+    hidden: frozenset[DraftFigures] = frozenset()
 
     @classmethod
     def of(cls, round_: Round) -> Snapshot:
@@ -98,19 +107,41 @@ class Snapshot:
     def _last_figures(self) -> Mapping[str, int]:
         return _last_figures(self.rules, self.round.holder_id, self.version.figure)
 
+    @cached_property
+    def hidden_periods(self) -> Mapping[str, frozenset[str]]:
+        """The periods of each unit whose figures this round leaves out."""
+        period = self.round.period
+        if period:
+            return {draft.unit: frozenset(("", period)) for draft in self.hidden if period in draft.periods}
+        return {draft.unit: draft.periods for draft in self.hidden}
+
+    @cached_property
+    def whole(self) -> Snapshot:
+        """The same moment with nothing hidden."""
+        return evolve(self, hidden=frozenset()) if self.hidden else self
+
+    def hides_figures_for(self, unit: str) -> bool:
+        """Say whether figures are left out on which the points of *unit* may rest."""
+        if self.rules.depends_on_others(unit):
+            return bool(self.hidden_periods)
+        return any(member in self.hidden_periods for member in self.rules.scored_together(unit))
+
     def answers(self, unit: str) -> Answers:
         """Return the figures of *unit*; in the round of a period, none of other periods or of the year-end form."""
         last = self._last_figures.get(unit, 0)
-        return _answers(self.rules, self.round.holder_id, self.round.period, unit, last)
+        answers = _answers(self.rules, self.round.holder_id, self.round.period, unit, last)
+        if unit in self.hidden_periods:
+            return _without_periods(answers, self.hidden_periods[unit])
+        return answers
 
     def of_round(self, round_: Round) -> Snapshot:
         """Return the same moment of a round that shares these figures: a month, or its year-end."""
-        return Snapshot(round_, self.version, self.cache_key)
+        return evolve(self, round=round_)
 
     def as_seen(self, seen: Version) -> Snapshot:
         """Return the round with only the figures that a form showed."""
         version = self.version._replace(figure=min(seen.figure, self.version.figure))
-        return Snapshot(self.round, version, self.cache_key)
+        return evolve(self, version=version)
 
 
 def last_id(acts: QuerySet[Act]) -> int:
@@ -139,3 +170,13 @@ def _answers(rules: Rules, holder: int, period: str, unit: str, until: int) -> A
         if not key.startswith(RETIRED) and (not period or period_of(key) in ("", period)):
             stages[stage][key] = Answer(value, note, pk)
     return Answers(unit, stages[SELF], stages[FINAL])
+
+
+@cached(MAX_UNITS)
+def _without_periods(answers: Answers, periods: frozenset[str]) -> Answers:
+    """Leave periods out. Answers are compared by identity, so all readers must get the same object."""
+    own = {key: answer for key, answer in answers.own.items() if period_of(key) not in periods}
+    decided = {key: answer for key, answer in answers.decided.items() if period_of(key) not in periods}
+    if (own, decided) == (answers.own, answers.decided):
+        return answers
+    return Answers(answers.unit, own, decided)

@@ -28,14 +28,14 @@ def cross_scores(request: Request) -> HttpResponse:
         if not refused:
             report_saved(request, saved)
             return redirect("cross_scores", request.round.pk)
-    snapshot = Snapshot.of(request.round)
+    snapshot = request.access.view_of(request.round)
     groups = []
     for unit in participants(snapshot):
         rows = []
         for juror in request.access.units:
             rights = FormRights.of(snapshot, unit, SELF, juror)
             for key, question in marks_of(snapshot, unit, juror).items():
-                stored = snapshot.answers(unit).shown(SELF, key)
+                stored = snapshot.whole.answers(unit).shown(SELF, key)  # its own mark, also on a draft
                 answer, problem = refused.get((unit, key), (stored, ""))
                 if not rights.is_elsewhere(key):
                     rows.append(

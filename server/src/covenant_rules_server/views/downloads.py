@@ -41,7 +41,7 @@ PERSONAL_FORMS = ("01", "02")
 @for_members
 def papers(request: Request) -> HttpResponseBase:
     """List the papers, or give the one that is named. A unit gets only the covenant, a person their own forms."""
-    snapshot = Snapshot.of(request.round)
+    snapshot = request.access.view_of(request.round)
     access = request.access
     units = snapshot.rules.titles
     titles: dict[str, object] = {

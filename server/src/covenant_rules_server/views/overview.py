@@ -51,7 +51,6 @@ class UnitRow:
     final_score: str = ""
     rank: str = ""
     class_title: str = ""
-    hides_points: bool = False
 
 
 def start(request: Request) -> HttpResponseBase:
@@ -64,7 +63,7 @@ def home(request: Request) -> HttpResponse:
     """Show the units of a round, one's own first, or in the order of their ranks."""
     access = request.access
     round_ = request.round
-    snapshot = Snapshot.of(round_)
+    snapshot = access.view_of(round_)
     progress = {unit: state for unit, state in progress_of_all(snapshot).items() if access.lists(unit)}
     has_points = round_.kind != Round.Kind.TARGETS
     positions = results.positions(snapshot) if has_points and access.oversees else {}
@@ -142,7 +141,7 @@ def _row(request: Request, snapshot: Snapshot, unit: str, progress: Progress, po
     if snapshot.round.kind == Round.Kind.TARGETS or snapshot.rules.registrations[unit].unit != unit:
         return row
     if not request.access.reads_points(snapshot, unit, progress):
-        return evolve(row, hides_points=True)
+        return row
     card = results.scorecard(snapshot, unit)
     row = evolve(row, card=card, awaited=awaited_figures(snapshot, unit))
     if card.is_classified:

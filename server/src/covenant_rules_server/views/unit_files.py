@@ -88,7 +88,7 @@ def evidence(request: Request, number: int) -> HttpResponseBase:
     file = get_object_or_404(Evidence.objects.defer("data"), pk=number, removed=False)
     round_ = file.round.parts.filter(period=period_of(file.measure)).first() or file.round
     access = Access.of(request.user, round_.year)
-    rights = FormRights.of(Snapshot.of(round_), file.unit, access.stage_for(file.unit))
+    rights = FormRights.of(access.view_of(round_), file.unit, access.stage_for(file.unit))
     if not access.reads_evidence(file.unit, rights.progress):
         raise PermissionDenied
     if request.method != "POST":

@@ -53,13 +53,13 @@ def unit_page(request: Request, unit: str, step: str = "") -> HttpResponse:
         messages.warning(request, _("Điểm ghi sẵn trái với số liệu mới nên đã được bỏ: {}.").format(titles))
     if problems := form.problems() | outcome.problems:
         unsaved = {key: answer for key, answer in form.typed.items() if key in problems}
-        return render_form(request, Snapshot.of(request.round), unit, unsaved, problems)
+        return render_form(request, request.access.view_of(request.round), unit, unsaved, problems)
     if outcome.saved or not step:
         report_saved(request, outcome.saved)
     if step == Step.SUBMIT and _needs_review(request, unit):
         return redirect("review", request.round.pk, unit)
     page = reverse("unit", args=[request.round.pk, unit])
-    if step == Step.APPRAISE and must_ask(request, _debts(request, Snapshot.of(request.round), unit)):
+    if step == Step.APPRAISE and must_ask(request, _debts(request, request.access.view_of(request.round), unit)):
         return redirect(f"{page}?{QUESTION}=1")
     with shown_as_message(request):
         if step == Step.SUBMIT:
@@ -77,7 +77,7 @@ def unit_page(request: Request, unit: str, step: str = "") -> HttpResponse:
 def points_while_typing(request: Request, unit: str) -> HttpResponse:
     """Answer what the figures of a form would give; nothing is kept."""
     stage = request.access.stage_for(unit)
-    snapshot = Snapshot.of(request.round)
+    snapshot = request.access.view_of(request.round)
     if stage is None or unit not in snapshot.rules.titles:
         raise PermissionDenied
     form = FiguresForm(request.POST, questionnaire(snapshot, unit).by_key, snapshot.answers(unit), stage)
@@ -110,7 +110,7 @@ def send_back(request: Request, unit: str) -> HttpResponse:
 
 def readable_snapshot(request: Request, unit: str) -> Snapshot:
     """Return the round as it is now, for somebody who may read *unit*."""
-    snapshot = Snapshot.of(request.round)
+    snapshot = request.access.view_of(request.round)
     if not request.access.reads(unit, progress_of(snapshot, unit)):
         raise PermissionDenied
     if unit not in snapshot.rules.titles:
@@ -150,6 +150,7 @@ def render_form(
             "counted": counted,
             "awaited": awaited_figures(snapshot, unit),
             "nodes": results.node_points(card),
+            "leaves_drafts_out": snapshot.hides_figures_for(unit),
             "lacks_targets": lacks_targets(snapshot.rules, unit),
         }
     missing = missing_keys(snapshot, unit)
@@ -185,7 +186,7 @@ def _needs_review(request: Request, unit: str) -> bool:
     """Say whether the review comes first. The button asks for it; a program hands in at once, but no blank form."""
     if "review" in request.POST:
         return True
-    snapshot = Snapshot.of(request.round)
+    snapshot = request.access.view_of(request.round)
     if "confirmed" not in request.POST:
         return is_blank(snapshot, unit)
     own = snapshot.answers(unit).own

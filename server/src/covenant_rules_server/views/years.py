@@ -156,13 +156,13 @@ def _totals(rows: list[BlocRow]) -> dict[str, int]:
 def _bloc_row(access: Access, year: Year) -> BlocRow:
     try:
         current = due_round(year)
-        statuses = [state.status for state in progress_of_all(Snapshot.of(current)).values()]
+        statuses = [state.status for state in progress_of_all(access.view_of(current)).values()]
     except cr.CovenantError as error:  # such as a missing plugin, which must not hide the other blocs
         return BlocRow(year.current_round(), access, problem=explain_error(error))
     late = []
     for round_ in year.rounds.all():
         if round_.is_overdue:
-            snapshot = Snapshot.of(round_)
+            snapshot = access.view_of(round_)
             units = late_units(snapshot, progress_of_all(snapshot))
             names = [spoken(snapshot.rules.titles[unit]) for unit in units if access.lists(unit)]
             if units:

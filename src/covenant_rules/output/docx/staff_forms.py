@@ -90,7 +90,7 @@ def write_form_02(year: Year, unit: str) -> bytes:
         ),
         classes=classes
         or [{"title": title, "given": False} for title in year.say("decree_classes").split("; ")],
-        reasons=year.class_reasons(unit),
+        reasons=year.class_reasons(unit, is_personal=True),
         **_person(year, unit),
     )
 

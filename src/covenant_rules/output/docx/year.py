@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 from covenant_rules.account.phrases import upper_first
 from covenant_rules.awards.conclude import Conclusions, conclude
@@ -109,6 +109,11 @@ class Year:
         assert self.conclusions is not None
         return Grounds(self.conclusions)
 
+    @cached_property
+    def personal_grounds(self) -> Grounds:
+        """The same for a person's own paper, which names no colleague."""
+        return evolve(self.grounds, is_personal=True)
+
     def say(self, key: str, *values: object) -> str:
         """Return a word of the papers."""
         return say(f"minutes.{key}", self.language, *values)
@@ -182,11 +187,12 @@ class Year:
                 if share.state is State.REFUSED:
                     yield share_remark(share).in_(self.language)
 
-    def class_reasons(self, unit: str) -> list[str]:
+    def class_reasons(self, unit: str, *, is_personal: bool = False) -> list[str]:
         """Return why a unit has no class, or not the one that its points reach."""
         if self.conclusions is None:
             return []
-        return [reason.in_(self.language) for reason in self.grounds.class_reasons(unit)]
+        grounds = self.personal_grounds if is_personal else self.grounds
+        return [reason.in_(self.language) for reason in grounds.class_reasons(unit)]
 
     def registered_awards(self) -> Iterator[tuple[str, list[str]]]:
         """Yield each award that somebody of this bloc registered for, with their names."""

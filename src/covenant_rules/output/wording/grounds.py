@@ -73,10 +73,12 @@ class Grounds:
 
     Attributes:
         defines_groups: whether the paper says elsewhere what each linked group is, so that its name is enough.
+        is_personal: whether the paper is one person's, who may learn nothing of a colleague's rating.
     """
 
     conclusions: Conclusions
     defines_groups: bool = False
+    is_personal: bool = False
 
     @cached_property
     def names(self) -> Mapping[str, Text]:
@@ -226,6 +228,8 @@ class Grounds:
         return Text(vi=upper_first(text.vi), en=upper_first(text.en))
 
     def _sentence(self, reason: Reason) -> Text:
+        if self.is_personal and _rivals(reason):
+            return word("minutes.quota_decides")
         key = _key_of(reason)
         asked = self.titled(reason.phrase)
         if key in _PLACES:
@@ -274,12 +278,7 @@ class Grounds:
 
     def _order(self, reason: Reason) -> Iterator[Text]:
         """Yield the numbers by which a quota orders the rivals and the candidate, each after its owner."""
-        rivals = [
-            who
-            for part in parts_of(reason.phrase)
-            if isinstance(part, Subjects)
-            for who in part.ids
-        ]
+        rivals = _rivals(reason)
         for own in reason.facts:
             facts = [fact for who in rivals for fact in self._same_of(who, own)]
             for fact in dict.fromkeys([*facts, own]):
@@ -389,6 +388,12 @@ def _group_title(link: Link, links: Links) -> Text:
 
 def _key_of(reason: Reason) -> str:
     return reason.phrase.key if isinstance(reason.phrase, Phrase) else ""
+
+
+def _rivals(reason: Reason) -> list[str]:
+    """Return the others whom a reason names."""
+    parts = parts_of(reason.phrase)
+    return [who for part in parts if isinstance(part, Subjects) for who in part.ids]
 
 
 def _is_record(fact: Fact) -> bool:
