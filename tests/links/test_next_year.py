@@ -148,3 +148,21 @@ def test_a_target_that_cannot_be_left_open_is_kept_and_listed():
         sources={"last-year": source},
     )
     assert totals(bloc) == {"a": 100}
+
+
+@pytest.mark.parametrize(("stages", "is_clear"), [("self appraised", True), ("self head council", False), ("half_year self", False)])
+def test_the_new_folder_loads_after_several_stages(tmp_path, stages, is_clear):
+    values = parts({"a": 90})
+    folder = tmp_path / "2025"
+    folder.mkdir()
+    for name, part in (("covenant", "path"), ("registrations", "registrations"), ("awards", "awards")):
+        (folder / f"{name}.yaml").write_text(written(values[part]), encoding="utf-8")
+    rows = [f"a,{stage},x,90" for stage in stages.split()]
+    (folder / "reports.csv").write_text("\n".join(["unit,stage,measure,value", *rows]), encoding="utf-8")
+    new = tmp_path / "2026"
+    command = ["next-year", str(folder), "--out", str(new)]
+    last = stages.split()[-1]
+    assert (run(command) == 0) == new.exists() == is_clear
+    if not is_clear:
+        assert run([*command, "--stage", last]) == 0
+    assert cr.load(new).sources["last-year"].stage == last

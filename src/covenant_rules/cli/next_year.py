@@ -8,7 +8,7 @@ from pathlib import Path
 
 from covenant_rules.cli.blocs import installed_rules, opened
 from covenant_rules.cli.next_year_review import review_lines
-from covenant_rules.cli.options import Folder, Lang
+from covenant_rules.cli.options import Folder, Lang, Stage
 from covenant_rules.cli.screen import CLEAN, document_language, fitted, language_of, show, write
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiler.documents.in_memory import written
@@ -22,6 +22,7 @@ from covenant_rules.files.next_year import next_path, next_year
 from covenant_rules.files.office import office_beside
 from covenant_rules.model.links import Links
 from covenant_rules.output.atomic_write import make_folder, write_whole
+from covenant_rules.scoring.standing import choose_stage
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic
 from covenant_rules.text.language import say
 
@@ -30,7 +31,7 @@ NO_HISTORY = "W457"
 
 
 def next_year_command(
-    path: Folder, *, out: Path, edition: str | None = None, lang: Lang = None
+    path: Folder, *, out: Path, edition: str | None = None, stage: Stage = None, lang: Lang = None
 ) -> int:
     """Start the folder of next year: the same covenant and units, linked to this year's results.
 
@@ -53,6 +54,10 @@ def next_year_command(
     sources = parts["links"]["sources"] if parts["links"] else {}
     if LAST_YEAR in sources:
         sources[LAST_YEAR]["path"] = _path_from(out, folder)
+        # Where the stage is in doubt, ask now: the new folder would not load.
+        chosen = choose_stage(bloc, stage or sources[LAST_YEAR].get("stage"))
+        if stage:
+            sources[LAST_YEAR]["stage"] = chosen
     notices = [*review_lines(bloc, parts, language), say("links.next_steps", language)]
     for name in sorted(name for name, source in sources.items() if "path" not in source):
         if moved := _moved_path(bloc, name, folder, out):
