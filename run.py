@@ -11,6 +11,7 @@ import venv
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor, as_completed
+from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -26,9 +27,11 @@ PARALLEL = ("--numprocesses=auto", "--dist=worksteal")
 PROPERTIES = ("invariants", "scoring", "standing", "ledger", "formula", "words")
 PACKAGES = {
     "demo": ["--editable=./server"],
+    "server": ["--editable=./server"],
     "test": ["--editable=./server", "--group=test"],
     "setup": ["--editable=./server[test]", "--group=dev"],
 }
+EXAMPLE_YEAR = "specs/kien-giang/khoi-1/2017-illustration"
 UNSHRUNK = "unshrunk"  # a profile of tests/conftest.py
 OLDEST_PYTHON = (3, 11)
 
@@ -55,7 +58,7 @@ def install(task: str) -> None:
     create_environment()
 
     packages = [f"--editable={folder}" for folder in (ROOT, *plugin_folders())]
-    if task != "demo":
+    if task not in ("demo", "server"):
         run_module(*PIP_INSTALL, "pip>=25.1")  # the first that knows dependency groups
     run_module(*PIP_INSTALL, *PINNED, *packages, *PACKAGES[task])
     install_durable_rules()
@@ -144,7 +147,7 @@ def run_tests(library_options: Sequence[str]) -> int:
 def main() -> int:
     """Do the task that the command line names, and return the exit code."""
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("task", choices=["demo", "test", "setup", "wheels"])
+    parser.add_argument("task", choices=["demo", "server", "test", "setup", "wheels"])
     parser.add_argument(
         "options", nargs=argparse.REMAINDER, help="for the demo, or for the library's tests"
     )
@@ -161,6 +164,9 @@ def main() -> int:
         if arguments.task == "demo":
             run_module("covenant_rules", "demo", *arguments.options, folder=Path.cwd())
             sys.stderr.write(f"Trước đó, hãy gõ / before that, type: {ACTIVATE}\n")
+        elif arguments.task == "server":
+            with suppress(KeyboardInterrupt):  # Ctrl-C is how it ends
+                run_module("covenant_rules_server.example", EXAMPLE_YEAR, *arguments.options)
         elif arguments.task == "test":
             return run_tests(arguments.options)
     except subprocess.CalledProcessError as error:

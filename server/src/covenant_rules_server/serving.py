@@ -22,9 +22,12 @@ from covenant_rules_server.application import make_application
 from covenant_rules_server.environment import write_secret
 from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Year
-from covenant_rules_server.services import accounts, folders
+from covenant_rules_server.services import accounts, folders, publishing, workflow
+from covenant_rules_server.services.acts import Actor
+from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.storage.database import open_database
 
+LOOPBACK = "127.0.0.1"
 MAX_CONNECTIONS = 480  # `select` takes 512 sockets on Windows; further browsers wait
 IDLE_SECONDS = 20  # after which a browser's spare connection makes room for them
 
@@ -61,6 +64,31 @@ def serve(host: str, port: int, bloc: cr.Bloc | None, folder: Path | None) -> No
     if bloc and folder:
         year, remarks = folders.take_folder(bloc, folder)
         notices += remarks
+    server = _server(listener)
+    _announce(settings.PUBLIC_URL or f"http://{_address(host)}:{listener.getsockname()[1]}", year, notices)
+    connections.close_all()
+    server.run()
+
+
+def serve_example(folder: Path) -> None:
+    """Approve and publish the year in *folder*, and serve it to this machine under its head's link."""
+    listener = _listen(LOOPBACK, 0)
+    open_database()
+    year, _notices = folders.take_folder(cr.load(folder), folder)
+    for round_ in year.rounds.all():
+        now = Snapshot.of(round_)
+        workflow.approve(Actor(), round_, now.rules.titles, now.version)
+        publishing.publish(Actor(), round_, None)
+    server = _server(listener)
+    key = accounts.link_keys(year)["@head"]
+    sys.stderr.write("Mở liên kết này / open this link. Dừng và xóa ví dụ / stop and discard the example: Ctrl-C.\n")
+    sys.stdout.write(f"http://{LOOPBACK}:{listener.getsockname()[1]}/join/{key}\n")
+    sys.stdout.flush()
+    connections.close_all()
+    server.run()
+
+
+def _server(listener: socket.socket) -> Any:
     server = create_server(
         make_application(),
         sockets=[listener],
@@ -78,9 +106,7 @@ def serve(host: str, port: int, bloc: cr.Bloc | None, folder: Path | None) -> No
         number = getattr(signal, name, None)
         if number and signal.getsignal(number) != signal.SIG_IGN:  # as under nohup
             signal.signal(number, lambda *_: sys.exit())  # waitress lets running requests finish
-    _announce(settings.PUBLIC_URL or f"http://{_address(host)}:{listener.getsockname()[1]}", year, notices)
-    connections.close_all()
-    server.run()
+    return server
 
 
 def _listen(host: str, port: int) -> socket.socket:

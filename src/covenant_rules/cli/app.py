@@ -8,7 +8,7 @@ from functools import cache
 from typing import TYPE_CHECKING, Any
 
 from attrs import frozen
-from cyclopts import App, CycloptsError
+from cyclopts import App, CycloptsError, Group
 
 from covenant_rules.cli.screen import USAGE, asked_language
 from covenant_rules.cli.usage import usage_message
@@ -50,21 +50,37 @@ COMMANDS: Mapping[str, str] = FrozenDict(
         "what-if": "compare:what_if_command",
     }
 )
+# The panels of the help, in the order of a year.
+GROUPS: Mapping[str, tuple[str, ...]] = FrozenDict(
+    {
+        "start": ("demo",),
+        "drafting": ("import", "sheet", "check", "audit", "diff"),
+        "scoring": ("form", "score", "explain", "review", "what-if"),
+        "closing": ("awards", "papers", "templates", "keygen", "record", "verify", "next-year"),
+        "tools": ("rules", "plugins", "batch", "golden", "schema", "completion"),
+    }
+)
 
 
 def application(language: Language) -> App:
     """Return the command line, its help in *language*."""
     app = App(
         name="covenant-rules",
-        help="Chấm điểm, xếp hạng giao ước thi đua. Score and rank emulation covenants, exactly.",
+        help="Chấm điểm, xếp hạng giao ước thi đua. Score and rank emulation covenants, exactly.\n\n"
+        "Start with `covenant-rules demo`, or read your own table with `covenant-rules import`.",
         help_format="plaintext",
         help_formatter=ReadersHelp(language),
         version=engine,
         result_action="return_value",
         suppress_keyboard_interrupt=False,  # the guard around all commands knows what to do
     )
-    for name, home in COMMANDS.items():
-        app.command(f"covenant_rules.cli.{home}", name=name)
+    for position, (title, names) in enumerate(GROUPS.items()):
+        group = Group(title, sort_key=position)
+        for place, name in enumerate(names):
+            home = f"covenant_rules.cli.{COMMANDS[name]}"
+            app.command(home, name=name, group=group, sort_key=place)
+    for flag in ("--help", "--version"):
+        app[flag].group = group  # the last one, so that they do not open the list
     return app
 
 
