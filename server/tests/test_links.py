@@ -41,7 +41,7 @@ def test_a_province_ranks_the_units_of_its_blocs(board, tmp_path):
     province = board.open_year("Toàn tỉnh", starter="toan-tinh")
     board.change("setup/links/blocs", {"bloc:khoi-1": "on"})
     board.change("setup/links/blocs", {"bloc:khoi-2": "on"})
-    assert {title: float(total) for title, total in totals(board).items()} == {"Văn phòng": 80, "Sở A": 75, "Văn phòng (Khối 2)": 70.225, "Sở B": 60}
+    assert {title: float(total) for title, total in totals(board).items()} == {"Văn phòng": 80, "Sở A": 75, "Văn phòng (Khối 2 năm 2026)": 70.225, "Sở B": 60}
     board.change("setup/awards", {"name": "Cờ", "places": "", "group": "dan-dau"})
     assert province.awards() == {"van-phong": "co", "van-phong-khoi-2": "co"}
     assert "đến từ một khối khác" in board.submit("setup/units/so-a", {"remove": "on"}).text
@@ -111,6 +111,8 @@ def test_a_superior_follows_the_units_under_it(database, folder):
     superior.fill("xa-d", {"trees": "1", "plan": "không"})
     assert bloc.total("xa-d") == 42.5 + 10
     bloc.enter("xa-b").fill("xa-b", {"rate": "70"})
+    for unit in ("xa-a", "xa-b", "xa-c"):  # drafts would count as missing
+        bloc.enter(unit).fill(unit, then="hand-in")
     assert superior.client.post("/units/xa-d/points", {"value:plan": "có"}).json()["total"] == "60"
     head.change("setup/links")
     head.change("setup/units/xa-b", {"remove": "on"}, {"units:xa-b": "~"})

@@ -193,7 +193,7 @@ def test_decree_335_needs_no_file(database):
     bloc = head.open_year("Sở A", starter="nghi-dinh-335")
     rules = draft_of(bloc.year).rules
     spec = cr.definition(cr.load(DECREE))
-    assert rules.definition("covenant") == spec["covenant"] | {"title": "Sở A"}
+    assert rules.definition("covenant") == spec["covenant"] | {"title": {"vi": "Sở A năm 2026", "en": "Sở A, 2026"}}
     assert rules.policy() | {"facts": None} == spec["awards"] | {"facts": None}
     assert (bloc.year.rates_persons, rules.bloc.awards.year.illustrative) == (True, False)
     head.change("setup/units", {"names": "A", "post": "lanh-dao"})

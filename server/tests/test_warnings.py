@@ -73,10 +73,13 @@ def test_a_leaders_stated_points_give_way_to_the_staff_and_the_leader_is_named(d
     people["b"].fill("b", {"rate@t1": "10"})  # 6 + 40 points, which leaves the leader 20 of 40
     assert total() == 80
     assert head.verified()["a"].card.periods["t1"].exact == 80
+    assert warned(people["a"].get("units/a")) == ""  # it would tell of a draft
+    people["b"].fill("b", then="hand-in")
     for page in (head.get(), people["a"].get("units/a")):
         assert "Điểm ghi sẵn của Tên-Anh không được tính" in warned(page)
     assert "Tên-Anh" not in people["b"].get("units/b").text
     assert "được duyệt với 100 điểm, nay là 80" in head.get().text
+    head.post("units/b/send-back", {"reason": "xem lại"})
     people["b"].fill("b", {"rate@t1": "90"})
     assert (total(), warned(head.get())) == (100, "")
 

@@ -113,6 +113,8 @@ def _of_rank(band: Band) -> Phrase:
     first = 1
     if band.low is not None:
         first = max(1, ceil(band.low) if band.with_low else floor(band.low) + 1)
+    if band.high is None and first == 1:
+        return phrase("asks_ranked")
     if band.high is None:
         return phrase("asks_rank_from", first)
     last = floor(band.high) if band.with_high else ceil(band.high) - 1

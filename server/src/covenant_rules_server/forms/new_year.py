@@ -51,7 +51,10 @@ class NewYearForm(forms.Form):
     def identity(self, rhythm: str) -> dict[str, Any]:
         """Return the keys of the covenant that this form decides: its name, its dates and its periods."""
         edition = self.cleaned_data["edition"]
-        identity: dict[str, Any] = {"edition": edition, "title": self.cleaned_data["title"]}
+        title = self.cleaned_data["title"]
+        if edition not in title:  # papers are headed by the title alone
+            title = {"vi": f"{title} năm {edition}", "en": f"{title}, {edition}"}
+        identity: dict[str, Any] = {"edition": edition, "title": title}
         if re.fullmatch("(19|20)[0-9]{2}", edition):
             identity["year"] = _months(int(edition), 1, 12)
         elif rhythm:

@@ -120,7 +120,7 @@ def _keep_slots(old: dict[str, Any], imported: dict[str, Any]) -> dict[str, str]
             for line in node["lines"]:
                 for measure in line.get("from", {}).values():
                     imported["measures"].pop(str(measure), None)
-            printed = {key: node[key] for key in ("id", "points")}
+            printed = {key: node[key] for key in ("id", "points", "wording") if key in node}
             node.clear()
             node.update(slot | printed)
             new_ids[slot["id"]] = node["id"]

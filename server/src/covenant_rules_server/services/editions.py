@@ -178,7 +178,8 @@ def enact_targets(actor: Actor, year: Year, rules: Rules) -> None:
         return
     reviewed = review(year, evolve(draft, rules=rules), Renames())
     if reviewed.effects.misfits:
-        raise RefusedError("\n".join(misfit.reason for misfit in reviewed.effects.misfits))
+        reasons = [f"{misfit.round}: {misfit.reason}" for misfit in reviewed.effects.misfits]
+        raise RefusedError("\n".join([*reasons, _("Xóa số liệu ấy trên phiếu, rồi phê duyệt lại chỉ tiêu.")]))
     moves = [move for move in reviewed.effects.moves if move.round.kind != Round.Kind.TARGETS]
     _enact(actor, year, evolve(reviewed, effects=Effects([], moves)))
 

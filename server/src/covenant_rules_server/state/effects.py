@@ -13,12 +13,14 @@ from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Round, Year
 from covenant_rules_server.state import results
 from covenant_rules_server.state.keys import Key
+from covenant_rules_server.state.meanings import indicators
 from covenant_rules_server.state.progress import progress_of_all
 from covenant_rules_server.state.questions import reserved_keys
 from covenant_rules_server.state.renames import Renames
 from covenant_rules_server.state.reports import InvalidFiguresError, stored_reports
 from covenant_rules_server.state.rules import Rules, rules_of_round
 from covenant_rules_server.state.snapshots import FINAL, SELF, Answer, Answers, Snapshot
+from covenant_rules_server.wording import spoken
 
 
 @frozen
@@ -87,8 +89,10 @@ def _score_round(snapshot: Snapshot, new: Rules, renames: Renames, appraised: se
     answers = {unit: Answers(unit, {}, {}) for unit in new.titles}
     answers |= {renames.unit(unit): renames.answers(snapshot.answers(unit)) for unit in snapshot.rules.titles}
     reserved = reserved_keys(new) - set(map(renames.key, reserved_keys(snapshot.rules)))
+    earlier = {renames.unit(unit): signed for unit, signed in snapshot.rules.registrations.items()}
     for registration in new.bloc.registrations:
         misfits = _clear_reserved(round_, reserved, answers, registration.unit)
+        misfits += _clear_replaced(round_, earlier.get(registration.unit, registration), registration, answers)
         misfits += _clear_misfits(round_, reading, registration.unit, answers)
         if not round_.period:  # the year-end round holds the figures of periods
             outcome.misfits.extend(misfits)
@@ -134,6 +138,24 @@ def _clear_reserved(round_: Round, reserved: frozenset[str], answers: dict[str, 
     ]
     if misfits:
         answers[unit] = answers[unit].updated(SELF, {misfit.key: Answer() for misfit in misfits})
+    return misfits
+
+
+def _clear_replaced(
+    round_: Round, old: cr.Registration, new: cr.Registration, answers: dict[str, Answers]
+) -> list[Misfit]:
+    """Clear in *answers* the results of targets in whose place a unit registers something else."""
+    before = indicators(old)
+    after = indicators(new)
+    message = _("{} đã ghi kết quả cho chỉ tiêu “{}”, không phải cho “{}”.")
+    misfits = []
+    for stage in (SELF, FINAL):
+        for key, answer in answers[new.unit].at(stage).items():
+            measure = Key.parse(key).subject
+            if answer.value and measure in before.keys() & after.keys() and before[measure].vi != after[measure].vi:
+                reason = message.format(spoken(new.title), spoken(before[measure]), spoken(after[measure]))
+                misfits.append(Misfit(round_, new.unit, stage, key, answer.value, reason))
+                answers[new.unit] = answers[new.unit].updated(stage, {key: Answer()})
     return misfits
 
 

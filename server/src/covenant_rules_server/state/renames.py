@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping
 from typing import Any
 
 import covenant_rules as cr
@@ -10,7 +10,7 @@ from attrs import field, frozen
 
 from covenant_rules_server.models import Evidence, Figure, Membership, Signature, Year
 from covenant_rules_server.state.keys import RETIRED, Key, in_period, split_period
-from covenant_rules_server.state.questions import subjects
+from covenant_rules_server.state.meanings import Meaning, meanings, moved_periods
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import Answer, Answers
 
@@ -46,7 +46,7 @@ class Renames:
 
 @frozen
 class Doubt:
-    """Something with stored acts whose id is gone, or has another title or unit now; *suggestion* is what it may be."""
+    """Something with stored acts whose id is gone, or has another meaning now; *suggestion* is what it may be."""
 
     kind: str  # a field of `Renames`
     old: str
@@ -61,20 +61,17 @@ def doubts(year: Year, old: Rules, new: Rules) -> list[Doubt]:
     files = Evidence.objects.filter(round__year=year)
     signatures = Signature.objects.filter(round__year=year)
     units = _distinct("unit", figures, files, signatures, Membership.objects.filter(year=year, member__key=None))
-    keys = {split_period(key)[0] for key in _distinct("measure", figures, files)}
-
-    def counts_alike(old_key: str, new_key: str) -> bool:
-        return _unit_of_measure(old, old_key) == _unit_of_measure(new, new_key)
-
+    stored = [split_period(key) for key in _distinct("measure", figures, files)]
+    moved = moved_periods(old, new)
+    redated = {subject for subject, period in stored if period in moved}
     return [
-        *_doubts("units", units, old.titles, new.titles, lambda _old, _new: True),
-        *_doubts("keys", keys, subjects(old), subjects(new), counts_alike),
+        *_doubts("units", units, _unit_meanings(old), _unit_meanings(new), ()),
+        *_doubts("keys", {subject for subject, _period in stored}, meanings(old), meanings(new), redated),
     ]
 
 
-def _unit_of_measure(rules: Rules, key: str) -> str | None:
-    measure = rules.bloc.covenant.measures.get(key)
-    return None if measure is None else measure.quantity.unit
+def _unit_meanings(rules: Rules) -> dict[str, Meaning]:
+    return {unit: Meaning(title) for unit, title in rules.titles.items()}
 
 
 def _distinct(column: str, *tables: Any) -> set[str]:
@@ -82,27 +79,30 @@ def _distinct(column: str, *tables: Any) -> set[str]:
 
 
 def _doubts(
-    kind: str,
-    used: Iterable[str],
-    old: Mapping[str, cr.Text],
-    new: Mapping[str, cr.Text],
-    counts_alike: Callable[[str, str], bool],
+    kind: str, used: Container[str], old: Mapping[str, Meaning], new: Mapping[str, Meaning], redated: Container[str]
 ) -> Iterator[Doubt]:
-    kept = {name for name in new.keys() & old.keys() if old[name].vi == new[name].vi and counts_alike(name, name)}
-    fresh = {name: title for name, title in new.items() if name not in kept}
-    for name, title in old.items():
+    def counts_alike(name: str, other: str) -> bool:
+        return name not in redated and old[name].counted_in == new[other].counted_in
+
+    kept = {name for name in new.keys() & old.keys() if _asks_alike(old[name], new[name]) and counts_alike(name, name)}
+    for name, meaning in old.items():
         if name not in used or name in kept:
             continue
-        candidates = {other: text for other, text in fresh.items() if _sort(other) == _sort(name)}
-        same_title = [other for other, text in candidates.items() if text.vi == title.vi]
+        candidates = {other: new[other] for other in new if other not in kept and _sort(other) == _sort(name)}
+        alike = [other for other in candidates if _asks_alike(meaning, new[other])]
         suggestion = ""
-        if len(same_title) == 1:
-            suggestion = same_title[0]
-        elif name in candidates and not same_title and all(text.vi != new[name].vi for text in old.values()):
-            suggestion = name
+        if len(alike) == 1:
+            suggestion = alike[0]
+        elif name in candidates and not alike and meaning.stands_with(new[name]):
+            is_reworded = not any(_asks_alike(earlier, new[name]) for earlier in old.values())
+            suggestion = name if is_reworded else ""
         if suggestion and not counts_alike(name, suggestion):
             suggestion = ""  # two cases are not two points, so only the head may say that the figures stay
-        yield Doubt(kind, name, title, candidates, suggestion)
+        yield Doubt(kind, name, meaning.label, {other: new[other].label for other in candidates}, suggestion)
+
+
+def _asks_alike(old: Meaning, new: Meaning) -> bool:
+    return old.title.vi == new.title.vi and old.stands_with(new)
 
 
 def _sort(key: str) -> tuple[str, ...]:

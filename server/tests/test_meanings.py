@@ -1,0 +1,71 @@
+"""A saved figure follows what it is about, or the head is asked."""
+
+import pytest
+
+from covenant_rules_server.models import Round
+from covenant_rules_server.services.editions import draft_of
+
+from .pages import text_of
+from .people import account, upload
+from .sample_years import open_sample
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("any_database", "database")]
+
+HOURS = "Giờ giấc làm việc;10;Mỗi trường hợp vi phạm trừ 1 điểm"
+TRAFFIC = "An toàn giao thông;20;Mỗi trường hợp vi phạm trừ 5 điểm"
+
+
+def table(*rows):
+    return upload("bang.csv", "\n".join(["TT;Nội dung;Điểm;Cách chấm", *(f"{number};{row}" for number, row in enumerate(rows, 1))]))
+
+
+def open_table(*rows):
+    head = account("thu-ky", (None, "admin", ""))
+    bloc = head.open_year("Khối", covenant=table(*rows))
+    head.change("setup/units", {"names": "Xã A"})
+    return head, bloc
+
+
+def test_figures_follow_their_rows_and_a_new_row_gets_none_unasked():
+    head, bloc = open_table(HOURS, TRAFFIC)
+    hours, traffic = draft_of(bloc.year).rules.bloc.covenant.measures
+    head.fill("xa-a", {hours: "3", traffic: "0"}, "theo sổ")
+    page = head.submit("setup/upload", {"covenant": table(TRAFFIC, HOURS)})
+    assert page.text.index("Không đơn vị nào đổi điểm") < page.text.index("Từng chỗ thay đổi")
+    assert "Đã áp dụng" in head.submit(page).text
+    assert bloc.total("xa-a") == 10 - 3 + 20
+    assert "Khối năm 2026" in text_of(head.get("papers?name=bien-ban.docx").content)
+    replaced = table(TRAFFIC, HOURS.replace("Giờ giấc làm việc", "Bảo mật"))
+    assert "Xin chọn một mục" in head.submit("setup/upload", {"covenant": replaced}).text
+
+
+@pytest.mark.parametrize(("old", "new"), [("triệu đồng", "tỷ đồng"), ("2020-06-30", "2020-03-31")])
+def test_another_scale_or_other_days_are_asked_about(old, new):
+    def in_millions(parts):
+        parts["covenant"]["measures"]["rate"] |= {"title": "Thu (triệu đồng)", "unit": "money"}
+
+    sample = open_sample("bloc with months", adapt=in_millions)
+    sample.people["a"].at(sample.rounds["t1"]).fill("a", {"rate@t1": "50"})
+    text = draft_of(sample.year).rules.texts["covenant"].replace(old, new)
+    assert "Xin chọn một mục" in sample.people["head"].submit("setup/texts", {"covenant": text}).text
+
+
+def test_an_upload_gives_a_slot_its_new_words():
+    head, _bloc = open_table("Chỉ tiêu;100;", HOURS)
+    head.change("setup/criteria/1", {"way": "registered"})
+    head.change("setup/upload", {"covenant": table("Chỉ tiêu;100;Theo hướng dẫn mới của khối", HOURS)})
+    assert "hướng dẫn mới" in text_of(head.get("papers?name=giao-uoc.docx").content)
+
+
+def test_the_result_of_one_target_is_not_that_of_the_next():
+    head, bloc = open_table("Chỉ tiêu;100;", HOURS)
+    head.change("setup/criteria/1", {"way": "registered"})
+    targets = bloc.year.rounds.get(kind=Round.Kind.TARGETS)
+    head.at(targets).fill("xa-a", {"slot:1:title": "Tuần tra", "slot:1:target": "100", "slot:1:way": "higher"}, "đăng ký")
+    head.approve("xa-a")
+    head.at(bloc.round).fill("xa-a", {"ket-qua-1": "120"}, "theo sổ")
+    head.at(targets).post("units/xa-a/send-back", {"reason": "đổi"})
+    head.fill("xa-a", {"slot:1:title": "Hòa giải"}, "đổi")
+    assert "“Tuần tra”, không phải cho “Hòa giải”" in head.approve("xa-a").text
+    head.at(bloc.round).fill("xa-a", {"ket-qua-1": ""}, "xóa")
+    assert "Đã phê duyệt: 1" in head.at(targets).approve("xa-a").text
