@@ -92,7 +92,7 @@ def test_no_class_below_the_units_own_is_crossed_out():
 def test_a_reason_names_only_those_who_are_tied_or_have_the_places():
     award = AWARDS["awards"][0]
     conclusions = graded({"a": 95, "b": 90, "c": 90}, awards=[award])
-    assert conclusions.verdict("co", "b").reasons[-1].says.en == "a quota of 2, and tied for the last place with c: another vote decides"
+    assert conclusions.verdict("co", "b").reasons[-1].says.en == "a quota of 2, and tied for the last place with c: another vote decides, and its result goes under “Decisions of a meeting or an authority” (facts.decided)"
 
     conclusions = graded({"a": 95, "b": 90, "c": 85, "d": 80}, awards=[award])
     assert conclusions.verdict("co", "d").reasons[-1].says.en == "the quota of 2 is used up: ahead are a, b"

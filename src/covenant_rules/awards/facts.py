@@ -22,7 +22,7 @@ from covenant_rules.text.former import also_accepts, former_says
 
 if TYPE_CHECKING:
     from covenant_rules.compiled.links import Links
-    from covenant_rules.model.policy import Ballot, Due, Policy
+    from covenant_rules.model.policy import AwardRule, Ballot, ClassRule, Due, Policy
     from covenant_rules.scoring.scorecard import Scorecard
     from covenant_rules.scoring.standing import Result, Standings
     from covenant_rules.text.language import Text
@@ -97,11 +97,7 @@ class Facts:
         facts.add(_of_year(policy, list(units)))
         facts.add(_exemptions(policy, facts.numbers))
         facts.add(_of_links(policy, standings.bloc.links))
-        for decided in policy.year.decided:
-            if decided.unit not in facts.numbers.bystanders:
-                title = policy.title(decided.class_)
-                says = Phrase("links.class_decided", (decided.authority, title, decided.because))
-                facts.add([Fact(decided.unit, "decided", decided.class_, YES, says)])
+        facts.add(fact for fact in _decisions(policy) if fact.who not in facts.numbers.bystanders)
         return facts
 
     def under(self, policy: Policy) -> Facts:
@@ -120,6 +116,11 @@ class Facts:
     def on_record(self, who: str, what: str) -> tuple[Fact, ...]:
         """Return what is on record of somebody, of one sort."""
         return self.recorded.get(what, {}).get(who, ())
+
+    def decisions_for(self, who: str, rule: ClassRule | AwardRule) -> tuple[Fact, ...]:
+        """Return the decisions of a meeting or an authority that name *who* for a class or an award."""
+        what = "decided" if rule.sort == "class" else "chosen"
+        return tuple(fact for fact in self.on_record(who, what) if fact.name == rule.id)
 
     def column(self, asked: Measured, award: str) -> Mapping[str, Interval]:
         """Return the number that a condition looks at, by unit; ranks are the places for *award*."""
@@ -168,6 +169,18 @@ def _of_card(card: Scorecard) -> Iterator[Fact]:
         yield Fact(
             card.unit, "struck", line, MAYBE, phrase("may_be_struck", titles.get(line, line))
         )
+
+
+def _decisions(policy: Policy) -> Iterator[Fact]:
+    """Yield the decided classes and the choices for awards; they are two sorts, as only a class overrides rules."""
+    for decided in policy.year.decided:
+        if decided.class_ is not None:
+            title = policy.title(decided.class_)
+            says = Phrase("links.class_decided", (decided.authority, title, decided.because))
+            yield Fact(decided.unit, "decided", decided.class_, YES, says)
+        if decided.award is not None:
+            says = phrase("chosen", decided.authority, policy.title(decided.award), decided.because)
+            yield Fact(decided.unit, "chosen", decided.award, YES, says)
 
 
 def _exemptions(policy: Policy, numbers: Numbers) -> Iterator[Fact]:

@@ -24,9 +24,11 @@ from covenant_rules.model.conditions import OVER_THE_YEAR
 from covenant_rules.model.policy import ALL, Below, Policy
 from covenant_rules.model.terms import Method
 from covenant_rules.scoring.assessment import Assessment, assess_nearest, standards_of
+from covenant_rules.scoring.compiled import compile_covenant
+from covenant_rules.scoring.evaluation import Evaluation
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of, value_of
 from covenant_rules.scoring.participation import Participation
-from covenant_rules.scoring.scorecard import Scorecard
+from covenant_rules.scoring.scorecard import Scorecard, scorecard_of
 from covenant_rules.scoring.standards import TOTAL
 from covenant_rules.scoring.standing import Position, Standings
 from covenant_rules.text.semantics import undone
@@ -130,7 +132,7 @@ class Numbers:
                 standard = standards_of(self._evidence(card.unit))[TOTAL]
                 return Assessment(TOTAL, self._total(card), standard).percent
             case "without_bonus":
-                return self._total(card) - card.bonus
+                return self._without_bonus(card)
             case "weakest":
                 return self._weakest(card, name)
             case "months":
@@ -142,6 +144,19 @@ class Numbers:
 
     def _total(self, card: Scorecard) -> Interval:
         return card.total if self.policy.rounded else card.unrounded
+
+    def _without_bonus(self, card: Scorecard) -> Interval:
+        """Return the total that a unit would have had with no bonus; rounding and caps forbid a subtraction."""
+        if card.bonus.exact == 0 or undone("bonus-costs-no-award"):
+            return self._total(card) - card.bonus
+        evidence = self._evidence(card.unit)
+        compiled = compile_covenant(evidence.covenant, evidence.participation.stated)
+        total, unrounded = Evaluation(compiled.without_bonus, evidence).values()
+        without = total if self.policy.rounded else unrounded
+        signed = scorecard_of(self.standings.bloc, card.unit, self.standings.stage)
+        if signed.unrounded != card.unrounded:  # a scenario weighs the parts otherwise
+            return without + self._total(card) - self._total(signed)
+        return without
 
     def _part_value(self, card: Scorecard, what: str, part: str) -> Interval | None:
         """Return the points or the percentage of a part; for one that is exempt, the part around it stands in."""

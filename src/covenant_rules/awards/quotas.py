@@ -79,8 +79,10 @@ class Quotas:
         owners = taking_part if division.within else self.facts.results
         among: dict[Part, list[Candidate]] = {division.part_of[who]: [] for who in owners}
         listed = self._listed(rule) if quota.order is Order.LISTED else {}
+        takes_choice = quota.ties is Ties.UNDECIDED and not undone("decision-settles-a-tie")
         for who in possible:
-            candidate = Candidate(who, who in meets.sure, self._key(quota, who, listed))
+            is_chosen = takes_choice and bool(self.facts.decisions_for(who, rule))
+            candidate = Candidate(who, who in meets.sure, self._key(quota, who, listed), is_chosen)
             among[division.part_of[who]].append(candidate)
 
         inherited = self._inherited(rule, division, among)
@@ -218,22 +220,27 @@ class Quotas:
         the limit still holds.
         """
         assert quota.of is not None
-        names, count = quota.of.names, len(candidates)
+        names = quota.of.names
         below = self.facts.policy.below(rule)
         others = tuple(name for name in names if name != rule.id)
 
-        def fits(taken: int, beside: int) -> bool:
-            joined = count - taken if below in names else 0
+        def fits(taken: int, count: int, beside: int) -> bool:
+            joined = max(count - taken, 0) if below in names else 0
             return taken <= _share(
                 quota, amount, beside + joined + (taken if rule.id in names else 0)
             )
 
-        low, high = (
+        def most(count: int, beside: int) -> int:
             # One more taken raises the limit by one at most, so all that fit come first.
-            bisect_left(range(1, count + 1), 1, key=lambda taken: not fits(taken, beside))
-            for beside in self._members(self.uncut, "class", others, quota, part)
-        )
-        return (low if all(one.sure for one in candidates) else 0), high
+            numbers = range(1, len(candidates) + 1)
+            return bisect_left(numbers, 1, key=lambda taken: not fits(taken, count, beside))
+
+        fewest_beside, most_beside = self._members(self.uncut, "class", others, quota, part)
+        sure = sum(candidate.sure for candidate in candidates)
+        low = most(sure, fewest_beside)
+        if sure < len(candidates) and undone("late-unit-leaves-sure-places"):
+            low = 0
+        return low, most(len(candidates), most_beside)
 
     def _members(
         self, facts: Facts, what: str, names: Iterable[str], quota: Quota, part: Part

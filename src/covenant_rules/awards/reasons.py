@@ -188,6 +188,9 @@ class Decision:
             proposed = (fact for fact in facts.on_record(who, "proposed") if fact.name == rule.id)
             yield Reason(phrase("was_proposed"), State.GIVEN, tuple(proposed))
         yield from (self._condition(asked, who, rule.id) for asked in rule.when)
+        if who in self.placed and self.placed[who].state is State.GIVEN:
+            for choice in facts.decisions_for(who, rule):
+                yield Reason(choice.phrase, State.GIVEN, (choice,))
         yield from self._quota(who)
 
     def _vetoed(self, who: str, *, given: bool) -> Iterator[Reason]:

@@ -24,11 +24,13 @@ class Candidate:
     """Somebody who may have a place; *key* decides the order, the greater the earlier.
 
     *sure* says that it surely meets the conditions; *key* has two ends while it is not known.
+    One that a meeting has *chosen* goes before its equals.
     """
 
     who: str
     sure: bool
     key: Interval
+    chosen: bool = False
 
 
 @frozen
@@ -42,8 +44,11 @@ class Placed:
 
 def select(candidates: Sequence[Candidate], low: int, high: int, ties: Ties) -> tuple[Placed, ...]:
     """Return what becomes of each of *candidates* where there are *low* to *high* places."""
-    worst = {candidate.who: _sortable(candidate.key.low, -inf) for candidate in candidates}
-    best = {candidate.who: _sortable(candidate.key.high, inf) for candidate in candidates}
+    worst = {}
+    best = {}
+    for candidate in candidates:
+        worst[candidate.who] = (*_sortable(candidate.key.low, -inf), candidate.chosen)
+        best[candidate.who] = (*_sortable(candidate.key.high, inf), candidate.chosen)
     lows = sorted(worst[candidate.who] for candidate in candidates if candidate.sure)
     highs = sorted(best.values())
     sure = [candidate.who for candidate in candidates if candidate.sure]
@@ -57,6 +62,8 @@ def select(candidates: Sequence[Candidate], low: int, high: int, ties: Ties) -> 
         if ahead >= high:
             state = State.REFUSED
             reason = "full" if high else "no_place"
+            if high and worst[order[high - 1]][:-1] == worst[who][:-1]:  # equal but for the choice
+                reason = "not_chosen"
         elif candidate.sure and rivals < low:
             state = State.GIVEN
             reason = "within_quota"

@@ -26,9 +26,10 @@ def in_exact_order(table: pl.DataFrame, estimated: Sequence[str], exact: Exact) 
     breakers = {name: TIE + name.removeprefix("tie:") for name in estimated if name != EXACT}
     is_close = np.zeros(len(table), bool)
     if EXACT in estimated:
-        is_close |= _shares_an_end(table)
+        is_close |= _shares_an_end(table, table[IS_OPEN].fill_null(value=False).to_numpy())
     for column in breakers.values():  # which count only between equal totals
-        is_close |= _is_repeated(table.select(GROUP, HIGH, column)) & _is_known(table[column])
+        has_two_ends = table[LOW].ne_missing(table[HIGH]).to_numpy()
+        is_close |= _shares_an_end(table, has_two_ends, column) & _is_known(table[column])
     is_close &= table[RANKED].to_numpy()
     if not is_close.any():
         return table
@@ -47,11 +48,13 @@ def in_exact_order(table: pl.DataFrame, estimated: Sequence[str], exact: Exact) 
     return table
 
 
-def _shares_an_end(table: pl.DataFrame) -> Mask:
-    """Return the rows in which an end of the total has the estimate of another end in the bloc."""
-    is_open = table[IS_OPEN].fill_null(value=False).to_numpy()
-    lows = table.select(GROUP, LOW)
-    highs = table.filter(is_open).select(GROUP, pl.col(HIGH).alias(LOW))
+def _shares_an_end(table: pl.DataFrame, is_open: Mask, *alike: str) -> Mask:
+    """Return the rows in which an end of the total has the estimate of another end in the bloc.
+
+    The two rows must also agree in the columns *alike*.
+    """
+    lows = table.select(GROUP, LOW, *alike)
+    highs = table.filter(is_open).select(GROUP, pl.col(HIGH).alias(LOW), *alike)
     ends = pl.concat([lows, highs])
     is_shared = _is_repeated(ends) & _is_known(ends[LOW])
     rows = is_shared[: len(table)]

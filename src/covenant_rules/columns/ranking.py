@@ -12,7 +12,7 @@ from typing import cast
 import numpy as np
 import polars as pl
 
-from covenant_rules.columns.arrays import Ints
+from covenant_rules.columns.arrays import Ints, Mask
 from covenant_rules.columns.results import comparable
 from covenant_rules.columns.spellings import one_spelling
 from covenant_rules.compiled.covenant import Ranking
@@ -80,8 +80,9 @@ def _places(table: pl.DataFrame, ranking: Ranking) -> Ints:
     waits = (np.bincount(blocs, is_open) > 0)[blocs]
     places = np.zeros((len(RANKS), len(table)), np.int32)
     places[:, ~waits] = _decided(blocs[~waits], [key[~waits] for key in keys], ranking)
+    breakers = [key[waits] for key in keys[1:]]
     places[1, waits], places[2, waits] = _possible(
-        blocs[waits], at_best[waits], at_worst[waits], ranking
+        blocs[waits], (at_best[waits], at_worst[waits]), breakers, ranking
     )
     return places
 
@@ -109,9 +110,7 @@ def _decided(blocs: Ints, keys: Sequence[Ints], ranking: Ranking) -> Ints:
     """Return the ranks of blocs in which everything is known."""
     order = _stable_order(keys)
     row = np.arange(len(order))
-    is_new = row == 0
-    for key in keys:
-        is_new[1:] |= np.diff(key[order]) != 0
+    is_new = _differs_from_previous(keys, order)
     first_equal = np.maximum.accumulate(row * is_new)
     ahead = np.cumsum(is_new) if ranking.method is Method.DENSE else first_equal
     rank = ahead - ahead[_starts(blocs[order])] + 1
@@ -133,17 +132,55 @@ def _stable_order(keys: Sequence[Ints]) -> Ints:
     return packed & ((1 << row_bits) - 1)
 
 
-def _possible(blocs: Ints, at_best: Ints, at_worst: Ints, ranking: Ranking) -> tuple[Ints, Ints]:
+def _whole_keys(totals: tuple[Ints, Ints], breakers: Sequence[Ints]) -> tuple[Ints, Ints]:
+    """Return numbers that sort like each unit's best and worst key; a breaker of 0 may be anything."""
+    if not breakers:
+        return totals
+    keys = [np.concatenate(totals)]
+    for breaker in breakers:
+        at_worst = np.where(breaker == 0, breaker.max() + 1, breaker)
+        keys.append(np.concatenate([breaker, at_worst]))
+    order = _stable_order(keys)
+    numbers = np.empty(len(order), np.int64)
+    numbers[order] = np.cumsum(_differs_from_previous(keys, order))
+    best, worst = np.split(numbers, 2)
+    return best, worst
+
+
+def _differs_from_previous(keys: Sequence[Ints], order: Ints) -> Mask:
+    is_new: Mask = np.arange(len(order)) == 0
+    for key in keys:
+        is_new[1:] |= np.diff(key[order]) != 0
+    return is_new
+
+
+def _finished_before(blocs: Ints, ends: tuple[Ints, Ints], limits: Ints) -> Ints:
+    """Return for each unit how many different finished keys of its bloc come before its limit."""
+    at_best, at_worst = ends
+    is_finished = at_best == at_worst
+    finished, first = np.unique(at_worst[is_finished], return_index=True)
+    in_earlier_blocs = np.searchsorted(blocs[is_finished][first], blocs)
+    return np.searchsorted(finished, limits) - in_earlier_blocs
+
+
+def _possible(
+    blocs: Ints, totals: tuple[Ints, Ints], breakers: Sequence[Ints], ranking: Ranking
+) -> tuple[Ints, Ints]:
     """Return the best and the worst place that units may still take, whatever the missing evidence will be."""
+    if ranking.listed_last:
+        breakers = [*breakers, np.arange(1, len(blocs) + 1)]
+    ends = _whole_keys(totals, breakers)
+    at_best, at_worst = ends
+    is_open = at_best != at_worst
     starts = _starts(blocs)
     ahead = np.searchsorted(np.sort(at_worst), at_best) - starts
-    not_behind = np.searchsorted(np.sort(at_best), at_worst, side="right") - starts
     if ranking.method is Method.DENSE:
-        # Each finished total above a unit takes a place of its own; open ones may all tie.
-        is_finished = at_best == at_worst
-        finished, first = np.unique(at_worst[is_finished], return_index=True)
-        in_earlier_blocs = np.searchsorted(blocs[is_finished][first], blocs)
-        ahead = np.maximum(
-            np.searchsorted(finished, at_best) - in_earlier_blocs, np.minimum(ahead, 1)
-        )
-    return ahead + 1, not_behind
+        # Each finished key above a unit takes one place; open ones may all tie, or all differ.
+        ahead = np.maximum(np.minimum(ahead, 1), _finished_before(blocs, ends, at_best))
+        ahead = np.maximum(ahead, _finished_before(blocs, totals, totals[0]))
+        in_earlier_blocs = np.searchsorted(np.sort(blocs[is_open]), blocs)
+        open_ahead = np.searchsorted(np.sort(at_best[is_open]), at_worst) - in_earlier_blocs
+        maybe_ahead = _finished_before(blocs, ends, at_worst) + open_ahead
+    else:
+        maybe_ahead = np.searchsorted(np.sort(at_best), at_worst) - starts
+    return ahead + 1, maybe_ahead - is_open + 1  # an open unit's own best key was counted

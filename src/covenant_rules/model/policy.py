@@ -539,13 +539,21 @@ class Raised:
 
 
 @frozen
-class Decided:
-    """A class that an authority gave a unit, whatever its points, conditions and vetoes; quotas still hold."""
+class Decided(AddedFields):
+    """What a meeting or an authority decided: a class or an award, with who decided and why.
 
-    unit: Unit
-    class_: Annotated[str, "class", "or its name"]
-    authority: str
-    because: str
+    Either wins an undecided tie, and quotas still hold. A class is given whatever the points, conditions and vetoes;
+    an award keeps its conditions.
+
+    >>> Decided("xa-a", award="co", authority="Hội nghị khối", because="6/9 phiếu").award
+    'co'
+    """
+
+    unit: Who
+    class_: Annotated[str, "class", "or its name"] | None = None
+    authority: str = ""  # the loader asks for this and the reason (E682)
+    because: str = ""
+    award: Annotated[str, "award", "or its name"] | None = None
 
 
 @frozen(field_transformer=freeze_items)

@@ -7,8 +7,8 @@ from functools import cached_property
 
 from attrs import frozen
 
-from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiled.covenant import Covenant, Effect
+from covenant_rules.compiled.switches import Role, at_period, role_of
 from covenant_rules.formula import tree
 from covenant_rules.formula.tree import Symbol
 from covenant_rules.model.terms import Unknown
@@ -25,6 +25,7 @@ class Compiled:
 
     covenant: Covenant
     formula: Whole
+    stated: frozenset[str] = frozenset()
 
     @cached_property
     def symbols(self) -> tuple[Symbol, ...]:
@@ -74,6 +75,18 @@ class Compiled:
         """The points of every line."""
         return Formulas(self.formula.lines.values())
 
+    @cached_property
+    def without_bonus(self) -> Formulas:
+        """The total, rounded and unrounded, if no bonus line gave anything."""
+        bonuses = frozenset(
+            at_period(line.id, period)
+            for line in self.covenant.lines
+            if line.effect is Effect.BONUS
+            for period in self.formula.periods
+        )
+        formula = whole(self.covenant, self.stated, silent=bonuses)
+        return Formulas([formula.total, formula.sheet.points])
+
     def _terms(self) -> list[tree.Node]:
         """Return the total of every period, quarter and half-year, rounded as that of the year is."""
         totals = []
@@ -98,7 +111,7 @@ class Compiled:
 @once_per_value
 def compile_covenant(covenant: Covenant, stated: frozenset[str], /) -> Compiled:
     """Return *covenant* as a formula, the points of the nodes in *stated* being given."""
-    return Compiled(covenant, whole(covenant, stated))
+    return Compiled(covenant, whole(covenant, stated), stated)
 
 
 @once_per_value

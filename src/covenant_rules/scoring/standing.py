@@ -9,7 +9,7 @@ from decimal import Decimal
 from fractions import Fraction
 from functools import cached_property, partial
 from itertools import groupby
-from math import ceil, floor
+from math import ceil, floor, inf
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any
 
@@ -431,7 +431,7 @@ def _places(ranked: Sequence[Scorecard], covenant: Covenant) -> dict[str, Positi
     if all(len(key) == 1 + len(card.ties) for card, key in zip(ranked, keys, strict=True)):
         places = decided_places(units, zip(*keys, strict=True), covenant.ranking)
         return {unit: Position(unit, *place) for unit, place in places.items()}
-    return _possible(units, totals, covenant.ranking)
+    return _possible(ranked, totals, covenant.ranking)
 
 
 def compared_total(card: Scorecard, covenant: Covenant) -> Interval:
@@ -495,21 +495,49 @@ def _broken_by(key: Key, same_total: Sequence[Key], ranking: Ranking) -> str | N
     return None
 
 
+_End = tuple[Fraction | float, ...]  # a key at its worst or best; only an open end is a float
+
+
+def _ends(total: Interval, breakers: Sequence[Fraction | int | None]) -> tuple[_End, _End]:
+    """Return the worst and the best key of a unit; a tie-breaker that is not known may be anything."""
+    low = tuple(-inf if number is None else number for number in (total.low, *breakers))
+    high = tuple(inf if number is None else number for number in (total.high, *breakers))
+    return low, high
+
+
+def _above(ordered: Sequence[_End], end: _End) -> int:
+    return len(ordered) - bisect_right(ordered, end)
+
+
 def _possible(
-    units: Sequence[str], totals: Sequence[Interval], ranking: Ranking
+    cards: Sequence[Scorecard], totals: Sequence[Interval], ranking: Ranking
 ) -> dict[str, Position]:
     """Return the places that units may still take, whatever the missing evidence will be."""
-    lows = sorted(total.low for total in totals if total.low is not None)
-    highs = sorted(total.high for total in totals if total.high is not None)
-    finished = sorted({total.exact for total in totals if total.exact is not None})
-    if undone("finished-totals-take-places"):
-        finished = []
+    by_totals_alone = undone("late-unit-reopens-no-rank")
+    ends = []
+    for number, (card, total) in enumerate(zip(cards, totals, strict=True)):
+        breakers: list[Fraction | int | None] = [tie.exact for tie in card.ties]
+        if ranking.listed_last:
+            breakers.append(-number)
+        ends.append(_ends(total, () if by_totals_alone else breakers))
+    lows = sorted(low for low, _ in ends)
+    highs = sorted(high for _, high in ends)
+    finished = sorted({low for low, high in ends if low == high})
+    open_highs = sorted(high for low, high in ends if low != high)
+    finished_totals = sorted({low[:1] for low, high in ends if low[0] == high[0]})
     places: dict[str, Position] = {}
-    for unit, total in zip(units, totals, strict=True):
-        ahead = 0 if total.high is None else len(lows) - bisect_right(lows, total.high)
-        behind = 0 if total.low is None else bisect_left(highs, total.low)
-        if ranking.method is Method.DENSE and ahead and total.high is not None:
-            # Each finished total above a unit takes a place of its own; open ones may all tie.
-            ahead = max(len(finished) - bisect_right(finished, total.high), 1)
-        places[unit] = Position(unit, None, 1 + ahead, len(units) - behind)
+    for card, (low, high) in zip(cards, ends, strict=True):
+        ahead = _above(lows, high)
+        maybe_ahead = _above(highs, low)
+        if ranking.method is Method.DENSE:
+            # Each finished key above a unit takes one place; open ones may all tie, or all differ.
+            ahead = min(ahead, 1)
+            if not undone("finished-totals-take-places"):
+                ahead = max(ahead, _above(finished, high), _above(finished_totals, high[:1]))
+            maybe_ahead = _above(finished, low) + _above(open_highs, low)
+        if low != high:  # its own best key was counted
+            maybe_ahead -= 1
+        if by_totals_alone:
+            maybe_ahead = len(cards) - bisect_left(highs, low) - 1
+        places[card.unit] = Position(card.unit, None, 1 + ahead, 1 + maybe_ahead)
     return places

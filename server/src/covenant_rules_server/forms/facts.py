@@ -32,7 +32,7 @@ TOTALS = {
     "spoilt": _("Số phiếu không hợp lệ"),
     "source": _("Căn cứ"),
 }
-OF_UNITS_ONLY = ("reports", "staff", "people", "decided")  # sections whose column `unit` takes no person
+OF_UNITS_ONLY = ("reports", "staff", "people")  # sections whose column `unit` takes no person
 
 
 class BallotsForm(forms.Form):
@@ -131,15 +131,20 @@ class FactForm(forms.Form):
         self.stored = rules.facts().get(name)
         fields = _fact_fields(rules, name)
         self.fields.update({column: fields[column] for column in self.table.columns})
+        if name == "decided":  # it names one of the two
+            self.fields["award"].required = False
+            self.fields["class"].required = False
         self.taken = candidates(rules)
         self.rules = rules
 
     def clean(self) -> None:
-        """Refuse a violation or a proposal that would decide nothing."""
+        """Refuse a violation, a proposal or a decision that would decide nothing."""
         typed = self.cleaned_data
         is_proposal = self.prefix == "proposed" and not self.errors
         if is_proposal and typed["unit"] not in proposable(self.rules)[typed["award"]]:
             self.add_error("unit", _("Danh hiệu cá nhân thì chọn một người; danh hiệu tập thể thì chọn một đơn vị."))
+        if self.prefix == "decided" and not self.errors and bool(typed["award"]) == bool(typed["class"]):
+            self.add_error("award", _("Chọn một danh hiệu hoặc một mức xếp loại, không chọn cả hai."))
         if self.is_unused:
             raise forms.ValidationError(
                 _(

@@ -78,7 +78,9 @@ TABLES = {
     "staff": FactTable(_("Số người"), ("unit", "count"), 1),
     "people": FactTable(_("Cá nhân được xét"), ("person", "title", "unit", "leader")),
     "proposed": FactTable(_("Đề nghị khen thưởng cá nhân"), ("award", "unit"), 1, listed=True),
-    "decided": FactTable(_("Xếp loại do cấp có thẩm quyền quyết định"), ("unit", "class", "authority", "because")),
+    "decided": FactTable(
+        _("Quyết định của hội nghị, cấp có thẩm quyền"), ("unit", "award", "class", "authority", "because")
+    ),
     "exceptions": FactTable(_("Quyết định nâng tỷ lệ"), ("quota", "at_most", "percent", "authority", "because")),
 }
 

@@ -20,6 +20,6 @@ awards:
   - id: commendation
     title: {vi: Bằng khen của Chủ tịch UBND tỉnh, en: Commendation by the chairman of the provincial People's Committee}
     when:
-      - rank: 2
+      - rank: "<= 2"
       - not: {award: emulation_flag}
     quota: {at_most: 1, order: rank, ties: undecided, unused: lost}

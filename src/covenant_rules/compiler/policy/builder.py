@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from graphlib import CycleError, TopologicalSorter
 from hashlib import sha256
-from itertools import islice, pairwise
+from itertools import dropwhile, islice, pairwise
 from typing import TYPE_CHECKING, Annotated, Any, get_args, get_origin
 
 import attrs
@@ -86,6 +86,8 @@ def policy(document: Document, bloc: Bloc, problems: Problems) -> Policy | None:
     shape = structure(document, Awards, problems, awards_hooks)
     if shape is None or _asks_too_much(shape, problems):
         return None
+    if shape.facts and shape.facts.decided:
+        _check_decision_keys(document.value["facts"]["decided"], problems)
     shape = with_ids(shape, bloc, problems)
     if shape.covenant != bloc.covenant.id:
         problems.add("E401", ("covenant",), found=shape.covenant, wanted=bloc.covenant.id)
@@ -124,6 +126,14 @@ def policy(document: Document, bloc: Bloc, problems: Problems) -> Policy | None:
         checks.plausible()
     digest = f"sha256:{sha256(document.text.encode()).hexdigest()}"
     return None if errors else evolve(found, digest=digest)
+
+
+def _check_decision_keys(entries: Any, problems: Problems) -> None:
+    """Ask of each decision for a class or an award, who decided, and why."""
+    for number, entry in enumerate([entries] if isinstance(entries, Mapping) else entries):
+        written = {key for key, value in entry.items() if value is not None}
+        if ("class" in written) == ("award" in written) or not written >= {"authority", "because"}:
+            problems.add("E682", ("facts", "decided", number, "unit"))
 
 
 def _asks_too_much(shape: Awards, problems: Problems) -> bool:
@@ -357,6 +367,7 @@ class _Checks:
                 plausibility.check_subject(self.policy, condition, to, here, self.problems)
         earlier = {asked.name: self.place(asked) for asked in self.asked if asked.sort == "earlier"}
         plausibility.check_earlier_awards(self.policy, self.bloc.links, earlier, self.problems)
+        plausibility.check_classes_below(self.policy, self.problems)
         plausibility.check_votes(self.policy, self.problems)
         plausibility.check_proposals(self.policy, self.problems)
 
@@ -437,6 +448,8 @@ class _Checks:
                 most = None if quota is None else quota.exception
                 if most is None or not _reaches(most, raised.amount):
                     self.problems.add("E891", (*here, "quota"), quota=raised.quota)
+                elif quota is not None and _lowers(quota, raised.amount, self.bloc):
+                    self.problems.add("W684", (*here, "quota"), quota=raised.quota)
 
     def _quota(self, quota: Quota, path: PathKey) -> None:
         if quota.exception is not None:
@@ -456,11 +469,17 @@ class _Checks:
         needed = {"ballot": quota.order is Order.VOTES}
         shares = [quota.percent, quota.share, *(one.percent for one in quota.by_class.values())]
         if any(share is not None for share in shares):
-            counted = quota.of is not None and quota.of.kind == "class"
-            needed |= {"of": True, "rounding": True, "counted": counted}
+            needed |= {"of": True, "rounding": True, "counted": self._may_be_cut(quota.of)}
         for key, asked in needed.items():
             if asked and getattr(quota, key) is None:
                 self.silent(key, path)
+
+    def _may_be_cut(self, base: Base | None) -> bool:
+        """Say whether a quota can change the classes of *base*: their own, or that of a class above."""
+        if base is None or base.kind != "class":
+            return False
+        from_first_quota = dropwhile(lambda rule: rule.quota is None, self.shape.classes)
+        return any(rule.id in base.names for rule in from_first_quota)
 
     def _amount(self, given: Amount, path: PathKey) -> bool:
         """Say whether exactly one of a number and a percentage is written, and is above zero."""
@@ -505,12 +524,17 @@ class _Checks:
             if own is not None and had.year >= own.year:
                 at = ("facts", "earlier", number, "year")
                 self.problems.add("E888", at, year=had.year, own=own.year)
-        classed: set[str] = set()
+        units = dict.fromkeys(registration.unit for registration in self.bloc.registrations)
+        people = {person.person for person in year.people}
+        seen = set()
         for number, decided in enumerate(year.decided):
-            if decided.unit in classed:
-                self.problems.add("E885", ("facts", "decided", number, "unit"), id=decided.unit)
-            classed.add(decided.unit)
-        taken = {one.unit for one in self.bloc.registrations}
+            at = ("facts", "decided", number, "unit")
+            if (decided.unit, decided.award) in seen:
+                self.problems.add("E885", at, id=decided.unit)
+            seen.add((decided.unit, decided.award))
+            if decided.class_ is not None and decided.unit in people:
+                self.known("unit", decided.unit, units, at)
+        taken = set(units)
         for number, person in enumerate(year.people):
             if person.person in taken:
                 at = ("facts", "people", number, "person")
@@ -606,6 +630,20 @@ def _reaches(most: Amount, raised: Amount) -> bool:
     return any(own is not None and end is not None and own <= end for own, end in ends)
 
 
+def _lowers(quota: Quota, raised: Amount, bloc: Bloc) -> bool:
+    """Say whether a decision that should raise *quota* is below it."""
+    usual = quota.amount
+    if usual is None:
+        return False
+    if (usual.percent is None) == (raised.percent is None):
+        return not _reaches(raised, usual)
+    before = places_of(quota, bloc)
+    after = places_of(
+        evolve(quota, at_most=raised.at_most, percent=raised.percent, share=None), bloc
+    )
+    return before is not None and after is not None and after < before
+
+
 def can_hold(when: Iterable[conditions.Condition], ranked: int) -> bool:
     """Say whether each figure can be in all bands that *when* asks for, ranks up to *ranked* among them."""
     asked, bands = [*when], defaultdict[tuple[str, str | None], list[Band]](list)
@@ -659,7 +697,7 @@ def lint_limits(bloc: Bloc, problems: Problems) -> None:
     policy = bloc.awards
     if policy is None or not bloc.registrations:
         return
-    plausibility.check_decided_classes(bloc, policy, problems)
+    plausibility.check_decisions(bloc, policy, problems)
     bands: list[tuple[PathKey, Band]] = [
         (("classes", number, "points"), one.points) for number, one in enumerate(policy.classes)
     ]

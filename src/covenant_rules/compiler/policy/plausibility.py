@@ -15,8 +15,18 @@ from covenant_rules.awards.words import condition_text
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.links import Links
 from covenant_rules.compiler.documents.problems import PathKey, Problems
-from covenant_rules.model.conditions import ANY, AllOf, AnyOf, Condition, Marked, Not, OfUnit
-from covenant_rules.model.policy import Order, Policy, Quota, To, Violation
+from covenant_rules.formula.quantity import ANY as ANY_NUMBER
+from covenant_rules.model.conditions import (
+    ANY,
+    AllOf,
+    AnyOf,
+    Condition,
+    Marked,
+    Measured,
+    Not,
+    OfUnit,
+)
+from covenant_rules.model.policy import NEXT, ClassRule, Order, Policy, Quota, Ties, To, Violation
 from covenant_rules.scoring.standing import score
 from covenant_rules.text.diagnostics import did_you_mean
 from covenant_rules.text.language import id_of, word
@@ -32,6 +42,9 @@ IDLE_PROPOSAL = "W676"
 DECIDED_IN_VAIN = "W680"
 UNKNOWN_EARLIER_AWARD = "W489"
 REPLACES_CLASS = "W681"
+CHOSEN_IN_VAIN = "W683"
+SKIPS_TERMS = "W685"
+MAY_EXCEED_QUOTA = "W686"
 UNKNOWN_NAME = "E870"
 
 
@@ -156,8 +169,49 @@ def check_proposals(policy: Policy, problems: Problems) -> None:
                 break
 
 
-def check_decided_classes(bloc: Bloc, policy: Policy, problems: Problems) -> None:
-    """Warn of a decided class that the unit does not get, or that replaces one which the rules give."""
+def check_classes_below(policy: Policy, problems: Problems) -> None:
+    """Warn where the terms of the class under `otherwise` are skipped, or shrink the base of a quota."""
+    classes: dict[str | None, ClassRule] = {rule.id: rule for rule in policy.classes}
+    for number, rule in enumerate(policy.classes):
+        below = classes.get(policy.below(rule))
+        quota = rule.quota
+        if below is None or not (rule.asks or quota):
+            continue
+        if rule.otherwise != NEXT:
+            if below.asks or below.quota:
+                problems.add(SKIPS_TERMS, ("classes", number, "otherwise"), name=below.id)
+        elif quota and quota.after and quota.of and below.id in quota.of.names:
+            asks_more = not all(_follows(asked, rule.asks) for asked in below.asks)
+            if asks_more or below.quota:
+                problems.add(
+                    MAY_EXCEED_QUOTA, ("classes", number, "quota", "counted"), name=below.id
+                )
+
+
+def _follows(asked: Condition, met: Sequence[Condition]) -> bool:
+    """Say whether whoever meets all of *met* plainly meets *asked*."""
+    return any(_implies(condition, asked) for condition in met)
+
+
+def _implies(met: Condition, asked: Condition) -> bool:
+    match met, asked:
+        case AnyOf(parts), _:
+            return all(_implies(part, asked) for part in parts)
+        case _, AnyOf(parts):
+            return any(_implies(met, part) for part in parts)
+        case Not(excluded), Not(unwanted):
+            return _implies(unwanted, excluded)
+        case Marked(what, names), Marked(other, allowed):
+            return what == other and set(names) <= set(allowed)
+        case Measured(what, band, node), Measured(other, wider, other_node):
+            probes = ANY_NUMBER.probes([*band.limits, *wider.limits])
+            is_inside = all(wider.holds(probe) for probe in probes if band.holds(probe))
+            return is_inside and (what, node) == (other, other_node)
+    return met == asked
+
+
+def check_decisions(bloc: Bloc, policy: Policy, problems: Problems) -> None:
+    """Warn of a decision that has no effect, or that replaces a class which the rules give."""
     if not policy.year.decided or (len(bloc.stages) > 1 and FINAL not in bloc.stages):
         return
     from covenant_rules.awards.conclude import conclude  # noqa: PLC0415  (few years need it to load)
@@ -165,7 +219,21 @@ def check_decided_classes(bloc: Bloc, policy: Policy, problems: Problems) -> Non
     standings = score(bloc)
     conclusions = conclude(standings)
     by_rules = conclude(standings, evolve(policy, year=evolve(policy.year, decided=()))).classes
+    takes_choice = {
+        award.id for award in policy.awards if award.quota and award.quota.ties is Ties.UNDECIDED
+    }
+    in_the_running = {
+        (verdict.name, verdict.who)
+        for verdict in conclusions.verdicts
+        if verdict.name in takes_choice and verdict.state is not State.REFUSED
+    }
     for number, decided in enumerate(policy.year.decided):
+        if decided.class_ is None:
+            if (decided.award, decided.unit) not in in_the_running:
+                problems.add(
+                    CHOSEN_IN_VAIN, ("facts", "decided", number, "award"), unit=decided.unit
+                )
+            continue
         path = ("facts", "decided", number, "class")
         if conclusions.verdict(decided.class_, decided.unit).state is State.REFUSED:
             problems.add(DECIDED_IN_VAIN, path, unit=decided.unit)

@@ -321,7 +321,10 @@ def facts_in_lines(section: str, value: Any) -> Any:
         found = {one["unit"]: one["kind"] for one in value}
         return found if len(found) == len(value) else value
     if section == "decided" and value:
-        return {entry["unit"]: {key: entry[key] for key in _DECISION} for entry in value}
+        by_unit = {
+            entry["unit"]: {key: entry[key] for key in entry if key != "unit"} for entry in value
+        }
+        return by_unit if len(by_unit) == len(value) else value
     return value
 
 

@@ -33,6 +33,7 @@ from covenant_rules.files.covenant_xlsx.cell_syntax import (
     meant,
     renamed,
 )
+from covenant_rules.files.covenant_xlsx.decisions import mark_decided_awards
 from covenant_rules.files.covenant_xlsx.links import COLUMNS, LINKS, ROW_KIND, Entry, read_link_row
 from covenant_rules.files.covenant_xlsx.membership import (
     MEMBER_OF,
@@ -339,6 +340,7 @@ class _Reader:
             join_groups(unit, policy, id_for)
             if "post" in unit:
                 unit["post"] = resolve_post(unit["post"], self.values)
+        mark_decided_awards(policy)
         self._apply_rules()
         self._put_targets()
         self._put_links(id_for, policy)

@@ -148,10 +148,20 @@ class Year:
                     else rule.title.in_(self.language)
                 )
                 lines.append(f"{title}: {'; '.join(given) or self.say('nobody')}")
+            if kind != "class":
+                lines += self._choices(rule)
             if kind != "class" and len(self.standings) <= MAX_ACCOUNTS:
                 lines += self._grounds_of_people(rule)
                 lines += self._passed_over(rule)
         return [*lines, *self._remarks(kind)]
+
+    def _choices(self, rule: ClassRule | AwardRule) -> Iterator[str]:
+        """Yield who settled a tie for an award, and for whom."""
+        conclusions = self.grounds.conclusions
+        for decided in conclusions.policy.year.decided:
+            if decided.award == rule.id and decided.unit in self.receivers(rule)[0]:
+                for text in self.grounds.decisions(conclusions.verdict(rule.id, decided.unit)):
+                    yield f"{self.names[decided.unit]}: {text.in_(self.language)}"
 
     def _grounds_of_people(self, rule: ClassRule | AwardRule) -> Iterator[str]:
         """Yield why each person gets an award; no table of the paper shows it."""
@@ -179,8 +189,10 @@ class Year:
         if self.conclusions is None:
             return
         if kind == "class":
+            decided = {entry.unit for entry in self.conclusions.policy.year.decided}
             for unit, name in self.classes.items():
-                if unit in self.standings and (name is None or len(self.standings) <= MAX_ACCOUNTS):
+                is_unusual = name is None or unit in decided
+                if unit in self.standings and (is_unusual or len(self.standings) <= MAX_ACCOUNTS):
                     yield from (f"{self.names[unit]}: {text}" for text in self.class_reasons(unit))
         elif kind == "award" and self.whole is None:  # a share is about all blocs together
             for share in self.conclusions.shares:

@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 _VETOES = ("awards.vetoed", "awards.not_vetoed")
 _DEPARTURES = ("awards.withdrawn", "awards.disqualified")
-_PLACES_LOST = ("awards.equal_none", "awards.no_place", "awards.gives_way")
+_PLACES_LOST = ("awards.equal_none", "awards.not_chosen", "awards.no_place", "awards.gives_way")
 # What is the case where a condition fails for want of any fact.
 _LACKS = {
     "awards.asks_rank": "awards.no_rank",
@@ -169,8 +169,16 @@ class Grounds:
                 ]
                 if awaited:  # the refusal of one class does not say why the next is undecided
                     reasons.append(word("minutes.unrated_open").filled(Text.joined("; ", awaited)))
+        own_class = self.classes[unit]
+        if own_class is not None and policy.year.decided and not reasons:
+            reasons = self.decisions(self.conclusions.verdict(own_class, unit))
         veto = self._veto(unit)
         return reasons if veto is None else [veto]
+
+    def decisions(self, verdict: Verdict) -> list[Text]:
+        """Return who decided on a class or an award, and why; nothing where the rules alone did."""
+        facts = (fact for fact in verdict.facts if fact.what in ("decided", "chosen"))
+        return [self.titled(fact.phrase) for fact in facts]
 
     def _veto(self, unit: str) -> Text | None:
         """Return what a veto does to a unit, with the facts that bring it; None where none surely strikes."""
@@ -398,7 +406,7 @@ def _rivals(reason: Reason) -> list[str]:
 
 def _is_record(fact: Fact) -> bool:
     """Say whether a fact is a reason by itself."""
-    return fact.what in ("barred", "unclassified", "decided")
+    return fact.what in ("barred", "unclassified", "decided", "chosen")
 
 
 def _is_bar(reason: Reason) -> bool:

@@ -126,6 +126,9 @@ class _PolicyWriter:
         when = [] if self.tape.chance(3) else [self.condition()]
         self.policy["awards"].append(self.named(name, when=when, quota=quota))
         self.names.setdefault("award", []).append(name)
+        if quota.get("ties") == "undecided":
+            choice = {"unit": self.units[-1], "award": name, "authority": "Hội nghị khối"}
+            self.facts.setdefault("decided", []).append(choice | {"because": REASON})
 
     def bequeath(self, heir: str, quota: Document) -> None:
         """Leave the unused places of the first award to *heir*, if it is clear who gets them."""
