@@ -61,6 +61,14 @@ def test_an_open_award_is_named_and_a_decided_class_counts(bloc):
     assert "Xã C 45 Kém Còn chờ quyết định" in head.publish().text
 
 
+def test_a_decision_names_an_award_or_a_class(bloc):
+    head = bloc.enter("@head")
+    head.change("setup/awards", {"name": "Bằng khen"})
+    decision = {"decided-unit": "xa-b", "decided-authority": "Hội nghị", "decided-because": "6 phiếu"}
+    assert "Chọn một danh hiệu hoặc" in head.submit("facts?section=decided", decision).text
+    assert "Đã lưu." in head.submit("facts?section=decided", decision | {"decided-award": "bang-khen"}).text
+
+
 def test_the_numbers_of_a_rule_are_changed_in_place(bloc):
     head = bloc.enter("@head")
     assert "nên xem lại" in head.submit("setup/criteria/1.2", {"points": "45"}).text

@@ -28,7 +28,8 @@ def test_an_example_concludes_what_the_page_shows(number: int) -> None:
     """An example of the page is a right policy, and its conclusions are those printed below it."""
     language, text, shown = EXAMPLES[number]
     rest = re.sub(r"\Acovenant: vi-du\ncompare: rounded.*\n", "", text)  # the helper writes these two
-    found = conclude(score(with_policy(bloc(UNITS), rest)))
+    units = UNITS | {"b": UNITS["a"]} if "# a = b = 95" in text else UNITS
+    found = conclude(score(with_policy(bloc(units), rest)))
 
     assert "\n".join(lines(found, language)) + "\n" == shown
 
@@ -37,4 +38,4 @@ def test_no_example_is_left_out() -> None:
     """Every awards.yaml of the page is followed by what it concludes."""
     for language, page in PAGES.items():
         ran = [one for one in EXAMPLES if one[0] == language]
-        assert len(ran) == page.count("```yaml awards.yaml") == {"en": 6, "vi": 3}[language]
+        assert len(ran) == page.count("```yaml awards.yaml") == {"en": 16, "vi": 4}[language]

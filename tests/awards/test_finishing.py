@@ -41,7 +41,7 @@ def write_year(folder, policy):
     folder.mkdir(exist_ok=True)
     texts = {
         "covenant.yaml": SHEET,
-        "registrations.yaml": "covenant: vi-du\nunits: [{id: a, title: Xã A}, {id: b, title: Xã B}, {id: c, title: Xã C}]",
+        "registrations.yaml": "covenant: vi-du\nunits: [{unit: a, title: Xã A}, {unit: b, title: Xã B}, {unit: c, title: Xã C}]",
         "reports.csv": "unit,c1,c2,ky_luat\na,57,38,0\nb,57,38,0\nc,20,20,0\n",
         "awards.yaml": f"covenant: vi-du\ncompare: rounded\n{policy}",
     }
@@ -80,7 +80,7 @@ def test_the_minutes_name_who_decided(tmp_path):
 def test_a_workbook_keeps_choices_and_takes_them_in_words(tmp_path):
     folder = write_year(tmp_path / "year", AWARDS + CLASSES + deciding("b, award: co", "b, class: tot"))
     file = tmp_path / "covenant.xlsx"
-    assert run(["convert", folder, "--out", str(file), "--lang", "vi"]) == 0
+    assert run(["sheet", folder, "--out", str(file), "--lang", "vi"]) == 0
     assert cr.load(file).awards.year.decided == cr.load(folder).awards.year.decided
     book = openpyxl.load_workbook(file)
     row = next(row for row in book["Quy định chung"].rows if row[2].value == "awards.facts.decided")

@@ -171,7 +171,7 @@ def test_a_total_without_an_end_may_stand_anywhere():
     assert [s.shown for s in found] == ["1–2", "1–2"]
     # Rounding to whole points, of which 9.4 has 9, leaves an open end open.
     found = places([card("a", (None, "9.4")), card("b", (10, None)), card("c", 9)], decimals=0)
-    assert [s.shown for s in found] == ["2–3", "(1)", "2–3"]
+    assert [s.shown for s in found] == ["2–3", "(1)", "(2)"]  # a can at most share the place of c
 
 
 def test_who_is_out_of_rank_takes_no_place():
