@@ -56,7 +56,7 @@ def test_a_mangled_policy_is_told_what_is_wrong(seed: int) -> None:
     chance = Random(seed)
     found = bloc({"a": ("57", "38"), "b": ("60", "31"), "c": ("48", "32"), "d": (None, "15")})
     loaded = 0
-    for _ in range(120):
+    for _ in range(240):
         try:
             document = parse_yaml(mangled(chance), "awards.yaml")
         except CovenantError as error:

@@ -265,7 +265,7 @@ ELSEWHERE = {
         "speaks of the assumptions of scenarios: made in the tests of what-if",
     ),
     **dict.fromkeys(
-        (*(f"W{n}" for n in range(670, 677)), "E677", "E678", "W679"), "made in the tests of awards"
+        (*(f"W{n}" for n in range(670, 677)), "E677", "E678", "W679", "E682", "W683", "W684", "W685", "W686"), "made in the tests of awards"
     ),
     "E869": "speaks of a second engine that disagrees: made in the tests of awards",
 }

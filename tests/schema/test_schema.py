@@ -46,7 +46,7 @@ EITHER = {
     "E151", "E153", "E154", "E155", "E156", "E159", "E204", "E206", "E207", "E216", "E218", "E219", "E227", "E234", "E254", "E335", "E337",
 }  # fmt: skip
 # In a policy also what only some of them have to state.
-IN_POLICIES = EITHER | {"E877", "E878", "E880"}
+IN_POLICIES = EITHER | {"E682", "E877", "E878", "E880"}
 
 
 @cache

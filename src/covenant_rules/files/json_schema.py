@@ -31,7 +31,16 @@ from covenant_rules.model.awards import Awards
 from covenant_rules.model.caps import OF_MEASURES, TIE_BREAKERS
 from covenant_rules.model.conditions import Condition
 from covenant_rules.model.links import Links, Names, Source
-from covenant_rules.model.policy import AwardRule, Base, Facts, Places, Portion, Quota, Share
+from covenant_rules.model.policy import (
+    AwardRule,
+    Base,
+    Decided,
+    Facts,
+    Places,
+    Portion,
+    Quota,
+    Share,
+)
 from covenant_rules.model.terms import REGISTERED, Id, Whole
 from covenant_rules.scoring.evidence import AGGREGATES, MERGES
 from covenant_rules.text.language import Language, Text, word, words
@@ -204,6 +213,7 @@ EXTRA: Mapping[type, Schema] = {
         ]
     },
     shapes.Line: one_of(*map(str, Effect), "best_of", "mean", "sum"),
+    Decided: {**one_of("class", "award"), "required": ["unit", "authority", "because"]},
     Quota: {
         "required": [],
         "if": {"properties": {"at_most": {"const": "none"}}, "required": ["at_most"]},
