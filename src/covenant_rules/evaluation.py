@@ -24,6 +24,7 @@ from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.compiler.documents.in_memory import Text
 from covenant_rules.files.loader import NO_UNITS, with_cells
 from covenant_rules.files.recent import load_covenant, load_criterion
+from covenant_rules.files.reports.absent_zeros import ABSENT_ZERO, absent_zeros, without_other_units
 from covenant_rules.files.reports.by_id import FIGURES, FigureNames, cells_of_figures
 from covenant_rules.files.reports.readers import frame_cells
 from covenant_rules.files.reports.repeated_figures import shortcuts_of
@@ -51,11 +52,12 @@ from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.standing import choose_stage, score_unit
 from covenant_rules.scoring.total import formattable, printed_decimal
 from covenant_rules.text.added_fields import DeferredField, defer
-from covenant_rules.text.diagnostics import Diagnostic, Findings, UnknownUnitError
+from covenant_rules.text.diagnostics import Diagnostic, Findings, UnknownUnitError, diagnostic
 from covenant_rules.text.language import Language, exact_text, word
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import UnitKey, unit_id
 
+COMPARED_WITH_NOBODY = "W528"
 ANY_UNIT = "don-vi"
 _NO_REASON = "—"  # nothing is recorded, so a mark need not say why it holds
 Scored: TypeAlias = (
@@ -259,7 +261,10 @@ def _with_only_unit(bloc: Bloc, unit: str) -> Bloc:
 def _at_stage(bloc: Bloc, stage: str | None) -> tuple[Bloc, str]:
     """Return *bloc* with the reports of the stage to score alone, and that stage."""
     stage = choose_stage(bloc, stage)
-    warnings = tuple(warning for warning in bloc.warnings if warning.code != NO_UNITS)
+    outdated = (NO_UNITS, ABSENT_ZERO)
+    warnings = tuple(warning for warning in bloc.warnings if warning.code not in outdated)
+    if len(bloc.registrations) == 1 and _compares_units(fill(bloc.covenant, bloc.registrations[0])):
+        warnings += (diagnostic(COMPARED_WITH_NOBODY),)
     return evolve(bloc, reports=tuple(bloc.at(stage).values()), warnings=warnings), stage
 
 
@@ -303,9 +308,14 @@ def with_figures(bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object
     others = [report for report in bloc.at(stage).values() if report.unit != unit]
     given = {name: value for name, value in figures.items() if value is not None}
     if not given:
-        return evolve(bloc, reports=tuple(others))
+        bloc = evolve(bloc, reports=tuple(others))
+        absent = absent_zeros(evidence_of(bloc, stage).of(unit))
+        warnings = [diagnostic(ABSENT_ZERO, unit=unit, measure=key) for key in absent]
+        return evolve(bloc, warnings=(*bloc.warnings, *warnings))
     problems = Findings()
     reported = with_cells(bloc, _cells(bloc, unit, stage, given, problems), problems)
+    if problems:
+        reported = evolve(reported, warnings=without_other_units(reported.warnings, {unit}))
     return evolve(reported, reports=(*others, *reported.reports)) if others else reported
 
 

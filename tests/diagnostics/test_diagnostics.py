@@ -55,6 +55,7 @@ ELSEWHERE = {
         "made in tests/plugins/test_indicators.py and test_standing.py",
     ),
     **{code: "retired" for code in tomllib.loads(CATALOGUE.joinpath("messages", "retired.toml").read_text("utf-8")) if code[0] in "EW"},
+    **dict.fromkeys(("W421", "W526", "W527", "W528", "W529"), "made in tests/files/test_silent_misreads.py"),
     "E598": "made in tests/plugins/test_user_invariants.py",
     **dict.fromkeys(
         ("W345", "W346", "W347", "W348", "W349"),

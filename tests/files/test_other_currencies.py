@@ -37,6 +37,8 @@ def reported(tmp_path, caption, title):
     [
         ("ĐVT: triệu USD", "Xuất khẩu (triệu USD)", 2),
         ("Đơn vị tính: Triệu USD", "Xuất khẩu (nghìn USD)", 2_000),
+        ("ĐVT: triệu USD", "Xuất khẩu triệu USD", 2),
+        ("ĐVT: tỷ euro", "Xuất khẩu triệu Euro", 2_000),
         ("ĐVT: USD", "Xuất khẩu (USD)", 2),
     ],
 )

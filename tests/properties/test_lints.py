@@ -351,10 +351,8 @@ def test_a_criterion_that_separates_nobody_is_found_alone(sheet: Sheet) -> None:
 
 @settings(max_examples=examples(100), deadline=None)
 @given(bases())
-def test_a_content_far_apart_is_found_alone(sheet: Sheet) -> None:
+def test_a_unit_that_is_merely_weak_gets_no_warning(sheet: Sheet) -> None:
     """2 is all or nothing, while 1 keeps at least half of its points together."""
     standard, other = first(sheet)["points"], sheet["contents"][1]["points"]
     assume(other <= standard)
-    (found,) = checked(sheet, reports(sheet, x=(0, 0, 0), y=(0, 0, 50)))
-    assert found.code == "W421"
-    assert f"differ by {other} of {other} points: `y` has 0, `x` has {other}" in found.message("en")
+    assert checked(sheet, reports(sheet, x=(0, 0, 0), y=(0, 0, 50))) == []

@@ -24,6 +24,7 @@ from attrs import evolve, frozen
 from covenant_rules.columns.by_unit import score_by_unit
 from covenant_rules.columns.cells import BadCell
 from covenant_rules.columns.forks import in_new_process, polars_hangs
+from covenant_rules.columns.gaps import MAX_EXAMINED_ROWS
 from covenant_rules.columns.joined import folder_with_tasks, joined, lists_tasks
 from covenant_rules.columns.layout import STATUS
 from covenant_rules.columns.names import UNKNOWN_TARGET, NotPlainError
@@ -52,6 +53,7 @@ from covenant_rules.files.disk import Backups, mode_of, set_mode, temporary_fold
 from covenant_rules.files.tabular.cells import STAGE, UNIT
 from covenant_rules.files.tabular.formats import SUFFIXES
 from covenant_rules.files.tabular.limits import MAX_CELLS
+from covenant_rules.files.tabular.mentioned_points import mentions_points
 from covenant_rules.files.tabular.row_objects import holds_rows, named_rows
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import (
@@ -147,6 +149,9 @@ def _score(
         return score_by_unit(request, original)
     has_corrections = request.year.corrects and STAGE in source.header
     if has_corrections or request.signed.links.figures:
+        return score_by_unit(request, original)
+    may_hold_points = mentions_points(source.header, Vocabulary.of(request.signed))
+    if may_hold_points and source.count <= MAX_EXAMINED_ROWS:
         return score_by_unit(request, original)
     try:
         plain = with_ids(without_odd_parts(source, request.roll), request.signed)

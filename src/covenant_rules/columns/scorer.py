@@ -14,6 +14,7 @@ from covenant_rules.columns.arrays import Mask
 from covenant_rules.columns.cells import BadCell, Wrong, read_cells
 from covenant_rules.columns.checks import judge_rows, suspect_rows
 from covenant_rules.columns.evidence import AT, Evidence
+from covenant_rules.columns.gaps import absent_zero_rows, split_unit_rows
 from covenant_rules.columns.layout import EXACT, TOTAL, VETO, layout_of
 from covenant_rules.columns.names import MARKS, Kind, NotPlainError, Word
 from covenant_rules.columns.outcome import Request, warn_of_absent_units
@@ -84,11 +85,16 @@ class Scorer:
             numbers, scales, findings = self._read_with_blocs(chunk)
             self._sample(chunk, numbers, scales)
             findings += self._misplaced(numbers)
+            gaps: list[Wrong] = []
+            if not self.roll.bloc.registrations:
+                gaps += split_unit_rows(numbers, self.table.words)
             parts_of_year = self._parts(numbers, scales, self._year)
             for part in parts_of_year:
                 findings += self._foreign_cells(part)
                 findings += self._inconsistent(part)
+                gaps += absent_zero_rows(part)
             is_refused = self._note(chunk, findings)
+            self._warn_of_gaps(chunk, gaps, is_refused)
             is_whole_year = self.roll is self._year
             scored_parts = (
                 parts_of_year if is_whole_year else self._parts(numbers, scales, self.roll)
@@ -291,6 +297,12 @@ class Scorer:
             else:
                 self._warnings.append(located)
         return is_refused
+
+    def _warn_of_gaps(self, chunk: pl.DataFrame, gaps: Sequence[Wrong], is_refused: Mask) -> None:
+        for at, column, warning in gaps:
+            if not is_refused[at]:  # a refused cell only looks empty
+                span = self.table.place(_row_of(chunk, at, column), column)
+                self._warnings.append(evolve(warning, span=span))
 
     def _score(
         self, numbers: pl.DataFrame, parts: Iterable[Evidence], is_refused: Mask

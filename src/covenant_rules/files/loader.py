@@ -37,6 +37,7 @@ from covenant_rules.compiler.policy.ready import expand_awards
 from covenant_rules.compiler.structuring import structure
 from covenant_rules.files.definition_cache import DefinitionCache
 from covenant_rules.files.disk import BACKUPS
+from covenant_rules.files.reports.absent_zeros import ABSENT_ZERO
 from covenant_rules.files.reports.builder import take_reports
 from covenant_rules.files.reports.readers import TABLE, frame_cells, read_reports, report_files
 from covenant_rules.model import covenant as shapes
@@ -849,9 +850,9 @@ def with_cells(bloc: Bloc, cells: Iterable[Cell], found: list[Diagnostic]) -> Bl
     if errors := _errors(found):
         is_header = any(error.code in HEADER_ERRORS for error in errors)
         raise ReportError(errors) if is_header else SpecError(errors)
-    if not found and bloc.registrations:
+    earlier = [warning for warning in bloc.warnings if warning.code not in (NO_UNITS, ABSENT_ZERO)]
+    if not found and len(earlier) == len(bloc.warnings):
         return taken
-    earlier = (warning for warning in bloc.warnings if warning.code != NO_UNITS)
     return evolve(taken, warnings=(*earlier, *found))
 
 

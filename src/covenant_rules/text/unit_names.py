@@ -8,7 +8,7 @@ from functools import cached_property
 
 from attrs import frozen
 
-from covenant_rules.text.language import Text
+from covenant_rules.text.language import Text, id_of, unmarked
 from covenant_rules.text.names import NameIndex, clean_name
 
 MAX_NAME_LENGTH = 2_000
@@ -17,9 +17,8 @@ _OFFICE = re.compile(
     r"^(ubnd|(ủy|uỷ) ban nhân dân|trường(?= (?:th|thcs|thpt|tiểu học|mầm non|mẫu giáo) )) ",
     re.IGNORECASE,
 )
-_KIND_OF_PLACE = re.compile(
-    r"^(xã|phường|thị trấn|thị xã|huyện|tỉnh|thành phố) (?=\D)", re.IGNORECASE
-)
+_KINDS = "xã|phường|thị trấn|thị xã|huyện|tỉnh|thành phố"
+_KIND_OF_PLACE = re.compile(rf"^({_KINDS}) (?=\D)", re.IGNORECASE)
 _NUMBERING = re.compile(r"^([-+•*]|[0-9]+(\.[0-9]+)+\.?|([0-9]+|[a-zđ]|[IVX]+)[.)]) ")
 _FOOTNOTE = re.compile(r" ?(\(([0-9]{1,2}|\*+)\)|\*+|(?<!\bm)[⁰¹²³⁴⁵⁶⁷⁸⁹⁽⁾]{1,4})$")
 _POST_IN_BLOC = re.compile(
@@ -79,6 +78,18 @@ def without_office(name: str) -> str:
 def place_name(name: str) -> str:
     """Return `An Bình` for `UBND xã An Bình`."""
     return _KIND_OF_PLACE.sub("", without_office(name))
+
+
+def loose_names(name: str) -> list[str]:
+    """Return *name* without office, kind of place and diacritics; then also without each place that it lies in.
+
+    >>> loose_names("UBND xã Tân Hòa, tỉnh Đồng Tháp")
+    ['tan hoa tinh dong thap', 'tan hoa']
+    """
+    place = _unabbreviated(without_office(_POST_IN_BLOC.sub("", undecorated(name))))
+    kinds = unmarked(_KINDS)
+    bare = re.sub(rf"^({kinds}) (?=\D)", "", id_of(place).replace("-", " "))
+    return [bare, *(bare[: kind.start()] for kind in re.finditer(rf" ({kinds})\b", bare))]
 
 
 def undecorated(name: str) -> str:

@@ -14,6 +14,7 @@ from covenant_rules_server.state.caching import MAX_UNITS, cached
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import FINAL, SELF, Answer, Answers
 
+ABSENT_ZERO = "W529"
 MAX_NOTE = 4_000  # characters
 
 
@@ -111,7 +112,11 @@ def _read_stage(rules: Rules, group: Iterable[Answers], stage: str) -> cr.Bloc:
         for diagnostic in error.diagnostics:
             by_key[key_at.get(diagnostic.span.line if diagnostic.span else 0, "")].append(diagnostic)
         raise InvalidFiguresError(stage, by_key) from error
-    return evolve(bloc, warnings=(*bloc.warnings, *of_tasks)) if of_tasks else bloc
+    # The figures of other units are read apart, so here they only seem to be missing.
+    units = {row["unit"] for row in rows}
+    own = [warning for warning in bloc.warnings if warning.code != ABSENT_ZERO or warning.values["unit"].vi in units]
+    warnings = (*own, *of_tasks)
+    return bloc if warnings == bloc.warnings else evolve(bloc, warnings=warnings)
 
 
 def _rows(

@@ -10,7 +10,6 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, timedelta
 from fractions import Fraction
 from itertools import pairwise, product
-from operator import itemgetter
 from typing import TYPE_CHECKING
 
 from attrs import evolve
@@ -28,6 +27,7 @@ from covenant_rules.compiled.covenant import (
 )
 from covenant_rules.compiled.switches import Role, role_of, switch
 from covenant_rules.compiler.covenant.band_tables import OTHERWISE, in_words
+from covenant_rules.compiler.covenant.scale_slips import check_scales
 from covenant_rules.compiler.covenant.total_step import check_total_step
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.thresholds import MOSTLY
@@ -500,29 +500,18 @@ def check_sheet(covenant: Covenant, registry: Registry, problems: Problems) -> N
 
 
 def check_results(bloc: Bloc, places: Places) -> list[Diagnostic]:
-    """Return what the results of the last stage say of the sheet; nothing while one is open.
-
-    A criterion in which all have the full points parts nobody (W420). A content that spreads the units over
-    more than half of its points decides their ranks alone where others do not (W421).
-    """
-    every = score_units(bloc, bloc.stages[-1]) if bloc.stages else ()
+    """Return what the last stage shows: slips of scale, and once all is final, criteria that part nobody (W420)."""
+    if not bloc.stages:
+        return []
+    problems = Problems(places)
+    check_scales(bloc, problems)
+    every = score_units(bloc, bloc.stages[-1])
     cards = [card for card in every if card.status is not Status.EXCLUDED]
     if len(cards) < SEVERAL or any(card.status is not Status.FINAL for card in cards):
-        return []
-    contents, problems = bloc.covenant.contents, Problems(places)
+        return problems.found
     evidence = evidence_of(bloc, bloc.stages[-1])
-    ends = {one.id: _ends(one, cards, evidence) for one in contents}
-    wide = [one.id for one in contents if 0 < one.points < 2 * (ends[one.id][1] - ends[one.id][0])]
-    for content in contents:
+    for content in bloc.covenant.contents:
         path = problems.places.nodes[content.id]
-        if content.id in wide and len(wide) < len(contents):
-            low, high, least, most = ends[content.id]
-            low = round(low, 2)
-            high = round(high, 2)
-            problems.add(
-                "W421", (*path, "points"), node=content.id, spread=high - low, points=content.points,
-                least=least, most=most, at_least=low, at_most=high,
-            )  # fmt: skip
         idle = ", ".join(one.id for one in content.criteria if _all_full(one, cards, evidence))
         if idle:
             at, units = (*path, "criteria"), len(cards)
@@ -536,21 +525,6 @@ def _comparable_points(card: Scorecard, part: str, evidence: BlocEvidence) -> Fr
     if assessment is None or not assessment.standard.applies:
         return None
     return assessment.comparable_points.exact
-
-
-def _ends(
-    content: Content, cards: Sequence[Scorecard], evidence: BlocEvidence
-) -> tuple[Fraction, Fraction, str, str]:
-    """Return the least and the most points in a content, and who has them; no spread where one is open.
-
-    A total may be final before its parts are, under a ceiling for instance.
-    """
-    scores = [(_comparable_points(card, content.id, evidence), card.unit) for card in cards]
-    found = [(points, unit) for points, unit in scores if points is not None]
-    if len(found) < len(cards):
-        return NOTHING, NOTHING, "", ""
-    (low, least), (high, most) = (end(found, key=itemgetter(0)) for end in (min, max))
-    return low, high, least, most
 
 
 def _all_full(criterion: Criterion, cards: Sequence[Scorecard], evidence: BlocEvidence) -> bool:

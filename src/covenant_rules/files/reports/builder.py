@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from fractions import Fraction
 from functools import cache, partial
@@ -14,13 +14,17 @@ from attrs import evolve
 from covenant_rules.compiled.bloc import FACTS, Bloc, Report, mark_checked
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import at_period
+from covenant_rules.files.reports.absent_zeros import check_absent_zeros
 from covenant_rules.files.reports.consistency import check_reports
 from covenant_rules.files.reports.corrected_stages import complete_corrections
 from covenant_rules.files.reports.drafts import AMBIGUOUS_NAME, Draft, Drafts
 from covenant_rules.files.reports.likely_slips import (
     check_percentages,
+    check_points_as_rates,
     check_self_scores,
     check_stages,
+    check_units,
+    where_named,
 )
 from covenant_rules.files.reports.locating import Locate
 from covenant_rules.files.reports.mark_reader import REPORTED_TWICE, UNKNOWN_MEASURE, MarkReader
@@ -34,6 +38,7 @@ from covenant_rules.files.tabular.cells import (
     WAIVER,
     Bundle,
     Cell,
+    Origin,
     plain_text,
 )
 from covenant_rules.files.tabular.grid import CellNumber, cell_text
@@ -60,11 +65,12 @@ from covenant_rules.text.diagnostics import (
     NumberError,
     Severity,
     Span,
+    column_letters,
     diagnostic,
     did_you_mean,
     unknown,
 )
-from covenant_rules.text.language import word
+from covenant_rules.text.language import Text, word
 from covenant_rules.text.names import name_key
 from covenant_rules.text.semantics import undone
 
@@ -107,7 +113,11 @@ def take_reports(bloc: Bloc, cells: Iterable[Cell], problems: list[Diagnostic]) 
     check_reports(bloc, locate, problems)
     problems += check_stages(drafts.values())
     problems += check_percentages(drafts.values(), vocabulary)
+    problems += check_points_as_rates(drafts.values(), vocabulary)
+    if not vocabulary.unit_titles:
+        problems += check_units(drafts.values())
     if not any(problem.severity is Severity.ERROR for problem in problems):
+        problems += check_absent_zeros(bloc, partial(where_named, drafts.values()))
         problems += check_self_scores(bloc, locate)
     return bloc
 
@@ -117,7 +127,7 @@ def draft_reports(
 ) -> Drafts:
     """Return the drafts that *cells* make up, before the figures of a report are held against each other."""
     builder = _Builder(vocabulary, problems)
-    builder.take_all(cells)
+    builder.take_all(builder.without_lookalikes(cells))
     builder.finish()
     return builder.drafts
 
@@ -175,6 +185,13 @@ def borrowed_mark_warning(
     )
 
 
+def _skipped_part(cell: Cell) -> Text:
+    name = cell.measure.partition("@")[0][:80]
+    if cell.origin.measure_column is None:
+        return word("files.skipped_column").filled(column_letters(cell.column), name)
+    return word("files.skipped_row").filled(cell.row, name)
+
+
 class _Builder:
     """Takes cells one by one. Those that depend on the rest of their file wait until `finish`."""
 
@@ -191,6 +208,41 @@ class _Builder:
         self.with_single_tasks: set[Draft] = set()
         self.in_two_files: dict[tuple[str, str, str], list[tuple[Cell, Cell]]] = defaultdict(list)
         self.unknown_measures: set[Span] = set()
+        self.lookalikes: dict[tuple[Origin, str], list[Cell]] = defaultdict(list)
+
+    def without_lookalikes(self, cells: Iterable[Cell]) -> Iterator[Cell]:
+        """Yield *cells*, but keep back those whose name only the other tables can show to be spare."""
+        for cell in cells:
+            if cell.origin.lookalikes and cell.is_lookalike and cell_text(cell.value):
+                self.lookalikes[cell.origin, cell.measure].append(cell)
+            else:
+                yield cell
+
+    def _settle_lookalikes(self) -> None:
+        """Refuse a name that resembles a measure which its units still lack, and skip any other."""
+        skipped: dict[Origin, list[Cell]] = defaultdict(list)
+        for (origin, _), cells in self.lookalikes.items():
+            if self._is_misspelt(cells):
+                self.take_all(cells)
+                continue
+            skipped[origin].append(cells[0])
+            if origin.measure_column is None:  # a row lists its unit, also with nothing to report
+                listed = (cell for cell in cells if not self.drafts.beside(cell))
+                self.take_all(cell._replace(value=None, note="") for cell in listed)
+        for cells in skipped.values():
+            parts = Text.joined("; ", map(_skipped_part, cells))
+            self.problems.append(diagnostic(SKIPPED, cells[0].named, parts=parts))
+
+    def _is_misspelt(self, cells: list[Cell]) -> bool:
+        """Judge the cells under one name. One unit that gives both it and the measure shows that they differ."""
+        name, _, period = cells[0].measure.partition("@")
+        periods = [period] if period else self.vocabulary.covenant.period_ids
+        measures = cells[0].origin.lookalikes[name]
+        lacking = {at_period(measure, own) for measure in measures for own in periods}
+        for cell in cells:
+            if drafts := self.drafts.beside(cell):
+                lacking = {key for key in lacking if any(key not in own.cells for own in drafts)}
+        return bool(lacking)
 
     def take_all(self, cells: Iterable[Cell]) -> None:
         """Take each cell into the draft of its unit and stage, or add why it cannot be taken."""
@@ -262,7 +314,7 @@ class _Builder:
             draft.values[key] = number
         elif isinstance(value, str) and len(value) > LARGEST_CELL:
             self.problems.append(diagnostic(VALUE_TOO_LONG, cell.at, value=value[:40] + "…"))
-        elif may_be_thousands(value):
+        elif may_be_thousands(value) and not cell.is_lookalike:
             self.waiting.append((cell, draft))
         else:
             number = self._parse(cell, draft, None)
@@ -281,6 +333,7 @@ class _Builder:
         self._take_summed_tasks()
         if self.tasks:
             self._sum_tasks()
+        self._settle_lookalikes()
         for (unit, first, second), pairs in self.in_two_files.items():
             earlier, cell = pairs[0]
             self.problems.append(

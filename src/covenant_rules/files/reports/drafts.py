@@ -67,6 +67,11 @@ class Draft:
             for key, row, column in bundle.positions():
                 yield first._replace(measure=key, value=bundle.values[key], row=row, column=column)
 
+    def first_cells(self) -> Iterator[Cell]:
+        """Yield the single cells and the first of each bundle, which is enough to tell where figures stand."""
+        yield from self._cells.values()
+        yield from (first for first, _ in self._bundles)
+
     def has_any(self, keys: KeysView[str]) -> bool:
         """Say whether one of *keys* was reported already."""
         return not (keys.isdisjoint(self._cells) and keys.isdisjoint(self.values))
@@ -153,6 +158,14 @@ class Drafts:
             draft.bloc = cell.bloc
             self._bloc_spellings.add(clean_name(cell.bloc))
         return draft
+
+    def beside(self, cell: Cell) -> list[Draft]:
+        """Return the draft that *cell* would join, or else those of its unit at other stages. None is begun."""
+        unit = self._new_units.get(name_key(cell.unit)) or self.vocabulary.unit(cell.unit) or ""
+        if own := self._by_key.get((unit, stage_key(cell.stage))):
+            return [own]
+        keys = ((unit, stage) for stage in self._stage_spellings)
+        return [self._by_key[key] for key in keys if key in self._by_key]
 
     def new_registrations(self) -> tuple[Registration, ...]:
         """Return the units that the cells named, where none was registered."""

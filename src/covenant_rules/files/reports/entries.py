@@ -13,6 +13,7 @@ from attrs import frozen
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.compiler.documents.in_memory import Given
+from covenant_rules.files.reports.absent_zeros import without_other_units
 from covenant_rules.files.reports.builder import take_reports
 from covenant_rules.files.reports.form_layout import answers
 from covenant_rules.files.reports.readers import read_reports, report_files
@@ -114,6 +115,7 @@ def read_entries(
     filled = take_reports(bloc, cells, problems)
     if errors := [problem for problem in problems if problem.severity is Severity.ERROR]:
         raise SpecError(errors)
+    units = {report.unit for report in filled.reports}
     tasks = tuple(_task_rows(filled, (cell for cell in cells if cell.origin.lists_tasks)))
     sums = {
         (task["unit"], task["stage"], at_period(f"{task['list']}.{part}", task["period"] or None))
@@ -125,7 +127,7 @@ def read_entries(
         for row in _figure_rows(filled)
         if (row["unit"], row["stage"], row["measure"]) not in sums
     )
-    return Entries(tuple(figures), tasks, tuple(problems))
+    return Entries(tuple(figures), tasks, without_other_units(problems, units))
 
 
 def _spell(value: Fraction | str | None, quantity: Quantity | None) -> str:

@@ -8,11 +8,13 @@ from fractions import Fraction
 from functools import partial
 
 from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.printed_numbers import points_text
 from covenant_rules.compiler.thresholds import Share, held_as_fractions, highest_threshold
 from covenant_rules.files.reports.drafts import Draft
-from covenant_rules.files.tabular.cells import SELF_SCORE
-from covenant_rules.files.tabular.plausibility import written_alike
+from covenant_rules.files.tabular.cells import SELF_SCORE, Cell, Origin
+from covenant_rules.files.tabular.mentioned_points import rates_titled_as_criteria
+from covenant_rules.files.tabular.plausibility import split_units, written_alike
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.rounding import round_exact
@@ -23,6 +25,8 @@ from covenant_rules.text.language import Text, number_text, word
 
 SIMILAR_STAGES = "W502"
 SELF_SCORE_DIFFERS = "W509"
+POINTS_AS_RATES = "W526"
+SIMILAR_UNITS = "W527"
 MAX_DIFFERENCES = 12  # of a unit's self-scores that are shown
 
 
@@ -48,6 +52,76 @@ def check_stages(drafts: Collection[Draft]) -> Iterator[Diagnostic]:
         if reported(stage).isdisjoint(reported(near)):
             first = next(iter(by_stage[stage][0].cells.values()))
             yield diagnostic(SIMILAR_STAGES, first.at, stage=stage, near=near)
+
+
+def check_units(drafts: Collection[Draft]) -> Iterator[Diagnostic]:
+    """Name an unregistered unit that is written like another one, unless both report the same figure."""
+    some_key = next((key for draft in drafts for key in draft.values), "")
+    if len({draft.stage for draft in drafts}) == 1 and all(
+        some_key in draft.values for draft in drafts
+    ):
+        return  # the usual case, told without a set for each unit
+    reported: dict[str, set[tuple[str, str]]] = defaultdict(set)
+    for draft in drafts:
+        reported[draft.unit].update((draft.stage, key) for key in (*draft.values, *draft.stated))
+    for unit, near in split_units(reported):
+        yield diagnostic(SIMILAR_UNITS, where_named(drafts, unit), unit=unit, near=near)
+
+
+def where_named(drafts: Collection[Draft], unit: str) -> Span | None:
+    """Return where the reports name *unit*, or else where they begin."""
+    own = [draft for draft in drafts if draft.unit == unit]
+    for draft in own:
+        for cell in draft.first_cells():
+            return cell.who
+    starts = (cell.origin.grid.span(1, 1) for draft in drafts for cell in draft.first_cells())
+    return next(starts, None)
+
+
+def check_points_as_rates(
+    drafts: Collection[Draft], vocabulary: Vocabulary
+) -> Iterator[Diagnostic]:
+    """Name each table that speaks of points, and has rates that stay within the points of their criteria."""
+    criteria = rates_titled_as_criteria(vocabulary.covenant)
+    if not criteria:
+        return
+    highest: dict[Origin, dict[str, tuple[Fraction, Cell]]] = defaultdict(dict)
+    for draft in drafts:
+        if not any(cell.origin.mentions_points for cell in draft.first_cells()):
+            continue
+        for key, value in draft.values.items():
+            cell = draft.cells[key]
+            measure = key.partition("@")[0]
+            if measure in criteria and cell.origin.mentions_points and value > 0:
+                of_table = highest[cell.origin]
+                if measure not in of_table or value > of_table[measure][0]:
+                    of_table[measure] = (value, cell)
+    for of_table in highest.values():
+        for measure in _like_points(of_table, vocabulary.covenant)[:1]:
+            value, cell = of_table[measure]
+            criterion = criteria[measure]
+            yield diagnostic(
+                POINTS_AS_RATES,
+                cell.at,
+                measure=measure,
+                value=value,
+                node=criterion.id,
+                points=criterion.points,
+            )
+
+
+def _like_points(highest: dict[str, tuple[Fraction, Cell]], covenant: Covenant) -> list[str]:
+    """Return the rates of one table whose *highest* values could be points."""
+    criteria = rates_titled_as_criteria(covenant)
+    within = [
+        measure
+        for measure, (value, cell) in highest.items()
+        if value <= criteria[measure].points and "%" not in str(cell.value)
+    ]
+    if len(within) == len(highest):
+        return within
+    # Beside true rates, one that the covenant expects to be low is a rate too.
+    return [name for name in within if highest_threshold(covenant, name) > criteria[name].points]
 
 
 def check_percentages(drafts: Collection[Draft], vocabulary: Vocabulary) -> Iterator[Diagnostic]:

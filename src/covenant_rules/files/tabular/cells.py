@@ -7,7 +7,7 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import NamedTuple, Protocol
 
-from attrs import frozen
+from attrs import field, frozen
 
 from covenant_rules.text.diagnostics import Span
 
@@ -53,6 +53,8 @@ class Origin:
         header_row: where a unit or measure is named that has no column of names.
         lists_tasks: whether each cell is a task.
         may_agree: whether points with a note may go beyond the evidence, as agreed points do.
+        lookalikes: its unknown names that are either spare or misspelt, with the measures that each resembles.
+        mentions_points: whether it speaks of points where they could be taken for rates.
     """
 
     grid: Locator
@@ -62,6 +64,8 @@ class Origin:
     measure_column: int | None = None
     lists_tasks: bool = False
     may_agree: bool = False
+    lookalikes: Mapping[str, set[str]] = field(factory=dict)
+    mentions_points: bool = False
 
 
 class Cell(NamedTuple):
@@ -91,6 +95,11 @@ class Cell(NamedTuple):
     def who(self) -> Span:
         """Where its unit is named."""
         return self._label(self.origin.unit_column)
+
+    @property
+    def is_lookalike(self) -> bool:
+        """Whether its name is no measure, and may be spare or misspelt."""
+        return self.measure.partition("@")[0] in self.origin.lookalikes
 
     def _label(self, column: int | None) -> Span:
         if column is not None:

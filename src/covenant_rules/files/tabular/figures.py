@@ -24,8 +24,11 @@ from covenant_rules.files.tabular.layout import (
     MAX_FOREIGN_NAMES,
     Layout,
     absent_measures,
+    is_unknown_id,
+    resembled_measures,
     resembles,
 )
+from covenant_rules.files.tabular.mentioned_points import mentions_points
 from covenant_rules.files.tabular.row_facts import rows_with_facts
 from covenant_rules.files.tabular.tables import Table
 from covenant_rules.files.tabular.units_of_measure import InUnit, bears_on, money_unit, split_unit
@@ -45,9 +48,52 @@ def figure_cells(
         header_row=None if table.is_continuation else layout.header.rows[-1],
         unit_column=layout.roles.get(UNIT),
         measure_column=layout.roles.get(MEASURE),
+        lookalikes=_lookalikes(table, vocabulary),
+        mentions_points=mentions_points(_words_around_figures(table), vocabulary),
     )
     read = _measures_in_rows if MEASURE in layout.roles else _measures_in_columns
     return read(table, origin, vocabulary, problems)
+
+
+def _lookalikes(table: Table, vocabulary: Vocabulary) -> dict[str, set[str]]:
+    """Return the measures that each unknown name resembles. An unknown id is left out: it is always an error."""
+    layout = table.layout
+    header = layout.header
+    if MEASURE not in layout.roles:
+        labels = {own.measure: header.labels[column] for column, own in layout.figures.items()}
+    elif header.uses_ids:
+        return {}
+    else:
+        names = _texts_under(table, MEASURE) - _foreign_names(table, vocabulary)
+        labels = {name: (name,) for name in names}
+    unknown = [name for name in labels if name and not vocabulary.keys(name)]
+    if len(unknown) > MAX_FOREIGN_NAMES:
+        return {}
+    return {
+        name: resembled_measures(labels[name], vocabulary)
+        for name in unknown
+        if not is_unknown_id(name, header)
+    }
+
+
+def _words_around_figures(table: Table) -> Iterator[str]:
+    """Yield the titles, the labels and the totals of a table."""
+    grid = table.grid
+    yield grid.caption
+    if grid.sheet:
+        yield grid.sheet.name
+    for labels in table.layout.header.labels.values():
+        yield from labels
+    for row in table.skipped_rows:
+        yield from map(cell_text, grid.values[row])
+    if not table.layout.header.uses_ids:
+        yield from _texts_under(table, MEASURE)
+        yield from _texts_under(table, UNIT_OF_MEASURE)
+
+
+def _texts_under(table: Table, role: str) -> set[str]:
+    column = table.layout.roles.get(role)
+    return set() if column is None else {table.grid.text(row, column) for row in table.rows}
 
 
 def _measures_in_columns(
@@ -186,7 +232,7 @@ def _foreign_names(table: Table, vocabulary: Vocabulary) -> set[str]:
     """Return the indicators of an office's table that are like no measure that the table lacks."""
     if table.layout.header.uses_ids:
         return set()
-    names = {table.grid.text(row, table.layout.roles[MEASURE]) for row in table.rows}
+    names = _texts_under(table, MEASURE)
     absent = absent_measures([vocabulary.measure(name) or "" for name in names], vocabulary)
     unknown = [name for name in names if name and not vocabulary.keys(name)]
     if len(unknown) > MAX_FOREIGN_NAMES:

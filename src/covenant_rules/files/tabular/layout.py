@@ -29,6 +29,7 @@ from covenant_rules.files.tabular.units_of_measure import is_unit_of_measure, mo
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import did_you_mean
 from covenant_rules.text.language import id_of
+from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.stages import usual_stage
 
 MAX_FOREIGN_NAMES = 1_000  # more take too long to compare, and are refused rather than skipped
@@ -112,7 +113,7 @@ def layout_of(header: Header, vocabulary: Vocabulary) -> Layout:
     known = {column: figures for figures, column in columns.items()}
     unmatched = _unmatched_figures(others, known.values(), header, vocabulary)
     skipped = [column for column in others if column not in unmatched]
-    unknown = [column for column in skipped if _is_unknown_id(header.labels[column][-1], header)]
+    unknown = [column for column in skipped if is_unknown_id(header.labels[column][-1], header)]
     names_new_units = bool(unmatched) and UNIT not in roles and not vocabulary.unit_titles
     return Layout(
         header,
@@ -207,7 +208,7 @@ def _unmatched_figures(
         return {
             column: Figures(measure=name)
             for column, name in names.items()
-            if _is_unknown_id(name, header)
+            if is_unknown_id(name, header)
             or len(names) > MAX_FOREIGN_NAMES
             or vocabulary.keys(name)
             or any(resembles(label, absent) for label in header.labels[column])
@@ -240,18 +241,32 @@ def _new_unit(labels: tuple[str, ...], vocabulary: Vocabulary) -> Figures | None
     return figures
 
 
-def _is_unknown_id(label: str, header: Header) -> bool:
+def is_unknown_id(label: str, header: Header) -> bool:
+    """Say whether a *label* that names no measure is written as an id, in a table of ids."""
     return header.uses_ids and bool(_LIKE_ID.fullmatch(label)) and column_role(label) is None
 
 
 def absent_measures(keys: Collection[str], vocabulary: Vocabulary) -> set[str]:
     """Return the ids and titles, without diacritics, of the measures that none of *keys* names."""
     present = {key.partition("@")[0] for key in keys}
+    spellings = _spellings(vocabulary)
+    return {text for name in spellings.keys() - present for text in spellings[name]}
+
+
+def resembled_measures(labels: Collection[str], vocabulary: Vocabulary) -> set[str]:
+    """Return the ids of the measures that one of *labels* resembles."""
     return {
-        id_of(split_unit(text)[0])
+        name
+        for name, spellings in _spellings(vocabulary).items()
+        if any(resembles(label, spellings) for label in labels)
+    }
+
+
+@once_per_value
+def _spellings(vocabulary: Vocabulary) -> Mapping[str, set[str]]:
+    return {
+        name: {id_of(split_unit(text)[0]) for text in (name, measure.title.vi, measure.title.en)}
         for name, measure in vocabulary.covenant.measures.items()
-        if name not in present
-        for text in (name, measure.title.vi, measure.title.en)
     }
 
 

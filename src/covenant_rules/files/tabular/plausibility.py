@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Set as AbstractSet
 
 from covenant_rules.files.tabular.cells import MOST_STAGES
 from covenant_rules.text.diagnostics import did_you_mean
 from covenant_rules.text.language import unmarked
+from covenant_rules.text.unit_names import loose_names
+
+MAX_NAMESAKES = 50  # that a name is compared with
 
 
 def written_alike(stages: Sequence[str]) -> Iterator[tuple[str, str]]:
@@ -17,3 +22,17 @@ def written_alike(stages: Sequence[str]) -> Iterator[tuple[str, str]]:
         if near is not None:
             yield stage, near
         before.setdefault(unmarked(stage), stage)
+
+
+def split_units(reported: Mapping[str, AbstractSet[object]]) -> Iterator[tuple[str, str]]:
+    """Yield the pairs of units that are named alike and have *reported* no figure in common."""
+    names = {unit: loose_names(unit) for unit, keys in reported.items() if keys}
+    earlier: dict[str, list[str]] = defaultdict(list)
+    # A name without its province must be there before the one with it looks for it.
+    for unit in sorted(names, key=lambda unit: len(names[unit])):
+        namesakes = (near for name in names[unit] if name for near in earlier[name][:MAX_NAMESAKES])
+        for near in namesakes:
+            if reported[unit].isdisjoint(reported[near]):
+                yield unit, near
+                break
+        earlier[names[unit][0]].append(unit)

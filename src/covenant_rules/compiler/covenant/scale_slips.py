@@ -1,0 +1,75 @@
+"""A figure that is a hundred or a thousand times too large or too small, judged by those of the other units."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from fractions import Fraction
+
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiler.documents.problems import Problems
+from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit
+
+SLIP_OF_SCALE = "W421"
+TOLD_ON_READING = ("W503", "W504", "W655")
+FEWEST_OTHERS = 2
+# How many times a slip lies beyond the nearest other figure, and beyond the middle one.
+BEYOND_NEAREST = 15
+BEYOND_MIDDLE = 40
+NEARER_A_THOUSAND = 316  # than a hundred, as a factor
+
+
+def check_scales(bloc: Bloc, problems: Problems) -> None:
+    """Name the likely slips of the last stage, at the first criterion that uses each figure."""
+    reports = bloc.at(bloc.stages[-1]).values()
+    seen = {told.values["measure"].vi for told in bloc.warnings if told.code in TOLD_ON_READING}
+    for criterion, key, quantity in _scored_numbers(bloc):
+        if key in seen:
+            continue
+        seen.add(key)
+        figures = sorted(
+            (report.values[key], report.unit)
+            for report in reports
+            if report.values.get(key, 0) > 0 and key not in report.invalid
+        )
+        if len(figures) <= FEWEST_OTHERS:
+            continue
+        usual, usual_unit = figures[len(figures) // 2]
+        values = [value for value, _ in figures]
+        for (value, unit), others in ((figures[0], values[1:]), (figures[-1], values[:-1])):
+            if _is_slip(value, others, quantity):
+                # Pickled warnings fix the names of these values: `most` is the unit that stands apart.
+                problems.add(
+                    SLIP_OF_SCALE,
+                    (*problems.places.nodes[criterion], "id"),
+                    node=key,
+                    most=unit,
+                    at_most=value,
+                    least=usual_unit,
+                    at_least=usual,
+                )
+
+
+def _scored_numbers(bloc: Bloc) -> Iterator[tuple[str, str, Quantity]]:
+    """Yield the id of each criterion with the key and the quantity of each number that it uses."""
+    covenant = bloc.covenant
+    for criterion in covenant.criteria:
+        names = [name for line in criterion.lines for name in line.measures]
+        for measure in filter(None, map(covenant.measures.get, names)):
+            if measure.quantity.unit not in IN_WORDS:
+                for period in covenant.period_ids:
+                    yield criterion.id, at_period(measure.id, period), measure.quantity
+
+
+def _is_slip(value: Fraction, others: Sequence[Fraction], quantity: Quantity) -> bool:
+    """Say whether *value* lies further outside the sorted *others* than their own spread explains."""
+    quarter = len(others) // 4
+    spread = others[-1 - quarter] / others[quarter]
+    middle = others[len(others) // 2]
+    gap = max(value / others[-1], others[0] / value)
+    factor = max(value / middle, middle / value)
+    if gap < max(BEYOND_NEAREST, spread**2) or factor < BEYOND_MIDDLE:
+        return False
+    if quantity.unit is Unit.COUNT and value % 100:
+        return factor > NEARER_A_THOUSAND  # one case beside sixty is no slip
+    return value > middle or quantity.range.contains(value * 100)

@@ -1,0 +1,87 @@
+"""Units that get nothing for a missing figure, where a reported 0 would be the best of all."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
+
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.covenant import Covenant, Effect, Line
+from covenant_rules.compiled.roster import roster_of
+from covenant_rules.compiled.switches import at_period
+from covenant_rules.formula.direction import Direction, direction
+from covenant_rules.formula.quantity import IN_WORDS
+from covenant_rules.model.terms import Unknown
+from covenant_rules.rules.rule import Better
+from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
+from covenant_rules.scoring.gaps import live_lines
+from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
+from covenant_rules.text.memo import once_per_value
+
+ABSENT_ZERO = "W529"
+MAX_WARNINGS = 10
+
+
+def check_absent_zeros(
+    bloc: Bloc, locate_unit: Callable[[str], Span | None]
+) -> Iterator[Diagnostic]:
+    """Name the first units that lack such a figure; those with a report come before those without."""
+    if not best_at_zero(bloc.covenant):
+        return
+    registered = roster_of(bloc).registrations
+    named: set[tuple[str, str]] = set()
+    for stage in reversed(bloc.stages):
+        for unit in filter(registered.__contains__, {**bloc.at(stage), **registered}):
+            for key in absent_zeros(evidence_of(bloc, stage).of(unit)):
+                if (unit, key) not in named:
+                    named.add((unit, key))
+                    yield diagnostic(ABSENT_ZERO, locate_unit(unit), unit=unit, measure=key)
+            if len(named) >= MAX_WARNINGS:
+                return
+
+
+def absent_zeros(evidence: UnitEvidence) -> list[str]:
+    """Return the figures of `keys_at_stake` that a unit lacks."""
+    return [key for key in keys_at_stake(evidence) if evidence.of_measure(key) is None]
+
+
+def keys_at_stake(evidence: UnitEvidence) -> list[str]:
+    """Return the figures of `best_at_zero` that count for a unit, and that nobody rejected."""
+    by_line = best_at_zero(evidence.covenant)
+    keys = [
+        at_period(measure, period)
+        for line, period in live_lines(evidence)
+        for measure in by_line.get(line.id, ())
+    ]
+    return [key for key in dict.fromkeys(keys) if key not in evidence.report.invalid]
+
+
+@once_per_value
+def best_at_zero(covenant: Covenant) -> Mapping[str, list[str]]:
+    """Return by line the measures of which less is better, and without which the line gives nothing."""
+    by_line: dict[str, list[str]] = {}
+    for line in covenant.lines:
+        if line.when_missing is Unknown.ZERO and line.effect in (Effect.AWARD, Effect.BONUS):
+            for measure in line.measures:
+                if _is_best_at_zero(measure, line, covenant):
+                    by_line.setdefault(line.id, []).append(measure)
+    return by_line
+
+
+def _is_best_at_zero(name: str, line: Line, covenant: Covenant) -> bool:
+    measure = covenant.measures.get(name)
+    if measure is None or measure.quantity.unit in IN_WORDS or measure.quantity.low != 0:
+        return False
+    if line.rule.better is Better.HIGHER and len(line.measures) > 1:
+        return False  # what lowers such a result is the whole of a share, or a plan
+    return direction(line.formula, name) is Direction.FALLING
+
+
+def without_other_units(
+    warnings: Iterable[Diagnostic], units: Container[str]
+) -> tuple[Diagnostic, ...]:
+    """Return *warnings* of reports that are only those of *units*, and so cannot show what others lack."""
+    return tuple(
+        warning
+        for warning in warnings
+        if warning.code != ABSENT_ZERO or warning.values["unit"].vi in units
+    )

@@ -1,0 +1,44 @@
+"""Signs that a table of figures holds the points of criteria instead."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+
+from covenant_rules.compiled.covenant import Covenant, Criterion
+from covenant_rules.files.tabular.units_of_measure import split_unit
+from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.formula.quantity import Unit
+from covenant_rules.text.language import id_of
+from covenant_rules.text.memo import once_per_value
+
+_POINTS = re.compile(r"\b(diem|points?|scores?)\b")
+
+
+@once_per_value
+def rates_titled_as_criteria(covenant: Covenant) -> Mapping[str, Criterion]:
+    """Return the criterion of each percentage that shares its title, so that a header may mean either."""
+    rates = {}
+    for criterion in covenant.criteria:
+        names = [name for line in criterion.lines for name in line.measures]
+        for measure in filter(None, map(covenant.measures.get, names)):
+            is_rate = measure.quantity.unit is Unit.PERCENT
+            if is_rate and _bare(measure.title.vi) == _bare(criterion.title.vi):
+                rates[measure.id] = criterion
+    return rates
+
+
+def _bare(title: str) -> str:
+    return id_of(split_unit(title)[0])
+
+
+def mentions_points(texts: Iterable[str], vocabulary: Vocabulary) -> bool:
+    """Say whether the *texts* of a table speak of points, and its covenant has rates to confuse them with."""
+    if not rates_titled_as_criteria(vocabulary.covenant):
+        return False
+    for text in texts:
+        # The title of a measure may have the word for its own reasons.
+        remark = vocabulary.unit_of_measure(text) if vocabulary.keys(text) else text
+        if _POINTS.search(id_of(remark)):
+            return True
+    return False
