@@ -57,7 +57,8 @@ def totals(bloc):
         (RATES, f"unit,{ON_TIME},{PLEASED},Tổng điểm\nan,57%,38%,49", []),
         (RATES, f"unit,{ON_TIME},{PLEASED},Tổng điểm\nan,57,38,49\nbinh,61,41,53", []),
         (RATES, f"unit,{ON_TIME},{PLEASED}\nan,57,38", []),
-        (RATES, "unit,points:1.1,pleased\nan,57,38", []),
+        (RATES | {"when_missing": "pending"}, "unit,points:1.1,pleased\nan,57,38", []),
+        (RATES, "unit,agreed:1.1,pleased,note\nan,57,38,council", []),
         *(
             (RATES, f"unit,on_time,pleased\n{name},90,\nXã Tân Hòa,,80", ["W527"])
             for name in ("UBND xã Tân Hòa", "Tân Hòa", "Xa Tan Hoa", "Xã Tân Hòa tỉnh Đồng Tháp")
