@@ -213,7 +213,7 @@ EXTRA: Mapping[type, Schema] = {
         ]
     },
     shapes.Line: one_of(*map(str, Effect), "best_of", "mean", "sum"),
-    Decided: {**one_of("class", "award"), "required": ["unit", "authority", "because"]},
+    Decided: {"required": ["unit", "authority", "because"]},
     Quota: {
         "required": [],
         "if": {"properties": {"at_most": {"const": "none"}}, "required": ["at_most"]},
