@@ -26,8 +26,9 @@ from covenant_rules_server.forms.open_rows import (
     settle_rows,
     with_confirmed,
 )
-from covenant_rules_server.forms.rule_numbers import ANY_NUMBER, number_fields, write_numbers, written_lines
+from covenant_rules_server.forms.rule_numbers import ANY_NUMBER, number_fields, write_numbers
 from covenant_rules_server.services.editions import Draft
+from covenant_rules_server.state.fillings import written_lines
 from covenant_rules_server.state.questions import rule_sentences
 from covenant_rules_server.wording import both_languages, label, labels, open_question, spoken
 

@@ -17,7 +17,7 @@ from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.questions import Question
 from covenant_rules_server.state.reports import answers_in
 from covenant_rules_server.state.snapshots import SELF, Answer, Answers, Snapshot
-from covenant_rules_server.state.targets import slot_key
+from covenant_rules_server.state.targets import AMOUNT, own_title, slot_key
 from covenant_rules_server.wording import written
 
 COEFFICIENT = cr.Quantity("number", low=0, high=1_000, decimals=None)
@@ -96,10 +96,8 @@ class FiguresForm(RowsForm):
                     continue
                 value = stored.value
                 fields[f"value:{key}"] = forms.CharField(required=False)
-            elif (parsed.mark, parsed.part) == (Mark.SLOT, "target"):  # its name says what it is counted in
-                title_key = slot_key(parsed.name, "title")
-                title = data.get(f"value:{title_key}", answers.shown(stage, title_key).value)
-                fields[f"value:{key}"] = ValueField(question.quantity, unit_hint=title)
+            elif (parsed.mark, parsed.part) == (Mark.SLOT, "target"):
+                fields[f"value:{key}"] = _target_field(question, data, answers, stage)
             else:
                 fields[f"value:{key}"] = _value_field(question)
             typed[key] = Answer(value, note)
@@ -170,6 +168,20 @@ def _value_field(question: Question) -> forms.Field:
     if question.choices and question.kind == "measure" and not question.quantity:
         return forms.ChoiceField(choices=question.choices, required=False)
     return ValueField(question.quantity, unit_hint=question.unit_hint)
+
+
+def _target_field(question: Question, data: Mapping[str, Any], answers: Answers, stage: str) -> forms.Field:
+    """Return the field of a slot's target. The rest of its row says what that is counted in."""
+
+    def typed(part: str) -> str:
+        key = slot_key(Key.parse(question.key).name, part)
+        return str(data.get(f"value:{key}", answers.shown(stage, key).value))
+
+    if not typed("title"):
+        return _value_field(question)
+    is_share = typed("unit").strip() == "%"
+    quantity = cr.Quantity("percent", low=0, high=AMOUNT.high, decimals=2) if is_share else AMOUNT
+    return ValueField(quantity, unit_hint=own_title(typed("title"), typed("unit")))
 
 
 def _is_same(typed: str, shown: str) -> bool:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from typing import Any
 
 import covenant_rules as cr
@@ -17,15 +17,6 @@ NUMBER = re.compile(r"-?\d+(?:\.\d+)?")
 ANY_NUMBER = cr.Quantity("number", decimals=None)
 SETTINGS = ("each", "target", "per", "yes", "no")
 TABLES = ("table", "levels")
-
-
-def written_lines(node: dict[str, Any]) -> Iterator[dict[str, Any]]:
-    """Yield the lines of a criterion, which may be written flat or in groups."""
-    if "with" in node:
-        yield node
-    for key in ("lines", "best_of", "mean", "sum"):
-        for line in node.get(key) or []:
-            yield from written_lines(line)
 
 
 def number_fields(line: dict[str, Any]) -> dict[str, forms.Field]:

@@ -15,6 +15,7 @@ from django.utils.translation import gettext as _
 from covenant_rules_server.models import Round
 from covenant_rules_server.state import targets
 from covenant_rules_server.state.caching import MAX_YEARS, cached
+from covenant_rules_server.state.fillings import fixed_target
 from covenant_rules_server.state.keys import Key, Mark, in_period, period_of, split_period
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import FINAL, Snapshot
@@ -50,6 +51,12 @@ class Question:
     def is_asked(self) -> bool:
         """Whether something may be filled in."""
         return not self.key.startswith("#")
+
+    @property
+    def cell(self) -> str:
+        """Which part of the row of a slot it asks for; nothing for any other question."""
+        key = Key.parse(self.key)
+        return key.part if key.mark == Mark.SLOT else ""
 
     @property
     def highest_mark(self) -> Fraction | None:
@@ -345,21 +352,38 @@ def _target_sections(rules: Rules, unit: str) -> Iterator[Section]:
         question = Question(target.key, "measure", title, target.line, target=signed, quantity=target.quantity)
         questions.append(evolve(question, unit_hint=target.unit_hint))
     yield Section(_heading(_("Mức đăng ký")), questions)
+    rows = []
+    stated = ""
     for criterion in covenant.criteria:
-        if criterion.slot:
-            title = f"{spoken(criterion.title)} ({points(criterion.points)})"
-            heading = Question("#", "section", title, criterion.id)
-            yield Section(heading, list(_slot_questions(criterion, registration)))
+        if not criterion.slot:
+            continue
+        rule = " ".join(rule_sentences(rules, criterion.id))
+        if rule != stated:
+            rows.append(Question("#rule", "remark", rule))
+        stated = rule
+        rows += _slot_questions(criterion, registration)
+    yield Section(_heading(_("Chỉ tiêu")), rows)
 
 
 def _slot_questions(criterion: Any, registration: cr.Registration) -> Iterator[Question]:
-    if filling := registration.slots.get(criterion.id):
-        title = spoken(filling.title or criterion.title)
-        yield Question("#filled", "remark", _("Đang áp dụng: {}. Để trống bên dưới thì giữ nguyên.").format(title))
+    """Yield the heading of a slot, with what fills it now, and the cells of its row."""
     keys = {part: targets.slot_key(criterion.id, part) for part in targets.SLOT_PARTS}
+    heading = Question("#", "section", spoken(criterion.title), criterion.id, points(criterion.points))
+    target = Question(keys["target"], "measure", _("Mức đăng ký"), quantity=targets.AMOUNT)
+    if filling := registration.slots.get(criterion.id):
+        title = filling.title or criterion.title
+        how = _("Đang áp dụng: {}. Để trống bên dưới thì giữ nguyên.").format(spoken(title))
+        if fixed := fixed_target(filling):
+            number = fixed.quantity.format(fixed.value, language())
+            sign = " %" if fixed.quantity.unit == "percent" else ""
+            how = _("Đang áp dụng: {}, mức {}. Muốn đổi mức, chỉ cần ghi mức mới.").format(spoken(title), number + sign)
+            target = evolve(target, quantity=fixed.quantity, unit_hint=title.vi)
+        heading = evolve(heading, how=how)
     ways = tuple((way, str(label)) for way, label in targets.WAYS.items())
-    yield Question(keys["title"], "measure", _("Tên chỉ tiêu, kèm đơn vị tính"))
-    yield Question(keys["target"], "measure", _("Mức đăng ký"), quantity=targets.AMOUNT)
+    yield heading
+    yield Question(keys["title"], "measure", _("Tên chỉ tiêu"))
+    yield Question(keys["unit"], "measure", _("Đơn vị tính"))
     yield Question(keys["way"], "measure", _("Cách tính điểm"), choices=ways)
+    yield target
     bonus = _("Điểm thưởng cho mỗi đơn vị tính vượt mức")
     yield Question(keys["bonus"], "measure", bonus, quantity=targets.AMOUNT, spare=not criterion.limits.bonus)

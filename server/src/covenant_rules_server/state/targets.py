@@ -10,6 +10,7 @@ import covenant_rules as cr
 from attrs import frozen
 from django.utils.translation import gettext_lazy as _
 
+from covenant_rules_server.state.fillings import fixed_target, retarget, written_filling
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import FINAL, Snapshot
@@ -17,7 +18,7 @@ from covenant_rules_server.wording import spoken
 
 RESULT = "ket-qua-"  # begins the measure under which units report on what they registered
 NEEDED_PARTS = ("title", "target", "way")
-SLOT_PARTS = (*NEEDED_PARTS, "bonus")
+SLOT_PARTS = (*NEEDED_PARTS, "unit", "bonus")
 WAYS = {
     "proportional": _("Theo tỷ lệ hoàn thành"),
     "higher": _("Đủ điểm khi đạt từ mức đăng ký trở lên"),
@@ -46,6 +47,11 @@ class Target:
 def slot_key(criterion: str, part: str) -> str:
     """Return the key of one part of what a unit registers for a slot."""
     return str(Key(Mark.SLOT, criterion, part))
+
+
+def own_title(name: str, counted_in: str) -> str:
+    """Return the title of a unit's own target, which also says what its figures are counted in."""
+    return f"{name} ({counted_in})" if counted_in else name
 
 
 def typed_measure(filling: Any) -> str:
@@ -109,7 +115,7 @@ def _replaced_lines(registration: cr.Registration, given: Container[str]) -> set
     return {
         line.id
         for slot, filling in registration.slots.items()
-        if any(slot_key(slot, part) in given for part in SLOT_PARTS)
+        if any(slot_key(slot, part) in given for part in SLOT_PARTS if part != "target")
         for line in filling.lines
     }
 
@@ -122,6 +128,9 @@ def targets_problem(snapshot: Snapshot, unit: str) -> str:
         return _("{} chưa ghi chỉ tiêu nào.").format(title)
     for criterion in snapshot.rules.bloc.covenant.criteria:
         given = {part for part in SLOT_PARTS if slot_key(criterion.id, part) in keys}
+        filling = snapshot.rules.registrations[unit].slots.get(criterion.id)
+        if given == {"target"} and fixed_target(filling):
+            continue
         if given and not given.issuperset(NEEDED_PARTS):
             return _("{}, tiêu chí {}: ghi đủ tên chỉ tiêu, mức đăng ký và cách tính điểm.").format(title, criterion.id)
     return ""
@@ -147,6 +156,12 @@ def with_targets(snapshot: Snapshot, signed: Mapping[str, date]) -> Rules:
         for criterion in covenant.criteria:
             parts = {part: values.get(slot_key(criterion.id, part), "") for part in SLOT_PARTS}
             if not any(parts.values()):
+                continue
+            fixed = fixed_target(rules.registrations[unit].slots.get(criterion.id))
+            if fixed and not parts["title"]:
+                filling = written_filling(covenant, entry, criterion.id)
+                retarget(filling, fixed.setting, parts["target"])
+                _branch(entry, "slots")[criterion.id] = filling
                 continue
             measure = _result_measure(rules, criterion.id)
             title = {"vi": f"Kết quả thực hiện chỉ tiêu {criterion.id}", "en": f"Result for target {criterion.id}"}
@@ -181,4 +196,7 @@ def _filling(parts: Mapping[str, str], measure: str, *, has_bonus: bool) -> dict
     if has_bonus and parts["bonus"]:
         settings = {"target": target, "per": "1", "each": parts["bonus"], "better": better, "steps_of": "part"}
         lines.append({"bonus": "core.exceed_points", "with": settings})
-    return {"title": parts["title"], "lines": [{**line, "from": {"actual": measure}} for line in lines]}
+    return {
+        "title": own_title(parts["title"], parts["unit"]),
+        "lines": [{**line, "from": {"actual": measure}} for line in lines],
+    }

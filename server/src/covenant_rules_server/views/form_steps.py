@@ -62,7 +62,7 @@ def form_steps(sections: list[FormSection]) -> list[FormStep]:
 
 
 def _fields(rows: list[FormRow]) -> int:
-    return sum(row.question.is_asked for row in rows)
+    return sum(row.question.is_asked and row.question.cell in ("", "target") for row in rows)  # a slot is one row
 
 
 def _parts(rows: list[FormRow]) -> Iterator[list[FormRow]]:
