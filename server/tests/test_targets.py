@@ -43,3 +43,53 @@ def test_an_own_target_is_counted_in_its_unit(database):
     register(head, clerk, title="Thu", unit="triệu đồng", way="proportional", target="4000 triệu")
 
     assert "Thu (triệu đồng) 6 / 8" in clerk.at(end).fill("a", {"ket-qua-2.1": "3000"}).text
+
+
+def set_rule(head):
+    head.change("setup/criteria/2.1", {"below": "proportion", "each": "1"})
+
+
+@pytest.mark.parametrize(
+    ("row", "figures", "points"),
+    [
+        ({"use": "police.clearance", "target": "80%"}, {"police.solved_cases": "84", "police.offences": "100"}, "13"),
+        ({"title": "Thu", "unit": "triệu đồng", "way": "higher", "target": "4000"}, {"ket-qua-2.1": "4036"}, "8,9"),
+        ({"title": "Thanh tra", "way": "proportional", "target": "10"}, {"ket-qua-2.1": "11"}, "16"),
+        ({"title": "Tai nạn", "way": "lower", "target": "20"}, {"ket-qua-2.1": "25"}, "6"),
+    ],
+)
+def test_the_rule_of_the_head_scores_every_kind_of_target(database, row, figures, points):
+    head, clerk, end = year_with_slots()
+    set_rule(head)
+
+    register(head, clerk, **row)
+
+    assert f" {points} / 8" in clerk.at(end).fill("a", figures).text
+
+
+def test_a_later_rule_replaces_the_bonus_that_a_unit_chose(database):
+    head, clerk, end = year_with_slots()
+    register(head, clerk, title="Tuần tra", way="higher", target="200", bonus="3")
+
+    set_rule(head)
+
+    assert "Tuần tra 9 / 8" in clerk.at(end).fill("a", {"ket-qua-2.1": "202"}).text
+
+
+def test_a_unit_cannot_add_a_bonus_to_the_rule(database):
+    head, clerk, _ = year_with_slots(profile="police")
+    set_rule(head)
+
+    assert "khối đã quy định" in clerk.fill("a", {"slot:2.1:target": "80", "slot:2.1:bonus": "5"}, then="hand-in").text
+    register(head, clerk, bonus="")
+    assert "mức 80 %" in clerk.get("units/a").text
+
+
+def test_the_open_target_of_a_profile_is_asked_once(database):
+    head, clerk, end = year_with_slots(profile="court")
+    set_rule(head)
+    assert "value:target:" not in clerk.get("units/a").content.decode()
+
+    register(head, clerk, target="80%")
+
+    assert " 13 / 8" in clerk.at(end).fill("a", {"courts.settled": "84", "courts.accepted": "100"}).text

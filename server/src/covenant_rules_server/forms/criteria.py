@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from copy import deepcopy
 from fractions import Fraction
 from typing import Any
@@ -27,6 +27,7 @@ from covenant_rules_server.forms.open_rows import (
     with_confirmed,
 )
 from covenant_rules_server.forms.rule_numbers import ANY_NUMBER, number_fields, write_numbers
+from covenant_rules_server.forms.slot_rule import fixed_number, rule_fields, under_rule, write_rule
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.fillings import written_lines
 from covenant_rules_server.state.questions import rule_sentences
@@ -68,6 +69,7 @@ class CriterionForm(DraftForm):
         if name not in places:
             raise Http404
         self.node, self.siblings = places[name]
+        self.slot_rule = (self.node.get("registered") or {}).get("with")
         loaded = draft.rules.bloc.covenant.nodes.get(name)
         self.shown_title = self.node.get("title") or (both_languages(loaded.title) if loaded else name)  # a ready one
         super().__init__(data, files, draft)
@@ -87,8 +89,9 @@ class CriterionForm(DraftForm):
                 label=_("Chỉ in lời ấy lên phiếu, không tính điểm theo nó"), required=False
             )
             self.fields["way"] = forms.ChoiceField(label=_("Cách tính điểm"), choices=self._ways(), required=False)
-            self.fields["each"] = ValueField(AMOUNT, label=_("Số điểm mỗi trường hợp, nếu tính theo trường hợp"))
+            self.fields["each"] = ValueField(AMOUNT, label=_("Số điểm mỗi trường hợp, hoặc mỗi bước vượt chỉ tiêu"))
             self.fields["at_most"] = ValueField(AMOUNT, label=_("Điểm thưởng hoặc điểm trừ tối đa, nếu có"))
+            self._add_slot_rule()
         is_content = self.siblings is self.covenant["contents"]
         if is_content:
             ways: dict[str, object] = {"": label("combine", "sum"), **labels("combine", "mean", "best_of")}
@@ -114,6 +117,26 @@ class CriterionForm(DraftForm):
             if is_row_of(row, self.node)
         }
         self.add_section(_("Lưu xong thì các dòng sau đã rõ"), self.row_boxes)
+
+    def _add_slot_rule(self) -> None:
+        """Offer the rule of a slot; the style sheet hides it while another way is chosen."""
+        self.fields.update(rule_fields(self.slot_rule))
+        if "registered" in self.node:
+            self.fields["way"].widget.attrs["class"] = "is-slot"
+        if "registered" in self.node and (not self.is_bound or "below" in self.data):
+            self.initial["each"] = fixed_number((self.slot_rule or {}).get("each"))
+            self.initial["at_most"] = (self.node.get("limits") or {}).get("bonus")
+
+    def with_covenant(self, covenant: dict[str, Any], moved: Mapping[str, str] | None = None, **parts: Any) -> Draft:
+        """Return the draft with another covenant. Under a new rule of the slot, units keep only their targets."""
+        rule = (self.node.get("registered") or {}).get("with")
+        if rule is not None and rule != self.slot_rule:
+            slot = self.node["id"]
+            parts["registrations"] = self.draft.rules.definition("registrations")
+            for entry in parts["registrations"].get("units", []):
+                if slot in (entry.get("slots") or {}):
+                    entry["slots"][slot] = under_rule(entry["slots"][slot], rule)
+        return super().with_covenant(covenant, moved, **parts)
 
     def _ways(self) -> dict[str, Any]:
         if proposal_of(self.node):
@@ -155,7 +178,11 @@ class CriterionForm(DraftForm):
         """Change the node, and settle the marked rows."""
         typed = self.cleaned_data
         way = typed.get("way")
-        self._check_numbers(way)
+        stays_slot = "registered" in self.node and way in ("", "registered") and "below" in self.data
+        if stays_slot:
+            way = ""
+        else:
+            self._check_numbers(way)
         rule_before = _rule_of(self.node)
         if "name" in self.changed_data:
             self.node["title"] = retitled(self.shown_title, typed["name"])
@@ -167,6 +194,30 @@ class CriterionForm(DraftForm):
             self._set_points("0" if way == "removed" else typed["points"])
         for key in {"combine", "not_applicable"}.intersection(self.changed_data):
             put(self.node, key, typed[key])
+        self._take_way(way)
+        if "registered" in self.node and (stays_slot or way == "registered"):
+            self._set_slot_rule()
+        self._set_limits()
+        remaining, settled = settle_rows(self, self.covenant)
+        # A page of an earlier version sends no words; the library's warning then stands beside them.
+        if "wording" not in self.fields or "wording" not in self.data or way == "removed":
+            return evolve(self.with_covenant(self.covenant), open_rows=remaining)
+        edited = self._with_wording(is_rule_changed=_rule_of(self.node) != rule_before)
+        if typed["words_only"] and not any(is_marked_by(row, self.node) for row in remaining):
+            settled.add(self.node["id"])
+        return evolve(with_confirmed(edited, settled), open_rows=remaining)
+
+    def _set_slot_rule(self) -> None:
+        """Write the rule of a slot. The first one is the head's reading of its words, in place of the import's."""
+        write_rule(self.node, self.cleaned_data, self.changed_data)
+        if self.slot_rule is not None or "with" not in self.node["registered"]:
+            return
+        self.cleaned_data["words_only"] = True
+        if proposal_of(self.node):
+            self.cleaned_data.update(dict.fromkeys(self.row_boxes, True))
+
+    def _take_way(self, way: str | None) -> None:
+        """Score the criterion in the chosen way, if one was chosen."""
         if way == "proposed":
             self._take_proposal()
         elif way:
@@ -177,15 +228,6 @@ class CriterionForm(DraftForm):
             self.node |= self._cross_scoring()
         elif way and way != "proposed":
             self.node |= self._scoring(way)
-        self._set_limits()
-        remaining, settled = settle_rows(self, self.covenant)
-        # A page of an earlier version sends no words; the library's warning then stands beside them.
-        if "wording" not in self.fields or "wording" not in self.data or way == "removed":
-            return evolve(self.with_covenant(self.covenant), open_rows=remaining)
-        edited = self._with_wording(is_rule_changed=_rule_of(self.node) != rule_before)
-        if typed["words_only"] and not any(is_marked_by(row, self.node) for row in remaining):
-            settled.add(self.node["id"])
-        return evolve(with_confirmed(edited, settled), open_rows=remaining)
 
     def _take_proposal(self) -> None:
         """Score the criterion by the proposed rule. It keeps the office's words, and stays open until it is ticked."""
@@ -209,7 +251,8 @@ class CriterionForm(DraftForm):
         if typed["words_only"] or not (is_reworded or is_rule_changed):
             return self.with_covenant(self.covenant)
         has_typed_rule = typed["way"] or any(name.startswith(tuple(self.lines)) for name in self.changed_data)
-        if is_reworded and wording and not has_typed_rule:
+        has_slot_rule = "with" in (self.node.get("registered") or {})
+        if is_reworded and wording and not (has_typed_rule or has_slot_rule):
             return self.with_covenant(self._scored_by(wording))
         edited = self.with_covenant(self.covenant)
         self._check_wording(edited, is_unseen=bool(wording) and not is_reworded)
@@ -253,10 +296,14 @@ class CriterionForm(DraftForm):
 
     def _check_numbers(self, way: str | None) -> None:
         typed = self.cleaned_data
+        if way == "registered":
+            return
+        if way not in COUNTED:  # the numbers of a slot go with it
+            typed.update({name: "" for name in ("each", "at_most") if name not in self.changed_data})
         if bool(typed.get("each")) != (way in COUNTED):
             raise forms.ValidationError({"each": _("Ghi ô này khi và chỉ khi chọn cách tính theo trường hợp.")})
         repeats_points = way in ("declining", "rising") and typed["at_most"] == typed["points"]
-        if typed.get("at_most") and way not in ("bonus", "penalty", "registered") and not repeats_points:
+        if typed.get("at_most") and way not in ("bonus", "penalty") and not repeats_points:
             raise forms.ValidationError({"at_most": _("Cách tính đã chọn không dùng ô này.")})
         if way == "bonus" and typed["points"] != "0":
             message = _("Mục điểm thưởng có điểm chuẩn là 0. Nếu điểm này nằm trong tổng điểm chuẩn, chọn “{}”.")
@@ -315,12 +362,10 @@ class CriterionForm(DraftForm):
             del self.node[key]
 
     def _scoring(self, way: str) -> dict[str, Any]:
-        at_most = self.cleaned_data["at_most"]
         if way == "entered":
             return {"graded": "0.01"}
         if way == "registered":
-            limits = {"limits": {"bonus": at_most}} if at_most else {}
-            return {"registered": {"unfilled": "pending", "bounded": True}, **limits}
+            return {"registered": {"unfilled": "pending", "bounded": True}}
         if way == "yes_no":
             settings = {"yes": self.node["points"], "no": 0}
             return {"rule": "core.yes_no", "with": settings, "from": {"met": self._measure("yes_no")}}

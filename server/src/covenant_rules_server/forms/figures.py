@@ -15,9 +15,10 @@ from covenant_rules_server.forms.fields import COUNT, ValueField
 from covenant_rules_server.state import tasks
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.questions import Question
+from covenant_rules_server.state.ready_indicators import ready_indicators
 from covenant_rules_server.state.reports import answers_in
 from covenant_rules_server.state.snapshots import SELF, Answer, Answers, Snapshot
-from covenant_rules_server.state.targets import AMOUNT, own_title, slot_key
+from covenant_rules_server.state.targets import AMOUNT, WAYS, own_title, slot_key
 from covenant_rules_server.wording import written
 
 COEFFICIENT = cr.Quantity("number", low=0, high=1_000, decimals=None)
@@ -165,6 +166,8 @@ def shown_value(question: Question, value: str) -> str:
 def _value_field(question: Question) -> forms.Field:
     if question.kind == "tasks":
         return TasksField(required=False)
+    if question.cell == "way":  # under a slot's rule, the released `proportional` says that more is better
+        return forms.ChoiceField(choices=WAYS, required=False)
     if question.choices and question.kind == "measure" and not question.quantity:
         return forms.ChoiceField(choices=question.choices, required=False)
     return ValueField(question.quantity, unit_hint=question.unit_hint)
@@ -177,6 +180,8 @@ def _target_field(question: Question, data: Mapping[str, Any], answers: Answers,
         key = slot_key(Key.parse(question.key).name, part)
         return str(data.get(f"value:{key}", answers.shown(stage, key).value))
 
+    if indicator := ready_indicators().get(typed("use")):
+        return ValueField(indicator.quantity, unit_hint=indicator.ready.title.vi)
     if not typed("title"):
         return _value_field(question)
     is_share = typed("unit").strip() == "%"

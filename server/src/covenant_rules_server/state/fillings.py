@@ -10,6 +10,7 @@ from typing import Any
 import covenant_rules as cr
 from attrs import frozen
 
+LEFT_TO_UNITS = "registered"
 TARGET_NAMES = ("target", "ceiling", "drop")  # the sectors' words for it
 
 

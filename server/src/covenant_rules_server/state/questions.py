@@ -17,6 +17,7 @@ from covenant_rules_server.state import targets
 from covenant_rules_server.state.caching import MAX_YEARS, cached
 from covenant_rules_server.state.fillings import fixed_target
 from covenant_rules_server.state.keys import Key, Mark, in_period, period_of, split_period
+from covenant_rules_server.state.ready_indicators import DIRECTIONS, ready_indicators
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import FINAL, Snapshot
 from covenant_rules_server.state.tasks import task_key
@@ -350,22 +351,26 @@ def _target_sections(rules: Rules, unit: str) -> Iterator[Section]:
         if target.setting != "target":
             title = f"{title}: {target.setting}"
         question = Question(target.key, "measure", title, target.line, target=signed, quantity=target.quantity)
-        questions.append(evolve(question, unit_hint=target.unit_hint))
+        is_in_a_row = targets.row_key(covenant, registration, target) != target.key
+        questions.append(evolve(question, unit_hint=target.unit_hint, spare=is_in_a_row and not signed))
     yield Section(_heading(_("Mức đăng ký")), questions)
     rows = []
     stated = ""
+    ready = _ready_options(covenant)
     for criterion in covenant.criteria:
         if not criterion.slot:
             continue
-        rule = " ".join(rule_sentences(rules, criterion.id))
-        if rule != stated:
-            rows.append(Question("#rule", "remark", rule))
+        rule = "\n".join(rule_sentences(rules, criterion.id))
+        if rule and rule != stated:
+            rows.append(Question("#rule", "rule", rule))
         stated = rule
-        rows += _slot_questions(criterion, registration)
+        rows += _slot_questions(criterion, registration, ready)
     yield Section(_heading(_("Chỉ tiêu")), rows)
 
 
-def _slot_questions(criterion: Any, registration: cr.Registration) -> Iterator[Question]:
+def _slot_questions(
+    criterion: Any, registration: cr.Registration, ready: tuple[tuple[str, str], ...]
+) -> Iterator[Question]:
     """Yield the heading of a slot, with what fills it now, and the cells of its row."""
     keys = {part: targets.slot_key(criterion.id, part) for part in targets.SLOT_PARTS}
     heading = Question("#", "section", spoken(criterion.title), criterion.id, points(criterion.points))
@@ -378,12 +383,36 @@ def _slot_questions(criterion: Any, registration: cr.Registration) -> Iterator[Q
             sign = " %" if fixed.quantity.unit == "percent" else ""
             how = _("Đang áp dụng: {}, mức {}. Muốn đổi mức, chỉ cần ghi mức mới.").format(spoken(title), number + sign)
             target = evolve(target, quantity=fixed.quantity, unit_hint=title.vi)
+        elif filling.ready and filling.ready.id in ready_indicators():
+            target = evolve(target, quantity=ready_indicators()[filling.ready.id].quantity)
         heading = evolve(heading, how=how)
-    ways = tuple((way, str(label)) for way, label in targets.WAYS.items())
+    has_rule = criterion.slot.with_ is not None
+    asked = targets.own_settings(criterion.slot)
     yield heading
-    yield Question(keys["title"], "measure", _("Tên chỉ tiêu"))
+    yield Question(keys["use"], "measure", _("Chỉ tiêu có sẵn"), choices=ready, spare=not (has_rule and ready))
+    yield Question(keys["title"], "measure", _("Hoặc tên chỉ tiêu riêng") if has_rule else _("Tên chỉ tiêu"))
     yield Question(keys["unit"], "measure", _("Đơn vị tính"))
-    yield Question(keys["way"], "measure", _("Cách tính điểm"), choices=ways)
-    yield target
+    if has_rule:
+        yield Question(keys["way"], "measure", _("Chiều"), choices=_options(DIRECTIONS))
+    else:
+        yield Question(keys["way"], "measure", _("Cách tính điểm"), choices=_options(targets.WAYS))
+    yield evolve(target, spare="target" not in asked)
     bonus = _("Điểm thưởng cho mỗi đơn vị tính vượt mức")
-    yield Question(keys["bonus"], "measure", bonus, quantity=targets.AMOUNT, spare=not criterion.limits.bonus)
+    has_own_bonus = criterion.limits.bonus and not has_rule
+    yield Question(keys["bonus"], "measure", bonus, quantity=targets.AMOUNT, spare=not has_own_bonus)
+    if not has_rule:
+        return
+    for name, label in targets.RULE_LABELS.items():
+        choices = _options(targets.RULE_CHOICES.get(name, {}))
+        quantity = None if choices else targets.AMOUNT
+        yield Question(keys[name], "measure", str(label), quantity=quantity, choices=choices, spare=name not in asked)
+
+
+def _options(labels: dict[str, Any]) -> tuple[tuple[str, str], ...]:
+    return tuple((name, str(label)) for name, label in labels.items())
+
+
+def _ready_options(covenant: cr.Covenant) -> tuple[tuple[str, str], ...]:
+    """Return the sectors' indicators whose texts are still in force in the year."""
+    indicators = ready_indicators().items()
+    return tuple((name, one.label) for name, one in indicators if not covenant.year.after(one.ready.source.until))

@@ -10,15 +10,28 @@ import covenant_rules as cr
 from attrs import frozen
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.state.fillings import fixed_target, retarget, written_filling
+from covenant_rules_server.state.fillings import LEFT_TO_UNITS, fixed_target, retarget, written_filling
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import FINAL, Snapshot
 from covenant_rules_server.wording import spoken
 
 RESULT = "ket-qua-"  # begins the measure under which units report on what they registered
-NEEDED_PARTS = ("title", "target", "way")
-SLOT_PARTS = (*NEEDED_PARTS, "unit", "bonus")
+OWN_PARTS = ("title", "unit", "way")
+RULE_LABELS = {
+    "below": _("Khi chưa đạt chỉ tiêu"),
+    "each": _("Điểm thưởng mỗi bước vượt"),
+    "per": _("Mỗi bước vượt là"),
+    "counted": _("Bước vượt tính bằng"),
+    "steps_of": _("Phần lẻ của một bước"),
+    "most": _("Điểm thưởng cao nhất"),
+}
+RULE_CHOICES = {
+    "below": {"proportion": _("Theo tỷ lệ hoàn thành"), "nothing": _("Không được điểm")},
+    "counted": {"relative": _("Phần trăm của chỉ tiêu"), "points": _("Đơn vị tính của chỉ tiêu, hoặc điểm phần trăm")},
+    "steps_of": {"part": _("Được tính theo tỷ lệ"), "whole": _("Không được tính")},
+}
+SLOT_PARTS = ("use", *OWN_PARTS, "target", "bonus", *RULE_LABELS)
 WAYS = {
     "proportional": _("Theo tỷ lệ hoàn thành"),
     "higher": _("Đủ điểm khi đạt từ mức đăng ký trở lên"),
@@ -100,24 +113,50 @@ def missing_targets(snapshot: Snapshot, unit: str) -> set[str]:
     given = {key for key, answer in snapshot.answers(unit).at(FINAL).items() if answer.value}
     replaced = _replaced_lines(registration, given)
     needed = {
-        target.key
+        row_key(covenant, registration, target)
         for target in open_targets(covenant, registration)
+        if target.key not in given
         if (target.line, target.setting) not in registration.targets and target.line not in replaced
     }
     for criterion in covenant.criteria:
         if criterion.slot and criterion.id not in registration.slots:
-            needed.update(slot_key(criterion.id, part) for part in NEEDED_PARTS)
+            parts = _needed_parts(criterion.slot, is_ready=slot_key(criterion.id, "use") in given)
+            needed.update(slot_key(criterion.id, part) for part in parts)
     return needed - given
+
+
+def own_settings(slot: Any) -> list[str]:
+    """Return the settings that each unit gives for a slot: its target, and those that the rule leaves to it."""
+    rule = {"target": LEFT_TO_UNITS, **(slot.with_ or {})}
+    return [name for name, value in rule.items() if value == LEFT_TO_UNITS]
+
+
+def _needed_parts(slot: Any, *, is_ready: bool) -> list[str]:
+    if is_ready:
+        return own_settings(slot)
+    return ["title", "way", *own_settings(slot)]
 
 
 def _replaced_lines(registration: cr.Registration, given: Container[str]) -> set[str]:
     """Return the lines of the slots that a unit fills anew on its form; their targets go with them."""
-    return {
-        line.id
-        for slot, filling in registration.slots.items()
-        if any(slot_key(slot, part) in given for part in SLOT_PARTS if part != "target")
-        for line in filling.lines
-    }
+    replaced: set[str] = set()
+    for slot, filling in registration.slots.items():
+        parts = {part for part in SLOT_PARTS if slot_key(slot, part) in given}
+        keeps_lines = parts == {"target"} and fixed_target(filling)
+        if parts and not keeps_lines:
+            replaced.update(line.id for line in filling.lines)
+    return replaced
+
+
+def row_key(covenant: cr.Covenant, registration: cr.Registration, target: Target) -> str:
+    """Return the key that asks for an open target. Under a slot's rule, one number serves all its lines."""
+    for criterion in covenant.criteria:
+        filling = registration.slots.get(criterion.id)
+        if not filling or not criterion.slot or criterion.slot.with_ is None:
+            continue
+        if target.setting == "target" and any(line.id == target.line for line in filling.lines):
+            return slot_key(criterion.id, "target")
+    return target.key
 
 
 def targets_problem(snapshot: Snapshot, unit: str) -> str:
@@ -129,10 +168,21 @@ def targets_problem(snapshot: Snapshot, unit: str) -> str:
     for criterion in snapshot.rules.bloc.covenant.criteria:
         given = {part for part in SLOT_PARTS if slot_key(criterion.id, part) in keys}
         filling = snapshot.rules.registrations[unit].slots.get(criterion.id)
-        if given == {"target"} and fixed_target(filling):
-            continue
-        if given and not given.issuperset(NEEDED_PARTS):
-            return _("{}, tiêu chí {}: ghi đủ tên chỉ tiêu, mức đăng ký và cách tính điểm.").format(title, criterion.id)
+        if given and criterion.slot and (problem := _row_problem(criterion.slot, filling, given)):
+            return problem.format(title, criterion.id)
+    return ""
+
+
+def _row_problem(slot: Any, filling: Any, given: set[str]) -> str:
+    """Return what is wrong with the parts that are *given* for a slot, with places for the unit and the criterion."""
+    if slot.with_ is not None and not given <= {"use", *OWN_PARTS, *own_settings(slot)}:
+        return str(_("{}, tiêu chí {}: khối đã quy định cách tính điểm; xóa điểm thưởng hoặc mức tự ghi trái với nó."))
+    if "use" in given and not given.isdisjoint(OWN_PARTS):
+        return str(_("{}, tiêu chí {}: đã chọn chỉ tiêu có sẵn thì để trống tên, đơn vị tính và chiều."))
+    if given == {"target"} and filling and (slot.with_ is not None or fixed_target(filling)):
+        return ""
+    if not given.issuperset(_needed_parts(slot, is_ready="use" in given)):
+        return str(_("{}, tiêu chí {}: ghi đủ tên chỉ tiêu, mức đăng ký và cách tính điểm."))
     return ""
 
 
@@ -155,19 +205,37 @@ def with_targets(snapshot: Snapshot, signed: Mapping[str, date]) -> Rules:
             (entry.get("targets") or {}).pop(line, None)
         for criterion in covenant.criteria:
             parts = {part: values.get(slot_key(criterion.id, part), "") for part in SLOT_PARTS}
-            if not any(parts.values()):
-                continue
-            fixed = fixed_target(rules.registrations[unit].slots.get(criterion.id))
-            if fixed and not parts["title"]:
-                filling = written_filling(covenant, entry, criterion.id)
-                retarget(filling, fixed.setting, parts["target"])
+            if criterion.slot and any(parts.values()):
+                filling = _row_filling(rules, definition, entry, criterion, parts)
                 _branch(entry, "slots")[criterion.id] = filling
-                continue
-            measure = _result_measure(rules, criterion.id)
-            title = {"vi": f"Kết quả thực hiện chỉ tiêu {criterion.id}", "en": f"Result for target {criterion.id}"}
-            _branch(definition, "measures").setdefault(measure, {"title": title, **AMOUNT_FIELDS})
-            _branch(entry, "slots")[criterion.id] = _filling(parts, measure, has_bonus=bool(criterion.limits.bonus))
+                if parts["use"] or parts["title"] or criterion.slot.with_ is not None:
+                    (entry.get("targets") or {}).pop(criterion.id, None)
     return rules if definition == rules.definition("registrations") else rules.replace(registrations=definition)
+
+
+def _row_filling(
+    rules: Rules, definition: dict[str, Any], entry: dict[str, Any], criterion: Any, parts: Mapping[str, str]
+) -> dict[str, Any]:
+    """Return the filling that a row asks for. The measure of a unit's own target is added to *definition*."""
+    has_rule = criterion.slot.with_ is not None
+    settings = {name: parts[name] for name in own_settings(criterion.slot) if parts[name]}
+    if parts["use"]:
+        return {"use": parts["use"], "with": settings}
+    present = rules.registrations[entry["unit"]].slots.get(criterion.id)
+    fixed = fixed_target(present)
+    if present and (fixed or has_rule) and not parts["title"]:
+        if has_rule and present.ready and criterion.id not in (entry.get("slots") or {}):  # it is a profile's
+            return {"use": present.ready.id, "with": settings}
+        filling = written_filling(rules.bloc.covenant, entry, criterion.id)
+        retarget(filling, fixed.setting if fixed else "target", parts["target"])
+        return filling
+    measure = _result_measure(rules, criterion.id)
+    title = {"vi": f"Kết quả thực hiện chỉ tiêu {criterion.id}", "en": f"Result for target {criterion.id}"}
+    _branch(definition, "measures").setdefault(measure, {"title": title, **AMOUNT_FIELDS})
+    if not has_rule:
+        return _filling(parts, measure, has_bonus=bool(criterion.limits.bonus))
+    indicator = {"figure": measure, "better": "lower" if parts["way"] == "lower" else "higher"}
+    return {"title": own_title(parts["title"], parts["unit"]), "indicator": indicator, "with": settings}
 
 
 def _result_measure(rules: Rules, slot: str) -> str:

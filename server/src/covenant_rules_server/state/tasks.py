@@ -8,7 +8,8 @@ from collections.abc import Iterable, Mapping
 from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.state.keys import Key, Mark
-from covenant_rules_server.state.targets import WAYS
+from covenant_rules_server.state.ready_indicators import ready_indicators
+from covenant_rules_server.state.targets import RULE_CHOICES, WAYS
 from covenant_rules_server.wording import grouped, readable_id, written
 
 COLUMNS = {
@@ -53,6 +54,10 @@ def value_text(key: str, value: str) -> str:
     parsed = Key.parse(key)
     if (parsed.mark, parsed.part) == (Mark.SLOT, "way"):
         return str(WAYS.get(value, value))
+    if (parsed.mark, parsed.part) == (Mark.SLOT, "use") and value in ready_indicators():
+        return ready_indicators()[value].label
+    if parsed.mark == Mark.SLOT and parsed.part in RULE_CHOICES:
+        return str(RULE_CHOICES[parsed.part].get(value, value))
     if parsed.mark != Mark.TASKS:
         return grouped(written(value if parsed.mark else readable_id(value)))
     lines = []

@@ -1,0 +1,80 @@
+"""The rule of a slot on the page of its criterion: what a miss earns, and the bonus for an excess."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Mapping
+from typing import Any
+
+from django import forms
+from django.utils.translation import gettext_lazy as _
+
+from covenant_rules_server.forms.drafts import put
+from covenant_rules_server.forms.fields import AMOUNT, ValueField, keeping_choice
+from covenant_rules_server.state.fillings import LEFT_TO_UNITS, TARGET_NAMES
+from covenant_rules_server.state.targets import RESULT, RULE_CHOICES, RULE_LABELS
+
+OF_THE_BONUS = ("per", "counted", "steps_of")
+
+
+def rule_fields(rule: Mapping[str, str] | None) -> dict[str, forms.Field]:
+    """Return the fields that only a slot has, filled in from its *rule*."""
+    stated = {"below": "nothing", "counted": "points", "steps_of": "part", **(rule or {})}
+    misses = dict(RULE_CHOICES["below"])
+    if rule is None:
+        stated["below"] = ""
+        misses = {"": _("Chưa quy định"), **misses}
+    if "each" not in stated:
+        stated["counted"] = "relative"  # the one way that means the same for money and for cases
+    fields: dict[str, forms.Field] = {
+        "below": keeping_choice(RULE_LABELS["below"], misses, stated["below"]),
+        "per": ValueField(AMOUNT, label=RULE_LABELS["per"], initial=fixed_number(stated.get("per", "1"))),
+    }
+    for name in ("counted", "steps_of"):
+        fields[name] = keeping_choice(RULE_LABELS[name], RULE_CHOICES[name], stated[name])
+    for field in fields.values():
+        field.required = False  # a page of an earlier version sends none of them
+        field.widget.attrs["class"] = "of-slot"
+    return fields
+
+
+def fixed_number(setting: str | None) -> str | None:
+    """Return a setting for its field, which stays empty where each unit gives its own."""
+    return None if setting == LEFT_TO_UNITS else setting
+
+
+def write_rule(node: dict[str, Any], typed: Mapping[str, Any], changed: Container[str]) -> None:
+    """Write the *changed* fields into a slot."""
+    slot = node["registered"]
+    rule = dict(slot.get("with") or {})
+    had_bonus = "each" in rule
+    for name in ("below", "each"):
+        if name in changed:
+            put(rule, name, typed[name])
+    if "each" in rule:
+        for name in OF_THE_BONUS:
+            if name in changed or not had_bonus:
+                put(rule, name, typed[name])
+    else:
+        for name in (*OF_THE_BONUS, "most"):
+            rule.pop(name, None)
+    if rule or "with" in slot:
+        slot["with"] = rule
+    limits = node.get("limits") or {}
+    put(limits, "bonus", typed["at_most"])
+    put(node, "limits", limits)
+    if "each" in rule and "bonus" not in limits:
+        slot.pop("bounded", None)
+
+
+def under_rule(filling: dict[str, Any], rule: Mapping[str, str]) -> dict[str, Any]:
+    """Return a written filling without the scoring that the slot's *rule* now decides."""
+    if "use" in filling or "indicator" in filling:
+        given = filling.get("with") or {}
+        kept = {name: given[name] for name in given if name in TARGET_NAMES or rule.get(name) == LEFT_TO_UNITS}
+        return {**filling, "with": kept}
+    match filling.get("lines"):
+        case [{"from": {"actual": str(measure)}, "with": {"target": target} as settings}, *_bonus]:
+            if measure.startswith(RESULT):
+                indicator = {"figure": measure, "better": settings.get("better", "higher")}
+                return {"title": filling.get("title"), "indicator": indicator, "with": {"target": target}}
+    return filling  # the library says why it does not fit
