@@ -200,8 +200,13 @@ _EVIDENCE: Schema = {"type": "object", "additionalProperties": _ref("source")}
 EXTRA: Mapping[type, Schema] = {
     shapes.Criterion: {
         "oneOf": [
-            *one_of("rule", "registered", "graded", "like", "criteria", "use")["oneOf"],
-            {"required": ["lines"], "not": {"required": ["use"]}},
+            *one_of("rule", "registered", "graded", "like", "criteria", "use", "indicator")[
+                "oneOf"
+            ],
+            {
+                "required": ["lines"],
+                "not": {"anyOf": [{"required": ["use"]}, {"required": ["indicator"]}]},
+            },
         ],
         "required": ["id", "points"],
         "anyOf": [{"required": ["title"]}, {"required": ["use"]}],

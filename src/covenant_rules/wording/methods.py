@@ -80,6 +80,10 @@ class Method:
         for name, cap in self.criterion.limits:
             yield say(f"caps.{name}_told", self.language, self._points(cap))
 
+    def measured(self, line: Line) -> str:
+        """Return what a line measures; nothing where the title says it."""
+        return self._subject(line)
+
     def gate(self, line: Line) -> str:
         """Return the condition under which a bonus, penalty or veto counts; "" if it has none."""
         if line.only_if is None:

@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
-from covenant_rules.compiled.covenant import Criterion
+from covenant_rules.account.phrases import upper_first
+from covenant_rules.compiled.bloc import Targets
+from covenant_rules.compiled.covenant import Covenant, Criterion
+from covenant_rules.compiled.titles import printed_number
 from covenant_rules.model.terms import REGISTERED
 from covenant_rules.rules.indicators import CHOICES, EACH, TARGET, with_usual
-from covenant_rules.text.language import Language, say
+from covenant_rules.text.language import Language, number_text, say
+from covenant_rules.wording.methods import Method
 
 
 def slot_rule_texts(criterion: Criterion, language: Language) -> list[str]:
@@ -31,3 +35,28 @@ def slot_rule_texts(criterion: Criterion, language: Language) -> list[str]:
     if "most" in rule:
         texts.append(say("slots.most", language, setting("most")))
     return texts
+
+
+def indicator_text(
+    criterion: Criterion, signed: Covenant, targets: Targets, language: Language
+) -> str:
+    """Return what a unit's filling adds to its slot's rule; nothing where its method must be told in full."""
+    rule = criterion.slot.with_ if criterion.slot else None
+    if rule is None or not criterion.items:
+        return ""
+    own = [name for name, text in rule.items() if text == REGISTERED and name != TARGET]
+    lines = list(criterion.lines)
+    has_further_lines = len(lines) > (2 if EACH in rule else 1)
+    if has_further_lines or not set(own) <= {EACH, "per"}:
+        return ""
+    award = lines[0]
+    bonus = lines[-1]
+    measured = Method(criterion, signed, language, targets).measured(award)
+    direction = say(f"choices.slot.better.{award.bound['better']}", language)
+    texts = [upper_first("; ".join(filter(None, (measured, direction)))) + "."]
+    for name in own:
+        value = targets.get((bonus.id, name), bonus.settings.get(name))
+        number = "………" if value is None else number_text(value, language)
+        texts.append(f"{say(f'worksheets.slot.{name}', language)} {number}.")
+    texts.append(say("slots.as_stated", language, printed_number(criterion.id)))
+    return " ".join(texts)

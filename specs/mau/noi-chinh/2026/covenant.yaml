@@ -53,22 +53,22 @@ contents:
         title: {vi: Chỉ tiêu thứ nhất, en: First target}
         points: 175
         limits: {bonus: 10}
-        registered: {unfilled: pending, bounded: true}
+        registered: {unfilled: pending, bounded: true, with: {below: proportion, each: 1, per: registered}}
       - id: "1.2"
         title: {vi: Chỉ tiêu thứ hai, en: Second target}
         points: 175
         limits: {bonus: 10}
-        registered: {unfilled: pending, bounded: true}
+        registered: {unfilled: pending, bounded: true, with: {below: proportion, each: 1, per: registered}}
       - id: "1.3"
         title: {vi: Chỉ tiêu thứ ba, en: Third target}
         points: 175
         limits: {bonus: 10}
-        registered: {unfilled: pending, bounded: true}
+        registered: {unfilled: pending, bounded: true, with: {below: proportion, each: 1, per: registered}}
       - id: "1.4"
         title: {vi: Chỉ tiêu thứ tư, en: Fourth target}
         points: 175
         limits: {bonus: 10}
-        registered: {unfilled: pending, bounded: true}
+        registered: {unfilled: pending, bounded: true, with: {below: proportion, each: 1, per: registered}}
 
   - id: "2"
     title: {vi: "Xây dựng Đảng, chính quyền, đoàn thể", en: "Building the Party, the authority and the mass organisations"}

@@ -107,7 +107,9 @@ class _Printer:
         criterion = self.criterion
         limits = criterion.get("limits") or {}
         lines = written_lines(criterion)
-        if not lines or any(criterion.get(key) for key in ("like", "use", "registered")):
+        if not lines or any(
+            criterion.get(key) for key in ("like", "use", "registered", "indicator")
+        ):
             raise NoSentenceError
         if criterion.get("combine") not in (None, "sum") or limits.keys() - set(LIMITS):
             raise NoSentenceError

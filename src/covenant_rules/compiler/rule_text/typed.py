@@ -46,6 +46,7 @@ SCORING_KEYS = (
     "graded",
     "like",
     "registered",
+    "indicator",
 )
 _REFUSED_NOTES = ("requirement", "gap", "exempt")  # who types a rule can say these better
 _BASE = {"award": "core.full"}
@@ -198,6 +199,14 @@ def _new_lines(writer: Writer, *, has_award: bool, is_reading: bool) -> list[Doc
     if has_award:
         lines = [line for line in lines if line.clauses or (is_reading and line.body != _BASE)]
     return [_as_text(line.body) for line in lines]
+
+
+def remove_rule(covenant: Document, criterion: Document) -> None:
+    """Take its rule from a criterion, and from *covenant* the measures that only this rule read."""
+    removed = {key: criterion.get(key) for key in SCORING_KEYS}
+    _remove_scoring(criterion, keeps_combine=False)
+    covenant.setdefault("measures", {})
+    _drop_unused(covenant, set(_strings(removed)))
 
 
 def _remove_scoring(criterion: Document, *, keeps_combine: bool) -> None:

@@ -22,6 +22,7 @@ from covenant_rules.text.names import name_key
 CLOSED = (
     "rounding.mode", "rounding.at", "ranking.method", "ranking.ties", "combine", "when_missing", "unit", "merge",
     "ranked", "not_applicable", "quota.rounding", "quota.order", "quota.ties",
+    "slot.below", "slot.counted", "slot.steps_of", "slot.better",
 )  # fmt: skip
 """The keys of which only the choices may stand in a cell."""
 LISTED = ("when", "ranking.tie_breakers")
@@ -94,13 +95,16 @@ def choices(key: str) -> Mapping[str, Text]:
     >>> choices("ranking.ties")["shared"].vi
     'đồng hạng'
     """
-    if key == "unit":
+    if key in ("unit", "slot.unit"):
         units = (one for one in Unit if one is not Unit.ANY)
         return FrozenDict({str(one): word(f"ledger.unit_{one}") for one in units})
     key = {
         "quota.rounding": "rounding.mode",
         "link.rounding": "rounding.mode",
         "ties": "quota.ties",
+        "slot.each": "slot.target",
+        "slot.per": "slot.target",
+        "slot.most": "slot.target",
     }.get(key, key)
     named = (name.rpartition(".") for name in words("choices"))
     return FrozenDict({one: word(f"choices.{at}.{one}") for at, _, one in named if at == key})

@@ -22,6 +22,7 @@ from covenant_rules.compiled.covenant import MAX_HEADINGS, Effect
 from covenant_rules.compiler.documents.in_memory import written
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
 from covenant_rules.compiler.structuring import IDENTIFIER
+from covenant_rules.files.covenant_xlsx import slots
 from covenant_rules.files.covenant_xlsx.cell_syntax import (
     CLOSED,
     LISTED,
@@ -90,6 +91,8 @@ WORKSHEETS = {  # by the key that only they have
     MERGED: ("units", UNITS),
     SORT: (AWARDS, POLICY),
     KEY: ("head", HEAD),
+    slots.BELOW: ("slot_rules", slots.RULE_COLUMNS),
+    slots.INDICATOR: ("slot_targets", slots.TARGET_COLUMNS),
 }
 TARGET = "target:"  # before the header of such a column, which has no hidden key
 UNKNOWN_TARGET = "W456"
@@ -104,7 +107,7 @@ STRUCTURED = {
 GROUPS = tuple(map(str, Combine))
 LINES = (*map(str, Effect), *GROUPS)
 RULES = ("rule", *map(str, Effect))
-READY = "use:"  # before the name of a ready criterion, in the column of rules
+READY = slots.READY
 IN_GROUP = 3
 KINDS: Sequence[tuple[int, str]] = (
     (0, "content"),
@@ -278,6 +281,8 @@ class _Reader:
     lines: list[dict[str, Any]] = field(factory=list)
     targets: list[tuple[int, str, Box]] = field(factory=list)  # unit, header, cell
     links: list[Entry] = field(factory=list)
+    slot_rules: list[_Row] = field(factory=list)
+    slot_targets: list[_Row] = field(factory=list)
     typed: list[TypedRule] = field(factory=list)
     review: list[ReviewRow] | None = None  # None without that worksheet
     found: list[Diagnostic] = field(factory=Findings)
@@ -341,12 +346,25 @@ class _Reader:
             if "post" in unit:
                 unit["post"] = resolve_post(unit["post"], self.values)
         mark_decided_awards(policy)
+        self._put_slots()
         self._apply_rules()
         self._put_targets()
         self._put_links(id_for, policy)
         if self.found:
             raise SpecError(self.found)
         return {**self.values, AWARDS: policy}
+
+    def _put_slots(self) -> None:
+        """Add the rules of slots and what units registered, once criteria and units are known."""
+        reader = slots.SlotReader(
+            self.values, partial(_value, awards=False), self._put, self.warnings
+        )
+        for read, rows in ((reader.rule, self.slot_rules), (reader.target, self.slot_targets)):
+            for row in rows:
+                try:
+                    read(dict(row))
+                except SpecError as error:
+                    self.found += error.diagnostics
 
     def _apply_rules(self) -> None:
         """Apply the rules that were typed on either worksheet."""
@@ -401,9 +419,9 @@ class _Reader:
 
     def read(self, grid: Grid) -> Iterator[str]:
         """Read a worksheet; yield the key that tells what it holds, nothing for one that is no part of the sheet."""
-        readers = {
+        readers: dict[str, Callable[[Iterator[_Row]], None]] = {
             KIND: self._criteria, UNIT: self._measures, MERGED: self._units, SORT: self._policy, KEY: self._head,
-            ROW_KIND: self._links,
+            ROW_KIND: self._links, slots.BELOW: self.slot_rules.extend, slots.INDICATOR: self.slot_targets.extend,
         }  # fmt: skip
         if (rows := review_rows(grid)) is not None:
             self.review = [*(self.review or ()), *rows]

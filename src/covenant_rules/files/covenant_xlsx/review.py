@@ -151,7 +151,7 @@ class Reviewer:
         """Apply all rows."""
         criteria = {
             str(criterion.get("id")): (path, criterion)
-            for path, criterion in _criteria(self.covenant.get("contents"), ("contents",))
+            for path, criterion in criteria_with_paths(self.covenant.get("contents"), ("contents",))
         }
         # A criterion that only got another id is still the one that its row shows.
         named = {row.key.get("id") for row in rows}
@@ -348,9 +348,10 @@ def _both(text: Text) -> dict[str, str]:
     return {"vi": text.vi, "en": text.en}
 
 
-def _criteria(nodes: object, path: PathKey) -> Iterator[tuple[PathKey, Body]]:
+def criteria_with_paths(nodes: object, path: PathKey) -> Iterator[tuple[PathKey, Body]]:
+    """Yield each scored criterion under *nodes* with its path."""
     for position, node in enumerate(nodes if isinstance(nodes, list) else ()):
         if isinstance(node, dict) and "criteria" in node:
-            yield from _criteria(node["criteria"], (*path, position, "criteria"))
+            yield from criteria_with_paths(node["criteria"], (*path, position, "criteria"))
         elif isinstance(node, dict):
             yield (*path, position), node

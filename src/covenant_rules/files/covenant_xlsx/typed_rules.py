@@ -10,7 +10,7 @@ from attrs import frozen
 
 from covenant_rules.compiler.rule_text.typed import replace_rule
 from covenant_rules.files.tabular.grid import Box
-from covenant_rules.text.diagnostics import Diagnostic, SpecError, diagnostic
+from covenant_rules.text.diagnostics import Diagnostic, Span, SpecError, diagnostic
 
 LINES_REPLACED = "W966"
 _ENDS_WITH_ID = re.compile(r"(?:.*\s)?[a-z_]\w*\.[a-z_][\w.]*(?:@\S+)?", re.ASCII | re.DOTALL)
@@ -38,11 +38,8 @@ def apply_typed_rules(
 ) -> Iterator[Diagnostic]:
     """Give each criterion the lines of its typed rule; yield the errors and warnings."""
     for rule in rules:
-        lines = rule.criterion.get("lines") or []
-        is_entered = len(lines) == 1 and any(name in lines[0].values() for name in _ENTERED)
-        if rule.line is None and lines and not is_entered:
-            name = rule.criterion.get("id")
-            yield diagnostic(LINES_REPLACED, rule.box.span, criterion=name, count=len(lines))
+        if rule.line is None:
+            yield from replaced_lines(rule.criterion, rule.box.span)
         try:
             yield from replace_rule(
                 covenant,
@@ -54,3 +51,11 @@ def apply_typed_rules(
             )
         except SpecError as error:
             yield from error.diagnostics
+
+
+def replaced_lines(criterion: dict[str, Any], span: Span) -> Iterator[Diagnostic]:
+    """Warn that the cell at *span* replaces the lines of a criterion, unless they only took entered points."""
+    lines = criterion.get("lines") or []
+    is_entered = len(lines) == 1 and any(name in lines[0].values() for name in _ENTERED)
+    if lines and not is_entered:
+        yield diagnostic(LINES_REPLACED, span, criterion=criterion.get("id"), count=len(lines))

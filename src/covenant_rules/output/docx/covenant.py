@@ -18,6 +18,7 @@ from covenant_rules.output.docx.terms import agreed_terms
 from covenant_rules.output.docx.year import Year
 from covenant_rules.text.language import Text, key_for_count, say
 from covenant_rules.wording.methods import Method, target_texts
+from covenant_rules.wording.slot_rules import indicator_text, slot_rule_texts
 
 # The heading of the paper already says what it is.
 _KIND = re.compile(r"^(giao ước thi đua|emulation covenant( of)?)[ ,:]+", re.IGNORECASE)
@@ -194,6 +195,7 @@ def _criterion_rows(year: Year) -> Iterator[Row]:
                 if _is_registered(criterion)
                 else _method(year, criterion, year.standings.covenant, anybody)
             )
+            method = " ".join(slot_rule_texts(criterion, language)) or method
             if criterion.wording and method:
                 method = f"{say('rule_review.applied', language)}\n{method}"
             parts = [*wording_text(criterion, language), method, _terms(year, criterion)]
@@ -221,11 +223,12 @@ def _target_rows(year: Year, registration: Registration) -> Iterator[Row]:
         method = _method(year, criterion, signed, registration) or say(
             "papers.unfilled", year.language
         )
+        brief = indicator_text(criterion, signed, registration.targets, year.language)
         yield Row(
             [
                 printed_number(criterion.id),
                 criterion.title.in_(year.language),
                 "\n".join(targets) or year.say("see_method"),
-                f"{method}\n{_terms(year, criterion)}".strip(),
+                brief or f"{method}\n{_terms(year, criterion)}".strip(),
             ]
         )

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 from covenant_rules.compiler.policy.structuring import KINDS
 from covenant_rules.files.covenant_xlsx import reader as layout
+from covenant_rules.files.covenant_xlsx import slots
 from covenant_rules.files.covenant_xlsx.cell_syntax import (
     cell_text,
     choices,
@@ -68,6 +69,7 @@ WIDTHS = {
     SORT: 16, "when": 34, "otherwise": 16, "quota.of": 20, "quota.order": 14, "quota.ties": 18, "quota.unused": 16,
     "quota.rounding": 18, RESULT: 30, "link.kind": 22, "link.from": 14, "link.path": 28, "link.name": 26,
     "link.take": 16, "link.of": 28, "not_applicable": 22, "post": 18, "wording": 50, MEMBER_OF: 22,
+    **dict.fromkeys((*slots.RULE_COLUMNS, slots.BETTER, slots.NUMBER), 22), slots.BODY: 34, slots.INDICATOR: 60,
 }  # fmt: skip
 TARGET_WIDTH = 22
 MAX_HEADER_TITLE = 60
@@ -77,7 +79,16 @@ _STYLES = (
     ("band", "band_number"), ("strong", "strong_number"), ("text", "number"), ("aside", "number"),
 )  # fmt: skip
 """The formats of words and of numbers, by how deep a row stands."""
-_IN_WORDS = ("id", "edition", "covenant", "title.vi", "title.en", "wording", *COLUMNS)
+_IN_WORDS = (
+    "id",
+    "edition",
+    "covenant",
+    "title.vi",
+    "title.en",
+    "wording",
+    slots.CRITERION,
+    *COLUMNS,
+)
 
 
 def bloc_workbook(
@@ -103,6 +114,9 @@ def bloc_workbook(
         titles[name] = one["title"].get(language) or next(iter(one["title"].values()))
     targets = {f"target_{number}": column for number, column in enumerate(target_columns(contents))}
     headers = {key: _target_header(column, language) for key, column in targets.items()}
+    slot_rules, slot_targets = slots.take_slot_rows(
+        contents, signed.get("units", ()), dict(measures)
+    )
     rows = []
     for depth, kind, one in _rows(contents):
         used = re.findall(r"[\w.-]+", " ".join(map(cell_text, (one.get("from") or {}).values())))
@@ -137,6 +151,8 @@ def bloc_workbook(
     book.table("measures", layout.MEASURES, [(2, {"id": name, **one}) for name, one in measures])
     links = link_rows(files.get("links.yaml", {}), language)
     book.table(LINKS, COLUMNS, [(2, {"link": row}) for row in links])
+    book.table("slot_rules", slots.RULE_COLUMNS, [(2, row) for row in slot_rules])
+    book.table("slot_targets", slots.TARGET_COLUMNS, [(2, row) for row in slot_targets])
     book.rules()
     if review:
         write_review(book, review, language)
@@ -199,7 +215,9 @@ def _policy(policy: dict[str, Any]) -> Iterator[tuple[str, dict[str, Any]]]:
 
 def _format(key: str) -> str:
     """Return the number format of a column: what is typed as an id or a band stays as it is typed."""
-    return DAY if key in DAYS else "@" if key in ("id", *STRUCTURED, *COLUMNS) else ""
+    return (
+        DAY if key in DAYS else "@" if key in ("id", slots.CRITERION, *STRUCTURED, *COLUMNS) else ""
+    )
 
 
 def _rows(contents: Sequence[dict[str, Any]]) -> Iterator[tuple[int, Text, dict[str, Any]]]:
@@ -358,7 +376,9 @@ class _Book(Book):
             return say("worksheets.nothing", self.language)
         key = key.removeprefix(f"{AWARDS}.")
         found = (
-            self.label(value) if key == "rule" else told(value, key, self.language, awards=awards)
+            self.label(value)
+            if key in ("rule", slots.INDICATOR)
+            else told(value, key, self.language, awards=awards)
         )
         if not isinstance(found, str) or key in STRUCTURED:
             found = cell_text(found, key)
@@ -374,6 +394,9 @@ class _Book(Book):
         source: Any = [one.in_(self.language) for one in said]
         if key == SORT:
             source = [say(f"worksheets.sort_{one}", self.language) for one in RESULTS]
+        if key == slots.INDICATOR and self.ready:
+            first = len(self.registry.rules) + 2
+            source = f"='{say('worksheets.rules', self.language)}'!$A${first}:$A${rules + 1}"
         if key in lists:
             column, count = lists[key]
             source = (

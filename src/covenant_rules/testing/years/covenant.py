@@ -8,7 +8,12 @@ from fractions import Fraction
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.testing.years.drawing import COVENANT_ID, Drawing
-from covenant_rules.testing.years.lines import WEIGHTS, draw_combination, draw_scoring
+from covenant_rules.testing.years.lines import (
+    WEIGHTS,
+    draw_combination,
+    draw_indicator_rule,
+    draw_scoring,
+)
 from covenant_rules.testing.years.sources import COUNT, draw_measure
 from covenant_rules.testing.years.year import TASK_LIST, Document
 
@@ -202,6 +207,8 @@ def _draw_criterion(drawing: Drawing, name: str, around: Sequence[str]) -> Docum
         slot = drawing.optional(2, floors=[{"target": tape.number(0, 5)}])
         if drawing.uses("shorthand", 3):
             slot["bounded"] = True
+        elif "floors" not in slot and drawing.uses("shorthand", 2):
+            slot["with"] = draw_indicator_rule(drawing)
         return criterion | {"registered": {"unfilled": tape.of(drawing.treatments), **slot}}
     if drawing.uses("shorthand", 5):
         step = tape.of((Fraction(1), Fraction(1, 2), Fraction(1, 4)))

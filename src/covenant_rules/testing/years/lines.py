@@ -7,13 +7,13 @@ from fractions import Fraction
 from functools import partial
 from typing import Any
 
-from covenant_rules.formula.quantity import IN_WORDS, Quantity, like
+from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit, like
 from covenant_rules.formula.reading import Parameter, ParameterKind, Shape
 from covenant_rules.formula.table import EVERYTHING, Table
 from covenant_rules.rules.rule import Rule
 from covenant_rules.testing import samples
 from covenant_rules.testing.years.drawing import Drawing
-from covenant_rules.testing.years.sources import draw_evidence
+from covenant_rules.testing.years.sources import draw_evidence, draw_measure
 from covenant_rules.testing.years.year import Document
 
 COMBINATIONS = ("sum", "mean", "best_of")
@@ -67,6 +67,26 @@ def draw_bounded_scoring(drawing: Drawing, name: str) -> Document:
     rule = drawing.registry[drawing.tape.of(BOUNDED_RULES)]
     scoring = {"rule": rule.id, "when_invalid": drawing.tape.of(drawing.treatments)}
     return scoring | _draw_arguments(drawing, rule, name, "award")
+
+
+def draw_indicator_rule(drawing: Drawing) -> Document:
+    """Return the settings by which a slot scores every indicator."""
+    rule: Document = {"below": drawing.tape.of(("nothing", "proportion"))}
+    if drawing.tape.chance(2):
+        rule["each"] = drawing.tape.of(WEIGHTS)
+        rule |= drawing.optional(2, per=[2], counted=["relative"], steps_of=["whole"], most=[3])
+    return rule
+
+
+def draw_indicator(drawing: Drawing) -> Document:
+    """Return a filling that is a unit's own indicator with its target."""
+    tape = drawing.tape
+    figure = draw_measure(drawing, Quantity(tape.of((Unit.COUNT, Unit.PERCENT)), 0, 100))
+    return {
+        "indicator": {"figure": figure.source, "better": tape.of(("higher", "lower"))},
+        "with": {"target": draw_number(drawing, figure.quantity)},
+        "when_invalid": tape.of(drawing.treatments),
+    }
 
 
 def draw_number(drawing: Drawing, quantity: Quantity, least: int = 0) -> str | Fraction:

@@ -9,7 +9,12 @@ from attrs import evolve
 
 from covenant_rules.testing.years.covenant import nodes_of
 from covenant_rules.testing.years.drawing import COVENANT_ID, DIVIDED_UNIT, REASON, Drawing
-from covenant_rules.testing.years.lines import draw_bounded_scoring, draw_number, draw_scoring
+from covenant_rules.testing.years.lines import (
+    draw_bounded_scoring,
+    draw_indicator,
+    draw_number,
+    draw_scoring,
+)
 from covenant_rules.testing.years.year import Document
 
 PARTS_OF_THE_YEAR = ({"from": "2026-08-01"}, {"to": "2026-05-31"})
@@ -61,12 +66,14 @@ def _draw_unit(drawing: Drawing, name: str, slots: Sequence[Document]) -> Docume
 
     # The lines of a slot are this unit's alone, and so are their targets.
     drawing = evolve(drawing, targets=dict(drawing.targets), penalties=[])
-    takes_any_filling = not any("bounded" in slot["registered"] for slot in slots)
+    takes_any_filling = not any({"bounded", "with"} & slot["registered"].keys() for slot in slots)
     if slots and takes_any_filling and tape.chance(4):
         filled = _take_profile(drawing, unit, len(slots))
         slots = slots[filled:]
     for slot in slots:
-        if "bounded" in slot["registered"]:
+        if "with" in slot["registered"]:
+            filling = draw_indicator(drawing)
+        elif "bounded" in slot["registered"]:
             filling = draw_bounded_scoring(drawing, slot["id"])
         else:
             filling = draw_scoring(drawing, slot["id"], slot["points"], dated=False)

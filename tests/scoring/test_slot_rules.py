@@ -1,0 +1,158 @@
+"""A slot states one rule, and units register only indicators and targets."""
+
+from fractions import Fraction
+
+import openpyxl
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+import covenant_rules as cr
+from covenant_rules.output.xlsx.covenant import bloc_workbook
+from covenant_rules.rules.registry import Registry
+
+RULE = {"below": "proportion", "each": 1, "counted": "relative"}
+POLICE = {"use": "police.clearance", "with": {"target": 75}}
+OWN = {"indicator": {"figure": "rate", "better": "higher"}, "with": {"target": 75}}
+RATE = {"title": "Rate", "unit": "percent", "low": 0, "high": 100}
+
+
+def covenant(count=1, **keys):
+    criteria = [
+        {"id": f"1.{n + 1}", "title": "Target", "points": "100", **keys} for n in range(count)
+    ]
+    return {
+        "covenant": "k",
+        "edition": "2026",
+        "title": "K",
+        "rounding": {"decimals": "2", "mode": "half_up", "at": "total"},
+        "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
+        "when_missing": "pending",
+        "contents": [
+            {"id": "1", "title": "Tasks", "points": str(100 * count), "criteria": criteria}
+        ],
+    }
+
+
+def load(rule, *fillings, reports=(), count=1, **of_unit):
+    slot = {"unfilled": "pending"}
+    if rule is not None:
+        slot["with"] = rule
+    units = [
+        {"unit": f"u{n}", "title": f"U{n}", "slots": {f"1.{count}": filling}, **of_unit}
+        for n, filling in enumerate(fillings)
+    ]
+    signed = {"covenant": "k", "units": units, "measures": {"rate": RATE}}
+    sheet = covenant(count, registered=slot, wording="Theo chỉ tiêu")
+    return cr.load(sheet, registrations=signed, reports=list(reports))
+
+
+@given(
+    target=st.integers(1, 100),
+    result=st.integers(0, 100),
+    rule=st.fixed_dictionaries(
+        {"each": st.integers(1, 3)},
+        optional={
+            "below": st.just("proportion"),
+            "counted": st.just("relative"),
+            "per": st.integers(1, 5),
+        },
+    ),
+)
+def test_the_same_target_and_result_earn_the_same_in_every_body(target, result, rule):
+    bodies = (POLICE, {"use": "courts.civil_settlement"}, OWN)
+    reports = [
+        {"unit": "u0", "police.solved_cases": result, "police.offences": 100},
+        {"unit": "u1", "courts.civil_settled": result, "courts.civil_accepted": 100},
+        {"unit": "u2", "rate": result},
+    ]
+    bloc = load(rule, *(body | {"with": {"target": target}} for body in bodies), reports=reports)
+    share = Fraction(100 * result, target)
+    if result < target:
+        expected = share if "below" in rule else 0
+    else:
+        excess = share - 100 if "counted" in rule else result - target
+        expected = 100 + excess * Fraction(rule["each"], rule.get("per", 1))
+    assert [one.card.score("1.1").points.exact for one in cr.score(bloc)] == [expected] * 3
+
+
+@pytest.mark.parametrize(
+    ("rule", "filling", "code"),
+    [
+        ({"belov": "nothing"}, POLICE, "E275"),
+        ({"per": 2}, POLICE, "E276"),
+        ({"below": "registered"}, POLICE, "E276"),
+        (RULE, {"indicator": OWN["indicator"]}, "E276"),
+        ({"each": 1, "per": 0}, POLICE, "E277"),
+        ({"against": "best"}, POLICE, "E382"),
+        ({}, POLICE | {"with": {"target": 75, "each": 5}}, "E412"),
+        (RULE, {"use": "police.safe_commune"}, "E413"),
+        (RULE, {"rule": "core.percentage", "from": {"share": "rate"}}, "E413"),
+        (RULE, OWN | {"indicator": {"figure": "rat", "better": "higher"}}, "E230"),
+    ],
+)
+def test_what_breaks_the_rule_is_refused_once(rule, filling, code):
+    with pytest.raises(cr.CovenantError) as caught:
+        load(rule, filling)
+    assert [one.code for one in caught.value.diagnostics if one.code[0] == "E"] == [code]
+
+
+@pytest.mark.parametrize(
+    ("settings", "warns"), [({"target": 9}, False), ({"target": 75, "each": 5}, True)]
+)
+def test_a_slot_without_a_rule_warns_of_unequal_scoring(settings, warns):
+    bloc = load(None, OWN, OWN | {"with": settings})
+    assert ("W414" in [warning.code for warning in bloc.warnings]) == warns
+
+
+def test_an_own_target_is_registered_once_for_both_lines():
+    filling = OWN | {"with": {"target": "registered"}}
+    bloc = load(
+        RULE, filling, reports=[{"unit": "u0", "rate": 84}], targets={"1.1": {"target": 80}}
+    )
+    assert cr.score(bloc)["u0"].total == 105
+
+
+def test_a_profile_takes_the_rule_also_in_a_record():
+    reports = [{"unit": "u0", "courts.civil_settled": 76, "courts.civil_accepted": 100}]
+    targets = {"1.2": {"target": 80}}
+    bloc = load(RULE, OWN, count=5, reports=reports, profile="court_by_kind", targets=targets)
+    standings = cr.verify(cr.record(bloc)).standings
+    assert standings["u0"].card.score("1.2").points.exact == 95
+
+
+def with_rows(folder, *targets):
+    units = [{"unit": "a", "title": "Công an"}, {"unit": "b", "title": "Thanh tra"}]
+    parts = {"covenant.yaml": covenant(graded="1"), "registrations.yaml": {"units": units}}
+    path = folder / "covenant.xlsx"
+    path.write_bytes(bloc_workbook(parts, Registry.discover(), "vi"))
+    book = openpyxl.load_workbook(path)
+    book["Cách chấm chỉ tiêu"].append(["1.1", "tính theo tỷ lệ", 1, 1, "phần trăm của chỉ tiêu"])
+    for row in targets:
+        book["Chỉ tiêu đăng ký"].append(row)
+    book.save(path)
+    return folder
+
+
+MONEY = ["Thanh tra", "1.1", "Thu hồi", "đồng", "càng cao càng tốt", 4_000_000_000]
+
+
+def test_rows_of_the_workbook_make_and_fill_a_slot(tmp_path):
+    with_rows(tmp_path, ["Công an", "1.1", "use: police.clearance", None, None, 75], MONEY)
+    figures = "unit,measure,value\na,police.solved_cases,78\na,police.offences,100\nb,thu-hoi,4036000000\n"
+    (tmp_path / "reports.csv").write_text(figures, encoding="utf-8")
+    assert [one.total for one in cr.score(cr.load(tmp_path))] == [104, Fraction("100.9")]
+
+
+@pytest.mark.parametrize(
+    ("row", "code"),
+    [
+        (["Công an", "1.1", "Tuần tra", "số", None, 5], "E415"),
+        (["Công an", "1.1", "Thu hồi", "%", "càng cao càng tốt", 5], "E416"),
+        (["Công an", "1.1", "use: police.clearance", None, "càng thấp càng tốt", 5], "E417"),
+        (MONEY, "E113"),
+    ],
+)
+def test_a_row_that_cannot_be_taken_is_named(tmp_path, row, code):
+    with pytest.raises(cr.CovenantError, match=code):
+        cr.load(with_rows(tmp_path, MONEY, row))
