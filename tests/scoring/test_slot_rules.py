@@ -121,6 +121,12 @@ def test_a_profile_takes_the_rule_also_in_a_record():
     assert standings["u0"].card.score("1.2").points.exact == 95
 
 
+def test_a_ceiling_of_none_is_met_without_a_relative_bonus():
+    none = {"indicator": {"figure": "rate", "better": "lower"}, "with": {"target": 0}}
+    bloc = load(RULE, none, none, reports=[{"unit": "u0", "rate": 0}, {"unit": "u1", "rate": 1}])
+    assert [one.total for one in cr.score(bloc)] == [100, 0]
+
+
 def with_rows(folder, *targets):
     units = [{"unit": "a", "title": "Công an"}, {"unit": "b", "title": "Thanh tra"}]
     parts = {"covenant.yaml": covenant(graded="1"), "registrations.yaml": {"units": units}}

@@ -46,14 +46,16 @@ def indicator_text(
         return ""
     own = [name for name, text in rule.items() if text == REGISTERED and name != TARGET]
     lines = list(criterion.lines)
-    has_further_lines = len(lines) > (2 if EACH in rule else 1)
-    if has_further_lines or not set(own) <= {EACH, "per"}:
+    has_other_lines = len(lines) != (2 if EACH in rule else 1)
+    if has_other_lines or not set(own) <= {EACH, "per"}:
         return ""
     award = lines[0]
     bonus = lines[-1]
     measured = Method(criterion, signed, language, targets).measured(award)
     direction = say(f"choices.slot.better.{award.bound['better']}", language)
     texts = [upper_first("; ".join(filter(None, (measured, direction)))) + "."]
+    if award.sources != bonus.sources:
+        texts.append(say("slots.no_work", language))
     for name in own:
         value = targets.get((bonus.id, name), bonus.settings.get(name))
         number = "………" if value is None else number_text(value, language)

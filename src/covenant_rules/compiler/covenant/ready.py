@@ -16,7 +16,15 @@ from covenant_rules.model import covenant as shapes
 from covenant_rules.model.plain_converters import to_plain
 from covenant_rules.model.terms import Combine
 from covenant_rules.model.values import Plain, Scalar, python_values
-from covenant_rules.rules.indicators import AGAINST, CHOICES, EACH, LEADER, OF_THE_BONUS, SETTINGS
+from covenant_rules.rules.indicators import (
+    AGAINST,
+    CHOICES,
+    EACH,
+    LEADER,
+    OF_THE_BONUS,
+    SETTINGS,
+    TARGET,
+)
 from covenant_rules.rules.ready import (
     PLACEHOLDER,
     Citation,
@@ -200,7 +208,8 @@ def _way_of_slot(
     problems: Problems,
 ) -> tuple[Ready, dict[str, _Setting]] | None:
     """Return *ready* with the lines that a slot's *rule* makes of its indicator, and their settings."""
-    if indicator_of(ready) is None:
+    indicator = indicator_of(ready)
+    if indicator is None:
         problems.add(
             slot_rules.NO_INDICATOR, (*path, "use"), slot=path[-1], rule=slot_rules.rule_text(rule)
         )
@@ -215,7 +224,12 @@ def _way_of_slot(
     if len(problems.found) > before:
         return None
     without_own_bonus = evolve(ready, optional=FrozenDict())
-    return scored_by(without_own_bonus, words), given
+    scored = scored_by(without_own_bonus, words)
+    target = words.get(TARGET, str(scored.defaults.get(TARGET)))
+    if target == "0" and indicator.better == "lower" and words.get("counted") == "relative":
+        # "None at all" can be met, but not bettered by any per cent.
+        scored = evolve(scored, optional=FrozenDict())
+    return scored, given
 
 
 def _by_shared_names(

@@ -13,8 +13,7 @@ from covenant_rules.text.language import normalise
 
 _RULE_KEYS = (
     "points", "rule", "with", "from", "round_to", "lines", "combine", "graded", "like", "use", "registered",
-    "indicator",
-    "limits", "not_applicable",
+    "indicator", "limits", "not_applicable",
 )  # fmt: skip
 _NAMING_KEYS = ("id", "title", "source", "note")
 _NUMBER = re.compile(r"(?<![\w.])\d{1,20}(?:\.\d{1,20})?(?![\w.])")

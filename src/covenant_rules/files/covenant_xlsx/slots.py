@@ -35,6 +35,7 @@ TARGET_COLUMNS = (BODY, CRITERION, INDICATOR, UNIT, BETTER, NUMBER, "with")
 # Every measure has a range; the worksheet of measures can give another.
 HIGHEST = {"money": 10**15, "percent": 1000}
 USUAL_HIGHEST = 10**9
+WHOLE_UNITS = ("count", "money")
 
 Body = dict[str, Any]
 Cells = Mapping[str, Box]
@@ -102,6 +103,8 @@ class SlotReader:
                 name += "-2"
             high = str(HIGHEST.get(unit, USUAL_HIGHEST))
             measure = {"title": title.text, "unit": unit, "low": "0", "high": high}
+            if unit not in WHOLE_UNITS:
+                measure["decimals"] = "2"
             self.put(measures, ("measures",), (name,), measure, title.span)
         if measures[name].get("unit", unit) != unit:
             raise SpecError(diagnostic(OTHER_UNIT, unit_cell.span, title=title.text))

@@ -54,7 +54,7 @@ def write_covenant(year: Year) -> bytes:
             own = table(
                 [number, title, target, how],
                 rows,
-                [number_width(rows), 42, 20, 0],
+                [number_width(rows), 42, _target_width(rows), 0],
                 "clcl",
                 together=False,
             )
@@ -92,6 +92,12 @@ def _title_width(rows: list[Row]) -> int:
     titles = sum(len(row.cells[1]) for row in rows)
     methods = sum(len(row.cells[3]) for row in rows)
     return min(max(130 * titles // (titles + methods + 1), 48), 80)
+
+
+def _target_width(rows: list[Row]) -> int:
+    """Return a width in which a sum of money stays on one line."""
+    longest = max(len(part) for row in rows for part in row.cells[2].split())
+    return min(max(2 * longest + 4, 20), 46)
 
 
 def _sources(year: Year, criterion: Criterion) -> str:
