@@ -107,3 +107,9 @@ def test_the_campaign_names_and_keeps_a_failing_year(monkeypatch, capsys, tmp_pa
     assert campaign.main(["5", "7", "--only", "2", "--keep", str(tmp_path)]) == 1
     assert "invariant 2: open total" in capsys.readouterr().out
     assert list(tmp_path.glob("*-2/covenant.yaml"))
+
+
+@pytest.mark.parametrize("route", invariants.ROUTES)
+def test_a_slot_with_a_rule_goes_by_every_route(route, tmp_path):
+    year = next(year for year in map(year_of, range(1000)) if "'indicator'" in str(year.registrations))
+    invariants.ROUTES[route](Run(year), tmp_path)
