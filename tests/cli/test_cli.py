@@ -459,7 +459,7 @@ def test_one_rule_is_told(capsys):
     assert told == [
         "  from: count (any)",
         "  with: each (points, 0..…)",
-        "  = smallest(greatest(points − each × count; 0); points)",
+        "  points = a. Here a is the least of b and the standard; b is the greatest of the standard − each × count and 0",
         "  Take the same from the standard for every case or day, down to nothing (R18).",
         "  in covenant.xlsx: each = each time",
     ]

@@ -207,13 +207,14 @@ def test_forms_and_the_covenant_to_sign_carry_the_cautions(book):
         if row.cells[1:]
     }
     rows = [row for page in cr.questions(bloc, "a") for row in page.rows]
-    asked = {row.title: row.how for row in rows if row.kind == "criterion" and row.how}
+    asked = {row.title: row.how for row in rows if row.kind == "criterion"}
 
     for texts in (signed, asked):
         assert "lời quy định khác cách tính" in texts[LATE[0]]
         assert "Lưu ý" not in texts[BANDS[0]]
         assert "chưa được xác nhận" in texts[RANGES[0]]
-    assert "dưới 95%: 0 điểm\nCách tính áp dụng:\n" in signed[BANDS[0]]
+    assert signed[BANDS[0]].count("dưới 95%: 0 điểm") == 1
+    assert "\nCách tính áp dụng:\n" in signed[LATE[0]]
 
 
 def test_ten_ordinary_criteria_fit_one_landscape_page(tmp_path):

@@ -9,19 +9,24 @@ from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.options import Lang
 from covenant_rules.cli.ready_pages import form_lines, ready_heading, ready_lines
 from covenant_rules.cli.screen import CLEAN, fitted, language_of, show, write
+from covenant_rules.compiled.covenant import Effect
 from covenant_rules.files.covenant_xlsx.cell_syntax import choices
-from covenant_rules.formula.quantity import Quantity
+from covenant_rules.formula.quantity import ANY, Quantity
 from covenant_rules.formula.reading import Parameter
+from covenant_rules.formula.tree import Apply, Node, Op, Symbol, rewrite, symbols
 from covenant_rules.formula.words import describe
 from covenant_rules.rules.loading import PluginStatus
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import Registry
-from covenant_rules.rules.rule import Rule
+from covenant_rules.rules.rule import POINTS_SETTING, Rule
 from covenant_rules.rules.sector import LoadedSector
 from covenant_rules.rules.standing import is_dated, last_day
 from covenant_rules.text.diagnostics import UnknownRuleError, diagnostic, did_you_mean
 from covenant_rules.text.language import Language, Text, say
 from covenant_rules.text.searching import has_words
+from covenant_rules.wording.branches import clause_of_rule, plain
+from covenant_rules.wording.clause_words import ClauseWords
+from covenant_rules.wording.line_clauses import LineClause
 
 __all__ = ["ready_lines", "rule_lines", "rules_command"]
 
@@ -143,10 +148,28 @@ def rule_lines(rule: Rule, language: Language) -> Iterator[str]:
     for parameter in (*rule.evidence, *rule.settings):
         key = "from" if parameter.is_evidence else "with"
         yield f"  {key}: {parameter.name} ({_values(parameter, rule, language)})"
-    for words, formula in rule.reading.formulas.items():  # one for each choice of words
-        chosen = f"{', '.join(words)} " if words else ""
-        yield f"  {chosen}= {describe(formula, language)}"
+    for words in rule.reading.formulas:  # one for each choice of words
+        chosen = f"{', '.join(words)}: " if words else ""
+        yield f"  {chosen}{_in_clauses(rule, words, language)}"
     yield from (f"  {line}".rstrip() for line in rule.doc.splitlines())
+
+
+def _in_clauses(rule: Rule, chosen: tuple[str, ...], language: Language) -> str:
+    """Return a rule as papers word it, with the names of its parameters for figures and numbers."""
+
+    def named_table(node: Node) -> Node:
+        if isinstance(node, Apply) and node.op is Op.TABLE and isinstance(node.data, str):
+            return Symbol(f"‹{describe(node, language)}›", ANY)  # only a covenant gives its rows
+        return node
+
+    formula = plain(rewrite(rule.reading.formulas[chosen], named_table))
+    clause = LineClause(clause_of_rule(formula), {}, None, is_stated=True)
+    titles = {POINTS_SETTING: say("clauses.the_standard", language)}
+    names = {symbol: titles.get(symbol.name, symbol.name) for symbol in symbols(formula)}
+    words = ClauseWords(
+        clause, names, Effect.AWARD, language, rule.reading.result, has_short_names=True
+    )
+    return words.with_letters(words.text())
 
 
 def _workbook_names(rule: Rule, language: Language) -> Iterator[str]:

@@ -270,7 +270,7 @@ class Criterion(AddedFields):
 
     *wording* is its rule in the words of the office, whether its lines compute that or not. *ready* is the sector's
     criterion that it was made from. *caution* is printed beside the wording: the words differ from the lines, or
-    nobody has confirmed them.
+    nobody has confirmed them. Where an imported wording *is_read_whole*, papers and forms print the lines alone.
     """
 
     id: str
@@ -289,6 +289,7 @@ class Criterion(AddedFields):
     wording: str | None = field(default=None, repr=False, kw_only=True)
     ready: Ready | None = field(default=None, repr=False, kw_only=True)
     caution: Text | None = field(default=None, eq=False, repr=False, kw_only=True)
+    is_read_whole: bool = field(default=False, eq=False, repr=False, kw_only=True)
 
     __repr__ = brief_repr
 

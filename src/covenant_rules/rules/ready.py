@@ -95,6 +95,15 @@ class Citation(AddedFields):
         return Text.same("{} ({})").filled(str(self), Text.joined("; ", remarks))
 
     @property
+    def is_law(self) -> bool:
+        """Whether papers may cite it as the authority for a rule, which a press report is not.
+
+        >>> Citation("Báo Thái Nguyên", read="press").is_law
+        False
+        """
+        return self.read != "press"
+
+    @property
     def dated(self) -> Text:
         """The instrument with its first day, where that is known."""
         if self.since is None:
@@ -201,7 +210,7 @@ class Ready(AddedFields):
     def _who_decides(self) -> Text:
         if self.points is not None:
             return word("ready.fixes_points")
-        if self.source.read == "press":
+        if not self.source.is_law:
             return word("ready.fixes_nothing")
         return word("ready.fixes_no_points").filled(self.source.fixes or word("ready.indicator"))
 

@@ -57,6 +57,7 @@ class ClauseWords:
     Attributes:
         names: what each symbol is called.
         gives: the values that the rule computes, where these are no points.
+        has_short_names: whether a letter would be no shorter than a name.
     """
 
     rule: LineClause
@@ -64,6 +65,7 @@ class ClauseWords:
     effect: Effect
     language: Language
     gives: Quantity | None = None
+    has_short_names: bool = False
     _letters: dict[Node | Condition, str] = field(factory=dict, init=False)
     _repeated: set[Node] = field(factory=set, init=False)
     _in_formulas: set[Node] = field(factory=set, init=False)
@@ -223,7 +225,7 @@ class ClauseWords:
                     mentions.update(symbols(comparison.other))
         if self.rule.subject is not None:
             del mentions[self.rule.subject]
-        if max(mentions.values(), default=0) > MOST_MENTIONS:
+        if max(mentions.values(), default=0) > MOST_MENTIONS and not self.has_short_names:
             self._repeated.update(mentions)
 
     def _condition(self, condition: Condition, subject: Node | None) -> str:
@@ -276,7 +278,9 @@ class ClauseWords:
             is_subject = part == self.rule.subject
             if is_subject and part.quantity.unit is Unit.PERCENT and not self.rule.is_stated:
                 return self._say("percentage")
-            if self._remark_is_needed(part) or not (is_subject or has_names):
+            if self._remark_is_needed(part) or not (
+                is_subject or has_names or self.has_short_names
+            ):
                 return self._letter(part)
             return self.operand(part)
 

@@ -172,6 +172,21 @@ def limited(clause: Clause, least: Node | None = None, most: Node | None = None)
     return Limit(clause, least, most)
 
 
+def under_cap(clause: Clause, cap: Fraction) -> Clause:
+    """Return *clause* without the amounts and limits that a *cap*, which is printed elsewhere, forbids."""
+    match clause:
+        case Amount(Constant(points)) if points > cap:
+            return Amount(Constant(cap))
+        case Limit(inner, None, Constant(most)) if most > cap:
+            return under_cap(inner, cap)
+        case Limit(inner):
+            return evolve(clause, clause=under_cap(inner, cap))
+        case Cases(cases):
+            held = (evolve(case, clause=under_cap(case.clause, cap)) for case in cases)
+            return evolve(clause, cases=tuple(held))
+    return clause
+
+
 def _is_never_below(value: Node, limit: Node) -> bool:
     low = range_of(Apply(Op.SUBTRACT, (value, limit))).low
     return low is not None and low >= 0

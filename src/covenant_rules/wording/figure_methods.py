@@ -18,16 +18,11 @@ from covenant_rules.wording.line_clauses import NO_TARGETS, LineClause, Targets,
 
 
 def words_for(
-    line: Line,
-    rule: LineClause,
-    covenant: Covenant,
-    language: Language,
-    gives: Quantity | None = None,
+    line: Line, rule: LineClause, names: FigureNames, gives: Quantity | None = None
 ) -> ClauseWords:
-    """Return the printer for the clauses of *line*, which knows what *covenant* calls their figures."""
-    names = FigureNames(covenant, language)
+    """Return the printer for the clauses of *line*, with the *names* of their figures."""
     by_symbol = {symbol: names.name(source) for symbol, source in rule.figures.items()}
-    return ClauseWords(rule, by_symbol, line.effect, language, gives)
+    return ClauseWords(rule, by_symbol, line.effect, names.language, gives)
 
 
 def figure_texts(
@@ -44,7 +39,7 @@ def figure_texts(
             yield f"{name}: {terms}"
         else:
             rule = clause_in(covenant, line)
-            words = words_for(line, rule, covenant, language, figure.source.quantity)
+            words = words_for(line, rule, FigureNames(covenant, language), figure.source.quantity)
             text = words.text()
             if rule.subject is not None:
                 name = say("clauses.figure_by", language, name, words.names[rule.subject])

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from fractions import Fraction
 from functools import partial
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from covenant_rules.compiled.covenant import Computed, Covenant, Making, Source
 from covenant_rules.compiled.printed_numbers import MINUS, format_figure, format_number
@@ -27,11 +27,15 @@ _LISTS = {"least": "lowest_of", "greatest": "highest_of"}
 
 @frozen
 class FigureNames:
-    """Names the figures of a covenant; *in_full* adds what decides rare cases, such as 0 of 0."""
+    """Names the figures of a covenant; *in_full* adds what decides rare cases, such as 0 of 0.
+
+    The figure that is *told* already is not named again in the bloc's mean or best of it.
+    """
 
     covenant: Covenant
     language: Language
     in_full: bool = True
+    told: Source | None = None
 
     def title(self, source: Source) -> str:
         """Return the title that the covenant gave to a figure, or "" if it has none."""
@@ -103,10 +107,24 @@ class FigureNames:
         making = computed.source.making if computed and computed.id.startswith(UNNAMED) else None
         if making is not None and making.kind in OF_THE_LEADER:
             return self._say(making.kind)
+        statistic = bloc_name(symbol, self.language)
         if computed is not None and making is not None:
+            if self._is_told_with_cases(computed.source, key[0]):
+                return self._say("bloc_with_cases", statistic)
             name = self.making(computed.source)
-        name = self._say("bloc_in", bloc_name(symbol, self.language), name)
+        if self.told is not None and name == evolve(self, told=None).name(self.told):
+            name = statistic
+        else:
+            name = self._say("bloc_in", statistic, name)
         return self._say(key[0], name) if self.in_full and key[0].startswith("rank") else name
+
+    def _is_told_with_cases(self, share: Source, statistic: str) -> bool:
+        """Say whether *share* is the told one, but that a unit without cases cannot be the best in it."""
+        told = self.told.making if self.told else None
+        if told is None or told.kind != "ratio" or share.making == told:
+            return False
+        worst = {"maximum": share.quantity.low, "minimum": share.quantity.high}.get(statistic)
+        return worst is not None and share.making == evolve(told, numbers=(worst,))
 
     def _ratio(self, making: Making, names: list[str]) -> str:
         text = self._say("ratio", *names)

@@ -20,7 +20,7 @@ from covenant_rules.rules.rule import POINTS_SETTING, bind
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.wording.branches import clause_of_rule, plain
-from covenant_rules.wording.clauses import Cases, Clause, Each, Limit, clauses_in
+from covenant_rules.wording.clauses import Cases, Clause, Each, Limit, clauses_in, points_of
 from covenant_rules.wording.conditions import Compared, InBand, simple_parts
 from covenant_rules.wording.core_clauses import CORE_CLAUSES
 from covenant_rules.wording.shares import with_shares_named
@@ -44,6 +44,27 @@ class LineClause:
     figures: Mapping[Symbol, Source]
     subject: Symbol | None
     is_stated: bool
+
+    @property
+    def subject_source(self) -> Source | None:
+        """What the subject stands for."""
+        return None if self.subject is None else self.figures[self.subject]
+
+    @property
+    def needs_cases(self) -> bool:
+        """Whether the subject is a share that surely gives no points where its whole is zero."""
+        making = self.subject_source.making if self.subject_source else None
+        if self.subject is None or making is None or making.kind != "ratio" or not making.numbers:
+            return False
+        known: dict[Node, Fraction] = {self.subject: making.numbers[0]}
+        *_, steps = clauses_in(self.clause)
+        if isinstance(steps, Each) and isinstance(steps.start, Symbol):
+            # Steps from an open mark give most where that mark is easiest.
+            marks = steps.start.quantity
+            easiest = marks.high if steps.is_downwards else marks.low
+            if easiest is not None:
+                known.setdefault(steps.start, easiest)
+        return len(known) == len(self.figures) and not points_of(self.clause, known)
 
     @cached_property
     def nodes(self) -> Mapping[Symbol, Node]:

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
 
-from attrs import frozen
+from attrs import evolve, frozen
 
-from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Item, Line
+from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Item, Line, lines_of
 from covenant_rules.compiled.printed_numbers import format_band, format_figure, format_number
 from covenant_rules.compiled.titles import bare_title, line_title
 from covenant_rules.formula.quantity import POINTS, Quantity, Unit
@@ -17,7 +17,7 @@ from covenant_rules.formula.tree import Constant
 from covenant_rules.model.terms import ALWAYS, NO_MAXIMUM, Combine
 from covenant_rules.text.language import Language, say
 from covenant_rules.wording.arithmetic import listed
-from covenant_rules.wording.clauses import Amount, Limit, points_of
+from covenant_rules.wording.clauses import Amount, Limit, points_of, under_cap
 from covenant_rules.wording.figure_methods import figure_texts, open_settings, terms_text, words_for
 from covenant_rules.wording.figure_names import FigureNames
 from covenant_rules.wording.indicators import TARGET_NAMES
@@ -35,12 +35,16 @@ MARKERS = ("- ", "+ ", "• ")  # of an item, of a part of a group, and of a par
 
 @frozen
 class Method:
-    """Words the rules of one criterion of *covenant*, with the *targets* that a unit registered."""
+    """Words the rules of one criterion of *covenant*, with the *targets* that a unit registered.
+
+    Where the general terms of a paper give the condition of every bonus, *is_gate_told*.
+    """
 
     criterion: Criterion
     covenant: Covenant
     language: Language
     targets: Targets = NO_TARGETS
+    is_gate_told: bool = False
 
     def texts(self, without: Iterable[Line] = ()) -> list[str]:
         """Return a paragraph for each line and group, and for each computed figure; *without* those lines."""
@@ -51,13 +55,11 @@ class Method:
         if len(awards) > 1 and self.criterion.combine is not Combine.SUM:
             paragraphs += self._group(awards, self.criterion.combine, [], depth=1)
             items = [item for item in items if item.effect is not Effect.AWARD]
-        last = None
-        for item in items:
-            if isinstance(item, Line) and isinstance(last, Line) and self._continues(item, last):
-                paragraphs[-1] += self._continued(item, last)
+        for first, *others in self._by_figure(items):
+            if isinstance(first, Line) and others:
+                paragraphs += self._under_figure(first, list(lines_of(others)))
             else:
-                paragraphs += self._item(item, depth=0)
-                last = item
+                paragraphs += self._item(first, depth=0)
         sources = (
             source
             for line in self.criterion.lines
@@ -69,8 +71,8 @@ class Method:
     def listed(self, without: Iterable[Line] = ()) -> str:
         """Return the paragraphs as one text; several are a list."""
         texts = self.texts(without)
-        if len(texts) == 1:
-            return texts[0]
+        if all(text.startswith(MARKERS[1:]) for text in texts[1:]):
+            return "\n".join(texts)
         return "\n".join(
             text if text.startswith(MARKERS[1:]) else MARKERS[0] + text for text in texts
         )
@@ -110,17 +112,32 @@ class Method:
             return line_clause(line, self.targets)
         return clause_in(self.covenant, line)
 
-    def _continues(self, line: Line, first: Line) -> bool:
-        """Return whether *line* is about the same figure as *first*, but for a remark at its end."""
-        subject = self._subject(line, in_full=False)
-        is_same = bool(subject) and subject == self._subject(first, in_full=False)
-        return is_same and self._subject(line).startswith(subject)
+    def _by_figure(self, items: Iterable[Item]) -> list[list[Item]]:
+        """Return *items* in runs, each of which needs the name of its figure once."""
+        runs: list[list[Item]] = []
+        for item in items:
+            if runs and self._continues(item, runs[-1][0]):
+                runs[-1].append(item)
+            else:
+                runs.append([item])
+        return runs
 
-    def _continued(self, line: Line, first: Line) -> str:
-        text = f". {_capital(self.line_text(line))}"
+    def _continues(self, line: Item, first: Item) -> bool:
+        if not (isinstance(line, Line) and isinstance(first, Line) and self._subject(first)):
+            return False
         if self._subject(line) == self._subject(first):
-            return text
-        return text + self._subject(line).removeprefix(self._subject(line, in_full=False))
+            return True
+        is_same_share = self._subject(line, in_full=False) == self._subject(first, in_full=False)
+        return is_same_share and line.effect is Effect.BONUS and self._clause(line).needs_cases
+
+    def _under_figure(self, first: Line, others: Sequence[Line]) -> Iterator[str]:
+        subject = self._subject(first)
+        yield f"{subject}:"
+        for line in (first, *others):
+            text = self.line_text(line, under=first)
+            if self._subject(line) != subject:
+                text = self._say("no_cases_no_bonus", text)
+            yield MARKERS[1] + _capital(text)
 
     def _item(self, item: Item, depth: int, *, is_weighted: bool = False) -> list[str]:
         remarks = []
@@ -148,18 +165,22 @@ class Method:
 
     def _subject(self, line: Line, *, in_full: bool = True) -> str:
         """Return what *line* is about, if that is one figure and not the title of the criterion."""
-        rule = self._clause(line)
-        if rule.subject is None:
+        source = self._clause(line).subject_source
+        if source is None:
             return ""
         names = FigureNames(self.covenant, self.language, in_full)
-        source = rule.figures[rule.subject]
         subject = names.title(source) or names.name(source)
         return "" if subject == bare_title(self.criterion.title.in_(self.language)) else subject
 
-    def line_text(self, line: Line, remarks: Sequence[str] = ()) -> str:
-        """Return the rule of *line*, for a place where its subject is named already."""
+    def line_text(self, line: Line, remarks: Sequence[str] = (), under: Line | None = None) -> str:
+        """Return the rule of *line*, for a place where its subject, or that of *under*, is named already."""
         rule = self._clause(line)
-        words = words_for(line, rule, self.covenant, self.language)
+        cap = self.criterion.limits.bonus
+        is_added = line.round_to is None and stands_alone(line, self.criterion)
+        if line.effect is Effect.BONUS and cap is not None and is_added:
+            rule = evolve(rule, clause=under_cap(rule.clause, cap))
+        told = self._clause(under or line).subject_source
+        words = words_for(line, rule, FigureNames(self.covenant, self.language, told=told))
         text = self._terms(line) or self._plain(line, rule) or words.text()
         remarks = [*self._remarks(line), *remarks]
         if remarks and "; " in text:  # they hold for every case, not for the last alone
@@ -216,7 +237,7 @@ class Method:
         if line.round_to is not None:
             mode = say(f"choices.rounding.mode.{self.covenant.rounding.mode}", self.language)
             yield self._say("rounded", mode, self._points(line.round_to))
-        if line.only_if is not None:
+        if line.only_if is not None and not (self.is_gate_told and line.effect is Effect.BONUS):
             yield self.gate(line)
         if line.valid != ALWAYS:
             days = (line.valid.first, line.valid.last)

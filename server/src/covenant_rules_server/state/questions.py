@@ -294,7 +294,7 @@ def _source(row: Any, covenant: cr.Covenant) -> str:
         return ""
     criterion: Any = covenant.nodes[row.number]
     sources = [criterion.source] if criterion.source else []
-    if criterion.ready:
+    if criterion.ready and criterion.ready.source.is_law:
         sources.append(spoken(criterion.ready.source.text))
     return _("Căn cứ: {}.").format("; ".join(sources)) if sources else ""
 

@@ -101,7 +101,7 @@ def _text(value: str | Mapping[str, str] | None) -> Text | None:
 
 def review_rules(covenant: Covenant, document: Document, problems: Problems) -> Covenant:
     """Warn of words that differ from their rule and of open rows; return *covenant* with a caution on each."""
-    cautions = {}
+    reviewed = {}
     open_rows: dict[str, PathKey] = {}
     places = problems.places
     for criterion in covenant.criteria:
@@ -111,9 +111,11 @@ def review_rules(covenant: Covenant, document: Document, problems: Problems) -> 
             continue
         written = _written_at(document, path)
         verdict = verdict_on(criterion, written, covenant)
+        if _is_read_whole(criterion, written):
+            reviewed[criterion.id] = evolve(criterion, is_read_whole=True)
         if verdict.state is State.OPEN and is_reviewed:
             open_rows[criterion.id] = (*path, "review")
-            cautions[criterion.id] = word("rule_review.caution_open")
+            reviewed[criterion.id] = evolve(criterion, caution=word("rule_review.caution_open"))
         if verdict.difference is not None:
             where = places.part(path, "wording", "title")
             problems.add(
@@ -123,12 +125,25 @@ def review_rules(covenant: Covenant, document: Document, problems: Problems) -> 
                 reason=verdict.difference,
                 fingerprint=fingerprint(written),  # a program confirms the rule with it
             )
-            cautions[criterion.id] = word("rule_review.caution_differs")
+            reviewed[criterion.id] = evolve(criterion, caution=word("rule_review.caution_differs"))
     if open_rows:
         named = ", ".join([*open_rows][:MAX_NAMED]) + (", …" if len(open_rows) > MAX_NAMED else "")
         first = next(iter(open_rows.values()))
         problems.add(TO_BE_CONFIRMED, first, count=len(open_rows), criteria=named)
-    return _with_cautions(covenant, cautions) if cautions else covenant
+    return _with_criteria(covenant, reviewed) if reviewed else covenant
+
+
+def _is_read_whole(criterion: Criterion, written: Mapping[str, Any]) -> bool:
+    """Say whether the lines are still those of an import that left nothing to a person."""
+    review = written.get("review") or {}
+    if review.get("open") or review.get("read") != fingerprint(written):
+        return False
+    rules = {line.rule.id for line in criterion.lines} - {"core.full"}
+    return (
+        bool(rules)
+        and "core.graded" not in rules
+        and not has_printed_cells(criterion.wording or "")
+    )
 
 
 def _written_at(document: Document, path: PathKey) -> dict[str, Any]:
@@ -138,12 +153,9 @@ def _written_at(document: Document, path: PathKey) -> dict[str, Any]:
     return dict(python_values(value))
 
 
-def _with_cautions(covenant: Covenant, cautions: Mapping[str, Text]) -> Covenant:
+def _with_criteria(covenant: Covenant, reviewed: Mapping[str, Criterion]) -> Covenant:
     contents = tuple(
-        evolve(
-            content,
-            criteria=tuple(evolve(one, caution=cautions.get(one.id)) for one in content.criteria),
-        )
+        evolve(content, criteria=tuple(reviewed.get(one.id, one) for one in content.criteria))
         for content in covenant.contents
     )
     return evolve(covenant, contents=contents)

@@ -356,7 +356,8 @@ class _Unit:
         alone = {line.id: _only(line) for line in criterion.lines}
         shared = [line for line in criterion.lines if alone[line.id] is None]
         line_texts, other_texts = self._rule_texts(criterion)
-        how = [*wording_text(criterion, self.language), *other_texts]
+        wording = [] if criterion.is_read_whole else wording_text(criterion, self.language)
+        how = [*wording, *other_texts]
         if not criterion.items:
             how += slot_rule_texts(criterion, self.language)
         told = "\n".join(filter(None, how))

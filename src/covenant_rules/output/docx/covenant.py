@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from fractions import Fraction
 
 from covenant_rules.account.phrases import upper_first
-from covenant_rules.compiled.bloc import Registration, fill
+from covenant_rules.compiled.bloc import Registration
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect
 from covenant_rules.compiled.printed_numbers import format_points
 from covenant_rules.compiled.switches import Role
@@ -62,7 +62,7 @@ def write_covenant(year: Year) -> bytes:
     criteria = list(_criterion_rows(year))
     return year.write(
         "giao-uoc",
-        subject=upper_first(_KIND.sub("", covenant.title.in_(language))),
+        subject=upper_first(_KIND.sub("", year.title)),
         members="; ".join(year.names[registration.unit] for registration in year.registrations),
         contents=table(
             [number, title, points, year.say("note")], contents, [13, 0, 18, 50], "clcl"
@@ -103,7 +103,7 @@ def _target_width(rows: list[Row]) -> int:
 def _sources(year: Year, criterion: Criterion) -> str:
     """Return the documents that a criterion rests on: the one that the covenant names, and its sector's."""
     sources = [criterion.source] if criterion.source else []
-    if criterion.ready is not None:
+    if criterion.ready is not None and criterion.ready.source.is_law:
         sources.append(criterion.ready.source.text.in_(year.language))
     return say("ready.rests_on", year.language, "; ".join(sources)) if sources else ""
 
@@ -163,7 +163,8 @@ def _method(
 ) -> str:
     is_barred = criterion.limits.bonus == 0
     idle = [line for line in criterion.lines if is_barred and line.effect is Effect.BONUS]
-    return Method(criterion, covenant, year.language, registration.targets).listed(without=idle)
+    method = Method(criterion, covenant, year.language, registration.targets, bool(year.bonus_gate))
+    return method.listed(without=idle)
 
 
 def _is_registered(criterion: Criterion) -> bool:
@@ -202,9 +203,10 @@ def _criterion_rows(year: Year) -> Iterator[Row]:
                 else _method(year, criterion, year.standings.covenant, anybody)
             )
             method = " ".join(slot_rule_texts(criterion, language)) or method
-            if criterion.wording and method:
+            wording = [] if criterion.is_read_whole else wording_text(criterion, language)
+            if wording and method:
                 method = f"{say('rule_review.applied', language)}\n{method}"
-            parts = [*wording_text(criterion, language), method, _terms(year, criterion)]
+            parts = [*wording, method, _terms(year, criterion)]
             how = "\n".join(filter(None, [*parts, _sources(year, criterion)])).strip()
             yield Row(
                 [
@@ -217,8 +219,11 @@ def _criterion_rows(year: Year) -> Iterator[Row]:
 
 
 def _target_rows(year: Year, registration: Registration) -> Iterator[Row]:
-    signed = fill(year.standings.covenant, registration)
+    signed = year.signed[registration.unit]
     for criterion in filter(_is_registered, signed.criteria):
+        terms = _terms(year, criterion)
+        if terms == _terms(year, year.standings.covenant.nodes[criterion.id]):
+            terms = ""  # the table of criteria has them
         targets = target_texts(criterion.lines, registration.targets, year.language)
         roles = (role for line in criterion.lines for role in line.roles)
         is_open = any(
@@ -235,6 +240,6 @@ def _target_rows(year: Year, registration: Registration) -> Iterator[Row]:
                 printed_number(criterion.id),
                 criterion.title.in_(year.language),
                 "\n".join(targets) or year.say("see_method"),
-                brief or f"{method}\n{_terms(year, criterion)}".strip(),
+                brief or f"{method}\n{terms}".strip(),
             ]
         )

@@ -6,14 +6,14 @@ A sentence is printed only where the covenant has something that it applies to.
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator
 from datetime import date
 from fractions import Fraction
 from functools import cached_property
 
 from attrs import frozen
 
-from covenant_rules.compiled.bloc import DAYS_LATE, Registration, fill
+from covenant_rules.compiled.bloc import DAYS_LATE, Registration
 from covenant_rules.compiled.covenant import (
     Content,
     Covenant,
@@ -51,6 +51,8 @@ def general_terms(year: Year) -> list[str]:
         terms.gaps(),
         terms.figures(),
         terms.exemptions(),
+        terms.scaling(),
+        terms.exempt_parts(),
         terms.targets(),
         terms.members(),
         terms.ranks(),
@@ -86,14 +88,11 @@ class _GeneralTerms:
     covenant: Covenant
 
     @cached_property
-    def signed(self) -> Mapping[str, Covenant]:
-        """The covenant with the slots of each unit filled."""
-        return {unit.unit: fill(self.covenant, unit) for unit in self.year.registrations}
-
-    @cached_property
     def lines(self) -> list[Line]:
         """The lines of the covenant and of all fillings."""
-        distinct = {id(covenant): covenant for covenant in (self.covenant, *self.signed.values())}
+        distinct = {
+            id(covenant): covenant for covenant in (self.covenant, *self.year.signed.values())
+        }
         return [line for covenant in distinct.values() for line in covenant.lines]
 
     @cached_property
@@ -118,6 +117,18 @@ class _GeneralTerms:
         bare_names = {name.partition("@")[0] for name in names}
         return {behind for name in bare_names for behind in measures_behind(name, self.covenant)}
 
+    @cached_property
+    def treatments(self) -> set[NotApplicable | None]:
+        """The ways in which some part is treated where it does not apply."""
+        return {node.not_applicable for node in self.covenant.nodes.values()} - {None}
+
+    @cached_property
+    def asked(self) -> list[Measured | Marked]:
+        """What the conditions of classes and awards ask about."""
+        policy = self.year.standings.bloc.awards
+        conditions = conditions_of(policy) if policy else ()
+        return [part for part in conditions if isinstance(part, Measured | Marked)]
+
     def say(self, key: str, *values: object) -> str:
         return say(f"terms.{key}", self.year.language, *values)
 
@@ -135,6 +146,8 @@ class _GeneralTerms:
         yield self.say("sum", "" if is_summed else self.say("unless_combined"))
         if self._is_looked_at(Effect.BONUS) or self._is_looked_at(Effect.PENALTY):
             yield self.say("sides")
+        if self.year.bonus_gate:
+            yield self.say("every_bonus", self.year.bonus_gate)
         has_mean = any(parent.combine is Combine.MEAN for parent in parents)
         if has_mean or any(node.weight != 1 for node in covenant.nodes.values()):
             yield self.say("weights")
@@ -150,12 +163,11 @@ class _GeneralTerms:
     def _is_looked_at(self, effect: Effect) -> bool:
         """Say whether the amount of bonus or penalty can matter apart from the points that it is in."""
         covenant = self.covenant
-        policy = self.year.standings.bloc.awards
         parents: list[Covenant | Content] = [covenant, *covenant.contents]
         names = {name for parent in parents for name, _ in parent.limits}
         names |= {breaker.what for breaker in covenant.ranking.tie_breakers}
-        if policy is not None:
-            names.add(Effect.BONUS)  # a condition may ask for the total without it
+        if any(part.what == "without_bonus" for part in self.asked):
+            names.add(Effect.BONUS)
         return effect in self.effects and not names.isdisjoint({effect, "net_low", "net_high"})
 
     def definitions(self) -> Iterator[str]:
@@ -171,12 +183,11 @@ class _GeneralTerms:
         yield from (
             text for text in figure_texts(sources, covenant, self.year.language) if text not in told
         )
-        conditions = conditions_of(policy) if policy else ()
-        asked = {part.what for part in conditions if isinstance(part, Measured | Marked)}
+        asked = {part.what for part in self.asked}
         if "months" in asked:
             yield self.say("months")
         if "violation" in asked:
-            yield self.say("violations")
+            yield self.say("violations", self.year.kind)
 
     def dates(self) -> Iterator[str]:
         covenant = self.covenant
@@ -209,6 +220,8 @@ class _GeneralTerms:
             yield self.say("rejected", rejected)
         elif missing:
             yield self.say("missing_or_rejected", missing)
+        if any(Unknown.PENDING in (line.when_missing, line.when_invalid) for line in self.lines):
+            yield self.say("ranks_wait")
         if Effect.VETO in self.effects:
             yield self.say("waivers_of_vetoes")
         elif Effect.PENALTY in self.effects:
@@ -218,7 +231,7 @@ class _GeneralTerms:
         """Return the treatment of each criterion; where its units or its lines differ, that of each."""
         treatments: list[tuple[str, Unknown]] = []
         for criterion in self.covenant.criteria:
-            signers = self.signed if criterion.slot else {"": self.covenant}
+            signers = self.year.signed if criterion.slot else {"": self.covenant}
             by_unit = {
                 unit: self._line_treatments(signed, criterion.id, treatment_of)
                 for unit, signed in signers.items()
@@ -266,7 +279,7 @@ class _GeneralTerms:
         covenant = self.covenant
         language = self.year.language
         if any(role is Role.BLOC for line in self.lines for role, _ in line.roles):
-            yield self.say("bloc_figures")
+            yield self.say("bloc_figures", self.year.kind)
         marks = []
         for measure, juror in covenant.jurors.items():
             mark = f"“{measure_title(covenant, measure).in_(language)}”"
@@ -282,34 +295,54 @@ class _GeneralTerms:
 
     def exemptions(self) -> Iterator[str]:
         covenant = self.covenant
-        treatments = {node.not_applicable for node in covenant.nodes.values()} - {None}
-        if not treatments:
+        if not self.treatments:
             return
-        yield self.say("exempt")
+        if self.effects - {Effect.AWARD}:
+            yield self.say("exempt")
         if any(line.effect is Effect.AWARD and line.valid != ALWAYS for line in self.lines):
             yield self.say("out_of_force")
-        is_compared = covenant.ranking.tie_breakers or self.year.standings.bloc.awards
-        if is_compared and treatments - {None, NotApplicable.FULL, NotApplicable.ZERO}:
-            yield self.say("exempt_compared")
-        if NotApplicable.DROP in treatments:
+        if NotApplicable.DROP in self.treatments:
             yield self.say("dropped")
-        standard = self._rescaled_standard()
-        if standard and NotApplicable.DROP in treatments:
-            standard = self.say("less_dropped", standard)
-        if standard:
-            yield self.say("rescaled", standard)
-        if standard and (
-            len(treatments) > 1
-            or not rounds_total(covenant.rounding)
-            or covenant.rounding.and_total
-        ):
-            yield self.say("rescaled_in_order")
         posts = [
             f"{post} ({', '.join(self.item(covenant.nodes[node]) for node in nodes) or '—'})"
             for post, nodes in covenant.posts.items()
         ]
         if posts:
             yield self.say("posts", "; ".join(posts))
+
+    def scaling(self) -> Iterator[str]:
+        standard = self._rescaled_standard()
+        if not standard:
+            return
+        if NotApplicable.DROP in self.treatments:
+            standard = self.say("less_dropped", standard)
+        yield self.say("rescaled", standard)
+        rounding = self.covenant.rounding
+        if len(self.treatments) > 1 or not rounds_total(rounding) or rounding.and_total:
+            yield self.say("rescaled_in_order")
+
+    def exempt_parts(self) -> Iterator[str]:
+        """Yield how an exempt part counts, if a tie-breaker, a condition or a floor looks at parts."""
+        if self.treatments <= {NotApplicable.FULL, NotApplicable.ZERO}:
+            return
+        policy = self.year.standings.bloc.awards
+        asked = (
+            [*self.asked, *(part for rule in policy.classes for part in rule.asks)]
+            if policy
+            else []
+        )
+        numbers = [part for part in asked if isinstance(part, Measured)]
+        has_floors = any(part.what == "weakest" for part in numbers)
+        has_parts = any(
+            part.what == "percent" or part.node in self.covenant.nodes for part in numbers
+        )
+        has_ties = any(breaker.source is None for breaker in self.covenant.ranking.tie_breakers)
+        if has_floors or has_parts or has_ties:
+            yield self.say("exempt_compared")
+        if has_parts or has_ties:
+            yield self.say("exempt_stands_in")
+        if has_floors:
+            yield self.say("exempt_floors")
 
     def _rescaled_standard(self) -> str:
         """Return whose standard points the remaining parts are scaled up to, or "" if none ever are."""
@@ -327,7 +360,9 @@ class _GeneralTerms:
         if self.covenant.registration_due is not None:
             yield self.say("registration_due", day_text(self.covenant.registration_due, language))
         slots = [(self.item(node), node.slot) for node in self.covenant.criteria if node.slot]
-        if slots:
+        criteria = (one for signed in self.year.signed.values() for one in signed.criteria)
+        is_open = any(one.slot and not one.items for one in criteria)
+        if is_open:
             unfilled = [(place, slot.unfilled) for place, slot in slots]
             yield self.say("unfilled", self._gap_text(unfilled))
         if any(map(self._lacks_target, self.year.registrations)):
@@ -340,11 +375,11 @@ class _GeneralTerms:
             name = words("choices").get(f"with.{setting}") or self.say("setting", setting)
             yield self.say("floor", name, ", ".join(places), format_number(least, language))
         bounded = [place for place, slot in slots if slot.bounded]
-        if bounded:
+        if bounded and is_open:
             yield self.say("bounded", ", ".join(bounded))
 
     def _lacks_target(self, registration: Registration) -> bool:
-        lines = self.signed[registration.unit].lines
+        lines = self.year.signed[registration.unit].lines
         needed = {key for line in lines for role, key in line.roles if role is Role.TARGET}
         return not needed.issubset(registration.targets)
 
@@ -399,7 +434,7 @@ class _GeneralTerms:
         total = total_name(self.covenant, self.year.language, is_rounded=ranking.rounded)
         if ranking.decimals is not None:
             total = self.say(key_for_count("total_at", ranking.decimals), ranking.decimals)
-        yield self.say("rank_in_bloc" if self.year.bloc else "rank", total)
+        yield self.say("rank_in_bloc" if self.year.bloc else "rank", total, self.year.kind)
         at_last = self.say("ties_listed" if ranking.listed_last else f"ties_{ranking.method}")
         if not ranking.tie_breakers:
             yield self.say("ties", at_last)

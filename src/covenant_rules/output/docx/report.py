@@ -12,7 +12,7 @@ from covenant_rules.output.docx.ranking import chart, ranking_values
 from covenant_rules.output.docx.tables import Row, table
 from covenant_rules.output.docx.year import Year
 from covenant_rules.output.wording.last_year import former_ids
-from covenant_rules.output.wording.overview import Overview
+from covenant_rules.output.wording.overview import MAX_LISTED, Overview
 from covenant_rules.output.wording.standings import total_text
 from covenant_rules.scoring.standing import Standings
 
@@ -65,6 +65,12 @@ def _content(year: Year, overview: Overview, content: Content) -> dict[str, obje
                 "results": results,
             }
         )
+    # The units of a large bloc are not listed, and a criterion under a heading keeps its place.
+    slots = [one for one in content.criteria if one.slot is not None and not one.headings]
+    if len(year.standings) > MAX_LISTED:
+        slots = []
+    slot_ids = {slot.id for slot in slots}
+    targets = overview.of_targets(content, slots)
     bonus = content.limits.bonus
     return {
         "id": content_number(year.standings.covenant, content.id),
@@ -73,6 +79,10 @@ def _content(year: Year, overview: Overview, content: Content) -> dict[str, obje
         "bonus": format_points(bonus, language) if bonus else "",
         "summary": overview.of_content(content),
         "criteria": criteria,
+        "common_criteria": [one for one in criteria if one["id"] not in slot_ids],
+        "targets": [
+            {"name": year.names[unit], "results": results} for unit, results in targets.items()
+        ],
     }
 
 

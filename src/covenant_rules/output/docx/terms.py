@@ -12,7 +12,6 @@ from attrs import evolve, frozen
 
 from covenant_rules.awards.phrases import Quoted, joined, phrase
 from covenant_rules.awards.words import condition_phrase, share_text
-from covenant_rules.compiled.bloc import fill
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.printed_numbers import format_figure
 from covenant_rules.formula.table import Band
@@ -45,13 +44,13 @@ def agreed_terms(year: Year) -> Iterator[str]:
     policy = year.standings.bloc.awards
     if policy is not None:
         yield from _PolicyTerms(year, policy).paragraphs()
-    elif _has_veto_lines(year):
+    elif _has_lines(year, Effect.VETO):
         yield say("terms.vetoed", year.language, "")
 
 
-def _has_veto_lines(year: Year) -> bool:
-    signed = (fill(year.standings.covenant, unit) for unit in year.registrations)
-    return any(line.effect is Effect.VETO for covenant in signed for line in covenant.lines)
+def _has_lines(year: Year, effect: Effect) -> bool:
+    signed = year.signed.values()
+    return any(line.effect is effect for covenant in signed for line in covenant.lines)
 
 
 def _overlap(first: Band, second: Band) -> bool:
@@ -122,7 +121,7 @@ class _PolicyTerms:
 
     def _vetoes(self) -> Iterator[str]:
         policy = self.policy
-        if not policy.vetoes and not _has_veto_lines(self.year):
+        if not policy.vetoes and not _has_lines(self.year, Effect.VETO):
             return
         for veto in policy.vetoes:
             yield self.say("veto", veto.title, self._all_of(veto.when))
@@ -213,7 +212,7 @@ class _PolicyTerms:
             return  # its amounts are those of one unit
         spans_blocs = quota.within == ALL or (quota.order is Order.VOTES and not quota.within)
         if self.year.bloc:
-            yield self.say("within_all" if spans_blocs else "within_bloc")
+            yield self.say("within_all" if spans_blocs else "within_bloc", self.year.kind)
         if quota.within in ("group", "unit"):
             yield self.say(f"within_{quota.within}")
         if quota.except_groups:
@@ -225,6 +224,8 @@ class _PolicyTerms:
         if quota.rounding is not None:
             clauses["rounding"] = self.say(f"rounding_{quota.rounding}")
         clauses["order"] = self.say(f"order_{quota.order}", self.policy.title(quota.ballot or ""))
+        if quota.order is Order.POINTS and _has_lines(self.year, Effect.BONUS):
+            clauses["order"] = self.say("order_points_with_bonus")
         clauses["ties"] = self.say(f"cut_{quota.ties}")
         return clauses
 

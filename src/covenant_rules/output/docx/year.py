@@ -11,7 +11,8 @@ from attrs import evolve, field, frozen
 from covenant_rules.account.phrases import upper_first
 from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.evaluate import State
-from covenant_rules.compiled.bloc import Registration
+from covenant_rules.compiled.bloc import Registration, fill
+from covenant_rules.compiled.covenant import Covenant, Effect
 from covenant_rules.files.office import BLANK_OFFICE, Body, Member, Office
 from covenant_rules.model.policy import AwardRule, ClassRule
 from covenant_rules.output.docx.tables import MAX_KEPT_TOGETHER, Row, signature_grid, table
@@ -25,8 +26,10 @@ from covenant_rules.output.wording.tables import MAX_ACCOUNTS
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Language, Text, say
 from covenant_rules.text.stages import stage_name
+from covenant_rules.wording.methods import Method
 
 HALF_YEAR = ("half_year", "half-year")
+_YEARS = re.compile(r"(?<!\d)(?:19|20)\d\d(?![\d/])")  # not that in the number of a decree
 _BEFORE_NAME = re.compile(
     r"(?i)^(giao ước thi đua|emulation covenant)( (năm|of) \d{4})?,? (của )?(?=khối|cụm|bloc|cluster)"
 )
@@ -59,6 +62,49 @@ class Year:
         """The name of the bloc, as far as the title of its covenant gives it."""
         title = self.standings.covenant.title.in_(self.language)
         return self.bloc or upper_first(_BEFORE_NAME.sub("", title))
+
+    @property
+    def kind(self) -> str:
+        """What the terms call this group of units."""
+        return say("terms.cluster" if self.body is Body.CLUSTER else "terms.bloc", self.language)
+
+    @property
+    def title(self) -> str:
+        """The title of the covenant, with its year if it does not name that."""
+        title = self.standings.covenant.title.in_(self.language)
+        if not self._years or any(year in self._years for year in _YEARS.findall(title)):
+            return title
+        return say("terms.title_of_year", self.language, title, self._years)
+
+    @property
+    def _years(self) -> str:
+        covenant = self.standings.covenant
+        dated = [str(day.year) for day in (covenant.year.first, covenant.year.last) if day]
+        named = _YEARS.findall(covenant.edition) or _YEARS.findall(covenant.title.vi)
+        years = "–".join(dict.fromkeys(dated or named))
+        if self.language == "vi" and "–" in years and "năm học" in covenant.title.vi.lower():
+            return f"học {years}"  # templates put "năm" before it
+        return years
+
+    @cached_property
+    def signed(self) -> Mapping[str, Covenant]:
+        """The covenant with the slots of each unit filled."""
+        return {unit.unit: fill(self.standings.covenant, unit) for unit in self.registrations}
+
+    @cached_property
+    def bonus_gate(self) -> str:
+        """The condition that several bonuses have and none lacks, so that it is printed once."""
+        gates = {}
+        for signed in self.signed.values():
+            for criterion in signed.criteria:
+                for line in criterion.lines:
+                    if line.effect is not Effect.BONUS:
+                        continue
+                    if line.only_if != "full":
+                        return ""
+                    gates[id(line)] = Method(criterion, signed, self.language).gate(line)
+        distinct = set(gates.values())
+        return distinct.pop() if len(gates) > len(distinct) == 1 else ""
 
     @property
     def is_partial(self) -> bool:
@@ -256,10 +302,6 @@ class Year:
     def _common_values(self) -> dict[str, object]:
         standings = self.standings
         covenant = standings.covenant
-        days = (covenant.year.first, covenant.year.last)
-        years = "–".join(dict.fromkeys(str(day.year) for day in days if day))
-        if self.language == "vi" and "–" in years and "năm học" in covenant.title.vi.lower():
-            years = f"học {years}"  # templates put "năm" before it
         units = [
             {
                 "name": self.names[result.unit],
@@ -270,8 +312,8 @@ class Year:
         ]
         return {
             "office": letterhead(self.office, self.body, self.language, self.bloc),
-            "title": covenant.title.in_(self.language),
-            "year": years or "………",
+            "title": self.title,
+            "year": self._years or "………",
             "stage": stage_name(standings.stage).in_(self.language),
             "interim": self.is_interim,
             "staff": self.body is Body.STAFF,

@@ -97,7 +97,20 @@ class Overview:
         if len(reporting) > MAX_LISTED:
             sentences.append(self._say("highest_follow", HIGHEST_LISTED))
         results = self._results(_listed(reporting, criterion), criterion, with_points=by_points)
+        is_alike = len(results) == 1 and len(reporting) == len(self.standings) > 1
+        if is_alike and by_points and len(reporting) <= MAX_LISTED:
+            return results[0], []
         return " ".join(sentences), sums + results
+
+    def of_targets(self, content: Content, slots: Sequence[Criterion]) -> dict[str, list[str]]:
+        """Return the results of each unit in the *slots* of a content, in the order of rank."""
+        results = defaultdict[str, list[str]](list)
+        for card in self._taking_part(content):
+            for slot in slots:
+                if any(outcome.result is not None for outcome in self._outcomes(card, slot)):
+                    title = bare_title(card.filled.nodes[slot.id].title.in_(self.language))
+                    results[card.unit].append(f"{title}: {self._result(card, slot)}.")
+        return results
 
     def achievements(self, card: Scorecard) -> Iterator[str]:
         """Yield the criteria in which a unit met all its targets."""
