@@ -3,10 +3,9 @@
 from typing import Annotated
 
 import covenant_rules as cr
-from covenant_rules import model as m
 from covenant_rules.plugin import Number, Points, Quantity, Sector
 
-office = Sector("office", vi="Văn phòng", en="Office", api=1)
+office = Sector("office", vi="Văn phòng", en="Office")
 Days = Annotated[Number, Quantity("day", low=0, high=90)]
 
 @office.rule(vi="Thời gian trả lời", en="Time to reply", better="lower")
@@ -15,15 +14,12 @@ def reply_time(days: Days, /, *, points: Points) -> Points:
         return points
     return points * max(2 - days / 10, 0)
 
-petitions = m.Criterion("1.1", "Petitions", 100, rule=reply_time, from_={"days": "days"})
-covenant = m.Covenant(
-    "communes", "2026", "Covenant of 2026", contents=[m.Content("1", "Tasks", 100, [petitions])],
-    measures={"days": m.Measure("Days to reply", "day", low=0, high=90)}, when_missing="pending", **m.USUAL,
-)
-bloc = cr.load(covenant, reports=[{"unit": "An Bình", "days": 14}, {"unit": "Hòa Lợi", "days": None}])
+petitions = cr.Criterion("1", "Days to reply", 100, rule=reply_time)
+covenant = cr.covenant_of("Covenant of 2026", [petitions])
+rows: list[dict[str, object]] = [{"unit": "An Bình", "1": 14}, {"unit": "Hòa Lợi", "1": None}]
+bloc = cr.load(covenant, reports=rows)
 standings = cr.score(bloc)
 
-form = cr.questions(bloc, "An Bình", language="en")[0]
-print(*(row.how for row in form.rows if row.how))  # the words that the units sign
+print(cr.rule_in_words(bloc, "1", language="en"))
 print(standings["An Bình"].ledger.text("en"))
 print("Hòa Lợi, without its figure:", standings["Hòa Lợi"].card.total)
