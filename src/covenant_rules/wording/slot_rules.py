@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from covenant_rules.account.phrases import upper_first
 from covenant_rules.compiled.bloc import Targets
 from covenant_rules.compiled.covenant import Covenant, Criterion
 from covenant_rules.compiled.titles import printed_number
@@ -53,7 +52,7 @@ def indicator_text(
     bonus = lines[-1]
     measured = Method(criterion, signed, language, targets).measured(award)
     direction = say(f"choices.slot.better.{award.bound['better']}", language)
-    texts = [upper_first("; ".join(filter(None, (measured, direction)))) + "."]
+    texts = ["; ".join(filter(None, (measured, direction))) + "."]
     if award.sources != bonus.sources:
         texts.append(say("slots.no_work", language))
     for name in own:

@@ -151,7 +151,7 @@ def _declared(shape: Shape, path: PathKey, scope: LineScope) -> Ready | None:
     if shape.use is not None or shape.indicator is None:
         problems.idle(shape, ("indicator",), path, "idle_ready")
         return find_ready(shape.use or "", Kind.CRITERION, (*path, "use"), scope)
-    here = (*path, "indicator")
+    here: PathKey = (*path, "indicator")
     better = shape.indicator.better
     if better not in DIRECTIONS:
         problems.unknown("E216", (*here, "better"), word=better, words=DIRECTIONS)

@@ -240,6 +240,6 @@ def _target_rows(year: Year, registration: Registration) -> Iterator[Row]:
                 printed_number(criterion.id),
                 criterion.title.in_(year.language),
                 "\n".join(targets) or year.say("see_method"),
-                brief or f"{method}\n{terms}".strip(),
+                upper_first(brief) or f"{method}\n{terms}".strip(),
             ]
         )
