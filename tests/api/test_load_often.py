@@ -18,6 +18,7 @@ from tests.support.years import year_of
 import covenant_rules as cr
 from covenant_rules import model as m
 from covenant_rules.cli import run
+from covenant_rules.compiler.documents.value_keys import value_key
 from covenant_rules.files import definition_cache, loader
 from covenant_rules.plugin import Number, Points, Quantity, Sector
 from covenant_rules.text.semantics import undoing
@@ -298,3 +299,22 @@ def test_units_that_sign_alike_share_what_they_signed():
     one, twin, stranger = (registration.slots["1.1"] for registration in bloc.registrations)
     assert one is twin
     assert one != stranger
+
+
+@pytest.mark.skipif(not hasattr(os, "fork"), reason="needs fork")
+@pytest.mark.filterwarnings("ignore:.*fork")
+def test_a_fork_does_not_inherit_a_held_lock():
+    cache = definition_cache.DefinitionCache()
+    with cache._lock:
+        child = os.fork()
+        if not child:
+            os._exit(cache._lock.locked())
+
+    assert os.waitpid(child, 0)[1] == 0
+
+
+def test_the_key_of_a_workbook_does_not_hold_it():
+    workbook = bytes(100_000)
+
+    assert len(repr(value_key(workbook))) < 1000
+    assert value_key(workbook) == value_key(bytes(100_000)) != value_key(workbook + b"1")

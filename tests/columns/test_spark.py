@@ -24,6 +24,7 @@ from tests.scoring import years
 
 import covenant_rules as cr
 from covenant_rules import spark
+from covenant_rules.columns.spark_tasks import with_task_sums
 from covenant_rules.compiled.bloc import Registration
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import ReportError
@@ -271,3 +272,13 @@ def test_the_page_gives_each_agency_its_classes(session, tmp_path, monkeypatch):
 
     assert names["faulty"] == ["empty"]
     assert count_differing(pl.read_csv(tmp_path / "classes.csv"), expected) == 0
+
+
+def test_doubles_beside_tasks_get_no_exponent(session):
+    _, tasks = drawn_rows(random.Random(1))
+    figures = [("a", "revenue", value) for value in (25_000_000.0, 12_345_678.9, 0.0005, 9.5, None)]
+    marks = session.createDataFrame(figures, "unit string, measure string, value double")
+
+    rows = with_task_sums(marks, session.createDataFrame(pa.Table.from_pylist(tasks)), officials())
+
+    assert {row["value"] for row in rows.where("measure = 'revenue'").collect()} == {"25000000", "12345678.9", "0.0005", "9.5", None}
