@@ -14,7 +14,7 @@ SLIP_OF_SCALE = "W421"
 TOLD_ON_READING = ("W503", "W504", "W655")
 FEWEST_OTHERS = 2
 # How many times a slip lies beyond the nearest other figure, and beyond the middle one.
-BEYOND_NEAREST = 15
+BEYOND_NEAREST = Fraction(15)
 BEYOND_MIDDLE = 40
 NEARER_A_THOUSAND = 316  # than a hundred, as a factor
 
@@ -68,7 +68,7 @@ def _is_slip(value: Fraction, others: Sequence[Fraction], quantity: Quantity) ->
     middle = others[len(others) // 2]
     gap = max(value / others[-1], others[0] / value)
     factor = max(value / middle, middle / value)
-    if gap < max(BEYOND_NEAREST, spread**2) or factor < BEYOND_MIDDLE:
+    if gap < max(BEYOND_NEAREST, spread * spread) or factor < BEYOND_MIDDLE:
         return False
     if quantity.unit is Unit.COUNT and value % 100:
         return factor > NEARER_A_THOUSAND  # one case beside sixty is no slip
