@@ -55,6 +55,7 @@ def set_rule(head):
         ({"use": "police.clearance", "target": "80%"}, {"police.solved_cases": "84", "police.offences": "100"}, "13"),
         ({"title": "Thu", "unit": "triệu đồng", "way": "higher", "target": "4000"}, {"ket-qua-2.1": "4036"}, "8,9"),
         ({"title": "Thanh tra", "way": "proportional", "target": "10"}, {"ket-qua-2.1": "11"}, "16"),
+        ({"title": "Hòa giải", "unit": "%", "way": "higher", "target": "80%"}, {"ket-qua-2.1": "60%"}, "6"),
         ({"title": "Tai nạn", "way": "lower", "target": "20"}, {"ket-qua-2.1": "25"}, "6"),
     ],
 )
@@ -64,7 +65,9 @@ def test_the_rule_of_the_head_scores_every_kind_of_target(database, row, figures
 
     register(head, clerk, **row)
 
-    assert f" {points} / 8" in clerk.at(end).fill("a", figures).text
+    page = clerk.at(end).fill("a", figures)
+    assert f" {points} / 8" in page.text
+    assert "chỉ tiêu 2.1" not in page.text
 
 
 def test_a_later_rule_replaces_the_bonus_that_a_unit_chose(database):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Container, Iterator, Mapping
 from datetime import date
+from itertools import chain, count
 from typing import Any
 
 import covenant_rules as cr
@@ -229,13 +230,33 @@ def _row_filling(
         filling = written_filling(rules.bloc.covenant, entry, criterion.id)
         retarget(filling, fixed.setting if fixed else "target", parts["target"])
         return filling
-    measure = _result_measure(rules, criterion.id)
-    title = {"vi": f"Kết quả thực hiện chỉ tiêu {criterion.id}", "en": f"Result for target {criterion.id}"}
-    _branch(definition, "measures").setdefault(measure, {"title": title, **AMOUNT_FIELDS})
+    measures = _branch(definition, "measures")
     if not has_rule:
+        measure = _result_measure(rules, criterion.id)
+        title = {"vi": f"Kết quả thực hiện chỉ tiêu {criterion.id}", "en": f"Result for target {criterion.id}"}
+        measures.setdefault(measure, {"title": title, **AMOUNT_FIELDS})
         return _filling(parts, measure, has_bonus=bool(criterion.limits.bonus))
+    name = own_title(parts["title"], parts["unit"])
+    measure = _own_measure(present, criterion.id, measures)
+    if not _is_shared(rules, measure):
+        unit = "percent" if parts["unit"] == "%" else "number"
+        measures[measure] = {"title": name, **AMOUNT_FIELDS, "unit": unit}
     indicator = {"figure": measure, "better": "lower" if parts["way"] == "lower" else "higher"}
-    return {"title": own_title(parts["title"], parts["unit"]), "indicator": indicator, "with": settings}
+    return {"title": name, "indicator": indicator, "with": settings}
+
+
+def _own_measure(present: Any, slot: str, taken: Container[str]) -> str:
+    """Return the measure of a unit's own indicator: the one that may hold its figures already, or a new one."""
+    if present and typed_measure(present):
+        return typed_measure(present)
+    names = chain([f"{RESULT}{slot}"], (f"{RESULT}{slot}-{number}" for number in count(2)))
+    return next(name for name in names if name not in taken)
+
+
+def _is_shared(rules: Rules, measure: str) -> bool:
+    """Say whether several units report under a measure, as they do where they registered before the slot had a rule."""
+    fillings = (filling for registration in rules.bloc.registrations for filling in registration.slots.values())
+    return sum(typed_measure(filling) == measure for filling in fillings) > 1
 
 
 def _result_measure(rules: Rules, slot: str) -> str:
