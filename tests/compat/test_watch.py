@@ -423,9 +423,10 @@ def test_a_report_that_opens_a_decision() -> None:
     assert names(update.ceased) == [("co", "a"), ("bang", "a")]
     assert names(update.began) == []
     moved = {m.after.unit: ((m.before.best, m.before.worst), (m.after.best, m.after.worst)) for m in update.moves}
-    # d has 30 to 90 points. With 95 a was ahead of all; with 38 to 98 it is ahead of e alone for sure, and so the
+    # d has 30 to 90 points, so it can at most share the place of b.
+    # With 95 a was ahead of all; with 38 to 98 it is ahead of e alone for sure, and so the
     # others may each be one place further up. b is ahead of c for sure, and e, with 20, behind all.
-    assert moved == {"a": ((1, 1), (1, 4)), "b": ((2, 3), (1, 3)), "c": ((3, 4), (2, 4)), "d": ((2, 4), (1, 4))}
+    assert moved == {"a": ((1, 1), (1, 4)), "b": ((2, 2), (1, 2)), "c": ((3, 4), (2, 4)), "d": ((2, 4), (1, 4))}
 
 
 def test_a_stage_is_followed_by_itself() -> None:

@@ -87,7 +87,7 @@ def policy(document: Document, bloc: Bloc, problems: Problems) -> Policy | None:
     if shape is None or _asks_too_much(shape, problems):
         return None
     if shape.facts and shape.facts.decided:
-        _check_decision_keys(document.value["facts"]["decided"], problems)
+        _check_decision_keys(shape.facts, document.value, problems)
     shape = with_ids(shape, bloc, problems)
     if shape.covenant != bloc.covenant.id:
         problems.add("E401", ("covenant",), found=shape.covenant, wanted=bloc.covenant.id)
@@ -128,11 +128,14 @@ def policy(document: Document, bloc: Bloc, problems: Problems) -> Policy | None:
     return None if errors else evolve(found, digest=digest)
 
 
-def _check_decision_keys(entries: Any, problems: Problems) -> None:
+def _check_decision_keys(facts: Facts, written: Any, problems: Problems) -> None:
     """Ask of each decision for a class or an award, who decided, and why."""
-    for number, entry in enumerate([entries] if isinstance(entries, Mapping) else entries):
-        written = {key for key, value in entry.items() if value is not None}
-        if ("class" in written) == ("award" in written) or not written >= {"authority", "because"}:
+    entries = written["facts"]["decided"]
+    if isinstance(entries, Mapping):
+        entries = [entries]
+    for number, decided in enumerate(facts.decided):
+        names_one = (decided.class_ is None) != (decided.award is None)
+        if not (names_one and entries[number].keys() >= {"authority", "because"}):
             problems.add("E682", ("facts", "decided", number, "unit"))
 
 
