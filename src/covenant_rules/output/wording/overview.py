@@ -97,9 +97,6 @@ class Overview:
         if len(reporting) > MAX_LISTED:
             sentences.append(self._say("highest_follow", HIGHEST_LISTED))
         results = self._results(_listed(reporting, criterion), criterion, with_points=by_points)
-        is_alike = len(results) == 1 and len(reporting) == len(self.standings) > 1
-        if is_alike and by_points and len(reporting) <= MAX_LISTED:
-            return results[0], []
         return " ".join(sentences), sums + results
 
     def of_targets(self, content: Content, slots: Sequence[Criterion]) -> dict[str, list[str]]:
