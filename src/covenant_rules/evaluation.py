@@ -125,7 +125,8 @@ class Evaluation(DeferredField):
         """Return the sentence of a criterion, or the account of a unit, followed by any warnings."""
         ledger = explain(self._bloc, self.card)
         if self._is_criterion:
-            rows = [row for row in statement(ledger, language) if row.kind is RowKind.CRITERION]
+            account = statement(ledger, language, has_headings=False)
+            rows = [row for row in account if row.kind is RowKind.CRITERION]
             lines = [" ".join(row.sentences) for row in rows]
             lines += [
                 word("awards.source").said(language, row.source) for row in rows if row.source

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable
 from fractions import Fraction
 
 from covenant_rules.account.phrases import figure_title, lower_first
-from covenant_rules.advice.requirements import requirement_of
+from covenant_rules.advice.requirements import Requirement
 from covenant_rules.compiled.covenant import Criterion, Effect
 from covenant_rules.compiled.printed_numbers import format_figure, rounded_beside
 from covenant_rules.formula.quantity import IN_WORDS, POINTS, Quantity, Unit
@@ -15,15 +15,16 @@ from covenant_rules.text.language import Language, say
 
 
 def must_sentence(
-    criterion: Criterion, evidence: UnitEvidence, language: Language, caps: Collection[str]
-) -> str | None:
-    """Return which figures would give *criterion* how many points, or None where none were found.
+    criterion: Criterion,
+    requirement: Requirement,
+    evidence: UnitEvidence,
+    language: Language,
+    caps: Collection[str],
+) -> str:
+    """Return which figures would give *criterion* how many points.
 
     *caps* are those of its content and of the covenant that change the unit's points.
     """
-    requirement = requirement_of(criterion, evidence)
-    if requirement is None:
-        return None
     clauses = "; ".join(
         _clause(name, needed, evidence, language) for name, needed in requirement.values.items()
     )
@@ -40,7 +41,7 @@ def must_sentence(
         aim = format_figure(points, POINTS, language)
         if requirement.period is not None:
             aim = say("needs.in_period", language, aim)
-        if requirement.is_rounded_up:
+        if requirement.is_rounded_up and points <= criterion.points:
             aim = say("needs.by_rounding", language, aim)
         elif points > criterion.points and _has_bonus(criterion):
             aim = say("needs.with_bonus", language, aim)

@@ -353,10 +353,9 @@ class _Writer:
             yield self._step(of, kind, values[-1])
             return
         yield from inner
+        marks = self.report.not_applicable
         for step, change in _changes(way, values):
-            has_reason = step.kind == "not_applicable" and _reasons(
-                self.report.not_applicable, name
-            )
+            has_reason = step.kind == "not_applicable" and marks and self._reasons(marks, name).vi
             if change is not NOTHING or has_reason or step.kind == "stated_in_period":
                 yield self._step(of, step.kind, change)
 
@@ -409,32 +408,33 @@ class _Writer:
         text = word(f"caps.{kind}_took" if kind in CAPS else f"ledger.step_{kind}")
         waiver = self.report.waivers.get(name)
         if kind == "waived" and waiver is not None:
-            told = f"{waiver.authority}: {waiver.reason}"
+            told = Text.same(f"{waiver.authority}: {waiver.reason}")
         elif kind == "waived":
             waivers = {key: f"{w.authority}: {w.reason}" for key, w in self.report.waivers.items()}
-            told = _reasons(waivers, name)
+            told = self._reasons(waivers, name)
         elif kind == "not_applicable":
-            told = _reasons(self.report.not_applicable, name)
+            told = self._reasons(self.report.not_applicable, name)
         elif kind == "stated_in_period":
             notes = {key: self.report.notes.get(f"points:{key}", "") for key in self.report.stated}
-            told = _reasons({**notes, **self.report.agreed}, name)
+            told = self._reasons({**notes, **self.report.agreed}, name)
         elif kind == "stated" and name in self.report.agreed:
             return word("ledger.step_agreed").filled(self.report.agreed[name])
         elif kind == "stated":
-            told = self.report.notes.get(f"points:{name}", "")
+            told = Text.same(self.report.notes.get(f"points:{name}", ""))
         else:
             return text
-        return Text.same("{} ({})").filled(text, told) if told else text
+        return Text.same("{} ({})").filled(text, told) if told.vi else text
 
-
-def _reasons(marks: Mapping[str, str], name: str) -> str:
-    """Return the reasons of the marks on *name*, each after its period where it has one."""
-    reasons = []
-    for mark, reason in marks.items():
-        marked, _, period = mark.partition("@")
-        if marked == name:
-            reasons.append(": ".join(filter(None, (period, reason))))
-    return "; ".join(sorted(reasons))
+    def _reasons(self, marks: Mapping[str, str], name: str) -> Text:
+        """Return the reasons of the marks on *name*, each after its period where it has one."""
+        reasons = [Text.same(marks[name])] if marks.get(name) else []
+        for period in self.covenant.periods:
+            reason = marks.get(at_period(name, period.id))
+            if reason:
+                reasons.append(Text.same("{}: {}").filled(period.title, reason))
+            elif reason is not None:
+                reasons.append(period.title)
+        return Text.joined("; ", reasons)
 
 
 def _changes(way: Sequence[Step], values: Sequence[Interval]) -> Iterator[tuple[Step, Interval]]:

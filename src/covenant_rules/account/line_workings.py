@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from fractions import Fraction
 from functools import partial
 
@@ -27,7 +27,6 @@ from covenant_rules.model.terms import Rounding
 from covenant_rules.scoring.evidence import ON, UnitEvidence, evidence_of
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.text.language import Language, Text, decimal_places, say
-from covenant_rules.wording.clause_words import amount_text
 from covenant_rules.wording.clauses import Amount, Cases, Each, Limit, points_of
 from covenant_rules.wording.conditions import Compared, holds, value_of
 from covenant_rules.wording.figure_methods import terms_text
@@ -41,32 +40,43 @@ MET_OR_MISSED = 2  # cases
 
 
 def workings_of(
-    criterion: Criterion, evidence: UnitEvidence, period: str | None, language: Language
+    criterion: Criterion,
+    evidence: UnitEvidence,
+    period: str | None,
+    language: Language,
+    passed: Collection[str],
 ) -> Iterator[str]:
-    """Yield a sentence for each computed figure and each line whose points do not go without saying."""
+    """Yield a working for each computed figure and each line whose points do not go without saying.
+
+    The lines that *passed* lose nothing by their `only_if`, which is then left out.
+    """
     covenant = evidence.covenant
     lines = [line for line in criterion.lines if _counts(line, evidence, period)]
     applications = list(applications_in(lines, covenant)) if covenant.computed else []
     for line in reversed(applications):
         figure = covenant.computed[line.id]
-        text = _working(line, evidence, period, language, figure.source.quantity)
+        text = _working(line, evidence, period, language, gives=figure.source.quantity)
         if text:
-            yield f"{say('clauses.working_value', language, figure.title)}: {text}."
+            yield f"{say('clauses.working_value', language, figure.title)}: {text}"
     yield from _hidden_sums(lines, evidence, period, language)
-    bonuses = [line for line in lines if line.effect is Effect.BONUS]
-    has_no_bonus = all(value_at(line.formula, evidence, period) == 0 for line in bonuses)
-    nothing = f": {amount_text(Fraction(0), Effect.BONUS, language)}"
+    for line in lines:
+        if text := _headed_working(line, criterion, evidence, period, language):
+            gate = "" if line.id in passed else Method(criterion, covenant, language).gate(line)
+            yield f"{text} ({gate})" if gate else text
+    if any(line.rule.terms for line in (*lines, *applications)):
+        yield from _missed_terms(lines, applications, evidence, period, language)
+
+
+def _missed_terms(
+    lines: Sequence[Line],
+    applications: Sequence[Line],
+    evidence: UnitEvidence,
+    period: str | None,
+    language: Language,
+) -> Iterator[str]:
+    """Yield the rules behind an award that is not full, in the words of their authors."""
     missed = []
     for line in lines:
-        text = _working(line, evidence, period, language, None)
-        if line.effect is Effect.BONUS and has_no_bonus and text.endswith(nothing):
-            # "Up to 100 %: 0 points" would be read as a cap.
-            heading = _heading("no_bonus", line, criterion, evidence, language)
-            yield say("clauses.working_case", language, heading, text.removesuffix(nothing))
-        elif text:
-            gate = Method(criterion, covenant, language).gate(line)
-            heading = _heading(line.effect, line, criterion, evidence, language)
-            yield f"{heading}: {text} ({gate})." if gate else f"{heading}: {text}."
         points = value_at(line.formula, evidence, period)
         if line.effect is Effect.AWARD and points is not None and points < line.points:
             missed.append(line)
@@ -114,7 +124,7 @@ def _veto_text(name: str, evidence: UnitEvidence, language: Language) -> str:
                 figure = format_figure(value, symbol.quantity, language)
                 figures.append(f"{title.in_(language)}: {figure}")
             text = ", ".join(figures)
-            case = _working(line, evidence, period, language, None, repeats_figures=False)
+            case = _working(line, evidence, period, language, is_bare=True)
             texts.append(f"{text} ({case})" if case else text)
     return "; ".join(texts) or line_titles(covenant, [name]).in_(language)
 
@@ -146,7 +156,7 @@ def _hidden_sums(
         ]
         heading = say("clauses.working_value", language, figure.title)
         total = format_number(value, language, exactly=True)
-        yield f"{heading}: {names.weighted(terms, making.numbers)} = {total}."
+        yield f"{heading}: {names.weighted(terms, making.numbers)} = {total}"
 
 
 def _counts(line: Line, evidence: UnitEvidence, period: str | None) -> bool:
@@ -154,18 +164,40 @@ def _counts(line: Line, evidence: UnitEvidence, period: str | None) -> bool:
     return evidence.participation.in_force(line.valid) and not is_waived
 
 
-def _heading(
-    kind: str, line: Line, criterion: Criterion, evidence: UnitEvidence, language: Language
+def _headed_working(
+    line: Line, criterion: Criterion, evidence: UnitEvidence, period: str | None, language: Language
 ) -> str:
-    """Return what a working is of; it names its figure where the criterion has several."""
-    heading = say(f"clauses.working_{kind}", language)
+    """Return a working after its effect; the figure is named only to tell the line from others."""
     covenant = evidence.covenant
-    rule = clause_in(covenant, line)
-    figures = {source.node for other in criterion.lines for source in other.sources.values()}
-    if len(figures) == 1 or not isinstance(rule.subject, Symbol):
-        return heading
-    name = FigureNames(covenant, language, in_full=False).name(rule.figures[rule.subject])
-    return say("clauses.working_of", language, heading, name)
+    others = [other for other in criterion.lines if other is not line and other.sources]
+    has_twin = any(other.effect is line.effect for other in others)
+    is_alone = all(set(other.measures) <= set(line.measures) for other in others)
+    text = _working(line, evidence, period, language, is_result=has_twin or is_alone)
+    if not text:
+        return ""
+    heading = say(f"clauses.working_{line.effect}", language)
+    if has_twin:
+        rule = clause_in(covenant, line)
+        if rule.subject is not None:
+            name = FigureNames(covenant, language, in_full=False).name(rule.figures[rule.subject])
+            heading = say("clauses.working_of", language, heading, name)
+    return f"{heading}: {text}"
+
+
+def _told_figures(
+    line: Line, rule: LineClause, evidence: UnitEvidence, period: str | None
+) -> Iterator[Symbol]:
+    """Yield the figures of *rule* that the sentence of its criterion gives as they count."""
+    indicators, _ = reading_of(evidence.covenant, line)
+    results = [indicator.result for indicator in indicators]
+    for symbol, source in rule.figures.items():
+        if source.node not in results:
+            continue
+        counted = rule.nodes[symbol]
+        if counted is source.node or value_at(counted, evidence, period) == value_at(
+            source.node, evidence, period
+        ):
+            yield symbol
 
 
 def _values(
@@ -187,10 +219,12 @@ def _working(
     evidence: UnitEvidence,
     period: str | None,
     language: Language,
-    gives: Quantity | None,
     *,
-    repeats_figures: bool = True,
+    gives: Quantity | None = None,
+    is_result: bool = False,
+    is_bare: bool = False,
 ) -> str:
+    """Return the working of *line*. If *is_result*, its one figure is called so; a bare one follows its figures."""
     covenant = evidence.covenant
     rule = clause_in(covenant, line)
     values = _values(rule, evidence, period)
@@ -200,20 +234,21 @@ def _working(
     if not values or _goes_without_saying(line, rule, values, covenant):
         return ""
     names = {symbol: figure_names.name(source) for symbol, source in rule.figures.items()}
+    told = list(rule.figures if is_bare else _told_figures(line, rule, evidence, period))
+    if rule.subject is not None and is_bare:
+        del names[rule.subject]
+    elif rule.subject is not None and is_result and rule.subject in told:
+        names[rule.subject] = say("clauses.result", language)
+    working = partial(Working, rule, names, values, line.effect, language, told=told)
     rounded = partial(_printed, line.points, covenant.rounding) if gives is None else rounded_beside
     if line.round_to is None:
-        working = Working(
-            rule, names, values, line.effect, language, rounded, gives, repeats_figures
-        )
-        return working.text()
+        return working(rounded, gives).text()
     mode = covenant.rounding.mode
     points = points_of(rule.clause, values)
     multiple = line.round_to * round_exact(points / line.round_to, 0, mode)
     # Neither may the points seem to lie on the step, nor half way to the next.
     edges = [multiple + line.round_to * halves / 2 for halves in range(-2, 3)]
-    text = Working(
-        rule, names, values, line.effect, language, lambda exact: rounded_beside(exact, *edges)
-    ).text()
+    text = working(lambda exact: rounded_beside(exact, *edges)).text()
     if multiple == points:
         return text
     step = format_figure(line.round_to, POINTS, language)

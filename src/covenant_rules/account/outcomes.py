@@ -22,6 +22,7 @@ class Outcome:
     """An indicator of *line* for one unit; a value is None while it is not known.
 
     *figures* are what the result is made of, and *limits* the numbers that its rule compares figures with.
+    Unless it *has_cases*, the result is only what a share of nothing counts as, and exceeds no goal.
     """
 
     line: Line
@@ -30,6 +31,7 @@ class Outcome:
     reference: Fraction | None
     figures: Mapping[Symbol, Fraction | None]
     limits: tuple[Fraction, ...]
+    has_cases: bool = True
 
     @property
     def has_goal(self) -> bool:
@@ -44,7 +46,9 @@ class Outcome:
         margin = (self.result - self.reference) * self.indicator.direction
         if margin == 0:
             return -1 if self.indicator.strict else 0
-        return 1 if margin > 0 else -1
+        if margin < 0:
+            return -1
+        return 1 if self.has_cases else 0
 
 
 def outcomes_of(criterion: Criterion, evidence: UnitEvidence, period: str | None) -> list[Outcome]:
@@ -91,7 +95,8 @@ def _outcomes(lines: Iterable[Line], evidence: UnitEvidence, period: str | None)
             result = value_at(indicator.result, evidence, period)
             if result is not None and indicator.share and indicator.counted is not None:
                 result = min(result, value_at(indicator.counted, evidence, period) or result)
-            outcomes[key] = Outcome(line, indicator, result, reference, figures, limits)
+            has_cases = value_at(_whole_of(indicator.result), evidence, period) != 0
+            outcomes[key] = Outcome(line, indicator, result, reference, figures, limits, has_cases)
     compared = {
         outcome.indicator.result for outcome in outcomes.values() if outcome.indicator.basis
     }
@@ -123,6 +128,18 @@ def _whatever_of_nothing(result: Node) -> object:
         case Apply(Op.MULTIPLY, (factor, Apply(Op.RATIO, (part, whole, _)))):
             return factor, part, whole
     return result
+
+
+def _whole_of(result: Node) -> Node | None:
+    """Return the whole of a share that counts as something where that whole is 0."""
+    match result:
+        case Apply(Op.RATIO, (_, whole, _)):
+            return whole
+        case Apply(Op.MULTIPLY, (Constant(), inner)) | Apply(Op.LABEL, (inner,)):
+            return _whole_of(inner)
+        case Apply(Op.MINIMUM | Op.MAXIMUM, (inner, Constant())):
+            return _whole_of(inner)
+    return None
 
 
 def value_at(node: Node | None, evidence: UnitEvidence, period: str | None) -> Fraction | None:

@@ -26,9 +26,6 @@ from covenant_rules.text.language import Language, key_for_count, say
 from covenant_rules.wording.conditions import HUNDRED, PERCENT
 from covenant_rules.wording.figure_names import FigureNames, bloc_name
 from covenant_rules.wording.indicators import Basis, is_sum
-from covenant_rules.wording.line_clauses import GRADED
-
-RELATIVE = "which is "  # a second one would seem to be about the target before it
 
 
 def lower_first(title: str) -> str:
@@ -202,7 +199,7 @@ class Phrases:
         outcomes = [
             outcome
             for place, outcome in enumerate(outcomes)
-            if not _is_listed(outcome, outcomes[:place])
+            if not _is_listed(outcome, [one for one in outcomes[:place] if one not in computed])
         ]
         is_one_index = _is_one_index(outcomes)
         clauses: dict[str, list[str]] = {}
@@ -222,18 +219,13 @@ class Phrases:
             if is_one_index:
                 lead = ""
             elif lead is None:
-                lead = self._lead(outcome, result, criterion, shown, titled=titled)
-                if brief and not clauses:
-                    lead = lead.removeprefix(f"{self._say('result')}: ")
+                title, lead = self._lead(outcome, result, criterion, shown, titled=titled)
+                is_implied = brief and not clauses and title == self._say("result")
+                if title and not is_implied:
+                    lead = f"{title}: {lead}"
             leads.append((outcome, lead))
             shown |= {outcome.indicator.result, outcome.indicator.reference}
-            comparison = self._comparison(outcome, result)
-            if not brief and not comparison:
-                comparison = self._against_standard(outcome, criterion)
-            comparisons = clauses.setdefault(lead, [])
-            if comparisons and comparisons[-1].startswith(RELATIVE):
-                comparison = comparison.replace(RELATIVE, "and ", 1)
-            comparisons.append(comparison)
+            clauses.setdefault(lead, []).append(self._comparison(outcome, result))
         penalties = (line for line in criterion.lines if line.effect is Effect.PENALTY)
         if idle and all(map(self._gives_nothing, penalties)):
             clauses[self._say("no_penalty")] = []
@@ -280,17 +272,6 @@ class Phrases:
             for line in criterion.lines
             if figure.name in line.measures
         )
-
-    def _against_standard(self, outcome: Outcome, criterion: Criterion) -> str:
-        """Return how far the mark of a panel is from the standard points of its criterion."""
-        line = outcome.line
-        is_mark = line.rule.id == GRADED and line.effect is Effect.AWARD
-        if not is_mark or outcome.result is None or line.points != criterion.points:
-            return ""
-        gap = criterion.points - as_decimal(outcome.result)
-        if gap <= 0:
-            return self._say("full_marks")
-        return self._say("under_standard", format_number(gap, self.language))
 
     def _say(self, key: str, *values: object) -> str:
         return say(f"sentences.{key}", self.language, *values)
@@ -339,8 +320,8 @@ class Phrases:
         shown: set[Node | None],
         *,
         titled: bool,
-    ) -> str:
-        """Return the result with the figures that it is made of, unless they were *shown* already."""
+    ) -> tuple[str, str]:
+        """Return a title or "", and the result with its figures, unless these were *shown* already."""
         indicator = outcome.indicator
         figure = format_figure(result, indicator.quantity, self.language)
         own_wording = self._own_wording(outcome.line)
@@ -353,8 +334,10 @@ class Phrases:
                 figure = say(key_for_count("sentences.cases", result), self.language, figure)
             is_repeated = sum(line.rule is outcome.line.rule for line in criterion.lines) > 1
             if own_wording and is_repeated and len(outcome.line.sources) == 1:
-                return f"{title}: {own_wording}"
-            return own_wording or (f"{title}: {figure}" if titled else figure)
+                return title, own_wording
+            if own_wording or not titled:
+                title = ""
+            return title, own_wording or figure
         computed = self._computed_title(indicator.result)
         if indicator.share is not None:
             part, whole = (outcome.figures.get(symbol) for symbol in indicator.share)
@@ -368,15 +351,16 @@ class Phrases:
                 elif not _needs_no_title(outcome):
                     counts = f"{computed or self._title(indicator.share[0])}: {counts}"
                 if not whole and not indicator.has_zero:
-                    return own_wording or counts
+                    return "", own_wording or counts
                 key = "reaches" if indicator.direction > 0 else "equals"
                 is_plain = whole != 0 and HUNDRED.value * part / whole == outcome.result
-                return self._say(key if is_plain else "counts_as", own_wording or counts, figure)
+                return "", self._say(
+                    key if is_plain else "counts_as", own_wording or counts, figure
+                )
         title = computed or self._made_title(outcome)
-        text = f"{title}: {figure}"
         if shown.issuperset(outcome.figures):
-            return text
-        return f"{text} ({own_wording or self._figures(outcome)})"
+            return title, figure
+        return title, f"{figure} ({own_wording or self._figures(outcome)})"
 
     def _made_title(self, outcome: Outcome) -> str:
         """Return what a figure without a title is, such as a mean, before the figures that it is made of."""
@@ -422,6 +406,8 @@ class Phrases:
         reference = as_decimal(outcome.reference)
         if reference != outcome.reference and outcome.result not in (None, outcome.reference):
             reference = rounded_beside(outcome.reference, result)
+        if not outcome.has_cases:
+            return self._say("against", self._goal(outcome, reference))
         if indicator.basis is Basis.BEFORE:
             return format_change(
                 result, reference, indicator.quantity, self.language, is_index=indicator.is_index

@@ -81,13 +81,15 @@ def _arithmetic_rows(
 
 
 def _heading(node: Account, language: Language) -> Iterator[AccountRow]:
+    from covenant_rules.account.rows import ready_notes  # noqa: PLC0415  (ranks need no words)
+
     points = points_text(node.points, language)
     of = say("ledger.of", language, points, points_number(node.standard, language))
     yield AccountRow((f"{node.id} {node.title.in_(language)}: {of}", ""), node.depth, heading=True)
     if node.source is not None:
         yield AccountRow((say("ledger.rests_on", language, node.source), ""), node.depth + 1)
-    for note in node.ready.notes if node.ready else ():
-        yield AccountRow((note.in_(language), ""), node.depth + 1)
+    for note in ready_notes(node.ready, language):
+        yield AccountRow((note, ""), node.depth + 1)
 
 
 def _amount(entry: Entry, language: Language) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
 from fractions import Fraction
 from functools import reduce
@@ -30,6 +30,8 @@ from covenant_rules.text.language import Language, say
 
 if TYPE_CHECKING:
     from covenant_rules.account.ledger import Chapter, Entry, Ledger
+    from covenant_rules.advice.requirements import Requirement
+    from covenant_rules.rules.ready import Ready
     from covenant_rules.scoring.scorecard import Scorecard
 
 MAX_FACTOR_DECIMALS = 6
@@ -69,20 +71,61 @@ class StatementRow:
         return format_points(self.points, language, decimals, signed=self.kind is RowKind.STEP)
 
 
-def statement(ledger: Ledger, language: Language, named: str | None = None) -> list[StatementRow]:
-    """Return the rows of the whole account, or of the content or criterion that is *named*."""
+def requirements_in(ledger: Ledger, named: str | None = None) -> dict[str, Requirement]:
+    """Return what would give more points to the criteria of an account that lack some."""
+    from covenant_rules.advice.requirements import requirement_of  # noqa: PLC0415  (commands start sooner)
+
+    if ledger.bloc is None:
+        return {}
+    card = ledger.card
+    evidence = evidence_of(ledger.bloc, card.stage).of(card.unit)
+    shown = {entry.of[1] for entry in ledger.entries if entry.of[1:] and named in (None, *entry.of)}
+    requirements = {}
+    for criterion in card.filled.criteria:
+        points = card.criteria[criterion.id].points.exact if criterion.id in shown else None
+        if points is not None and points < criterion.points:
+            requirement = requirement_of(criterion, evidence)
+            if requirement is not None:
+                requirements[criterion.id] = requirement
+    return requirements
+
+
+def ready_notes(ready: Ready | None, language: Language) -> list[str]:
+    """Return what an account says of a ready criterion; a press report is no authority for points."""
+    if ready is None:
+        return []
+    if ready.source.read != "press":
+        return [note.in_(language) for note in ready.notes]
+    return [] if ready.reading is None else [say("ready.reading", language, ready.reading)]
+
+
+def statement(
+    ledger: Ledger,
+    language: Language,
+    named: str | None = None,
+    *,
+    requirements: Mapping[str, Requirement] | None = None,
+    has_headings: bool = True,
+) -> list[StatementRow]:
+    """Return the rows of the whole account, or of the content or criterion that is *named*.
+
+    A page in two languages searches for the *requirements* once. See `Sentences` for *has_headings*.
+    """
     card = ledger.card
     evidence = None if ledger.bloc is None else evidence_of(ledger.bloc, card.stage).of(card.unit)
-    sentences = Sentences(card, evidence, language)
     if evidence is not None and (
         evidence.participation.lacks_post or not evidence.participation.counting
     ):
         return [_total(card, language)]
+    if requirements is None:
+        requirements = requirements_in(ledger, named)
+    sentences = Sentences(card, evidence, language, requirements, has_headings)
+    steps = [entry for entry in ledger.entries if not entry.of[1:]]
     contents = {content.id: content for content in card.filled.contents}
     rows: list[StatementRow] = []
     for chapter in ledger.chapters(named):
         content = contents[chapter.account.id]
-        outer = [entry for entry in ledger.entries if entry.of in ((), (content.id,))]
+        outer = [entry for entry in steps if entry.of in ((), (content.id,))]
         rows += _content_rows(
             sentences, content, chapter, outer, is_whole=named in (None, content.id)
         )
@@ -163,7 +206,6 @@ def _content_rows(
                 depth=1 + criterion.headings.index(heading),
             )
         entries = part.entries if part else ()
-        notes = criterion.ready.notes if criterion.ready else ()
         yield StatementRow(
             RowKind.CRITERION,
             criterion.id,
@@ -173,12 +215,12 @@ def _content_rows(
             depth=1 + len(criterion.headings),
             sentences=(
                 sentences.of(criterion, entries),
-                *sentences.workings(criterion),
-                *sentences.by_period(criterion),
+                *(f"{working}." for working in sentences.workings(criterion, entries)),
+                *sentences.by_period(criterion, entries),
                 *sentences.needs(criterion, outer),
                 # On one line, or the office's text could pass for rows of the account.
                 *(" ".join(text.split()) for text in wording_text(criterion, language)),
-                *(note.in_(language) for note in notes),
+                *ready_notes(criterion.ready, language),
             ),
             source=part.account.source if part else criterion.source,
             entries=entries,

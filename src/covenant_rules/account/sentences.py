@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import reduce
 from itertools import groupby
@@ -34,6 +33,7 @@ from covenant_rules.text.language import Language, key_for_count, say
 
 if TYPE_CHECKING:
     from covenant_rules.account.ledger import Entry
+    from covenant_rules.advice.requirements import Requirement
     from covenant_rules.scoring.scorecard import Scorecard
 
 MAX_RUN_ON = 40  # characters of a period's results that need no line of their own
@@ -42,11 +42,19 @@ LINE_DEPTH = 3  # content, criterion, line
 
 @frozen
 class Sentences:
-    """Words the criteria of one unit; *evidence* is None for a ledger that an earlier release pickled."""
+    """Words the criteria of one unit.
+
+    Attributes:
+        evidence: None for a ledger that an earlier release pickled.
+        requirements: what would give more points, by the id of the criterion.
+        has_headings: whether a heading gives the points of each criterion, so that its sentence need not add up.
+    """
 
     card: Scorecard
     evidence: UnitEvidence | None
     language: Language
+    requirements: Mapping[str, Requirement]
+    has_headings: bool = True
 
     def of(self, criterion: Criterion, entries: Sequence[Entry]) -> str:
         """Return the sentence of *criterion*, whose ledger has *entries*."""
@@ -66,19 +74,16 @@ class Sentences:
         unrounded = format_points(rounded_beside(points.exact, node.points), self.language)
         return say("clauses.before_rounding", self.language, unrounded)
 
-    def workings(self, criterion: Criterion) -> Iterator[str]:
-        """Yield how the rules of *criterion* gave its points, if the year is scored as one."""
-        if self.evidence is not None and criterion in self.evidence.participation.derived.get(
-            None, ()
-        ):
-            yield from self._workings(criterion, self.evidence, None)
-
-    def _workings(
-        self, criterion: Criterion, evidence: UnitEvidence, period: str | None
-    ) -> Iterable[str]:
+    def workings(
+        self, criterion: Criterion, entries: Sequence[Entry], period: str | None = None
+    ) -> Iterator[str]:
+        """Yield how the rules of *criterion* gave its points in *period*, or in a year that is scored as one."""
         from covenant_rules.account.line_workings import workings_of  # noqa: PLC0415  (commands start sooner)
 
-        return workings_of(criterion, evidence, period, self.language)
+        if self.evidence is not None and self.evidence.participation.derives(criterion, period):
+            failed = {entry.of[-1] for entry in entries if entry.kind == "gate"}
+            passed = {entry.id for entry in entries} - failed
+            yield from workings_of(criterion, self.evidence, period, self.language, passed)
 
     def _origins(self, criterion: Criterion) -> Iterator[str]:
         """Yield where each figure of *criterion* came from that another year gives."""
@@ -95,36 +100,34 @@ class Sentences:
         """Yield what the unit must report if it lacks standard points; *outer* are the steps above *criterion*."""
         from covenant_rules.account.advice_sentence import must_sentence  # noqa: PLC0415  (commands start sooner)
 
-        points = self.card.criteria[criterion.id].points.exact
-        if self.evidence is not None and points is not None and points < criterion.points:
+        requirement = self.requirements.get(criterion.id)
+        if self.evidence is not None and requirement is not None:
             caps = {entry.kind for entry in outer if entry.points.exact}
-            sentence = must_sentence(criterion, self.evidence, self.language, caps)
-            if sentence is not None:
-                yield sentence
+            yield must_sentence(criterion, requirement, self.evidence, self.language, caps)
 
-    def by_period(self, criterion: Criterion) -> Iterator[str]:
+    def by_period(self, criterion: Criterion, entries: Sequence[Entry]) -> Iterator[str]:
         """Yield the results of each period that counts; neighbours with the same results share a line."""
         evidence = self.evidence
         if evidence is None:
             return
         participation = evidence.participation
-        if not any(criterion in criteria for criteria in participation.derived.values()):
+        periods = self.card.filled.periods
+        if not any(participation.derives(criterion, period.id) for period in periods):
             return
 
         def results(period: str) -> str:
             if period not in participation.counting:
                 return ""
-            if criterion not in participation.applying[period]:
-                return say("ledger.step_not_applicable", self.language)
-            if criterion not in participation.derived[period]:
+            if participation.derives(criterion, period):
+                text = Phrases(evidence, period, self.language).of(criterion, brief=True)
+                return ". ".join([text, *self.workings(criterion, entries, period)])
+            if criterion in participation.applying[period]:
                 return say("ledger.step_stated", self.language)
-            text = Phrases(evidence, period, self.language).of(criterion, brief=True)
-            workings = self._workings(criterion, evidence, period)
-            return " ".join([f"{text}.", *workings]).removesuffix(".")
+            return say("ledger.step_not_applicable", self.language)
 
         lines = []
-        for text, periods in groupby(self.card.filled.periods, lambda period: results(period.id)):
-            first, *others = (period.title.in_(self.language) for period in periods)
+        for text, alike in groupby(periods, lambda period: results(period.id)):
+            first, *others = (period.title.in_(self.language) for period in alike)
             if text:
                 lines.append(f"{' – '.join([first, *others[-1:]])}: {text}")
         if lines and max(map(len, lines)) <= MAX_RUN_ON:
@@ -145,14 +148,7 @@ class Sentences:
             return self._in_each_period(step_title(kind, node, self.language))
         if kind in ("combine", ROUNDING):
             return step_title(kind, node, self.language)
-        text = next(entry.text for entry in entries if entry.kind == kind).in_(self.language)
-        # A ledger puts the id of its period before each reason.
-        titles = {
-            str(period.id): period.title.in_(self.language) for period in self.card.filled.periods
-        }
-        return re.sub(
-            r"(\(|; )([\w.-]+)(?=[:;)])", lambda at: at[1] + titles.get(at[2], at[2]), text
-        )
+        return next(entry.text for entry in entries if entry.kind == kind).in_(self.language)
 
     def _say(self, key: str, *values: object) -> str:
         return say(f"sentences.{key}", self.language, *values)
@@ -179,7 +175,7 @@ class Sentences:
                 for fact in facts
             )
         derived = self.evidence.participation.derived
-        if not any(criterion in criteria for criteria in derived.values()):
+        if not any(self.evidence.participation.derives(criterion, period) for period in derived):
             return ""
         if self.card.filled.periods:
             return self._say("mean_of_periods", len(derived)) if len(derived) > 1 else ""
@@ -213,7 +209,7 @@ class Sentences:
         for kind in ("not_applicable", "stated_in_period"):
             if kind in steps and kind not in changes:
                 yield self.step(kind, criterion, own)
-        if len(clauses) > 1:
+        if len(clauses) > 1 and not self.has_headings:
             yield self._say("in_all", self._format(total))
 
     def _terms(
@@ -247,27 +243,37 @@ class Sentences:
         line = next(line for line in criterion.lines if line.id == entry.of[-1])
         if entry.kind == "cap" and line.at_most is not None:
             return self._cap(criterion, [line], line.at_most)
-        return self.step(entry.kind, criterion, [entry])
+        remark = self.step(entry.kind, criterion, [entry])
+        if entry.kind in ("absent", "gate") and self.card.filled.periods:
+            remark = self._say("in_a_period", remark)
+        return self._said_of(criterion, [line], remark)
 
     def _cap(self, criterion: Criterion, capped: Sequence[Line], cap: Fraction) -> str:
-        """Return a cap; beside a sum that has further lines, it says what it is the cap of."""
-        points = format_points(cap, self.language)
-        if sum(line.effect is capped[0].effect for line in criterion.lines) == len(capped):
-            return self._in_each_period(self._say("at_most", points))
+        remark = self._say("at_most", format_points(cap, self.language))
+        return self._said_of(criterion, capped, self._in_each_period(remark))
+
+    def _said_of(self, criterion: Criterion, lines: Sequence[Line], remark: str) -> str:
+        """Return a *remark* on some *lines*; beside a sum that has further lines, it names its own."""
+        others = [
+            line for line in criterion.lines if line.effect is lines[0].effect and line not in lines
+        ]
+        if not others:
+            return remark
+        shared = {measure for line in others for measure in line.measures}
         titles = []
-        for line in capped:
-            if line.title == criterion.title and line.measures:
+        for line in lines:
+            if line.title == criterion.title and line.measures and line.measures[0] not in shared:
                 titles.append(figure_title(self.card.filled, line.measures[0], self.language))
             else:
                 titles.append(line_title(self.card.filled, line.id).in_(self.language))
-        names = "”, “".join(dict.fromkeys(titles))
-        return self._in_each_period(self._say("part_at_most", names, points))
+        return self._say("of_lines", "”, “".join(dict.fromkeys(titles)), remark)
 
     def _combination(self, criterion: Criterion, effect: Effect) -> Iterator[str]:
         if effect is Effect.AWARD and criterion.combine is not Combine.SUM:
             yield self._say(criterion.combine)
         for group in groups_of(criterion.items):
+            lines = list(lines_of(group.members))
             if group.combine is not Combine.SUM:
-                yield self._say(group.combine)
+                yield self._said_of(criterion, lines, self._say(group.combine))
             if group.at_most is not None:
-                yield self._cap(criterion, list(lines_of(group.members)), group.at_most)
+                yield self._cap(criterion, lines, group.at_most)

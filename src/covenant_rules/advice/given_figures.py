@@ -15,7 +15,16 @@ from covenant_rules.compiled.covenant import Covenant, Effect, Line
 from covenant_rules.compiled.switches import role_of
 from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import IN_WORDS, Unit
-from covenant_rules.formula.tree import CONDITIONS, Apply, Node, Op, arrange, symbols
+from covenant_rules.formula.tree import (
+    CONDITIONS,
+    Apply,
+    Constant,
+    Node,
+    Op,
+    Symbol,
+    arrange,
+    symbols,
+)
 from covenant_rules.text.memo import once_per_value
 
 GIVEN_NAMES = ("target", "goal", "plan", "planned", "ceiling", "before")
@@ -51,6 +60,7 @@ def restrictions_of(lines: Sequence[Line], covenant: Covenant) -> Restrictions:
         # A whole that is itself a part, as those who passed are of those tested, is still an achievement.
         inner = {whole for _, whole in pairs} & {part for part, _ in pairs}
         outer = ({whole for _, whole in pairs} | _divisors(line, standards)) - inner
+        outer |= _unknown_sides(line, covenant, standards | outer)
         wholes |= outer
         inner_wholes |= inner
         days |= _compared_days(line)
@@ -137,6 +147,38 @@ def _divisors(line: Line, standards: frozenset[str]) -> set[str]:
                 if is_per_cent and _measures(part) - _measures(whole) - standards:
                     wholes |= _measures(whole)
     return wholes
+
+
+def _unknown_sides(line: Line, covenant: Covenant, given: frozenset[str]) -> set[str]:
+    """Return the measures of each difference that has no *given* side: either may be the start of the year."""
+    unknown: set[str] = set()
+    for node in arrange([line.formula]):
+        added, taken = _sides(node)
+        if added <= given or taken <= given:
+            continue
+        both = added | taken
+        parts = {pair.part for pair in covenant.parts if pair.whole in both}
+        # In "received less resolved" the declared part is the achievement.
+        if parts.isdisjoint(added) or parts.isdisjoint(taken):
+            both -= parts
+        unknown |= both
+    return unknown - _compared_days(line)
+
+
+def _sides(node: Node) -> tuple[set[str], set[str]]:
+    """Return the measures that a difference of figures adds, and those that it takes away."""
+    match node:
+        case Apply(Op.SUBTRACT, (Symbol() as first, Symbol() as second)):
+            return _measures(first), _measures(second)
+        case Apply(Op.ADD, terms):
+            added = [term for term in terms if not _is_taken_away(term)]
+            return _measures(*added), _measures(*filter(_is_taken_away, terms))
+    return set(), set()
+
+
+def _is_taken_away(term: Node) -> bool:
+    factors = term.args if isinstance(term, Apply) and term.op is Op.MULTIPLY else ()
+    return any(isinstance(factor, Constant) and factor.value < 0 for factor in factors)
 
 
 def _is_hundredfold(node: Node) -> bool:

@@ -162,8 +162,8 @@ class _CriterionSearch:
         """Return the periods in which the unit's figures give less than the standard, the worst first."""
         if self._measures <= self._judged:
             return []
-        derived = evidence.participation.derived
-        periods = [period for period in self._periods if self._criterion in derived.get(period, ())]
+        derives = evidence.participation.derives
+        periods = [period for period in self._periods if derives(self._criterion, period)]
         if len(self._periods) == 1:
             return periods
         points = self.period_points(evidence)

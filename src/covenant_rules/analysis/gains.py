@@ -291,21 +291,24 @@ def _what_stops(lever: Lever) -> tuple[str, str]:
     """
     bench = lever.bench
     steps = bench.frame.compiled.formula.steps
-    first: tuple[str, str] | None = None
     lines = _lines_by_measure(bench.frame.covenant)[lever.measure.partition("@")[0]]
     for value in lever.ends_that_lose_nothing():
         moved = bench.moved(lever.measure, value).numbers
         for content, criterion, line in lines:
+            # A cap further out binds before an inner one is reached.
+            outermost = None
             for way in (("line", line.id), ("node", criterion.id), ("node", content.id), SHEET):
                 sign = -1 if way[0] == "line" and line.effect is Effect.PENALTY else 1
                 places = [bench.frame.places[step.points] for step in steps[way]]
                 changes = [sign * change for change in _changes(places, bench.numbers, moved)]
                 kind = _taken(changes, steps[way])
                 if kind is not None:
-                    first = first or (kind, way[1])
+                    outermost = (kind, way[1])
                 if not changes or changes[-1] <= 0:
                     break
-    return first or (MOST, "")
+            if outermost is not None:
+                return outermost
+    return MOST, ""
 
 
 @once_per_value
@@ -322,11 +325,14 @@ def _lines_by_measure(covenant: Covenant) -> Mapping[str, list[tuple[Content, Cr
 
 
 def _taken(changes: Sequence[Fraction], way: Sequence[Step]) -> str | None:
-    """Return the first step of a way that takes the whole change, or a cap that takes a part of it."""
+    """Return the step of a way that takes the whole change, or else the last cap that takes a part of it."""
+    cap = None
     for before, after, step in zip(changes, changes[1:], way[1:], strict=False):
-        if before > 0 and (after <= 0 or (after < before and step.kind in _TAKE)):
+        if after <= 0 < before:
             return step.kind
-    return None
+        if 0 < after < before and step.kind in _TAKE:
+            cap = step.kind
+    return cap
 
 
 def _changes(

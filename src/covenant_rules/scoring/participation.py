@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Container, Mapping
 from functools import cached_property
+from operator import attrgetter
 
 from attrs import frozen
 
@@ -151,6 +152,10 @@ class Participation:
             )
             for period in periods
         }
+
+    def derives(self, criterion: Criterion, period: str | None) -> bool:
+        """Return whether the points of *criterion* in *period* come from evidence."""
+        return criterion.id in map(attrgetter("id"), self.derived.get(period, ()))
 
     @cached_property
     def open_slots(self) -> tuple[Criterion, ...]:

@@ -49,7 +49,10 @@ class Equations:
         return say(f"clauses.{key}", self.language, *values)
 
     def without_idle_parts(self, node: Node) -> Node:
-        """Return *node* without a limit or a worked term that changes nothing for this unit."""
+        """Return *node* without a limit, a factor or a worked term that changes nothing for this unit."""
+        match node:
+            case Apply(Op.MULTIPLY, (Apply(Op.SUBTRACT | Op.RATIO) as steps, Constant(1))):
+                return steps
         if not isinstance(node, Apply) or node.op not in (Op.MINIMUM, Op.MAXIMUM, Op.ADD):
             return node
         try:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from fractions import Fraction
 
 from attrs import define, evolve, field
@@ -11,12 +11,12 @@ from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.printed_numbers import format_figure, is_named, rounded_beside
 from covenant_rules.formula.quantity import ANY, IN_WORDS, POINTS, Quantity, Unit
 from covenant_rules.formula.table import Band
-from covenant_rules.formula.tree import Apply, Constant, Node, Symbol, rewrite
+from covenant_rules.formula.tree import Apply, Constant, Node, Symbol, arrange, rewrite
 from covenant_rules.text.language import Language, decimal_places, say
 from covenant_rules.wording.arithmetic import is_arithmetic, listed
 from covenant_rules.wording.branches import BRANCHING, branches, with_choice_outside
 from covenant_rules.wording.clause_words import amount_text, band_words, stated
-from covenant_rules.wording.clauses import Amount, Cases, Clause, Each, Limit, points_of
+from covenant_rules.wording.clauses import Amount, Case, Cases, Clause, Each, Limit, points_of
 from covenant_rules.wording.conditions import (
     ALWAYS,
     PERCENT,
@@ -41,10 +41,11 @@ class Working:
     """The steps by which one line gives one unit its points.
 
     Attributes:
+        names: what each figure is called; the band of a figure without a name stands alone.
         known: the value of each symbol of the rule.
         rounded: gives points as the account prints them.
         gives: the values that the rule computes, where these are no points.
-        repeats_figures: whether a case shows the figure that falls in it.
+        told: the figures whose values the reader has just been given.
     """
 
     rule: LineClause
@@ -54,7 +55,8 @@ class Working:
     language: Language
     rounded: Rounded
     gives: Quantity | None = None
-    repeats_figures: bool = True
+    told: Collection[Node] = ()
+    _outer_reasons: tuple[str, ...] = field(default=(), init=False)
     _equations: Equations = field(init=False)
 
     def __attrs_post_init__(self) -> None:
@@ -62,38 +64,64 @@ class Working:
 
     def text(self) -> str:
         """Return the steps from the inside out; the last one has the points."""
-        last = self._clause(self.rule.clause, self.gives, self.rounded, self.rule.subject)
+        last = self._clause(self.rule.clause, self.gives, self.rounded)
         return "; ".join([*self._equations.steps, last])
 
     def _say(self, key: str, *values: object) -> str:
         return say(f"clauses.{key}", self.language, *values)
 
     def _choice(self, choice: Apply) -> str:
-        return self._clause(branches(choice), ANY, shortened, None)
+        return self._clause(branches(choice), ANY, shortened)
 
-    def _clause(
-        self, clause: Clause, gives: Quantity | None, rounded: Rounded, subject: Node | None
-    ) -> str:
+    def _clause(self, clause: Clause, gives: Quantity | None, rounded: Rounded) -> str:
         match clause:
             case Amount(formula):
-                return self._amount(formula, gives, rounded, subject)
+                return self._amount(formula, gives, rounded)
             case Each(rate=Constant(rate), base=Constant(base), is_of_base=True):
-                return self._clause(self._in_points(clause, rate, base), gives, rounded, subject)
+                return self._clause(self._in_points(clause, rate, base), gives, rounded)
             case Each():
-                return self._clause(clause.spelt_out(), gives, rounded, subject)
+                return self._clause(clause.spelt_out(), gives, rounded)
             case Limit():
-                return self._limited(clause, gives, rounded, subject)
-        place = next(n for n, case in enumerate(clause.cases) if holds(case.condition, self.known))
-        reasons = list(self._reasons(clause, place, subject))
+                return self._limited(clause, gives, rounded)
+        return self._case(clause, gives, rounded)
+
+    def _case(self, cases: Cases, gives: Quantity | None, rounded: Rounded) -> str:
+        """Return the case that holds, after those of its reasons that are not said otherwise."""
+        place = next(n for n, case in enumerate(cases.cases) if holds(case.condition, self.known))
+        case = cases.cases[place]
+        if not cases.overlap and self._shows_its_limit(case):
+            return self._clause(case.clause, gives, rounded)
+        outer = self._outer_reasons
+        reasons = [reason for reason in self._reasons(cases, place) if reason not in outer]
         before = len(self._equations.steps)
-        case = self._clause(clause.cases[place].clause, gives, rounded, subject)
+        self._outer_reasons = (*outer, *reasons)
+        last = self._clause(case.clause, gives, rounded)
+        self._outer_reasons = outer
         # The steps of a case follow its condition.
-        case = "; ".join([*self._equations.steps[before:], case])
+        text = "; ".join([*self._equations.steps[before:], last])
         del self._equations.steps[before:]
-        if not reasons:
-            return case
-        reason = listed(reasons, self.language)
-        return case if case.startswith(f"{reason}: ") else f"{reason}: {case}"
+        return f"{listed(reasons, self.language)}: {text}" if reasons else text
+
+    def _shows_its_limit(self, case: Case) -> bool:
+        """Return whether the arithmetic of *case* has its figure and limit, as "91 - 75" says "above 75"."""
+        condition = case.condition
+        if isinstance(condition, Joined) or condition.figure not in self.told:
+            return False
+        clause = case.clause
+        while isinstance(clause, Limit):
+            clause = clause.clause
+        if isinstance(clause, Each):
+            parts = arrange([clause.figure, clause.start or clause.figure])
+        elif isinstance(clause, Amount):
+            parts = arrange([clause.formula])
+        else:
+            return False
+        if condition.figure not in parts:
+            return False
+        if isinstance(condition, Compared):
+            return condition.other in parts
+        limits = condition.band.limits
+        return any(isinstance(part, Constant) and part.value in limits for part in parts)
 
     def _in_points(self, each: Each, rate: Fraction, base: Fraction) -> Each:
         """Return steps of a per cent of the *base* as steps of points, and add how these follow."""
@@ -106,25 +134,19 @@ class Working:
             self._equations.steps.append(self._say("rate_of_base", *amounts))
         return evolve(each, rate=Constant(points), is_of_base=False)
 
-    def _limited(
-        self, limit: Limit, gives: Quantity | None, rounded: Rounded, subject: Node | None
-    ) -> str:
+    def _limited(self, limit: Limit, gives: Quantity | None, rounded: Rounded) -> str:
         before = points_of(limit.clause, self.known)
         after = points_of(limit, self.known)
         if before == after:
-            return self._clause(limit.clause, gives, rounded, subject)
-        text = self._clause(
-            limit.clause, gives, lambda value: rounded_beside(value, after), subject
-        )
+            return self._clause(limit.clause, gives, rounded)
+        text = self._clause(limit.clause, gives, lambda value: rounded_beside(value, after))
         size = format_figure(after, gives or POINTS, self.language, exactly=True)
         return f"{text}, {self._say('least' if after > before else 'most', size)}"
 
-    def _amount(
-        self, formula: Node, gives: Quantity | None, rounded: Rounded, subject: Node | None
-    ) -> str:
+    def _amount(self, formula: Node, gives: Quantity | None, rounded: Rounded) -> str:
         choice = with_choice_outside(formula)
         if isinstance(choice, Apply) and choice.op in BRANCHING:
-            return self._clause(branches(choice), gives, rounded, subject)
+            return self._clause(branches(choice), gives, rounded)
         formula = rewrite(formula, self._equations.without_idle_parts)
         if is_arithmetic(formula, self._equations.divides):
             return self._equations.equation(formula, rounded)
@@ -136,7 +158,7 @@ class Working:
             return amount_text(value, self.effect, self.language)
         return format_figure(value, gives, self.language, exactly=True)
 
-    def _reasons(self, cases: Cases, place: int, subject: Node | None) -> Iterator[str]:
+    def _reasons(self, cases: Cases, place: int) -> Iterator[str]:
         """Yield why the case at *place* applies: what is true of the unit in it, and in those that it missed."""
         case = cases.cases[place]
         found = list(self._facts(case.condition))
@@ -152,7 +174,7 @@ class Working:
             fact = part
             if isinstance(part, Compared) and part.other == self.rule.subject:
                 fact = part.mirrored()
-            yield self._fact(fact, is_subject=len(parts) == 1 and fact.figure == subject)
+            yield self._fact(fact)
 
     def _only_allows_a_share(self, fact: InBand | Compared) -> bool:
         """Return whether *fact* says no more than that the whole of a share is above zero."""
@@ -173,7 +195,7 @@ class Working:
             if holds(member, self.known):
                 yield from self._facts(member)
 
-    def _fact(self, fact: InBand | Compared, *, is_subject: bool) -> str:
+    def _fact(self, fact: InBand | Compared) -> str:
         quantity = quantity_of(fact.figure)
         value = value_of(fact.figure, self.known)
         if isinstance(fact, InBand):
@@ -189,9 +211,9 @@ class Working:
             day = "_day" if quantity.unit is Unit.DATE else ""
             other = format_figure(band.limits[0], quantity, self.language, exactly=True)
             where = self._say(f"{fact.side}{day}", f"{self.names[fact.other]} ({other})")
-        if isinstance(fact.figure, Symbol):
-            return self._placed(fact, band, where, is_subject=is_subject)
         formula = rewrite(fact.figure, self._equations.without_idle_parts)
+        if isinstance(formula, Symbol):
+            return self._placed(evolve(fact, figure=formula), band, where)
         if is_arithmetic(formula, self._equations.divides):
             figure = self._equations.equation(
                 formula, lambda result: shortened(result, *band.limits)
@@ -213,22 +235,20 @@ class Working:
             return self._equations.steps.pop()
         return format_figure(shown, quantity_of(figure), self.language, exactly=True)
 
-    def _placed(self, fact: InBand | Compared, band: Band, where: str, *, is_subject: bool) -> str:
+    def _placed(self, fact: InBand | Compared, band: Band, where: str) -> str:
         """Return that the figure of *fact* lies *where*, with its value unless those words give it."""
         assert isinstance(fact.figure, Symbol)
         quantity = fact.figure.quantity
-        if is_subject and not self.repeats_figures:
+        name = self.names.get(fact.figure)
+        if name is None:
             return where
-        name = self._say("result") if is_subject else self.names[fact.figure]
         value = self.known[fact.figure]
         if decimal_places(value) is None:
             value = shortened(value, *band.limits)
         shown = format_figure(value, quantity, self.language, exactly=True)
         is_told = is_named(quantity) or where in (shown, self._say("exactly", shown))
-        if is_told or not self.repeats_figures:
+        if is_told or fact.figure in self.told:
             return stated(name, where, quantity, self.language)
         if isinstance(fact, Compared):
             return stated(f"{name} ({shown})", where, quantity, self.language)
-        if is_subject and quantity.unit is not Unit.DATE:
-            return self._say("result_in_band", shown, where)
         return self._say("figure_in_band", name, shown, where)

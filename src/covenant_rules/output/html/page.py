@@ -13,10 +13,10 @@ from io import BytesIO
 from math import ceil, floor
 from typing import TYPE_CHECKING
 
-from attrs import evolve, frozen
+from attrs import frozen
 
-from covenant_rules.account.ledger import Accounts
-from covenant_rules.account.rows import statement
+from covenant_rules.account.ledger import Accounts, Ledger
+from covenant_rules.account.rows import StatementRow, requirements_in, statement
 from covenant_rules.analysis.gains import gains
 from covenant_rules.analysis.reasons import Peers
 from covenant_rules.analysis.review import Review, review
@@ -87,25 +87,18 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
 
     def unit(result: Result) -> dict[str, object]:
         card, ledger = result.card, accounts.of(result.card)
-        told, no_gains = advice(bloc if with_gains else None, peers, card)
+        told = advice(bloc if with_gains else None, peers, card)
         return {
             "card": card,
             "position": result.position,
             "remarks": list(remarks(card, standings.covenant)),
             "missing": list(missing(card, reports)),
             "advice": [*told, *(goal_section(goal, bloc, card) for goal in scope.sought)],
-            "no_gains": no_gains,
             "changes": list(speaker.notes(reviews[card.unit]))
             if speaker and card.unit in reviews
             else (),
             "decided": decided[card.unit],
-            "rows": list(
-                zip(
-                    statement(ledger, "vi", scope.node),
-                    statement(ledger, "en", scope.node),
-                    strict=True,
-                )
-            ),
+            "rows": _account_rows(ledger, scope.node),
         }
 
     blocs = {} if scope.unit else by_bloc(standings)
@@ -129,6 +122,8 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
             for note in (*legend, *notes(standings, with_advice=True))
             if note != word("standings.illustrative")
         ],
+        # Advice on drafting is for `check`; readers need only know what may have changed a result.
+        warnings=[warning for warning in bloc.warnings if warning.affects_results],
         spread=spread(standings),
         stages=speaker,
         lines=lines(speaker.found) if speaker else {},
@@ -140,6 +135,14 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
     written = BytesIO()
     written.writelines(map(str.encode, parts))
     return written.getvalue()
+
+
+def _account_rows(ledger: Ledger, named: str | None) -> list[tuple[StatementRow, StatementRow]]:
+    """Return each row of an account in Vietnamese and English, the total first."""
+    requirements = requirements_in(ledger, named)
+    vietnamese = statement(ledger, "vi", named, requirements=requirements)
+    english = statement(ledger, "en", named, requirements=requirements)
+    return sorted(zip(vietnamese, english, strict=True), key=lambda pair: pair[0].kind != "total")
 
 
 @frozen
@@ -206,10 +209,8 @@ def lines(found: Review) -> Mapping[str, tuple[Fraction, ...]]:
     return {unit: points for unit, points in known.items() if len(points) == len(found.views)}
 
 
-def advice(
-    bloc: Bloc | None, peers: Peers, card: Scorecard
-) -> tuple[list[Section], Section | None]:
-    """Return where a unit lost points and what would gain some; and the other figures.
+def advice(bloc: Bloc | None, peers: Peers, card: Scorecard) -> list[Section]:
+    """Return where a unit lost points and what would gain some.
 
     Without *bloc* the page of the unit alone says what gains points.
     """
@@ -220,16 +221,11 @@ def advice(
         told += reasons_sections(peers.reasons(card.unit), peers.cards)
     if bloc is None:
         apart = word("page.gains_apart").filled(card.unit)
-        return [*told, Section(word("advice.gains"), (apart,))], None
+        return [*told, Section(word("advice.gains"), (apart,))]
     found = gains(bloc, card)
-    limited = tuple(stop for stop in found.stopped if stop.most)
     if found.gains:
-        told.append(gains_section(evolve(found, stopped=limited, unproved={}), card))
-    idle = tuple(stop for stop in found.stopped if not stop.most)
-    if not idle and not found.unproved:
-        return told, None
-    others = gains_section(evolve(found, gains=(), stopped=idle), card)
-    return told, evolve(others, heading=word("page.other_figures"))
+        told.append(gains_section(found, card))
+    return told
 
 
 def remarks(card: Scorecard, covenant: Covenant) -> Iterator[Text]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
 from functools import partial
@@ -11,27 +10,21 @@ from typing import TYPE_CHECKING
 from attrs import frozen
 
 from covenant_rules.account.advice_sentence import format_difference
-from covenant_rules.account.phrases import lower_first
-from covenant_rules.advice.given_figures import restrictions_of
-from covenant_rules.compiled.covenant import Covenant, Criterion, groups_of
+from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.printed_numbers import (
     as_decimal,
     format_figure,
     format_number,
     format_points,
-    is_named,
 )
-from covenant_rules.compiled.titles import item_title, printed_number, with_period
+from covenant_rules.compiled.titles import printed_number, with_period
 from covenant_rules.formula.quantity import IN_WORDS, POINTS, Quantity, Unit
-from covenant_rules.model.caps import CAPS
-from covenant_rules.model.terms import Combine
 from covenant_rules.output.wording.missing import missing
-from covenant_rules.output.wording.standings import node_names
 from covenant_rules.scoring.scorecard import Scorecard, Status
-from covenant_rules.text.language import Language, Text, decimal_places, word, words
+from covenant_rules.text.language import Language, Text, decimal_places, word
 
 if TYPE_CHECKING:
-    from covenant_rules.analysis.gains import Gain, Gains, Stopped
+    from covenant_rules.analysis.gains import Gain, Gains
     from covenant_rules.analysis.goals import Seeking, Way
     from covenant_rules.analysis.reasons import Reason, Reasons
     from covenant_rules.compiled.bloc import Bloc
@@ -59,50 +52,20 @@ def render(sections: Iterable[Section], style: str, language: Language) -> str:
 
 
 def gains_section(found: Gains, card: Scorecard) -> Section:
-    """Return what each measure would bring the unit of *card*."""
+    """Return a line for each figure that would gain points for the unit of *card*, the largest gain first."""
     if found.printed is None:
         return Section(_say("gains"), (_pending(card),))
-    # A gain that the total does not show is left out where a line says more about its figure.
-    answers = Counter(gain.measure for gain in found.gains)
-    answers.update(stopped.measure for stopped in found.stopped)
-    lines = [
-        _gain(card.filled, gain, found.printed)
-        for gain in found.gains
-        if gain.printed or gain.exact >= 1 or answers[gain.measure] == 1
-    ]
-    lines += [_stopped(one, card) for one in found.stopped]
-    merits = restrictions_of(list(card.filled.lines), card.filled).merits if found.unproved else {}
-    for measure, (title, why) in found.unproved.items():
-        doubt = _doubt(card, measure, why)
-        if why == "given" and measure.partition("@")[0] in merits:
-            doubt = _say("unproved_also_given")
-        lines.append(_say("unproved", _named(card.filled, measure, title), doubt))
+    largest: dict[str, Gain] = {}
+    for gain in sorted(found.gains, key=lambda gain: -gain.exact):
+        largest.setdefault(gain.measure, gain)
+    most = {stopped.measure: stopped.most for stopped in found.stopped}
+    lines = []
+    for measure, gain in largest.items():
+        line = _gain(card.filled, gain, found.printed)
+        if measure in most and most[measure] > gain.exact:
+            line = _say("most", line, _points(most[measure]))
+        lines.append(line)
     return Section(_say("gains"), tuple(lines) or (_say("none"),))
-
-
-def _doubt(card: Scorecard, measure: str, why: str) -> Text:
-    """Return why there is no advice; that no points were lost by a figure says more than a search in vain."""
-    full = _full_criteria(card, measure)
-    if full is not None and why in ("direction", "grain", "compared", "veto"):
-        return _say("unproved_full", full)
-    return _say(f"unproved_{why}")
-
-
-def _full_criteria(card: Scorecard, measure: str) -> Text | None:
-    """Return the criteria that use *measure*, if the unit has the standard points of them all."""
-    name = measure.partition("@")[0]
-    criteria = [
-        criterion
-        for criterion in card.filled.criteria
-        if any(name in line.measures for line in criterion.lines)
-    ]
-    is_full = all(
-        0 < criterion.points <= (card.criteria[criterion.id].points.exact or 0)
-        for criterion in criteria
-    )
-    if not criteria or not is_full:
-        return None
-    return node_names(card.filled, (criterion.id for criterion in criteria))
 
 
 def goal_section(found: Seeking, bloc: Bloc, card: Scorecard) -> Section:
@@ -191,7 +154,7 @@ def _named(covenant: Covenant, measure: str, title: Text) -> Text:
 
 
 def _gain(covenant: Covenant, gain: Gain, now: Fraction) -> Text:
-    """Return what is to be done for any more points, or for one more, and what it brings."""
+    """Return how a figure is to change, and what it brings."""
     gained = _say(
         "gained_about" if decimal_places(gain.exact) is None else "gained", _points(gain.exact)
     )
@@ -199,8 +162,7 @@ def _gain(covenant: Covenant, gain: Gain, now: Fraction) -> Text:
     total = "total" if gain.printed == gain.exact else "rounded_total"
     return _say(
         "gain",
-        _say(f"wish_{gain.wish}"),
-        Text.each(lambda at: lower_first(title.in_(at))),
+        title,
         _move(gain.quantity, gain.before, gain.after),
         gained,
         _say(total if gain.printed else "same_total", now, now + gain.printed),
@@ -220,60 +182,6 @@ def _move(quantity: Quantity, before: Fraction, after: Fraction) -> Text:
         ends[0] = Text.each(partial(format_number, before))
         difference = Text.each(partial(format_number, abs(after - before)))
     return _say("move_up" if after > before else "move_down", *ends, difference)
-
-
-def _stopped(stopped: Stopped, card: Scorecard) -> Text:
-    """Return how much a measure brings at most, and what takes the rest."""
-    figure = Text.each(partial(format_figure, stopped.value, stopped.quantity))
-    if is_named(stopped.quantity):
-        figure = Text.same("“{}”").filled(figure)
-    title = _say("as_reported", _named(card.filled, stopped.measure, stopped.title), figure)
-    if stopped.kind != "most":
-        cause = _cause(stopped, card.filled)
-        if stopped.most:
-            return _say("most", title, _points(stopped.most), cause)
-        return _say("no_gain", title, cause)
-    if stopped.most:
-        return _say("most_alone", title, _points(stopped.most))
-    full = _full_criteria(card, stopped.measure)
-    if full is None:
-        return _say("no_gain_alone", title)
-    return _say("no_gain_full", title, full)
-
-
-def _cause(stopped: Stopped, covenant: Covenant) -> Text:
-    """Return the cap, gate or other step that takes what a measure would bring."""
-    if stopped.kind == "cap":
-        for criterion in covenant.criteria:
-            for line in criterion.lines:
-                if line.id == stopped.node and line.at_most is not None:
-                    where = node_names(covenant, [criterion.id])
-                    return _say(f"stop_{line.effect}_cap", where, _points(line.at_most))
-    if not stopped.node:
-        where = _say("sheet")
-    elif stopped.node in covenant.nodes:
-        where = node_names(covenant, [stopped.node])
-    else:
-        where = Text.same("“{}”").filled(item_title([covenant], stopped.node))
-    if stopped.kind in CAPS:
-        return word(f"caps.{stopped.kind}_stops").filled(where)
-    key = f"stop_{stopped.kind}"
-    node = covenant.nodes.get(stopped.node)
-    if stopped.kind == "combine" and isinstance(node, Criterion):
-        key = _combining(node)
-    return _say(key if key in words("advice") else "stop_other", where)
-
-
-def _combining(criterion: Criterion) -> str:
-    """Return the key of the words for how *criterion* takes a gain when it combines its parts."""
-    groups = list(groups_of(criterion.items))
-    takes_best = Combine.BEST_OF in (criterion.combine, *(group.combine for group in groups))
-    has_cap = any(group.at_most is not None for group in groups)
-    if takes_best and has_cap:
-        return "stop_combine"
-    if takes_best:
-        return "stop_best_of"
-    return "stop_group_cap" if has_cap else "stop_other"
 
 
 def _reason(key: str, reason: Reason, points: Fraction | None, *more: object) -> Text:
