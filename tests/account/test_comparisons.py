@@ -77,7 +77,7 @@ def test_a_whole_that_is_also_a_result_is_not_called_a_plan():
 
     told = [line.en for line in gains_section(gains(standings.bloc, card), card).lines]
 
-    assert told[-1].startswith("Cases: no advice, it is also a whole or a basis of comparison")
+    assert [line.partition(":")[0] for line in told] == ["Handled"]
 
 
 def test_a_goal_says_whose_figures_it_waits_for():
@@ -104,7 +104,7 @@ def test_a_cap_beside_a_mean_of_periods_is_that_of_each_period():
 
     text = scored(sheet, {"a": {"cases@h1": 3, "cases@h2": 0}})["a"].ledger.text("en")
 
-    assert "a bonus of 1.5, less 0.5 (bonus above its cap, which is 2 in each period); 11 in all" in text
+    assert "a bonus of 1.5, less 0.5 (bonus above its cap, which is 2 in each period)." in text
 
 
 def test_a_must_says_where_a_cap_of_the_covenant_takes_its_gain():

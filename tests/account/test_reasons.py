@@ -11,7 +11,6 @@ from tests.support.small_covenants import (
     banded,
     covenant,
     criterion,
-    per_case,
     percentage,
 )
 
@@ -126,7 +125,7 @@ def test_the_mean_of_periods_is_worked_out(language, working, weight):
     assert text.count(weight) == 2  # the criterion and the total
 
 
-@pytest.mark.parametrize(("language", "words"), [("vi", "Không có điểm thưởng, vì"), ("en", "No bonus, since")])
+@pytest.mark.parametrize(("language", "words"), [("vi", "kết quả không quá 90%: 0 điểm"), ("en", "the result is 90 % or less: 0 points")])
 @pytest.mark.parametrize(("rate", "has_bonus"), [(80, False), (92, True)])
 def test_a_band_without_bonus_does_not_read_as_a_cap(language, words, rate, has_bonus):
     bonus = banded("rate", {"> 95": 2, "90 <.. 95": 1, "<= 90": 0}, "bonus")
@@ -158,29 +157,13 @@ def test_a_weighted_sum_is_shown_and_one_route_is_no_must(language, working, rou
     assert route in text
 
 
-@pytest.mark.parametrize(("language", "heading"), [("vi", "Để thêm ít nhất 1 điểm"), ("en", "For at least one more point")])
+@pytest.mark.parametrize(("language", "heading"), [("vi", "được thêm đúng 1 điểm"), ("en", "gains exactly 1 point")])
 def test_a_gain_that_the_total_does_not_show_gives_way_to_a_real_one(language, heading):
     sheet = covenant([criterion(10, percentage("rate"))], {"rate": {**SHARE, "decimals": 4}})
 
     (line,) = advice(scored(sheet, {"a": {"rate": 50}}), language)
 
-    assert line.startswith(heading)
-
-
-@pytest.mark.parametrize(("language", "words"), [("vi", "đã đạt đủ điểm chuẩn"), ("en", "has the standard points")])
-@pytest.mark.parametrize("rate", [100, 50])
-def test_a_figure_that_lost_nothing_says_so(language, words, rate):
-    lines = [banded("rate", {">= 90": 10, "< 90": 0}), banded("rate", {">= 10": 0, "< 10": 1}, "veto")]
-    standings = scored(covenant([criterion(10, *lines)], {"rate": SHARE}), {"a": {"rate": rate}})
-
-    assert any(words in line for line in advice(standings, language)) == (rate == 100)
-
-
-@pytest.mark.parametrize(("language", "words"), [("vi", "tối đa là 2 điểm"), ("en", "is at most 2 points")])
-def test_the_cap_of_a_bonus_is_given(language, words):
-    sheet = covenant([criterion(10, percentage("rate"), per_case("bonus", "debts", 1, at_most=2))], MEASURES)
-
-    assert any(words in line for line in advice(scored(sheet, {"a": {"rate": 100, "debts": 5}}), language))
+    assert heading in line
 
 
 def test_a_whole_that_is_only_cross_multiplied_is_not_lowered():

@@ -62,27 +62,27 @@ def target(actual, value, better="higher"):
     ("line", "figures", "expected"),
     [
         (target(SHARE, 75), {"done": 796, "due": 867},
-         "Done out of due: 796/867, or 91.81 %, which is 16.81 percentage points above the target of 75 %; earns 10 points."),
+         "Done out of due: 796/867, or 91.81 %, 16.81 percentage points above the target of 75 %; earns 10 points."),
         (target(SHARE, 100), {"done": 99_999, "due": 100_000},
-         "Done out of due: 99,999/100,000, or 99.999 %, which is 0.001 % short of the target of 100 %; earns 0 points."),
+         "Done out of due: 99,999/100,000, or 99.999 %, 0.001 % short of the target of 100 %; earns 0 points."),
         (target(SHARE, 100), {"done": 0, "due": 0},
-         "Done out of due: 0/0, counted as 100 %, meeting the target of 100 %; earns 10 points."),
+         "Done out of due: 0/0, counted as 100 %, against the target of 100 %; earns 10 points."),
         (target(SHARE, 75), {"done": 5},
          "Done: 5, due: not reported (the target of 75 %); the points are still open."),
         (target("done", 8, "lower"), {"done": 6},
-         "Done: 6, which is 2 (25 %) below the target of 8 and meets it; earns 10 points."),
+         "Done: 6, 2 (25 %) below the target of 8, which meets it; earns 10 points."),
         (target("sent", "2026-11-15", "lower"), {"sent": "2026-11-18"},
-         "Sent: 2026-11-18, which is 3 days after the target of 2026-11-15 and misses it; earns 0 points."),
+         "Sent: 2026-11-18, 3 days after the target of 2026-11-15, which misses it; earns 0 points."),
         ({"award": "core.reduction", "with": {"target": 15}, "from": {"actual": "wait"}}, {"wait": 20},
-         "Wait: 20 min, which is 5 min (33.33 %) above the target of 15 min and misses it; earns 6.67 points. Working: the result is 20 min, which is more than 15 min: 10 × (2 − 20 / 15) ≈ 6.67."),
+         "Wait: 20 min, 5 min (33.33 %) above the target of 15 min, which misses it; earns 6.67 points. Working: 10 × (2 − 20 / 15) ≈ 6.67."),
         ({"award": "core.banded", "with": {"table": {">= 90": 10, "< 90": 4}}, "from": {"value": SHARE}}, {"done": 89_999, "due": 100_000},
-         "Done out of due: 89,999/100,000, or 89.999 %; earns 4 points. Working: the result is 89.999 %, which is less than 90 %: 4 points."),
+         "Done out of due: 89,999/100,000, or 89.999 %; earns 4 points. Working: the result is less than 90 %: 4 points."),
         ({"award": "core.stepped", "with": {"over": 5, "first": 1, "step": 1, "each": 1}, "at_most": 10, "from": {"value": "done"}}, {"done": 5},
-         "Done: 5; earns 0 points. Working: the result is 5, which is 5 or less: 0 points."),
+         "Done: 5; earns 0 points. Working: the result is 5 or less: 0 points."),
         ({"award": "core.per_case", "with": {"each": 3}, "at_most": 10, "from": {"count": "done"}}, {"done": 4},
          "Done: 4; earns 10 points (at most 10). Working: 4 × 3 = 12, at most 10 points."),
         ({"award": "core.scaled", "with": {"worst": 20, "best": 60}, "from": {"actual": "done"}}, {"done": 30},
-         "Done: 30; earns 2.5 points. Working: the result is 30, which is more than 20 and less than 60: 10 × (30 − 20) / (60 − 20) = 2.5."),
+         "Done: 30; earns 2.5 points. Working: 10 × (30 − 20) / (60 − 20) = 2.5."),
     ],
 )  # fmt: skip
 def test_result_target_difference_and_points(line, figures, expected):
@@ -121,7 +121,7 @@ def tourism(wording=None):
         ("visitors", {"goal": 1000}, None, "Done: 1.200, vượt 200 (20%) so với chỉ tiêu 1.000; được 10 điểm."),
         ("visitors", {"goal": 1000}, {"vi": "đón {guests} khách", "en": "{guests} guests"},
          "Đón 1.200 khách, vượt 200 (20%) so với chỉ tiêu 1.000; được 10 điểm."),
-        ("complaints", {"limit": 1200}, None, "Done: 1.200; được 0 điểm. Cách tính: kết quả 1.200 thuộc mức từ 1.200 trở lên: 0 điểm."),
+        ("complaints", {"limit": 1200}, None, "Done: 1.200; được 0 điểm. Cách tính: kết quả từ 1.200 trở lên: 0 điểm."),
         ("groups", {"size": 400}, None, "Done: 1.200; được 3 điểm. Cách tính: 1.200 / 400 = 3."),
     ],
 )  # fmt: skip
@@ -147,8 +147,8 @@ def test_both_ends_of_a_corridor_are_compared_with_the_result():
         "with": {"least": 50, "most": 80},
         "from": {"guests": "done"},
     }
-    assert "Working: the result is 100, which is more than 80: 5 points." in sentence(ledger(line, {"done": 100}, tourism()))
-    assert "Working: the result is 60, which is 50 to 80: 10 points." in sentence(ledger(line, {"done": 60}, tourism()))
+    assert "Working: the result is more than 80: 5 points." in sentence(ledger(line, {"done": 100}, tourism()))
+    assert "Working: the result is 50 to 80: 10 points." in sentence(ledger(line, {"done": 60}, tourism()))
 
 
 def test_the_formula_of_a_plugin_says_what_it_does_to_the_points():
@@ -178,7 +178,7 @@ def test_a_working_has_the_decimals_that_make_it_come_out():
 
     text = sentence(ledger([{"award": "core.full"}, bonus], {"done": 2, "due": 3}))
 
-    assert text.endswith("more than 60 %: (66.667 − 60) × 10 = 66.67.")
+    assert text.endswith("Bonus: (66.667 − 60) × 10 = 66.67.")
 
 
 def test_a_working_ends_on_the_step_of_its_line():
@@ -204,7 +204,7 @@ def test_a_figure_without_a_title_says_how_it_is_made_and_lists_each_part_once(s
         {"bonus": "core.per_case", "with": {"each": 0.25}, "at_most": 2, "from": {"count": "done"}},
     ]
 
-    assert sentence(ledger(lines, {"done": 4, "due": 6})).startswith(f"{expected}; earns 4 points, a bonus of 1;")
+    assert sentence(ledger(lines, {"done": 4, "due": 6})).startswith(f"{expected}; earns 4 points, a bonus of 1.")
 
 
 def own_rules():
@@ -224,8 +224,8 @@ def own_rules():
 @pytest.mark.parametrize(
     ("rule", "figures", "expected"),
     [
-        ("stepped", {"done": 7}, "the result is 7, which is 18 or less: 10 points."),
-        ("stepped", {"done": 22}, "the result is 22, which is more than 18: (22 − 18) / 2 = 2; 10 × (1 − 2 / 10) = 8."),
+        ("stepped", {"done": 7}, "the result is 18 or less: 10 points."),
+        ("stepped", {"done": 22}, "(22 − 18) / 2 = 2; 10 × (1 − 2 / 10) = 8."),
         ("stepped", {"done": 23}, "(23 − 18) / 2 = 2.5, of which the whole steps are 2; 10 × (1 − 2 / 10) = 8."),
         ("excess", {"done": 1, "due": 2}, "1 + 2 / 2 = 2."),
         ("excess", {"done": 3, "due": 9}, "9, counted as at most 4; 3 + 4 / 2 = 5."),
@@ -267,3 +267,18 @@ def test_no_rule_form_shows_a_trace_or_a_fraction(pytestconfig):
             assert not re.search(
                 r"\d \d+/\d|điều kiện sai|: sai|@|None", result.ledger.text("vi")
             )
+
+
+def test_a_remark_beside_a_sum_names_its_line():
+    penalty = {"penalty": "core.per_case", "with": {"each": 2}}
+    unreported = {**penalty, "from": {"count": "due"}, "when_missing": "zero"}
+    lines = [{"award": "core.full"}, unreported, {**penalty, "from": {"count": "done"}}]
+
+    assert "a penalty of 6 (“due” alone: no evidence" in sentence(ledger(lines, {"done": 3}))
+
+
+def test_neither_side_of_a_difference_is_advised():
+    account = ledger(target({"sum": {"due": 1, "done": -1}}, 5), {"due": 8, "done": 6})
+
+    assert "earns 0 points" in account.text("en")
+    assert " must " not in account.text("en")

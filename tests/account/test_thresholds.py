@@ -38,7 +38,7 @@ STEPS = "points if share >= 99 else points / 2 if share >= 95 else points / 4 if
         (
             "points if share >= (90 if hard else 95) else 0",
             {"hard": "yes"},
-            "“Hard” is yes: 90; “Share” (92 %) is 90 % or more: 10 points",
+            "“Hard” is yes: 90; “Share” is 90 % or more: 10 points",
             "95",
         ),
         ("0 if done > 3 else points", {}, "more than 3: 0 points", "short"),

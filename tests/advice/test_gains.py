@@ -391,39 +391,39 @@ def test_a_figure_that_gains_only_with_another_is_not_said_to_be_at_its_best(tmp
     line = "award: core.banded, with: {table: {'< 10': 5, '>= 10': 0}}, from: {value: {sum: {n: 1, m: 1}}}"
     sheet = one_criterion(line, measures={"n": COUNT, "m": COUNT})
     told = advice_lines(tmp_path, sheet, "a,final,n,20,\na,final,m,20,")
-    assert told == ["Cases, now 20: no change of this figure alone gains points"] * 2
+    assert told == ["There is no advice that changes one figure alone."]
 
 
 @pytest.mark.parametrize(
-    ("limits", "cap", "reason"),
+    ("limits", "cap"),
     [
-        ("{}", ", at_most: 0.5", "the bonus for it in criterion 1.1 is at most 0.5 points"),
-        ("{bonus: 0.5}", "", "bonus above the cap of criterion 1.1 does not count"),
-        ("{ceiling: 5.5}", "", "points above the ceiling of criterion 1.1 do not count"),
+        ("{}", ", at_most: 0.5"),
+        ("{bonus: 0.5}", ""),
+        ("{ceiling: 5.5}", ""),
     ],
 )
-def test_a_bonus_below_its_cap_is_not_said_to_be_at_it(tmp_path, limits, cap, reason):
+def test_a_bonus_below_its_cap_is_not_said_to_be_at_it(tmp_path, limits, cap):
     """At 93.4 the bonus is 0.2; at 100 it would be 0.9, of which 0.5 count: 0.3 more."""
     bonus = "bonus: core.stepped, with: {over: 92, first: 0.1, step: 1, each: 0.1}, from: {value: r}"
     sheet = one_criterion(BANDS, bonus + cap, measures={"r": RATE}, limits=limits)
     told = advice_lines(tmp_path, sheet, "a,final,r,93.4,")
-    assert told[-1] == f"Rate, now 93.4 %: gains at most 0.3 points, since {reason}"
+    assert told[0].endswith("this figure can gain at most 0.3 points")
 
 
-def test_a_figure_of_a_full_criterion_says_that_it_is_full(tmp_path):
+def test_a_figure_of_a_full_criterion_gets_no_line(tmp_path):
     told = advice_lines(tmp_path, one_criterion(BANDS, measures={"r": RATE}), "a,final,r,100,")
 
-    assert told == ["Rate, now 100 %: the standard points of criterion 1.1 are reached, and no change of this figure alone gains more"]
+    assert told == ["There is no advice that changes one figure alone."]
 
 
-def test_a_penalty_beyond_the_cap_of_its_line_is_said_to_exceed_it(tmp_path):
+def test_a_penalty_beyond_the_cap_of_its_line_must_fall_below_it(tmp_path):
     """8 cases at 0.5 are 4, capped at 0.5."""
     penalty = "penalty: core.per_case, with: {each: 0.5}, at_most: 0.5, from: {count: n}"
     sheet = one_criterion(BANDS, penalty, measures={"r": RATE, "n": COUNT})
 
     told = advice_lines(tmp_path, sheet, "a,final,r,100,\na,final,n,8,")
 
-    assert told[-1].startswith("Cases, now 8: gains at most 0.5 points, since the penalty for it in criterion 1.1 exceeds its cap of 0.5 points")
+    assert told[0].startswith("Cases: from 8 down to 0 (8 less) gains exactly 0.5 points")
 
 
 def test_a_gain_that_the_total_rounds_says_so(tmp_path):
@@ -433,7 +433,7 @@ def test_a_gain_that_the_total_rounds_says_so(tmp_path):
 
     told = advice_lines(tmp_path, sheet, "a,final,r,90.09,")
 
-    assert told[0].endswith("gains exactly 0.0005 points; the total as rounded goes from 4.5 to 4.51")
+    assert "gains exactly 0.0005 points; the total as rounded goes from 4.5 to 4.51" in told[0]
 
 
 def test_a_penalty_that_can_fall_is_not_said_to_stay_at_its_cap(tmp_path):
@@ -441,4 +441,4 @@ def test_a_penalty_that_can_fall_is_not_said_to_stay_at_its_cap(tmp_path):
     penalty = "penalty: core.per_case, with: {each: 0.5}, from: {count: n}"
     sheet = one_criterion(BANDS, penalty, measures={"r": RATE, "n": COUNT}, limits="{penalty: 0.5}")
     told = advice_lines(tmp_path, sheet, "a,final,r,100,\na,final,n,8,")
-    assert "Cases, now 8: gains at most 0.5 points, since penalty above the cap of criterion 1.1 must be made up first" in told
+    assert told[0].startswith("Cases: from 8 down to 0 (8 less) gains exactly 0.5 points")

@@ -105,7 +105,8 @@ def page_account(page, unit):
     for row in page.get_element_by_id(f"unit-{unit}").find_class("chapter")[0].xpath("h5 | p | details/summary"):
         name = row[0].text_content().split()[0].rstrip(".")
         rows.append((row.tag == "h5" or "sum" in row.classes, name, row[1].text_content()))
-    return rows
+    total, *parts = rows  # a page begins with it
+    return [*parts, total]
 
 
 def word_account(standings, unit):

@@ -104,10 +104,10 @@ def test_the_same_result_gives_the_same_page(standings):
 @pytest.mark.slow
 def test_the_page_names_no_folder(hostile):
     """Of the files that warnings are about only the name is told."""
-    bloc = cr.load(SPECS / "2017")
+    bloc = cr.load(SPECS.parents[1] / "nam-dinh/noi-chinh/2023")
     text = page(cr.score(bloc), "vi").decode()
-    assert "covenant.yaml:" in text
-    assert str(SPECS) not in text
+    assert ".yaml:" in text
+    assert str(SPECS.parents[1]) not in text
 
 
 @pytest.mark.slow

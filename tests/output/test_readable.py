@@ -38,7 +38,7 @@ def paper(bloc, name="bao-cao-tong-ket.docx", **options):
         ([FULL, per_case("n_late", 1), per_case("n_lost", 2), per_case("n_due", 2)], {"n_late": 0, "n_lost": 0},
          "Due: not reported; the points are still open."),
         ([FULL, per_case("n_late", 1, at_most=3), per_case("n_lost", 2)], {"n_late": 7, "n_lost": 1},
-         "Late reports: 7; lost files: 1; earns 100 points, a penalty of 5 (“late reports” alone at most 3); 95 in all."),
+         "Late reports: 7; lost files: 1; earns 100 points, a penalty of 5 (“late reports” alone: at most 3)."),
         ([{"award": "core.none_allowed", "from": {"count": "n_lost"}}], {"n_lost": 2},
          "Lost files: 2; earns 0 points."),
         ([{"award": "districts.universal_primary", "from": {"reached": "n_done", "communes": "n_due"}}], {"n_done": 38, "n_due": 39},

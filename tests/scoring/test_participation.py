@@ -110,7 +110,7 @@ def test_marks_for_one_period():
     for result in standings:
         assert result.card.missing == ()
         assert sum(entry.points.exact for entry in result.ledger.entries) == result.total
-        assert "(t2: " in result.ledger.text("en", arithmetic=True)
+        assert f"({result.card.filled.periods[1].title.en}: " in result.ledger.text("en", arithmetic=True)
     assert standards_of(evidence_of(standings.bloc, "final").of("exempt"))["1.2"].portion == Fraction(1, 2)
 
 
