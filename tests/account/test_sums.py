@@ -13,6 +13,7 @@ from tests.output import reading
 from tests.output.reading import number
 
 import covenant_rules as cr
+from covenant_rules.account.rows import statement
 from covenant_rules.analysis.review import review
 from covenant_rules.output.terminal.review import print_review
 from covenant_rules.testing import bloc_years
@@ -132,7 +133,8 @@ def assert_everything_adds_up(standings):
         assert_account(reading.page_account(page, result.unit), result)
         assert_account(reading.word_account(standings, result.unit), result)
         assert_account(reading.worksheet_account(sheet), result)
-        assert_sentences(result.ledger.text("en"))
+        rows = statement(result.ledger, "en", has_headings=False)
+        assert_sentences("\n".join(sentence for row in rows for sentence in row.sentences))
 
 
 @pytest.mark.slow
