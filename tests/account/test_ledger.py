@@ -7,6 +7,7 @@ from fractions import Fraction
 
 import pytest
 from tests.support.folders import HEAD, load_bloc
+from tests.support.one_criterion import covenant_of, scored
 
 import covenant_rules as cr
 from covenant_rules.formula.interval import Interval
@@ -716,3 +717,17 @@ def test_a_target_that_may_be_any_number_has_an_open_end(tmp_path):
     shown = {fact.name: fact.value for fact in entry.facts}
     assert shown["target:shared:per"].vi.startswith("0,000001–…")
     assert shown["target:shared:per"].en.startswith("0.000001–…")
+
+
+DAY = {"unit": "date", "low": "2026-01-01", "high": "2026-12-31"}
+
+
+def test_a_delay_is_one_day_less_another():
+    penalty = {"penalty": "core.per_day", "with": {"each": 0.5}, "from": {"days": {"sum": {"due": -1, "sent": 1}}}}
+    covenant = covenant_of(
+        {"title": "Report", "lines": [{"award": "core.full"}, penalty]},
+        measures={name: {"title": name, **DAY} for name in ("sent", "due")},
+    )
+    ledger = scored(covenant, {"a": {"sent": "2026-12-12", "due": "2026-12-02"}})["a"].ledger
+
+    assert "12/12/2026 − 02/12/2026 = 10" in ledger.text("vi", arithmetic=True)

@@ -29,7 +29,6 @@ from covenant_rules.plugin import (
     when,
 )
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.wording.methods import Method
 
 Percent = Annotated[Number, Quantity("percent", low=0, high=300, decimals=1)]
 PLAN = {"x": SHARE | {"high": 300}}
@@ -90,23 +89,6 @@ def test_only_a_target_to_be_reached_makes_a_per_cent_a_completion(line, is_comp
     assert ("121 % of the target, 21 % above it" in text) is is_completion
 
 
-@pytest.mark.parametrize(("effect", "names_zero"), [("award", True), ("bonus", False)])
-def test_a_form_names_a_row_without_points_only_for_an_award(effect, names_zero):
-    rows = [
-        {"when": {"a": ">= 7", "b": ">= 8"}, "points": 2},
-        {"when": {"a": ">= 13", "b": "< 8"}, "points": 0},
-        {"when": {}, "points": 0},
-    ]
-    line = {effect: "core.decision", "with": {"rows": rows}, "from": {"a": "a", "b": "b"}}
-    bloc = cr.load(covenant([criterion(2, line)], {"a": COUNT, "b": COUNT}))
-    (item,) = bloc.covenant.criteria
-
-    text = Method(item, bloc.covenant, "en").listed()
-
-    assert "7" in text
-    assert ("13" in text) is names_zero
-
-
 @pytest.mark.parametrize(
     ("change", "is_changed"),
     [
@@ -123,22 +105,6 @@ def test_any_change_to_a_container_of_a_rule_is_seen(change, is_changed):
     change(state)
 
     assert (survey.changed() is state) is is_changed
-
-
-@pytest.mark.slow
-def test_a_refused_cell_of_a_large_table_has_its_own_column(tmp_path):
-    bloc = cr.load(
-        covenant([criterion(5, percentage(name)) for name in "xy"], dict.fromkeys("xy", SHARE))
-    )
-    source = tmp_path / "figures.csv"
-    source.write_text("unit,x,y\na,1,2\nb,3,400\nc,500,6\n", encoding="utf-8")
-
-    with pytest.raises(cr.ReportError) as error:
-        cr.batch(bloc, source, tmp_path / "scores.csv", strict=True)
-
-    places = {(problem.span.line, problem.span.column) for problem in error.value.diagnostics}
-    assert (3, 3) in places
-    assert places <= {(3, 3), (4, 2)}
 
 
 @pytest.mark.parametrize(("limit", "codes"), [(6, []), (5, ["E116"])])

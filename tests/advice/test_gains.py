@@ -4,6 +4,8 @@ from fractions import Fraction as F
 
 import pytest
 from tests.support.folders import HEAD, load_bloc
+from tests.support.one_criterion import scored
+from tests.support.small_covenants import SHARE, covenant, criterion, percentage
 
 from covenant_rules.analysis.gains import Stopped, Unproved, Wish, gains
 from covenant_rules.analysis.goals import Goal, seek
@@ -442,3 +444,17 @@ def test_a_penalty_that_can_fall_is_not_said_to_stay_at_its_cap(tmp_path):
     sheet = one_criterion(BANDS, penalty, measures={"r": RATE, "n": COUNT}, limits="{penalty: 0.5}")
     told = advice_lines(tmp_path, sheet, "a,final,r,100,\na,final,n,8,")
     assert told[0].startswith("Cases: from 8 down to 0 (8 less) gains exactly 0.5 points")
+
+
+def advice(standings, language):
+    card = standings["a"].card
+    return [line.in_(language) for line in gains_section(gains(standings.bloc, card), card).lines]
+
+
+@pytest.mark.parametrize(("language", "heading"), [("vi", "được thêm đúng 1 điểm"), ("en", "gains exactly 1 point")])
+def test_a_gain_that_the_total_does_not_show_gives_way_to_a_real_one(language, heading):
+    sheet = covenant([criterion(10, percentage("rate"))], {"rate": {**SHARE, "decimals": 4}})
+
+    (line,) = advice(scored(sheet, {"a": {"rate": 50}}), language)
+
+    assert heading in line

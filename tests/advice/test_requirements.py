@@ -9,10 +9,12 @@ from typing import Annotated
 
 import pytest
 from tests.support.one_criterion import covenant_of, points, scored
+from tests.support.small_covenants import COUNT
 
 import covenant_rules as cr
 from covenant_rules.account.rows import statement
 from covenant_rules.advice.requirements import Requirement, requirement_of
+from covenant_rules.analysis.gains import gains
 from covenant_rules.plugin import Citation, Number, Points, Quantity, Sector
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.testing import told_checks
@@ -342,3 +344,22 @@ def shaken(figures, measures, chance):
             )
             result[name] = min(max(Fraction(value), quantity.low), quantity.high)
     return result
+
+
+Count = Annotated[Number, Quantity("count", low=0, high=1000)]
+
+
+def test_a_whole_that_is_only_cross_multiplied_is_not_lowered():
+    sector = Sector("own", vi="Riêng", en="Own", api=1)
+
+    @sector.rule(vi="Đã trả", en="Returned")
+    def returned(back: Count, lent: Count, /, *, points: Points) -> Points:
+        return Number(0) if 100 * back < 93 * lent else points
+
+    line = {"award": "own.returned", "from": {"back": "back", "lent": "lent"}}
+    sheet = covenant_of({"title": "Item", "lines": [line]}, measures={"back": COUNT, "lent": COUNT})
+    standings = scored(sheet, {"a": {"back": 10, "lent": 20}}, registry=cr.Registry.of(sector))
+
+    found = gains(standings.bloc, standings["a"].card)
+
+    assert [(gain.measure, gain.after) for gain in found.gains] == [("back", 19)]

@@ -4,7 +4,9 @@ from fractions import Fraction as F
 
 import pytest
 from tests.support.folders import HEAD, load_bloc
+from tests.support.one_criterion import covenant_of
 
+import covenant_rules as cr
 from covenant_rules.analysis.review import (
     CONTENT,
     CRITERION,
@@ -16,6 +18,7 @@ from covenant_rules.analysis.review import (
 )
 from covenant_rules.compiled.bloc import Report, Waiver
 from covenant_rules.formula.interval import Interval
+from covenant_rules.output.wording.review import Speaker
 from covenant_rules.scoring.scorecard import Status
 from covenant_rules.text.diagnostics import ReportError
 
@@ -257,3 +260,25 @@ def test_every_kind_of_entry_is_compared(bloc):
         ("waiver:1.1/2", "added", ("1", "1.1"), ("1.1/2",), "bão"),
         ("not_applicable:2.1", "added", ("2", "2.1"), (), None),
     ]
+
+
+COUNT = {"unit": "count", "low": 0, "high": 100}
+
+
+def test_a_part_and_its_whole_are_credited_together():
+    """From 40 of 80 to 70 of 70 is from 5 points to 10; one case fewer gives 1 point in the other criterion."""
+    share = {"ratio": {"of": "part", "to": "whole", "if_zero": 100}, "low": 0, "high": 100}
+    covenant = covenant_of(
+        {"title": "Share", "rule": "core.percentage", "from": {"value": share}},
+        {"title": "Cases", "rule": "core.declining", "with": {"each": 1}, "from": {"count": "cases"}},
+        measures={name: {"title": name, **COUNT} for name in ("part", "whole", "cases")},
+    )
+    reports = [
+        {"unit": "a", "stage": "self", "part": 40, "cases": 3, "whole": 80},
+        {"unit": "a", "stage": "final", "part": 70, "cases": 2, "whole": 70},
+    ]
+    speaker = Speaker(review(cr.load(covenant, reports=reports)))
+
+    notes = [note.en.rpartition("] ")[2] for note in speaker.notes(speaker.found.units[0])]
+
+    assert sorted(notes) == ["cases: 3 → 2 (+1.00)", "part: 40 → 70", "whole: 80 → 70 (these 2 changes together: +5.00)"]

@@ -12,6 +12,7 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
 from tests.links.years import links_to, year
+from tests.support.small_covenants import SHARE, covenant, criterion, percentage
 
 import covenant_rules as cr
 from covenant_rules.cli import run
@@ -385,3 +386,19 @@ def test_titles_and_agreed_points_stay_in_columns_where_that_is_safe(
     if as_columns:
         monkeypatch.setattr(batch, "score_by_unit", None)
     assert results("utf-8") == by_unit
+
+
+@pytest.mark.slow
+def test_a_refused_cell_of_a_large_table_has_its_own_column(tmp_path):
+    bloc = cr.load(
+        covenant([criterion(5, percentage(name)) for name in "xy"], dict.fromkeys("xy", SHARE))
+    )
+    source = tmp_path / "figures.csv"
+    source.write_text("unit,x,y\na,1,2\nb,3,400\nc,500,6\n", encoding="utf-8")
+
+    with pytest.raises(cr.ReportError) as error:
+        cr.batch(bloc, source, tmp_path / "scores.csv", strict=True)
+
+    places = {(problem.span.line, problem.span.column) for problem in error.value.diagnostics}
+    assert (3, 3) in places
+    assert places <= {(3, 3), (4, 2)}

@@ -3,11 +3,12 @@
 from typing import Annotated
 
 import pytest
-from tests.support.small_covenants import SHARE, covenant, criterion
+from tests.support.small_covenants import COUNT, SHARE, covenant, criterion
 
 import covenant_rules as cr
 from covenant_rules.plugin import Number, Points, Quantity, Sector
 from covenant_rules.testing import checks
+from covenant_rules.wording.methods import Method
 
 DANGERS = ("low", "high")
 Share = Annotated[Number, Quantity("percent", low=0, high=100, decimals=1)]
@@ -54,3 +55,20 @@ def test_a_form_calls_levels_by_their_names():
     page, _ = cr.questions(bloc_of("forest.burnt"), "a", language="en")
 
     assert any("b is low and" in text and "b is “Danger”" in text for row in page.rows for text in row.texts)
+
+
+@pytest.mark.parametrize(("effect", "names_zero"), [("award", True), ("bonus", False)])
+def test_a_form_names_a_row_without_points_only_for_an_award(effect, names_zero):
+    rows = [
+        {"when": {"a": ">= 7", "b": ">= 8"}, "points": 2},
+        {"when": {"a": ">= 13", "b": "< 8"}, "points": 0},
+        {"when": {}, "points": 0},
+    ]
+    line = {effect: "core.decision", "with": {"rows": rows}, "from": {"a": "a", "b": "b"}}
+    bloc = cr.load(covenant([criterion(2, line)], {"a": COUNT, "b": COUNT}))
+    (item,) = bloc.covenant.criteria
+
+    text = Method(item, bloc.covenant, "en").listed()
+
+    assert "7" in text
+    assert ("13" in text) is names_zero
