@@ -115,21 +115,18 @@ def test_the_report_of_the_bloc_has_the_figures_of_its_article(figure):
         ("1.9", ["2/5 đơn vị đạt", "An Biên, Huyện Gò Quao: "]),
         ("2.3", ["2/5 đơn vị đạt", "An Minh, Huyện Vĩnh Thuận: .*: 7"]),
         ("2.4", ["Nội dung 3.*\n.*3/5 đơn vị đạt từ 60 điểm"]),
-        (
-            "3.7",
-            [
-                "892,50",
-                "884,80",
-                "Trưởng cụm năm 2018: Huyện An Biên",
-                "Phó trưởng cụm năm 2018: Huyện Vĩnh Thuận",
-            ],
-        ),
     ],
 )
 def test_the_report_of_the_cluster_has_the_figures_of_its_article(criterion, figures):
     _, *parts = re.split(r"^(\d\.\d+)\. ", paper(CLUSTER, REPORT), flags=re.MULTILINE)
     section = parts[parts.index(criterion) + 1]
     assert [figure for figure in figures if not re.search(figure, section)] == []
+
+
+def test_the_report_of_the_cluster_begins_with_the_result_of_its_article():
+    opening = paper(CLUSTER, REPORT).partition("III. ")[0]
+    figures = ["892,50", "884,80", "Trưởng cụm năm 2018: Huyện An Biên", "Phó trưởng cụm năm 2018: Huyện Vĩnh Thuận"]
+    assert [figure for figure in figures if figure not in opening] == []
 
 
 def test_indices_on_a_fixed_base_are_not_added():

@@ -94,7 +94,7 @@ def ready_notes(ready: Ready | None, language: Language) -> list[str]:
     """Return what an account says of a ready criterion; a press report is no authority for points."""
     if ready is None:
         return []
-    if ready.source.read != "press":
+    if ready.source.is_law:
         return [note.in_(language) for note in ready.notes]
     return [] if ready.reading is None else [say("ready.reading", language, ready.reading)]
 
