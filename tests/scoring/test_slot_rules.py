@@ -162,3 +162,10 @@ def test_rows_of_the_workbook_make_and_fill_a_slot(tmp_path):
 def test_a_row_that_cannot_be_taken_is_named(tmp_path, row, code):
     with pytest.raises(cr.CovenantError, match=code):
         cr.load(with_rows(tmp_path, MONEY, row))
+
+
+def test_what_a_miss_earns_counts_as_unequal_scoring():
+    strict = POLICE | {"with": {"target": 75}}
+    lenient = POLICE | {"with": {"target": 75, "below": "proportion"}}
+    bloc = load(None, strict, lenient)
+    assert "W414" in [warning.code for warning in bloc.warnings if warning.affects_results]

@@ -131,9 +131,10 @@ def _scoring(filling: Filling) -> object:
     """Return how a filling gives points, without what it measures and aims at."""
     lines = set()
     for line in filling.lines:
+        choices = {name: value for name, value in line.bound.items() if isinstance(value, str)}
         rates = frozenset(
             (name, value)
-            for name, value in line.settings.items()
+            for name, value in (*line.settings.items(), *choices.items())
             if OTHER_NAMES.get(name, name) not in (TARGET, "better")
         )
         lines.add((line.effect, line.rule.id, rates, line.at_most))
