@@ -15,12 +15,12 @@ from attrs import define, evolve, field, frozen
 
 from covenant_rules import model
 from covenant_rules.account.ledger import explain
-from covenant_rules.account.rows import RowKind, statement
+from covenant_rules.account.rows import statement
+from covenant_rules.account.sums import RowKind
 from covenant_rules.compiled.bloc import Bloc, Registration, fill, unknown_unit
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.links import Links
 from covenant_rules.compiled.roster import roster_of
-from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.compiler.documents.in_memory import Text
 from covenant_rules.files.loader import NO_UNITS, with_cells
 from covenant_rules.files.recent import load_covenant, load_criterion
@@ -46,7 +46,7 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.model.converters import ExactNumber
 from covenant_rules.rules.ready import Kind, Ready
 from covenant_rules.rules.registry import Registry
-from covenant_rules.scoring.compiled import compile_covenant
+from covenant_rules.scoring.compiled import compares_units
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.standing import choose_stage, score_unit
@@ -264,7 +264,7 @@ def _at_stage(bloc: Bloc, stage: str | None) -> tuple[Bloc, str]:
     stage = choose_stage(bloc, stage)
     outdated = (NO_UNITS, ABSENT_ZERO)
     warnings = tuple(warning for warning in bloc.warnings if warning.code not in outdated)
-    if len(bloc.registrations) == 1 and _compares_units(fill(bloc.covenant, bloc.registrations[0])):
+    if len(bloc.registrations) == 1 and compares_units(fill(bloc.covenant, bloc.registrations[0])):
         warnings += (diagnostic(COMPARED_WITH_NOBODY),)
     return evolve(bloc, reports=tuple(bloc.at(stage).values()), warnings=warnings), stage
 
@@ -282,7 +282,7 @@ def _rests_on_others(bloc: Bloc, unit: str) -> bool:
         return True
     if bloc.links.own is not None and unit in bloc.links.figures:
         return True
-    return _reports_name_blocs(bloc) or _compares_units(fill(bloc.covenant, registration))
+    return _reports_name_blocs(bloc) or compares_units(fill(bloc.covenant, registration))
 
 
 @once_per_value
@@ -291,11 +291,6 @@ def _reports_name_blocs(bloc: Bloc) -> bool:
 
 
 @once_per_value
-def _compares_units(covenant: Covenant) -> bool:
-    symbols = compile_covenant(covenant, frozenset()).symbols
-    return any(role_of(symbol.name)[0] is Role.BLOC for symbol in symbols)
-
-
 def with_figures(bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object]) -> Bloc:
     """Return *bloc* at one stage, with *figures* as the report of *unit*.
 

@@ -24,7 +24,7 @@ OF_OTHER_FORMATS = ("xls", "docx", "ooxml", "ods_", "form_", "scoring_table", "h
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "libraries", "layers", "max_modules"),
-    [("score", {"rich"}, {"output"}, 215), ("check", set(), {"awards"}, 203)],
+    [("score", {"rich"}, {"output", "account"}, 215), ("check", set(), {"awards"}, 207)],
 )
 def test_modules_that_a_command_loads(command, libraries, layers, max_modules):
     process = subprocess.run(

@@ -38,11 +38,6 @@ def lower_first(title: str) -> str:
     return title[0].lower() + title[1:] if is_word and not is_name else title
 
 
-def upper_first(text: str) -> str:
-    """Return *text* as the beginning of a sentence."""
-    return text[:1].upper() + text[1:]
-
-
 def figure_title(covenant: Covenant, name: str, language: Language) -> str:
     """Return the title of a measure, or of an aggregate of the bloc, inside a sentence."""
     role, key = role_of(name)

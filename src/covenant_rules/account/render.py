@@ -22,7 +22,8 @@ def _rows(
     ledger: Ledger, language: Language, named: str | None, *, arithmetic: bool, notes: bool
 ) -> Iterator[AccountRow]:
     """Yield a sentence for each criterion, or else the arithmetic of every line."""
-    from covenant_rules.account.rows import RowKind, statement  # noqa: PLC0415  (ranks need no words)
+    from covenant_rules.account.rows import statement  # noqa: PLC0415  (ranks need no words)
+    from covenant_rules.account.sums import RowKind  # noqa: PLC0415  (ranks need no words)
 
     noted = list(figure_notes(ledger)) if notes else []
     if arithmetic:

@@ -3,25 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from enum import StrEnum
 from fractions import Fraction
-from functools import reduce
-from operator import add
 from typing import TYPE_CHECKING
 
 from attrs import frozen
 
-from covenant_rules.account.phrases import upper_first
 from covenant_rules.account.sentences import Sentences
-from covenant_rules.account.sums import balance
-from covenant_rules.compiled.covenant import Content, Covenant, Heading
+from covenant_rules.account.sums import RowKind, applies, balance, printed_subtotal
+from covenant_rules.compiled.covenant import Content, Covenant
 from covenant_rules.compiled.printed_numbers import (
     MIN_DECIMALS,
     format_number,
     format_points,
     printed_points,
 )
-from covenant_rules.compiled.titles import wording_text
+from covenant_rules.compiled.titles import upper_first, wording_text
 from covenant_rules.formula.interval import Interval
 from covenant_rules.model.terms import NotApplicable
 from covenant_rules.scoring.evidence import evidence_of
@@ -35,16 +31,6 @@ if TYPE_CHECKING:
     from covenant_rules.scoring.scorecard import Scorecard
 
 MAX_FACTOR_DECIMALS = 6
-
-
-class RowKind(StrEnum):
-    """Criteria and their steps add up to a content; contents and the steps of depth 0 to the total."""
-
-    CONTENT = "content"
-    SUBTOTAL = "subtotal"
-    CRITERION = "criterion"
-    STEP = "step"
-    TOTAL = "total"
 
 
 @frozen
@@ -135,23 +121,6 @@ def statement(
             rows += _step_rows(sentences, card.filled, parts, ledger.rest, card.total)
         rows.append(_total(card, language))
     return rows
-
-
-def applies(card: Scorecard, node: str) -> bool:
-    """Say whether a criterion applies to a unit, or something of a content does."""
-    earned = card.score(node)
-    if earned.stated or not earned.applies or earned.points.exact != 0 or node not in card.contents:
-        return earned.stated or earned.applies
-    content = next(content for content in card.filled.contents if content.id == node)
-    return any(applies(card, criterion.id) for criterion in content.criteria)
-
-
-def printed_subtotal(card: Scorecard, content: Content, heading: Heading) -> Interval:
-    """Return the sum of the printed points of the criteria under *heading*."""
-    under = (criterion.id for criterion in content.criteria if heading in criterion.headings)
-    return reduce(
-        add, (printed_points(card.criteria[name].points, card.filled.rounding) for name in under)
-    )
 
 
 def _points(card: Scorecard, node: str) -> Interval | None:

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from attrs import frozen
 
-from covenant_rules.account.phrases import Phrases, figure_title, upper_first
+from covenant_rules.account.phrases import Phrases, figure_title
 from covenant_rules.account.sums import ROUNDING, balance, step_title
 from covenant_rules.compiled.covenant import (
     Content,
@@ -24,7 +24,7 @@ from covenant_rules.compiled.covenant import (
     lines_of,
 )
 from covenant_rules.compiled.printed_numbers import format_points, printed_points, rounded_beside
-from covenant_rules.compiled.titles import line_title
+from covenant_rules.compiled.titles import line_title, upper_first
 from covenant_rules.formula.interval import Interval
 from covenant_rules.model.caps import CAPS
 from covenant_rules.model.terms import Combine

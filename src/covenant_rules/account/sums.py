@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from enum import StrEnum
 from fractions import Fraction
+from functools import reduce
 from itertools import pairwise
+from operator import add
 from typing import TYPE_CHECKING
 
-from covenant_rules.compiled.covenant import Content, Covenant, Criterion
+from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Heading
 from covenant_rules.compiled.printed_numbers import format_points, printed_points
 from covenant_rules.formula.interval import Interval
 from covenant_rules.model.caps import CAPS
@@ -24,6 +27,33 @@ if TYPE_CHECKING:
 
 ROUNDING = "rounding"
 STEP_ORDER = ("combine", "rescale", *CAPS, "not_applicable", "stated_in_period", ROUNDING)
+
+
+class RowKind(StrEnum):
+    """Criteria and their steps add up to a content; contents and the steps of depth 0 to the total."""
+
+    CONTENT = "content"
+    SUBTOTAL = "subtotal"
+    CRITERION = "criterion"
+    STEP = "step"
+    TOTAL = "total"
+
+
+def applies(card: Scorecard, node: str) -> bool:
+    """Say whether a criterion applies to a unit, or something of a content does."""
+    earned = card.score(node)
+    if earned.stated or not earned.applies or earned.points.exact != 0 or node not in card.contents:
+        return earned.stated or earned.applies
+    content = next(content for content in card.filled.contents if content.id == node)
+    return any(applies(card, criterion.id) for criterion in content.criteria)
+
+
+def printed_subtotal(card: Scorecard, content: Content, heading: Heading) -> Interval:
+    """Return the sum of the printed points of the criteria under *heading*."""
+    under = (criterion.id for criterion in content.criteria if heading in criterion.headings)
+    return reduce(
+        add, (printed_points(card.criteria[name].points, card.filled.rounding) for name in under)
+    )
 
 
 def exact_sum(parts: Iterable[Interval]) -> Fraction | None:

@@ -44,6 +44,11 @@ def bare_title(title: str) -> str:
     return title if title.endswith("...") else title.rstrip(" .:;,") or title
 
 
+def upper_first(text: str) -> str:
+    """Return *text* as the beginning of a sentence."""
+    return text[:1].upper() + text[1:]
+
+
 def states_points(title: str) -> bool:
     """Say whether a title is a scoring rule, such as "mỗi báo cáo chậm trừ 2 điểm"."""
     return bool(_POINTS.search(title))

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from covenant_rules.account.rows import RowKind, statement
+from covenant_rules.account.rows import statement
+from covenant_rules.account.sums import RowKind
 from covenant_rules.compiled.printed_numbers import format_points
 from covenant_rules.compiled.titles import printed_number
 from covenant_rules.output.docx.tables import Row, number_width, table

@@ -6,12 +6,11 @@ import re
 from collections.abc import Iterator
 from fractions import Fraction
 
-from covenant_rules.account.phrases import upper_first
 from covenant_rules.compiled.bloc import Registration
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect
 from covenant_rules.compiled.printed_numbers import format_points
 from covenant_rules.compiled.switches import Role
-from covenant_rules.compiled.titles import content_number, printed_number, wording_text
+from covenant_rules.compiled.titles import content_number, printed_number, upper_first, wording_text
 from covenant_rules.model.terms import Combine, NotApplicable
 from covenant_rules.output.docx.tables import Row, number_width, table
 from covenant_rules.output.docx.terms import agreed_terms

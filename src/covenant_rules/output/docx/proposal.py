@@ -7,8 +7,7 @@ from collections.abc import Iterator, Sequence
 from attrs import evolve
 
 from covenant_rules.account.phrases import lower_first
-from covenant_rules.account.rows import applies
-from covenant_rules.account.sums import adjustment
+from covenant_rules.account.sums import adjustment, applies
 from covenant_rules.compiled.printed_numbers import format_points, printed_points
 from covenant_rules.compiled.titles import bare_title
 from covenant_rules.model.policy import AwardRule

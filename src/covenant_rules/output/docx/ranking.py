@@ -6,8 +6,7 @@ from collections.abc import Iterator
 from fractions import Fraction
 from typing import TYPE_CHECKING
 
-from covenant_rules.account.rows import RowKind
-from covenant_rules.account.sums import ROUNDING
+from covenant_rules.account.sums import ROUNDING, RowKind
 from covenant_rules.compiled.printed_numbers import format_points
 from covenant_rules.compiled.titles import content_number
 from covenant_rules.files.office import Body

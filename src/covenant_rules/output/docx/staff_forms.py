@@ -7,8 +7,7 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve
 
-from covenant_rules.account.rows import RowKind
-from covenant_rules.account.sums import exact_sum
+from covenant_rules.account.sums import RowKind, exact_sum
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.printed_numbers import format_points, printed_points
 from covenant_rules.formula.interval import Interval

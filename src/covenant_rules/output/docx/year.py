@@ -8,11 +8,11 @@ from functools import cached_property
 
 from attrs import evolve, field, frozen
 
-from covenant_rules.account.phrases import upper_first
 from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.compiled.bloc import Registration, fill
 from covenant_rules.compiled.covenant import Covenant, Effect
+from covenant_rules.compiled.titles import upper_first
 from covenant_rules.files.office import BLANK_OFFICE, Body, Member, Office
 from covenant_rules.model.policy import AwardRule, ClassRule
 from covenant_rules.output.docx.tables import MAX_KEPT_TOGETHER, Row, signature_grid, table

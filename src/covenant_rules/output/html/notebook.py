@@ -6,7 +6,7 @@ from html import escape
 from typing import TYPE_CHECKING
 
 from covenant_rules.account.html_table import AccountRow, table
-from covenant_rules.account.rows import RowKind
+from covenant_rules.account.sums import RowKind
 from covenant_rules.output.wording.awards import lines
 from covenant_rules.output.wording.tables import INCLUDED, ranking_table
 from covenant_rules.text.language import Language, say

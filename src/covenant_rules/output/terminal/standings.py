@@ -15,7 +15,7 @@ from rich.segment import Segment
 from rich.table import Table
 from rich.text import Text as Line
 
-from covenant_rules.account.rows import RowKind
+from covenant_rules.account.sums import RowKind
 from covenant_rules.compiled.titles import content_number
 from covenant_rules.output.terminal.printing import BROKEN
 from covenant_rules.output.wording.standings import notes

@@ -9,14 +9,13 @@ from typing import TYPE_CHECKING
 from attrs import evolve, frozen
 
 from covenant_rules.account.line_workings import vetoes_text
-from covenant_rules.account.phrases import upper_first
 from covenant_rules.awards.evaluate import Evaluator, State
 from covenant_rules.awards.facts import Fact, Facts
 from covenant_rules.awards.phrases import Limits, Part, Phrase, Subjects, parts_of
 from covenant_rules.awards.reasons import POINTS_ABOVE
 from covenant_rules.awards.words import condition_phrase
 from covenant_rules.compiled.covenant import Effect
-from covenant_rules.compiled.titles import line_titles
+from covenant_rules.compiled.titles import line_titles, upper_first
 from covenant_rules.files.links.structuring import column_key
 from covenant_rules.formula.quantity import unmistakable_text
 from covenant_rules.formula.table import Band

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 
-from covenant_rules.account.phrases import upper_first
 from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.compiled.titles import upper_first
 from covenant_rules.files.office import Body, Office
 from covenant_rules.text.language import Language, Text, say
 

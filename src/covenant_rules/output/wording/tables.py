@@ -9,19 +9,20 @@ from itertools import groupby
 
 from attrs import evolve, frozen
 
-from covenant_rules.account.phrases import upper_first
-from covenant_rules.account.rows import RowKind, applies, printed_subtotal
 from covenant_rules.account.sums import (
     ROUNDING,
     STEP_ORDER,
+    RowKind,
+    applies,
     balance,
     exact_sum,
+    printed_subtotal,
     step_title,
     steps_of,
 )
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion
 from covenant_rules.compiled.printed_numbers import format_points, printed_points
-from covenant_rules.compiled.titles import content_number, printed_number
+from covenant_rules.compiled.titles import content_number, printed_number, upper_first
 from covenant_rules.formula.interval import Interval
 from covenant_rules.model.caps import CAPS
 from covenant_rules.scoring.evidence import evidence_of

@@ -9,9 +9,8 @@ from typing import Any
 from attrs import frozen
 from xlsxwriter.format import Format
 
-from covenant_rules.account.phrases import upper_first
 from covenant_rules.compiled.covenant import Covenant, Criterion
-from covenant_rules.compiled.titles import printed_number
+from covenant_rules.compiled.titles import printed_number, upper_first
 from covenant_rules.compiler.documents.in_memory import written
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml

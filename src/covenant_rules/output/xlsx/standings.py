@@ -9,13 +9,13 @@ from typing import TYPE_CHECKING
 
 from attrs import frozen
 
-from covenant_rules.account.phrases import upper_first
-from covenant_rules.account.rows import RowKind, statement
+from covenant_rules.account.rows import statement
+from covenant_rules.account.sums import RowKind
 from covenant_rules.analysis.review import review
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.compiled.printed_numbers import format_points
-from covenant_rules.compiled.titles import content_number, printed_number
+from covenant_rules.compiled.titles import content_number, printed_number, upper_first
 from covenant_rules.files.office import BLANK_OFFICE, Body, Office
 from covenant_rules.formula.interval import Interval
 from covenant_rules.output.wording.awards import SIGNS

@@ -12,7 +12,8 @@ from operator import add
 from hypothesis import strategies as st
 
 from covenant_rules.account.ledger import explain
-from covenant_rules.account.rows import RowKind, statement
+from covenant_rules.account.rows import statement
+from covenant_rules.account.sums import RowKind
 from covenant_rules.analysis.proofs.claims import SIGNS, better_of
 from covenant_rules.analysis.proofs.improvements import claims_by_figure
 from covenant_rules.analysis.proofs.reports import measures_of
