@@ -64,8 +64,8 @@ def test_a_choice_overrides_neither_conditions_nor_the_quota(chosen):
 
 @pytest.mark.parametrize(("unit", "is_idle"), [("b", False), ("c", True)])
 def test_an_idle_choice_is_named(tmp_path, unit, is_idle):
-    year = cr.load(write_year(tmp_path, AWARDS + deciding(f"{unit}, award: co")))
-    assert ("W683" in {warning.code for warning in year.warnings}) is is_idle
+    problems = cr.check(write_year(tmp_path, AWARDS + deciding(f"{unit}, award: co")))
+    assert ("W683" in {problem.code for problem in problems}) is is_idle
 
 
 def test_the_minutes_name_who_decided(tmp_path):

@@ -243,7 +243,7 @@ def test_json_while_evidence_is_missing(folder, capsys):
     # 10 - 0..5 of the first content and 9.5 of the second
     assert (pending["status"], pending["total"]) == ("pending", None)
     assert (pending["low"], pending["high"]) == ("14.5", "19.5")
-    assert (pending["rank"], pending["rank_best"], pending["rank_worst"]) == (None, 2, 4)
+    assert (pending["rank"], pending["rank_best"], pending["rank_worst"]) == (None, 3, 4)  # it loses a tie on content 2
     assert pending["missing"] == ["n"]
     assert pending["content_ranges"] == {"1": {"low": "5", "high": "10"}}
     assert pending["criteria"]["1.1"]["low"] == "5"

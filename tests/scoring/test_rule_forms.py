@@ -20,6 +20,8 @@ ROOT = Path(__file__).parents[2]
 SPECS = ROOT / "specs" / "rule-forms"
 GUIDE = (ROOT / "docs" / "covenant.md").read_text(encoding="utf-8")
 FORMS = sorted(path.name for path in SPECS.iterdir())
+# These try figures far from all others, or a report that was never sent, on purpose.
+ODD_FIGURES = {"R08": ["W421"], "R17": ["W421"], "R18": ["W529"], "R23": ["W421"], "R29": ["W421"]}
 CORE_ONLY = Registry.of()
 AS_PRINTED = "covenant-as-printed.yaml"
 
@@ -96,8 +98,8 @@ def test_the_forms_are_numbered_without_a_gap() -> None:
 
 @pytest.mark.parametrize("form", FORMS)
 def test_check_finds_nothing(form: str) -> None:
-    """A form is expressible with the rules of `core` alone, without an error or a warning."""
-    assert check(SPECS / form, registry=CORE_ONLY) == ()
+    """A form is expressible with the rules of `core` alone, without an error or a warning about its rules."""
+    assert [problem.code for problem in check(SPECS / form, registry=CORE_ONLY)] == ODD_FIGURES.get(form, [])
 
 
 @pytest.mark.parametrize("form", FORMS)
