@@ -115,3 +115,14 @@ def test_next_year_never_keeps_the_path_of_an_old_source(tmp_path):
     for name in ("to-chuc", "cong-chuc"):
         assert run(["next-year", str(decree / name), "--out", str(tmp_path / "2027" / name)]) == 0
     assert cr.load(tmp_path / "2027/cong-chuc").sources["to-chuc"].covenant.edition == "2027"
+
+
+def test_next_year_says_which_source_is_still_to_be_made(tmp_path, capsys):
+    decree = copytree(SPECS / "nghi-dinh-335/2026", tmp_path / "2026")
+
+    def start(name):
+        assert run(["next-year", str(decree / name), "--out", str(tmp_path / "2027" / name), "--lang", "en"]) == 0
+        return " ".join(capsys.readouterr().out.split())
+
+    assert "`to-chuc` from ../to-chuc, which does not exist yet" in start("cong-chuc")
+    assert "does not exist" not in start("to-chuc")

@@ -62,7 +62,10 @@ def next_year_command(
     for name in sorted(name for name, source in sources.items() if "path" not in source):
         if moved := _moved_path(bloc, name, folder, out):
             sources[name]["path"] = moved
-            notices.append(say("links.moved_path", language, name, moved))
+            # Resolved first, since the way there leads through `out`, which is not made yet.
+            exists = (out / moved).resolve().exists()
+            notice = "links.moved_path" if exists else "links.awaited_path"
+            notices.append(say(notice, language, name, moved))
         else:
             file = WORKBOOK if is_workbook(files.covenant) else LINKS
             notices.append(say("links.needs_path", language, file, name))
