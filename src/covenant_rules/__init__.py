@@ -170,7 +170,7 @@ _HOMES = {
     "read_value": "files.reports.entries",
     "record": "records.replay",
     "render": "output.formats",
-    "rule_in_words": "wording.criterion_words",
+    "rule_in_words": "criterion_words",
     "score": "engine",
     "score_unit": "scoring.standing",
     "steps": "analysis.assumptions",
@@ -198,6 +198,7 @@ if TYPE_CHECKING:
     from covenant_rules.compiled.covenant import Covenant
     from covenant_rules.compiler.listed_criteria import covenant_of
     from covenant_rules.compiler.rule_text.typed import apply_wording
+    from covenant_rules.criterion_words import rule_in_words
     from covenant_rules.drafting.draft import Draft
     from covenant_rules.drafting.draft import draft as import_table
     from covenant_rules.engine import batch, score
@@ -234,7 +235,6 @@ if TYPE_CHECKING:
     )
     from covenant_rules.text.labels import label
     from covenant_rules.text.language import Text
-    from covenant_rules.wording.criterion_words import rule_in_words
 
 
 def _import_name(name: str) -> Any:

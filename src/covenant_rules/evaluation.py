@@ -28,6 +28,7 @@ from covenant_rules.files.reports.absent_zeros import ABSENT_ZERO, absent_zeros,
 from covenant_rules.files.reports.by_id import FIGURES, FigureNames, cells_of_figures
 from covenant_rules.files.reports.readers import frame_cells
 from covenant_rules.files.reports.repeated_figures import shortcuts_of
+from covenant_rules.files.reports.reserved_names import RESERVED_NAME
 from covenant_rules.files.tabular.cells import (
     INVALID,
     MEASURE,
@@ -262,7 +263,7 @@ def _with_only_unit(bloc: Bloc, unit: str) -> Bloc:
 def _at_stage(bloc: Bloc, stage: str | None) -> tuple[Bloc, str]:
     """Return *bloc* with the reports of the stage to score alone, and that stage."""
     stage = choose_stage(bloc, stage)
-    outdated = (NO_UNITS, ABSENT_ZERO)
+    outdated = (NO_UNITS, ABSENT_ZERO, RESERVED_NAME)
     warnings = tuple(warning for warning in bloc.warnings if warning.code not in outdated)
     if len(bloc.registrations) == 1 and compares_units(fill(bloc.covenant, bloc.registrations[0])):
         warnings += (diagnostic(COMPARED_WITH_NOBODY),)

@@ -149,3 +149,48 @@ def test_registrations_take_a_uuid():
         bloc = cr.load(COVENANT, registrations=units, reports=[{"unit": KEY, "late": 1}])
 
         assert cr.score(bloc)[KEY].title.en == "Office"
+
+
+def test_the_words_of_a_rule_take_the_covenant_and_the_id_as_they_were_written():
+    covenant = cr.covenant_of("Covenant", [evolve(LATE, id=7)])
+
+    assert "2 points" in cr.rule_in_words(covenant, 7, language="en")
+
+
+@pytest.mark.parametrize(("combine", "weights", "total"), [("mean", (2, 1), "6.67"), ("best_of", (None, None), "8")])
+def test_criteria_may_be_combined_otherwise_than_by_a_sum(combine, weights, total):
+    criteria = [evolve(LATE, id=name, weight=weight) for name, weight in zip("ab", weights, strict=True)]
+    covenant = cr.covenant_of("Covenant", criteria, combine=combine)
+
+    assert cr.evaluate(covenant, {"a": 1, "b": 3}).decimal == Decimal(total)  # of 8 and 4 points
+    assert covenant.contents[0].points == 10
+    with pytest.raises(ValueError, match="same points"):
+        cr.covenant_of("Covenant", [*criteria, evolve(LATE, points=20)], combine=combine)
+
+
+@pytest.mark.parametrize("name", ["note", "stage", "bloc", "unit"])
+@pytest.mark.parametrize("criterion", [LATE, cr.Criterion("1", "Culture", 10, graded=1)], ids=["rule", "graded"])
+def test_a_figure_with_the_name_of_a_reserved_column_is_named(criterion, name):
+    covenant = cr.covenant_of("Covenant", [evolve(criterion, id=name), LATE])
+    wide = cr.load(covenant, reports=[{"unit": "a", "late": 1, name: 2}])
+    long = cr.load(covenant, reports=[{"unit": "a", "measure": name, "value": 2}])
+
+    (warning,) = [warning for warning in wide.warnings if warning.code == "W575"]
+    assert warning.affects_results
+    assert f"`{name}`" in warning.message("en")
+    assert "W575" in {warning.code for warning in cr.load(covenant).warnings}
+    assert "W575" not in {warning.code for warning in long.warnings}
+    assert not cr.evaluate(covenant, {name: 2}).warnings
+
+
+@pytest.mark.parametrize(("effect", "shown"), [("bonus", "8–…"), ("penalty", "…–8")])
+def test_a_range_without_a_useful_limit_is_printed_open(effect, shown):
+    line = cr.Line(**{effect: "core.per_case"}, with_={"each": 0.01})
+    covenant = cr.covenant_of("Covenant", [LATE, cr.Criterion("cases", "Cases", 0, lines=[line])])
+    standings = cr.score(cr.load(covenant, reports=[{"unit": "a", "late": 1}]))
+    ledger = standings["a"].ledger
+
+    assert b"0" * 12 not in cr.render(standings, "html")
+    for arithmetic in (False, True):
+        assert shown in ledger.text("en", arithmetic=arithmetic)
+        assert "000" not in ledger.text("en", arithmetic=arithmetic)

@@ -158,6 +158,7 @@ ELSEWHERE = {
     ),
     "E560": "speaks of the file to write",
     "E561": "speaks of the file to write",
+    "W575": "made in tests/api/test_hosts.py",
     "E574": "speaks of the options of a command",
     "E575": "speaks of a request over HTTP",
     "W573": "speaks of forms for no unit: made in tests/forms",

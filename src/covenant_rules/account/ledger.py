@@ -13,7 +13,7 @@ from attrs import field, frozen
 from covenant_rules.account import render
 from covenant_rules.compiled.bloc import FACTS, Bloc
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect, Line
-from covenant_rules.compiled.printed_numbers import format_figure
+from covenant_rules.compiled.printed_numbers import ENDLESS_FIGURE, format_figure, printed_ends
 from covenant_rules.compiled.switches import Role, at_period, role_of
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.tree import Calculation, Symbol, arrange, symbols
@@ -448,7 +448,7 @@ def _value_text(value: Interval, symbol: Symbol) -> Text:
     quantity = symbol.quantity
 
     def one(language: Language) -> str:
-        ends = [value.exact] if value.exact is not None else [value.low, value.high]
+        ends = [value.exact] if value.exact is not None else printed_ends(value, ENDLESS_FIGURE)
         return "–".join("…" if e is None else format_figure(e, quantity, language) for e in ends)
 
     return Text.each(one)

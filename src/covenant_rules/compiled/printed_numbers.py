@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from fractions import Fraction
 
-from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.interval import End, Interval
 from covenant_rules.formula.quantity import BARE, IN_WORDS, Quantity, Unit
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.formula.table import Band
@@ -22,6 +22,9 @@ from covenant_rules.text.language import (
 MIN_DECIMALS = 2
 MAX_DECIMALS = 15
 THOUSAND = 1000
+# Every measure needs limits. This one lies beyond any figure, even a budget in đồng.
+ENDLESS_FIGURE = 10**17
+ENDLESS_POINTS = 10**12  # only such a figure earns so many
 MINUS = "\N{MINUS SIGN}"
 
 
@@ -47,8 +50,15 @@ def format_points(
         return sign + number_text(as_decimal(abs(points)), language, decimals)
     if points.exact is not None:
         return format_points(points.exact, language, decimals, signed=signed)
-    ends = (points.low, points.high)
+    ends = printed_ends(points)
     return "–".join("…" if end is None else format_points(end, language) for end in ends)
+
+
+def printed_ends(values: Interval, endless: int = ENDLESS_POINTS) -> tuple[End, End]:
+    """Return the ends of a range, with None for one that is too far out to mean anything."""
+    low = None if values.low is None or values.low <= -endless else values.low
+    high = None if values.high is None or values.high >= endless else values.high
+    return low, high
 
 
 def as_decimal(value: Fraction) -> Fraction:
@@ -183,7 +193,7 @@ def points_number(value: Fraction, language: Language) -> str:
 def points_text(points: Interval, language: Language, *, signed: bool = False) -> str:
     """Return points for a reader; *signed* puts a plus or minus before them, apart."""
     if points.exact is None:
-        ends = (points.low, points.high)
+        ends = printed_ends(points)
         return "–".join("…" if end is None else points_number(end, language) for end in ends)
     if not signed:
         return points_number(points.exact, language)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from fractions import Fraction
-from typing import Any
+from typing import Any, Literal
 
 from covenant_rules import model
 from covenant_rules.compiler.lone_criterion import Declarer, on_usual_terms
@@ -17,6 +17,7 @@ def covenant_of(
     title: str | Text,
     criteria: Iterable[model.Criterion],
     *,
+    combine: model.Combine | Literal["sum", "mean", "best_of"] | None = None,
     measures: Mapping[str, model.Measure] | None = None,
     registry: Registry | None = None,
     **terms: Any,
@@ -34,6 +35,8 @@ def covenant_of(
     Args:
         title: what papers call the covenant.
         criteria: what is scored. They stand in one content.
+        combine: "mean" takes the mean of the criteria by their `weight`, and "best_of" the best of them,
+            instead of their sum. They must then all have the same points.
         measures: the figures that you declare yourself, by id.
         registry: the rules that may be named, as for `load`.
         terms: other fields of `model.Covenant`, such as `limits`. By default its id, `covenant`, is
@@ -45,20 +48,30 @@ def covenant_of(
     >>> cr.score(cr.load(covenant, reports=[{"unit": "a", "late": 3}]))["a"].total
     Fraction(4, 1)
     """
-    for key in ("contents", "combine"):
-        if key in terms:
-            raise TypeError(
-                f"`covenant_of` adds up its criteria; for `{key}`, build a `model.Covenant`"
-            )
+    if "contents" in terms:
+        raise TypeError("`covenant_of` makes one content; for `contents`, build a `model.Covenant`")
     listed = list(criteria)
     for criterion in listed:
         expect(criterion, model.Criterion, "criteria[…]")
 
     declarer = Declarer(registry_for(*listed, given=registry), dict(measures or {}))
     listed = [declarer.with_own_figures(criterion) for criterion in listed]
-    points = sum((criterion.points for criterion in listed), Fraction(0))
-    content = model.Content(_content_id(listed), word("ledger.all_criteria"), points, listed)
+    points = _standard_points(listed, combine)
+    content = model.Content(
+        _content_id(listed), word("ledger.all_criteria"), points, listed, combine
+    )
     return on_usual_terms(title, content, declarer.measures, terms)
+
+
+def _standard_points(criteria: Iterable[model.Criterion], combine: str | None) -> Fraction:
+    points = [criterion.points for criterion in criteria]
+    if combine not in (model.Combine.MEAN, model.Combine.BEST_OF):
+        return sum(points, Fraction(0))
+    if len(set(points)) > 1:
+        raise ValueError(
+            f'with `combine="{combine}"`, give all criteria the same points, such as 100'
+        )
+    return max(points, default=Fraction(0))
 
 
 def _content_id(criteria: Iterable[model.Criterion]) -> str:

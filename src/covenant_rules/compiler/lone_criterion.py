@@ -11,6 +11,7 @@ from attrs import evolve, field, frozen
 from covenant_rules import model
 from covenant_rules.compiled.bloc import FACTS
 from covenant_rules.compiled.covenant import Effect
+from covenant_rules.compiled.printed_numbers import ENDLESS_FIGURE
 from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit
 from covenant_rules.model.values import python_values
 from covenant_rules.rules.registry import Registry, registry_for
@@ -18,8 +19,6 @@ from covenant_rules.rules.rule import Rule
 from covenant_rules.text.diagnostics import UnknownRuleError
 from covenant_rules.text.language import Text
 
-# Every measure needs limits. These lie beyond any figure, even a budget in đồng.
-LARGEST = 10**17
 DECIMALS = 15  # all that a float is read to
 GROUPS = ("best_of", "mean", "sum")
 Leaf = TypeVar("Leaf", model.Criterion, model.Line)
@@ -182,7 +181,7 @@ def _measure(name: str, quantity: Quantity) -> model.Measure:
     return model.Measure(
         name,
         unit,
-        low=-LARGEST if low is None else low,
-        high=LARGEST if quantity.high is None else quantity.high,
+        low=-ENDLESS_FIGURE if low is None else low,
+        high=ENDLESS_FIGURE if quantity.high is None else quantity.high,
         decimals=DECIMALS if quantity.decimals is None else quantity.decimals,
     )

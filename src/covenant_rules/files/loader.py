@@ -40,6 +40,7 @@ from covenant_rules.files.disk import BACKUPS
 from covenant_rules.files.reports.absent_zeros import ABSENT_ZERO
 from covenant_rules.files.reports.builder import take_reports
 from covenant_rules.files.reports.readers import TABLE, frame_cells, read_reports, report_files
+from covenant_rules.files.reports.reserved_names import check_reserved_names
 from covenant_rules.model import covenant as shapes
 from covenant_rules.model.covenant import Registrations
 from covenant_rules.rules.ready import Kind, Ready
@@ -631,6 +632,7 @@ def _read_reports(bloc: Bloc, loading: _Loading) -> Bloc:
 def _lint_covenant(bloc: Bloc, loading: _Loading) -> Bloc:
     if not bloc.registrations:
         loading.covenant_problems.add(NO_UNITS, ("covenant",))
+    check_reserved_names(bloc, loading.covenant_problems)
     definition = loading.definition
     advises = loading.concludes and loading.doubts
     known = definition.lints if bloc.covenant is definition.covenant else {}

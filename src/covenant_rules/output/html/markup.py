@@ -21,6 +21,7 @@ from covenant_rules.compiled.printed_numbers import (
     format_points,
     points_number,
     points_text,
+    printed_ends,
     printed_points,
 )
 from covenant_rules.compiled.titles import content_number, printed_number
@@ -168,7 +169,7 @@ def _added(points: Interval, *, line: bool) -> Markup:
         return both(word("page.undecided"))
     ends = (
         Text.same("…") if end is None else Text.each(lambda at, end=end: points_number(end, at))  # type: ignore[misc]
-        for end in (points.low, points.high)
+        for end in printed_ends(points)
     )
     return both(word("page.to").filled(*ends))
 
@@ -192,7 +193,7 @@ def _stack(card: Scorecard) -> list[Fraction]:
     if not card.is_classified:
         return []
     parts = [score.points.low or Fraction(0) for score in card.contents.values()]
-    high = card.total.high
+    _, high = printed_ends(card.total)
     more = Fraction(0) if high is None or card.total.exact is not None else high - sum(parts)
     return [*parts, max(Fraction(0), more)]
 

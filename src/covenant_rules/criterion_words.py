@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from covenant_rules import model
 from covenant_rules.compiled.bloc import Bloc, Registration, fill, unknown_unit
+from covenant_rules.files.recent import load_covenant
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import ReportError, UnknownUnitError, diagnostic, did_you_mean
 from covenant_rules.text.language import Language, say
@@ -13,7 +15,11 @@ from covenant_rules.wording.slot_rules import slot_rule_texts
 
 
 def rule_in_words(
-    bloc: Bloc, criterion: str, *, unit: UnitKey | None = None, language: Language = "vi"
+    bloc: Bloc | model.Covenant,
+    criterion: str | int,
+    *,
+    unit: UnitKey | None = None,
+    language: Language = "vi",
 ) -> str:
     """Return how the criterion with that id is scored, with a line for each part and each cap.
 
@@ -25,10 +31,14 @@ def rule_in_words(
 
     >>> import covenant_rules as cr
     >>> late = cr.Criterion("late", "Late files", 10, rule="core.declining", with_={"each": 2})
-    >>> bloc = cr.load(cr.covenant_of("Covenant of 2026", [late]))
-    >>> "2 points" in cr.rule_in_words(bloc, "late", language="en")
+    >>> covenant = cr.covenant_of("Covenant of 2026", [late])
+    >>> "2 points" in cr.rule_in_words(covenant, "late", language="en")
     True
     """
+    if isinstance(bloc, model.Covenant):
+        bloc = load_covenant(bloc, None)
+    if isinstance(criterion, int):
+        criterion = str(criterion)
     expect(bloc, Bloc, "bloc")
     expect(criterion, str, "criterion")
     covenant = bloc.covenant

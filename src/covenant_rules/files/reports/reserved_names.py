@@ -1,0 +1,24 @@
+"""Measures whose id, as the header of a column, means something else."""
+
+from __future__ import annotations
+
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiler.documents.problems import Problems
+from covenant_rules.files.tabular.cells import OPTIONAL, UNIT
+
+RESERVED_NAME = "W575"
+
+
+def check_reserved_names(bloc: Bloc, problems: Problems) -> None:
+    """Warn of each such measure, unless its figures came in another way, as in a form or a long table."""
+    for name in (UNIT, *OPTIONAL):
+        if name not in bloc.covenant.measures or _is_reported(name, bloc):
+            continue
+        # A graded criterion has no entry under `measures`.
+        path = problems.places.nodes.get(name, ("measures", name))
+        problems.add(RESERVED_NAME, path, measure=name)
+
+
+def _is_reported(measure: str, bloc: Bloc) -> bool:
+    keys = (key for report in bloc.reports for key in report.values)
+    return any(key.partition("@")[0] == measure for key in keys)
