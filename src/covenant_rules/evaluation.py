@@ -291,7 +291,6 @@ def _reports_name_blocs(bloc: Bloc) -> bool:
     return any(report.bloc for report in bloc.reports)
 
 
-@once_per_value
 def with_figures(bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object]) -> Bloc:
     """Return *bloc* at one stage, with *figures* as the report of *unit*.
 
