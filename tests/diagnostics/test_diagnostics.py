@@ -54,8 +54,14 @@ ELSEWHERE = {
         ("W380", "E381", "E382", "E383", "E384"),
         "made in tests/plugins/test_indicators.py and test_standing.py",
     ),
-    **{code: "retired" for code in tomllib.loads(CATALOGUE.joinpath("messages", "retired.toml").read_text("utf-8")) if code[0] in "EW"},
-    **dict.fromkeys(("W421", "W526", "W527", "W528", "W529"), "made in tests/files/test_silent_misreads.py"),
+    **{
+        code: "retired"
+        for code in tomllib.loads(CATALOGUE.joinpath("messages", "retired.toml").read_text("utf-8"))
+        if code[0] in "EW"
+    },
+    **dict.fromkeys(
+        ("W421", "W526", "W527", "W528", "W529"), "made in tests/files/test_silent_misreads.py"
+    ),
     "E598": "made in tests/plugins/test_user_invariants.py",
     **dict.fromkeys(
         ("W345", "W346", "W347", "W348", "W349"),
@@ -134,6 +140,7 @@ ELSEWHERE = {
             "E415",
             "E416",
             "E417",
+            "E418",
             "E439",
             "E440",
             "W656",
@@ -270,7 +277,18 @@ ELSEWHERE = {
         "speaks of the assumptions of scenarios: made in the tests of what-if",
     ),
     **dict.fromkeys(
-        (*(f"W{n}" for n in range(670, 677)), "E677", "E678", "W679", "E682", "W683", "W684", "W685", "W686"), "made in the tests of awards"
+        (
+            *(f"W{n}" for n in range(670, 677)),
+            "E677",
+            "E678",
+            "W679",
+            "E682",
+            "W683",
+            "W684",
+            "W685",
+            "W686",
+        ),
+        "made in the tests of awards",
     ),
     "E869": "speaks of a second engine that disagrees: made in the tests of awards",
 }

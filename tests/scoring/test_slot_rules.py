@@ -2,12 +2,14 @@
 
 from fractions import Fraction
 
+import docx
 import openpyxl
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
 import covenant_rules as cr
+from covenant_rules.cli import run
 from covenant_rules.output.xlsx.covenant import bloc_workbook
 from covenant_rules.rules.registry import Registry
 
@@ -169,3 +171,93 @@ def test_what_a_miss_earns_counts_as_unequal_scoring():
     lenient = POLICE | {"with": {"target": 75, "below": "proportion"}}
     bloc = load(None, strict, lenient)
     assert "W414" in [warning.code for warning in bloc.warnings if warning.affects_results]
+
+
+@pytest.mark.parametrize(
+    ("title", "target", "result", "printed"),
+    [
+        ("Thu hồi", "4 tỷ", 4_120_000_000, "4.000.000.000 đồng"),
+        ("Thu hồi", "1 tỷ 500 triệu đồng", 1_545_000_000, "1.500.000.000 đồng"),
+        ("Thu hồi (triệu đồng)", "1,5 tỷ", 1545, "1.500"),
+        ("Thu hồi (USD)", 200, 206, "200"),
+    ],
+)
+def test_a_target_of_money_is_read_and_printed_in_its_unit(
+    tmp_path, title, target, result, printed
+):
+    with_rows(tmp_path, ["Thanh tra", "1.1", title, "đồng", "càng cao càng tốt", target])
+    figures = f"unit,measure,value\nb,{title},{result}\n"
+    (tmp_path / "reports.csv").write_text(figures, encoding="utf-8")
+    assert cr.score(cr.load(tmp_path))["b"].total == 103
+    command("papers", tmp_path, "--only", "giao-uoc", "--out", tmp_path / "out")
+    table = docx.Document(tmp_path / "out" / "giao-uoc.docx").tables[-1]
+    assert table.cell(1, 2).text == printed
+
+
+def command(*words):
+    assert run([*map(str, words), "--lang", "vi"]) == 0
+
+
+def test_a_target_in_another_unit_is_refused_at_its_cell(tmp_path):
+    with pytest.raises(cr.CovenantError, match=r"(?s)E162.*!F3"):
+        cr.load(with_rows(tmp_path, [*MONEY[:-1], "4 ngày"]))
+
+
+def test_the_list_of_a_target_offers_only_indicators(tmp_path):
+    book = openpyxl.load_workbook(with_rows(tmp_path) / "covenant.xlsx")
+    lists = book["Chỉ tiêu đăng ký"].data_validations.dataValidation
+    sheet, cells = next(one.formula1 for one in lists if "C3" in one.sqref).split("!")
+    offered = [cell.value.split()[-1] for (cell,) in book[sheet.strip("'")][cells]]
+    assert "police.clearance" in offered
+    assert "police.public_order" not in offered
+
+
+def test_an_open_target_is_named_once_by_its_slot():
+    bloc = load(RULE, OWN | {"with": {"target": "registered"}})
+    assert [one.values["line"].en for one in bloc.warnings if one.code == "W410"] == ["1.1"]
+
+
+@pytest.mark.parametrize(
+    ("profile", "count", "refused"),
+    [
+        ("police", 5, ["1.5"]),
+        ("procuracy", 5, ["1.5"]),
+        ("border_guard", 5, ["1.1"]),
+        ("commune", 9, ["1.1", "1.9"]),
+        ("district", 11, ["1.3", "1.9", "1.10", "1.11"]),
+    ],
+)
+def test_a_profile_loads_once_the_named_slots_are_replaced(profile, count, refused):
+    with pytest.raises(cr.CovenantError) as caught:
+        load(RULE, OWN, count=count, profile=profile, slots={})
+    errors = [one for one in caught.value.diagnostics if one.code[0] == "E"]
+    assert [one.values["slot"].en for one in errors if one.code == "E418"] == refused
+    load(RULE, OWN, count=count, profile=profile, slots=dict.fromkeys(refused, OWN))
+
+
+def test_an_imported_row_becomes_a_confirmed_slot(tmp_path):
+    words = (
+        "Hoàn thành chỉ tiêu đăng ký được 110 điểm; không hoàn thành thì tính điểm theo tỷ lệ. "
+        "Vượt mỗi 1% chỉ tiêu cộng 1 điểm, tối đa 8 điểm"
+    )
+    table = tmp_path / "table.csv"
+    rows = f'TT,Nội dung,Điểm chuẩn,Cách chấm\n1,Chỉ tiêu,110,"{words}"\n2,Hội họp,10,\n'
+    table.write_text(rows, encoding="utf-8")
+    path = tmp_path / "year" / "covenant.xlsx"
+    command("import", table, "--out", path.parent)
+
+    def warnings_once_confirmed(book):
+        book["Soát quy tắc"]["G4"] = "Đã xác nhận"
+        book.save(path)
+        return {one.code: one for one in cr.load(path.parent).warnings}
+
+    book = openpyxl.load_workbook(path)
+    book["Đơn vị"].append(["Thanh tra"])
+    rule = ["1", "tính theo tỷ lệ", 1, 1, "phần trăm của chỉ tiêu", "bước tròn", 8]
+    book["Cách chấm chỉ tiêu"].append(rule)
+    book["Chỉ tiêu đăng ký"].append(["Thanh tra", "1", *MONEY[2:]])
+    early = warnings_once_confirmed(book)
+    assert early.keys() == {"W906", "W908", "W966"}
+    assert "--replace" in early["W908"].values["reason"].en
+    command("sheet", path.parent, "--out", path, "--replace")
+    assert not warnings_once_confirmed(openpyxl.load_workbook(path))

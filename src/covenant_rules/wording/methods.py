@@ -287,7 +287,9 @@ def stands_alone(line: Line, criterion: Criterion) -> bool:
     return is_own_item and not (is_combined and line.effect is Effect.AWARD)
 
 
-def target_texts(lines: Iterable[Line], targets: Targets, language: Language) -> list[str]:
+def target_texts(
+    lines: Iterable[Line], targets: Targets, language: Language, *, is_in_dong: bool
+) -> list[str]:
     """Return the targets of *lines* that a unit registered or that the covenant fixes, each once."""
     texts = []
     for line in lines:
@@ -296,7 +298,10 @@ def target_texts(lines: Iterable[Line], targets: Targets, language: Language) ->
             target = targets.get((line.id, setting.name), fixed)
             if target is not None:
                 quantity = line.sources.get(setting.like or "", setting).quantity
-                texts.append(format_figure(target, quantity, language))
+                text = format_figure(target, quantity, language)
+                if is_in_dong and quantity.unit is Unit.MONEY:
+                    text += f" {quantity.name.in_(language)}"
+                texts.append(text)
     return list(dict.fromkeys(texts))
 
 

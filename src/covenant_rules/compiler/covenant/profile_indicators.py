@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from covenant_rules.compiler.covenant.slot_rules import SlotRule, left_to_units
 from covenant_rules.model.plain_converters import to_plain
+from covenant_rules.model.terms import REGISTERED
 from covenant_rules.rules.indicators import TARGET, Indicator
 from covenant_rules.rules.ready import PLACEHOLDER, Kind, indicator_of, scored_by, shared_name
 
@@ -21,7 +22,8 @@ def as_indicator(written: Any, rule: SlotRule, registry: Registry) -> Any:
             title = {"vi": ready.title.vi, "en": ready.title.en}
             if ready.kind is not Kind.CRITERION or written.get("title") != title:
                 continue
-            if indicator_of(ready) is None:
+            indicator = indicator_of(ready)
+            if indicator is None:
                 continue
             for way in (ready, scored_by(ready, {})):
                 if _sources(way.definition) != _sources(written):
@@ -33,6 +35,8 @@ def as_indicator(written: Any, rule: SlotRule, registry: Registry) -> Any:
                     for name, value in _settings(form.definition, written)
                     if shared_name(ready, name) in allowed
                 }
+                if TARGET in settings:
+                    settings[TARGET] = _target_under(rule, settings[TARGET], indicator)
                 return {"use": ready.id, "with": settings}
     return _of_one_rule(written, rule)
 
@@ -45,8 +49,14 @@ def _of_one_rule(written: Any, rule: SlotRule) -> Any:
     filling = {key: value for key, value in written.items() if key not in ("rule", *line)}
     filling["indicator"] = {"figure": indicator.figure, "better": indicator.better}
     if TARGET not in rule:
-        filling["with"] = {TARGET: indicator.defaults[TARGET]}
+        filling["with"] = {TARGET: _target_under(rule, indicator.defaults[TARGET], indicator)}
     return filling
+
+
+def _target_under(rule: SlotRule, target: object, indicator: Indicator) -> object:
+    """Return a profile's target, or leave it to the unit where the bonus would count per cent of 0."""
+    is_relative = rule.get("counted") == "relative" and indicator.better == "higher"
+    return REGISTERED if is_relative and str(target) == "0" else target
 
 
 def _sources(filling: Mapping[str, Any]) -> object:

@@ -38,6 +38,7 @@ from covenant_rules.text.semantics import undone
 if TYPE_CHECKING:
     from covenant_rules.compiler.covenant.lines import LineScope
 
+NO_INDICATOR_IN_PROFILE = "E418"
 SHARE_OF_STRANGER = "E432"
 IMPOSSIBLE_SHARES = "E433"
 COUNTED_TWICE = "W434"
@@ -146,10 +147,12 @@ def _registration(
         lines = _lines_of_ready(covenant, slots, asked)
         shape = evolve(shape, targets=spread_targets(shape.targets, lines, path, problems))
     targets = _targets(shape, path, asked, problems)
-    for line, settings in asked.items():  # until they are registered, results are intervals
-        for setting in settings:
-            if (line, setting) not in targets:
-                problems.add("W410", (*path, "unit"), unit=shape.unit, line=line, setting=setting)
+    missing = [
+        (line, name) for line in asked for name in asked[line] if (line, name) not in targets
+    ]
+    if missing:  # until they are registered, results are intervals
+        for line, setting in _by_slot(missing, covenant, slots):
+            problems.add("W410", (*path, "unit"), unit=shape.unit, line=line, setting=setting)
     for former in shape.shares or {}:
         if former not in shape.merged_from:
             here = (*path, "shares", former)
@@ -169,6 +172,17 @@ def _registration(
         posts=FrozenDict(read_posts(shape.post, covenant, (*path, "post"), problems)),
         shares=FrozenDict(shape.shares or {}),
     )
+
+
+def _by_slot(
+    targets: Iterable[tuple[str, str]], covenant: Covenant, slots: Mapping[str, Filling]
+) -> Iterable[tuple[str, str]]:
+    """Return *targets*, with those under a slot's rule once and by its id: the unit wrote no lines."""
+    slot_of: dict[str, str] = {}
+    for criterion in covenant.criteria:
+        if criterion.id in slots and criterion.slot and criterion.slot.with_ is not None:
+            slot_of |= {line.id: criterion.id for line in slots[criterion.id].lines}
+    return dict.fromkeys((slot_of.get(line, line), setting) for line, setting in targets)
 
 
 def _lines_of_ready(
@@ -268,11 +282,22 @@ def _of_profile(
         return scope.of_profiles[profile, slot.id]
     problems = scope.problems
     inner = Problems(problems.places)
-    if slot.slot is not None and slot.slot.with_ is not None:
-        written = as_indicator(written, slot.slot.with_, scope.registry)
+    rule = slot.slot.with_ if slot.slot else None
+    if rule is not None:
+        written = as_indicator(written, rule, scope.registry)
     shape = structure(Document(plain(written), problems.places), shapes.Filling, inner)
     filling = None
-    if shape is not None:
+    if shape is not None and rule is not None and not (shape.use or shape.indicator):
+        title = shape.title or slot.title
+        inner.add(
+            NO_INDICATOR_IN_PROFILE,
+            path,
+            profile=profile,
+            slot=slot.id,
+            title=title,
+            rule=rule_text(rule),
+        )
+    elif shape is not None:
         filling = _filling(shape, slot, path, evolve(scope, problems=inner))
     if filling is not None and not inner.found:
         scope.of_profiles[profile, slot.id] = filling
@@ -349,6 +374,7 @@ LOST_LINES = (
     "E406",
     "E412",
     "E413",
+    "E418",
 )
 
 

@@ -174,8 +174,6 @@ class Reviewer:
     def _apply(self, row: ReviewRow, path: PathKey, criterion: Body) -> None:
         review = {**row.key[REVIEW]}
         found = fingerprint(criterion)
-        for box in filter(None, map(row.edit, (NUMBER, POINTS, EXAMPLES))):
-            self._not_used(box, "shown_only")
         self._take_words(row, path, criterion, is_stale=not has_same_words(found, row.key["shown"]))
         choice = self._choice(row)
         correction = self._correction(row, choice, criterion)
@@ -190,9 +188,15 @@ class Reviewer:
                 review.pop("confirmed", None)
                 review.setdefault("open", _both(word("rule_review.corrected")))
         proposal = row.cells.get(CORRECTION)
-        if choice == "confirmed" and review.get("proposed") and proposal and proposal.text:
+        obstacle = None
+        if _has_slot_rule(criterion) and not has_same_rule(found, row.key["shown"]):
+            _forget_import(review)
+            obstacle = "old_reading"
+        elif review.get("proposed") and proposal and proposal.text:
             # It may mean the proposal or the reading, and the two give other points.
-            self._not_used(row.cells[STATE], "proposal_waits")
+            obstacle = "proposal_waits"
+        if choice == "confirmed" and obstacle:
+            self._not_used(row.cells[STATE], obstacle)
             choice = None
         if choice == "open":
             review.pop("confirmed", None)
@@ -213,6 +217,8 @@ class Reviewer:
     def _take_words(
         self, row: ReviewRow, path: PathKey, criterion: Body, *, is_stale: bool
     ) -> None:
+        for idle in filter(None, map(row.edit, (NUMBER, POINTS, EXAMPLES))):
+            self._not_used(idle, "shown_only")
         for column, key in ((TITLE, "title"), (WORDING, "wording")):
             box = row.edit(column)
             if box is None:
@@ -318,6 +324,18 @@ class Reviewer:
                 NEW_READING, span, criterion=criterion.get("id"), reading=reading, examples=examples
             )
         )
+
+
+def _has_slot_rule(criterion: Body) -> bool:
+    slot = criterion.get("registered")
+    return isinstance(slot, dict) and "with" in slot
+
+
+def _forget_import(review: Body) -> None:
+    """Reopen an imported row without the reading, doubts and proposal of a rule that is gone."""
+    review.pop("proposed", None)
+    if review.pop("read", None) or "open" in review:
+        review["open"] = _both(word("rule_review.corrected"))
 
 
 def _new_sentences(reading: Text, shown: object) -> Text:

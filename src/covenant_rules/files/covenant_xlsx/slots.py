@@ -5,15 +5,25 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from covenant_rules.compiler.documents.problems import PathKey
 from covenant_rules.compiler.rule_text.typed import remove_rule
 from covenant_rules.files.covenant_xlsx.review import criteria_with_paths
 from covenant_rules.files.covenant_xlsx.typed_rules import replaced_lines
+from covenant_rules.files.tabular.amounts import compound_amount, split_amount
 from covenant_rules.files.tabular.grid import Box
+from covenant_rules.files.tabular.values import parse_value
+from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit, unmistakable_text
 from covenant_rules.rules.indicators import OF_THE_BONUS, TARGET
-from covenant_rules.text.diagnostics import Diagnostic, Span, SpecError, diagnostic, unknown
+from covenant_rules.text.diagnostics import (
+    Diagnostic,
+    NumberError,
+    Span,
+    SpecError,
+    diagnostic,
+    unknown,
+)
 from covenant_rules.text.language import id_of, word
 from covenant_rules.text.names import NameIndex, name_key
 
@@ -88,9 +98,25 @@ class SlotReader:
             yield ("indicator", "figure"), self._measure(box, _needed(cells, UNIT)), box
             yield ("indicator", "better"), self.value_of(better, BETTER), better
         if NUMBER in cells:
-            yield ("with", TARGET), self.value_of(cells[NUMBER], NUMBER), cells[NUMBER]
+            yield ("with", TARGET), self._target(cells), cells[NUMBER]
         if "with" in cells:
             yield ("with",), self.value_of(cells["with"], "with"), cells["with"]
+
+    def _target(self, cells: Cells) -> Any:
+        """Return the target of a row. An own indicator's may name its unit as a result does: `4 tỷ`."""
+        box = cells[NUMBER]
+        text = self.value_of(box, NUMBER)
+        names_unit = split_amount(text)[1] not in ("", "%") or compound_amount(text)
+        if UNIT not in cells or not names_unit:
+            return text
+        unit = self.value_of(cells[UNIT], "unit")
+        if unit not in set(Unit) - set(IN_WORDS):
+            return text
+        quantity = Quantity(unit, decimals=0 if unit in WHOLE_UNITS else None)
+        try:
+            return unmistakable_text(parse_value(box.value, quantity, title=cells[INDICATOR].text))
+        except NumberError as error:
+            raise SpecError([evolve(one, span=box.span) for one in error.diagnostics]) from error
 
     def _measure(self, title: Box, unit_cell: Box) -> str:
         """Return the id of the measure with this *title*, which is declared if it is new."""

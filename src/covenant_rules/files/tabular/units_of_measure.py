@@ -95,9 +95,12 @@ def _is_other_currency(noun: str) -> bool:
 
 def _is_amount(quantity: Quantity, title: str) -> bool:
     """Say whether a measure is money, or its title states a currency or a multiplier."""
-    if quantity.unit is Unit.MONEY or title_scale(title) > 1:
-        return True
-    return bool(money_unit(title) or re.search(_OTHER_CURRENCY, title))
+    return quantity.unit is Unit.MONEY or states_denomination(title)
+
+
+def states_denomination(title: str) -> bool:
+    """Say whether *title* states a currency or a multiplier."""
+    return title_scale(title) > 1 or bool(money_unit(title) or re.search(_OTHER_CURRENCY, title))
 
 
 def is_unit_of_measure(text: str) -> bool:

@@ -11,6 +11,7 @@ from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effec
 from covenant_rules.compiled.printed_numbers import format_points
 from covenant_rules.compiled.switches import Role
 from covenant_rules.compiled.titles import content_number, printed_number, upper_first, wording_text
+from covenant_rules.files.tabular.units_of_measure import states_denomination
 from covenant_rules.model.terms import Combine, NotApplicable
 from covenant_rules.output.docx.tables import Row, number_width, table
 from covenant_rules.output.docx.terms import agreed_terms
@@ -217,13 +218,27 @@ def _criterion_rows(year: Year) -> Iterator[Row]:
             )
 
 
+def _is_in_dong(criterion: Criterion, signed: Covenant) -> bool:
+    """Say whether the money of a criterion counts in đồng, as it does unless a title says otherwise."""
+    names = {name for line in criterion.lines for name in line.measures}
+    if not names <= signed.measures.keys() - signed.computed.keys():
+        return False  # what is computed may have another scale
+    titles = [signed.measures[name].title for name in names]
+    return not any(states_denomination(title.vi) for title in (criterion.title, *titles))
+
+
 def _target_rows(year: Year, registration: Registration) -> Iterator[Row]:
     signed = year.signed[registration.unit]
     for criterion in filter(_is_registered, signed.criteria):
         terms = _terms(year, criterion)
         if terms == _terms(year, year.standings.covenant.nodes[criterion.id]):
             terms = ""  # the table of criteria has them
-        targets = target_texts(criterion.lines, registration.targets, year.language)
+        targets = target_texts(
+            criterion.lines,
+            registration.targets,
+            year.language,
+            is_in_dong=_is_in_dong(criterion, signed),
+        )
         roles = (role for line in criterion.lines for role in line.roles)
         is_open = any(
             role is Role.TARGET and key not in registration.targets for role, key in roles

@@ -41,7 +41,7 @@ from covenant_rules.files.covenant_xlsx.reader import (
 from covenant_rules.files.covenant_xlsx.targets import TargetColumn, take_target, target_columns
 from covenant_rules.output.xlsx.review import take_review_rows, write_review
 from covenant_rules.output.xlsx.writer import DIGITS, LONGEST_TEXT, Book, fit, page
-from covenant_rules.rules.ready import all_settings, day_text
+from covenant_rules.rules.ready import all_settings, day_text, indicator_of
 from covenant_rules.rules.standing import is_dated, last_day
 from covenant_rules.text.diagnostics import ReportError, diagnostic
 from covenant_rules.text.language import Language, Text, id_of, say, word, words
@@ -287,6 +287,7 @@ class _Book(Book):
         self.registry, self.language = registry, language
         current_first = sorted(registry.ready_criteria, key=lambda one: is_dated(one, registry))
         self.ready = {f"{layout.READY} {one.id}": one for one in current_first}
+        self.indicators = [name for name, one in self.ready.items() if indicator_of(one)]
 
     def meaning(self, key: str) -> str:
         """Return what a key of the sheet means."""
@@ -394,9 +395,8 @@ class _Book(Book):
         source: Any = [one.in_(self.language) for one in said]
         if key == SORT:
             source = [say(f"worksheets.sort_{one}", self.language) for one in RESULTS]
-        if key == slots.INDICATOR and self.ready:
-            first = len(self.registry.rules) + 2
-            source = f"='{say('worksheets.rules', self.language)}'!$A${first}:$A${rules + 1}"
+        if key == slots.INDICATOR and self.indicators:
+            lists[key] = ("G", len(self.indicators))
         if key in lists:
             column, count = lists[key]
             source = (
@@ -445,6 +445,10 @@ class _Book(Book):
             sheet.write_string(
                 row, 3, layout.kind_text(*kind).in_(self.language), self.style("text")
             )
+        # Column G only feeds the list on the worksheet of targets.
+        sheet.set_column(len(heads), len(heads), None, None, {"hidden": True})
+        for row, name in enumerate(self.indicators, 1):
+            sheet.write_string(row, len(heads), self.label(name))
         for row, asked_for in enumerate(KINDS, 1):
             said = choices(AWARDS)[asked_for], word(f"keys.condition_{asked_for}")
             for column, one in enumerate(said, 4):

@@ -127,10 +127,11 @@ def _row(
 
 def _as_on_forms(criterion: Criterion, covenant: Covenant, language: Language) -> Iterator[str]:
     """Yield a rule that has no fixed sentences in the words of forms, which cannot be typed back."""
-    yield say("rule_review.not_typed", language)
+    slot_rule = slot_rule_texts(criterion, language)
+    yield say("rule_review.slot_not_typed" if slot_rule else "rule_review.not_typed", language)
     if criterion.slot is not None:
         yield say("rule_review.registered", language)
-        yield from slot_rule_texts(criterion, language)
+        yield from slot_rule
     method = Method(criterion, covenant, language)
     yield from method.texts()
     yield from method.limits()
