@@ -3,7 +3,7 @@
 A fenced block whose info string names a file is that file, or a piece of it: of a Python file it replaces
 the definitions of the same names. A Python block without a file runs in the namespace of the page, by doctest where
 it has prompts. A console block runs its commands; what they print must be what the page shows.
-The commands of a bash block must succeed.
+The commands of a bash block must succeed. A block that names a workbook is typed into its cells.
 """
 
 import ast
@@ -20,6 +20,7 @@ import sys
 import zipfile
 from pathlib import Path
 
+import openpyxl
 from attrs import frozen
 from markdown_it import MarkdownIt
 
@@ -97,6 +98,8 @@ class Reader:
             self._console(block)
         elif block.language == "bash":
             self._commands(block)
+        elif block.mark.endswith(".xlsx"):
+            type_in(self.cwd / block.mark, block.text)
         elif block.mark:
             path = self.cwd / block.mark
             path.parent.mkdir(parents=True, exist_ok=True)
@@ -189,6 +192,16 @@ class Reader:
         )  # fmt: skip
         with zipfile.ZipFile(self.site / done.stdout.split()[-1]) as wheel:
             wheel.extractall(self.site)
+
+
+def type_in(path, text):
+    """Type what a page shows as `Sheet!F10 = value` into a workbook."""
+    book = openpyxl.load_workbook(path)
+    for line in text.splitlines():
+        place, _, value = line.partition(" = ")
+        sheet, _, cell = place.partition("!")
+        book[sheet][cell].value = float(value) if re.fullmatch(r"[0-9.]+", value) else value
+    book.save(path)
 
 
 def transcript(text):

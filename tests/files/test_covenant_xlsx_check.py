@@ -162,7 +162,7 @@ CLASSES = [
 
 def ballot(page):
     """Return the row of a ballot as a page about the workbook shows it."""
-    how, result = (block.text for block in blocks(DOCS / page) if block.language == "text")
+    how, result = (block.text for block in blocks(DOCS / page) if block.kind == "text")
     return {SORT: "Bỏ phiếu", TITLE: "Suy tôn", "Kết quả, danh sách": result, "Quy định khác": how}
 
 

@@ -2,25 +2,12 @@
 
 from __future__ import annotations
 
-import re
-
-import openpyxl
 import pytest
-from tests.docs.pages import DOCS, ROOT, Reader, blocks
+from tests.docs.pages import DOCS, ROOT, Reader, blocks, type_in
 
 import covenant_rules as cr
 from covenant_rules.cli import run
 from covenant_rules.text.language import words
-
-
-def type_in(path, text):
-    """Type what a page shows as `Sheet!F10 = value` into a workbook."""
-    book = openpyxl.load_workbook(path)
-    for line in text.splitlines():
-        place, _, value = line.partition(" = ")
-        sheet, _, cell = place.partition("!")
-        book[sheet][cell].value = float(value) if re.fullmatch(r"[0-9.]+", value) else value
-    book.save(path)
 
 
 @pytest.mark.slow
@@ -32,12 +19,9 @@ def test_the_pages_about_forms_are_true(tmp_path, monkeypatch, name):
     reader = Reader.in_(tmp_path / "work", tmp_path)
     done = []
     for block in blocks(DOCS / name):
-        if block.language == "text":
-            type_in(reader.cwd / block.mark, block.text)
-        else:
-            reader.follow(block)
+        reader.follow(block)
         done.append(block.language)
-    assert done == ["bash", "text", "console"]
+    assert done == ["bash", "text", "console", "yaml"] + ["csv", "console"] * 5
 
 
 @pytest.mark.slow
