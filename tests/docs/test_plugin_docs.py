@@ -19,7 +19,7 @@ from covenant_rules.testing.checks import CHECKS
 from covenant_rules.testing.ready_checks import READY_CHECKS
 from covenant_rules.text.diagnostics import catalogue
 
-from .pages import DOCS, ROOT, Reader, blocks, markdown_files
+from .pages import DOCS, FENCE, ROOT, Reader, blocks, markdown_files
 
 pytestmark = pytest.mark.slow
 
@@ -219,7 +219,7 @@ def test_signatures_are_those_of_the_code():
 def test_units_are_documented():
     """The page on covenants names each unit that a measure may have."""
     text = (DOCS / "covenant.md").read_text(encoding="utf-8")
-    measures = text.partition("\n## Measures\n")[2].partition("\n#")[0]
+    measures = FENCE.sub("", text).partition("\n## Measures\n")[2].partition("\n#")[0]
 
     assert {str(unit) for unit in Unit} - set(CODE.findall(measures)) == {"any"}
 
