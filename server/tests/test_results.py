@@ -171,3 +171,13 @@ def test_published_accounts_cite_no_place_for_typed_figures(bloc):
     page = bytes(Publication.objects.get().page).decode()
     assert "Xã A" in page
     assert "frame:" not in page
+
+
+def test_an_account_gives_the_total_first(bloc):
+    head = bloc.enter("@head")
+    head.approve("xa-a", "xa-b", "xa-c")
+    head.publish()
+
+    page = head.get(f"/results/{Publication.objects.get().pk}/units/xa-a")
+
+    assert "Diễn giải điểm Xã A · Tổng 95 " in page.text

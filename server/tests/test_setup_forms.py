@@ -58,6 +58,7 @@ def test_an_open_award_is_named_and_a_decided_class_counts(bloc):
     head.change("setup/awards", {"name": "Bằng khen", "passes": "> 50 %"})
     head.submit("facts?section=decided", {"decided-unit": "xa-c", "decided-class": "loai-kem", "decided-authority": "UBND", "decided-because": "x"})
     assert "xem trước: Bằng khen" in head.approve("xa-a", "xa-b", "xa-c").text
+    assert "facts?section=decided" in head.get().content.decode()
     assert "Xã C 45 Kém Còn chờ quyết định" in head.publish().text
 
 

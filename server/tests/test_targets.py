@@ -96,3 +96,45 @@ def test_the_open_target_of_a_profile_is_asked_once(database):
     register(head, clerk, target="80%")
 
     assert " 13 / 8" in clerk.at(end).fill("a", {"courts.settled": "84", "courts.accepted": "100"}).text
+
+
+def test_a_result_goes_by_the_name_of_its_target_without_a_rule(database):
+    head, clerk, end = year_with_slots()
+    register(head, clerk, title="Tuần tra", unit="lượt", way="higher", target="200")
+
+    assert "chỉ tiêu 2.1" not in clerk.at(end).fill("a", {"ket-qua-2.1": "202"}).text
+    assert "Tuần tra (lượt) 202" in clerk.at(end).get("units/a/review").text
+
+
+def test_errors_and_the_review_say_which_row_they_mean(database):
+    _, clerk, _ = year_with_slots()
+
+    page = clerk.fill("a", {"slot:2.2:target": "1.200", "slot:2.3:target": "7"})
+
+    assert "2.2 Mức đăng ký" in page.text
+    review = clerk.get("units/a/review").text
+    assert "2.3 Mức đăng ký 7" in review
+    assert "2.4 Tên chỉ tiêu" in review
+
+
+def test_a_ready_indicator_without_a_number_asks_for_one(database):
+    head, clerk, _ = year_with_slots(profile="court")
+    set_rule(head)
+
+    assert "các loại vụ, việc. Hãy ghi mức đăng ký." in clerk.get("units/a").text
+
+
+def test_ready_indicators_are_listed_under_their_sectors(database):
+    head, clerk, _ = year_with_slots()
+    set_rule(head)
+
+    police = clerk.get("units/a").content.decode().partition('<optgroup label="Công an">')[2]
+
+    assert '"police.clearance">Tỷ lệ điều tra' in police.partition("</optgroup>")[0]
+
+
+def test_a_ready_set_that_the_rule_cannot_score_says_what_to_choose(database):
+    head, _, _ = year_with_slots()
+    head.change("setup/criteria/2.5", {"below": "proportion", "each": "1"})
+
+    assert "chọn từng chỉ tiêu có sẵn" in head.submit("setup/units/a", {"profile": "police.police"}).text

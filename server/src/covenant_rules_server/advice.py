@@ -41,6 +41,7 @@ FORM_REMEDIES = {
     "E151": _("chỉ ghi số, không kèm lời giải thích; không có trường hợp nào thì ghi 0"),
     "E156": _("ghi số trong khoảng ấy; nếu số đã đúng thì báo Trưởng khối"),
     "E157": _("làm tròn số; số vụ việc thì ghi số nguyên"),
+    "E418": _("ở trang của đơn vị, chọn “Đơn vị tự đăng ký”; đơn vị sẽ chọn từng chỉ tiêu có sẵn trên phiếu"),
     "W303": _("ở “Thiết lập”, sửa điểm chuẩn của tiêu chí, hoặc sửa “Tổng điểm chuẩn”"),
     "W305": _("ở “Thiết lập”, bấm tên tiêu chí rồi ghi “Điểm sàn”: 0, hoặc số âm ấy nếu đúng ý"),
     "W306": _("ở “Thiết lập”, bấm “Thêm đơn vị”"),

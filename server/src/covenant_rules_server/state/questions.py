@@ -60,6 +60,11 @@ class Question:
         return key.part if key.mark == Mark.SLOT else ""
 
     @property
+    def full_title(self) -> str:
+        """Its title in a list, where the cells of all slots would read alike."""
+        return f"{Key.parse(self.key).name} {self.title}" if self.cell else self.title
+
+    @property
     def highest_mark(self) -> Fraction | None:
         """The most that a juror may give; None where this is no mark, or one that is chosen from a list."""
         if self.juror and self.quantity and not self.choices:
@@ -272,17 +277,24 @@ def _question(row: Any, rules: Rules, period: str) -> Question:
         juror = ""
     is_task_sum = name.rpartition(".")[0] in covenant.tasks
     is_extra = row.extra and (row.kind == "measure" or period_of(row.key) != period)
+    title = row.title
+    unit_hint = ""
+    if measure:
+        # Without a slot's rule all units report under one measure, but each has named its own target.
+        own_title = _own_title(name, rules.registrations[row.unit]) or measure.title
+        title = title.replace(spoken(measure.title), spoken(own_title), 1)
+        unit_hint = own_title.vi
     return Question(
         row.key,
         str(row.kind),
-        row.title,
+        title,
         row.number,
         row.points,
         "" if _is_marked_in_points(row, covenant) else row.target,
         "\n".join(filter(None, (row.how, _source(row, covenant)))),
         row.quantity,
         _choices(row),
-        unit_hint=_unit_hint(name, measure.title, rules.registrations[row.unit]) if measure else "",
+        unit_hint=unit_hint,
         juror=juror,
         spare=is_task_sum or is_extra or juror == row.unit,
     )
@@ -312,12 +324,12 @@ def _is_marked_in_points(row: Any, covenant: cr.Covenant) -> bool:
     return bool(measures) and all(measure and measure.quantity.unit == "points" for measure in measures)
 
 
-def _unit_hint(measure: str, title: cr.Text, registration: cr.Registration) -> str:
-    """Return the title that says what a figure is counted in: for a unit's own target, the one that it wrote."""
+def _own_title(measure: str, registration: cr.Registration) -> cr.Text | None:
+    """Return the name of the unit's own target whose result a measure holds."""
     for filling in registration.slots.values():
         if filling.title and measure == targets.typed_measure(filling):
-            return filling.title.vi
-    return title.vi
+            return filling.title
+    return None
 
 
 def _choices(row: Any) -> tuple[tuple[str, str], ...]:
@@ -344,6 +356,7 @@ def _target_sections(rules: Rules, unit: str) -> Iterator[Section]:
     covenant = rules.bloc.covenant
     registration = rules.registrations[unit]
     questions = []
+    unset = set()
     for target in targets.open_targets(covenant, registration):
         value = registration.targets.get((target.line, target.setting))
         signed = "" if value is None else target.quantity.format(value, language())
@@ -351,7 +364,10 @@ def _target_sections(rules: Rules, unit: str) -> Iterator[Section]:
         if target.setting != "target":
             title = f"{title}: {target.setting}"
         question = Question(target.key, "measure", title, target.line, target=signed, quantity=target.quantity)
-        is_in_a_row = targets.row_key(covenant, registration, target) != target.key
+        row_key = targets.row_key(covenant, registration, target)
+        if value is None:
+            unset.add(row_key)
+        is_in_a_row = row_key != target.key
         questions.append(evolve(question, unit_hint=target.unit_hint, spare=is_in_a_row and not signed))
     yield Section(_heading(_("Mức đăng ký")), questions)
     rows = []
@@ -364,12 +380,12 @@ def _target_sections(rules: Rules, unit: str) -> Iterator[Section]:
         if rule and rule != stated:
             rows.append(Question("#rule", "rule", rule))
         stated = rule
-        rows += _slot_questions(criterion, registration, ready)
+        rows += _slot_questions(criterion, registration, ready, unset)
     yield Section(_heading(_("Chỉ tiêu")), rows)
 
 
 def _slot_questions(
-    criterion: Any, registration: cr.Registration, ready: tuple[tuple[str, str], ...]
+    criterion: Any, registration: cr.Registration, ready: tuple[tuple[str, str], ...], unset: set[str]
 ) -> Iterator[Question]:
     """Yield the heading of a slot, with what fills it now, and the cells of its row."""
     keys = {part: targets.slot_key(criterion.id, part) for part in targets.SLOT_PARTS}
@@ -385,6 +401,8 @@ def _slot_questions(
             target = evolve(target, quantity=fixed.quantity, unit_hint=title.vi)
         elif filling.ready and filling.ready.id in ready_indicators():
             target = evolve(target, quantity=ready_indicators()[filling.ready.id].quantity)
+        if keys["target"] in unset:
+            how = _("Đang áp dụng: {}. Hãy ghi mức đăng ký.").format(spoken(title))
         heading = evolve(heading, how=how)
     has_rule = criterion.slot.with_ is not None
     asked = targets.own_settings(criterion.slot)

@@ -25,9 +25,9 @@ class ReadyIndicator:
 
     @property
     def label(self) -> str:
-        """Its line in a list."""
+        """Its line in the list of its sector."""
         direction = DIRECTIONS[self.better].lower()
-        return f"{spoken(self.sector)}: {spoken(self.ready.title)} ({spoken(self.quantity.name)}; {direction})"
+        return f"{spoken(self.ready.title)} ({spoken(self.quantity.name)}; {direction})"
 
 
 @cache

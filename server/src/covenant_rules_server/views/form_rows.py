@@ -15,7 +15,9 @@ from covenant_rules_server.models import Evidence, Figure, Opinion
 from covenant_rules_server.state import tasks
 from covenant_rules_server.state.permissions import FormRights
 from covenant_rules_server.state.questions import Question, questionnaire
+from covenant_rules_server.state.ready_indicators import ready_indicators
 from covenant_rules_server.state.snapshots import FINAL, Answer, Snapshot
+from covenant_rules_server.wording import spoken
 
 SPARE_TASKS = 2  # empty rows; the page's script adds more, and so does saving
 
@@ -66,6 +68,16 @@ class FormRow:
         if self.value and self.value not in dict(choices):
             return (*choices, (self.value, self.value))
         return choices
+
+    @property
+    def choice_groups(self) -> list[tuple[str, list[tuple[str, str]]]]:
+        """Its options under their headings: the sector for a ready indicator, and none for any other."""
+        indicators = ready_indicators() if self.question.cell == "use" else {}
+        groups = defaultdict(list)
+        for kept, read in self.choices:
+            heading = spoken(indicators[kept].sector) if kept in indicators else ""
+            groups[heading].append((kept, read))
+        return list(groups.items())
 
     @property
     def is_day(self) -> bool:

@@ -114,14 +114,15 @@ def account(request: Request, number: int, unit: str) -> HttpResponse:
     access = Access.of(request.user, publication.round.year)
     if not (access.reads_details(publication) or (access.is_insider(unit) and access.reads_summary(publication))):
         raise PermissionDenied
-    if all(row["unit"] != unit for row in results.summary_of(publication)):
+    result = next((row for row in results.summary_of(publication) if row["unit"] == unit), None)
+    if result is None:
         raise Http404
     standings = recorded_standings(bytes(publication.record))
     if publication.round.period:
         standings = cr.score(standings.bloc, stage=standings.stage, period=publication.round.period)
     text = standings[unit].ledger.text(language())
     lines = [(len(line) - len(line.lstrip()), line.strip()) for line in text.splitlines() if line.strip()]
-    return render(request, "account.html", {"publication": publication, "lines": lines})
+    return render(request, "account.html", {"publication": publication, "result": result, "lines": lines})
 
 
 def _publications() -> QuerySet[Publication]:

@@ -167,7 +167,7 @@ def render_form(
         "note_label": _("Lý do") if rights.needs_reason else _("Minh chứng, ghi chú"),
         "warnings": form_warnings(access, snapshot, unit),
         "steps": form_steps(sections),
-        "errors": [(row.question.key, row.question.title, row.problem) for row in rows if row.problem],
+        "errors": [(row.question.key, row.question.full_title, row.problem) for row in rows if row.problem],
         "due": [row.question for row in rows if row.due],
         "may_write": bool(rights.stage) and not rights.lock,
         "may_comment": not rights.stage and request.access.comments(progress) and not rights.lock,
