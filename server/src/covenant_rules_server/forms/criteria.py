@@ -149,7 +149,8 @@ class CriterionForm(DraftForm):
             yield f"{_('Đang áp dụng')}:"
             yield from sentences
         if proposal := proposal_of(self.node):
-            yield f"{_('Đề xuất, chưa áp dụng')}:"
+            heading = _("Đề xuất, chưa áp dụng")  # makemessages does not look into f-strings
+            yield f"{heading}:"
             yield proposal
         for row in rows:
             if is_marked_by(row, self.node) and not is_row_of(row, self.node):

@@ -29,7 +29,7 @@ RULE_LABELS = {
 }
 RULE_CHOICES = {
     "below": {"proportion": _("Theo tỷ lệ hoàn thành"), "nothing": _("Không được điểm")},
-    "counted": {"relative": _("Phần trăm của chỉ tiêu"), "points": _("Đơn vị tính của chỉ tiêu, hoặc điểm phần trăm")},
+    "counted": {"relative": _("Phần trăm của chỉ tiêu"), "points": _("Số chênh lệch tuyệt đối, hoặc điểm phần trăm")},
     "steps_of": {"part": _("Được tính theo tỷ lệ"), "whole": _("Không được tính")},
 }
 SLOT_PARTS = ("use", *OWN_PARTS, "target", "bonus", *RULE_LABELS)
