@@ -239,7 +239,7 @@ def test_form_02_says_why_the_points_do_not_give_their_class():
         "công tác: Văn phòng",
         "96,66",
         "☒ Hoàn thành tốt",
-        "Đã đủ số lượng",
+        "nhiều hơn số lượng tối đa",
         "PHƯƠNG ÁN XỬ LÝ",
     ):
         assert part in text
