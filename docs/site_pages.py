@@ -77,8 +77,10 @@ def _diagnostic_section(code: str, registry: cr.Registry) -> str:
     entry = catalogue()[code]
     parts = [
         f"## {code}\n",
-        f"{entry.message.vi[:1].upper()}{entry.message.vi[1:]}. **Cách sửa:** {entry.help.vi}.\n",
-        f"{entry.message.en[:1].upper()}{entry.message.en[1:]}. **Fix:** {entry.help.en}.\n",
+        f"{entry.message.vi[:1].upper()}{entry.message.vi[1:]}.\n",
+        f"**Cách sửa:** {entry.help.vi}.\n",
+        f"{entry.message.en[:1].upper()}{entry.message.en[1:]}.\n",
+        f"**Fix:** {entry.help.en}.\n",
     ]
     examples = sorted(BROKEN.glob(f"{code}-*"))
     if examples:
