@@ -50,14 +50,13 @@ COMMANDS: Mapping[str, str] = FrozenDict(
         "what-if": "compare:what_if_command",
     }
 )
-# The panels of the help, in the order of a year.
+# The panels of the help, in the order of a year. The other commands follow as tools.
 GROUPS: Mapping[str, tuple[str, ...]] = FrozenDict(
     {
         "start": ("demo",),
         "drafting": ("import", "sheet", "check", "audit", "diff"),
         "scoring": ("form", "score", "explain", "review", "what-if"),
         "closing": ("awards", "papers", "templates", "keygen", "record", "verify", "next-year"),
-        "tools": ("rules", "plugins", "batch", "golden", "schema", "completion"),
     }
 )
 
@@ -70,17 +69,18 @@ def application(language: Language) -> App:
         "Start with `covenant-rules demo`, or read your own table with `covenant-rules import`.",
         help_format="plaintext",
         help_formatter=ReadersHelp(language),
+        group_commands=Group("tools", sort_key=len(GROUPS)),
         version=engine,
         result_action="return_value",
         suppress_keyboard_interrupt=False,  # the guard around all commands knows what to do
     )
+    placing: dict[str, dict[str, Any]] = {}
     for position, (title, names) in enumerate(GROUPS.items()):
         group = Group(title, sort_key=position)
         for place, name in enumerate(names):
-            home = f"covenant_rules.cli.{COMMANDS[name]}"
-            app.command(home, name=name, group=group, sort_key=place)
-    for flag in ("--help", "--version"):
-        app[flag].group = group  # the last one, so that they do not open the list
+            placing[name] = {"group": group, "sort_key": place}
+    for name, home in COMMANDS.items():
+        app.command(f"covenant_rules.cli.{home}", name=name, **placing.get(name, {}))
     return app
 
 

@@ -33,6 +33,7 @@ from covenant_rules.text.language import Language, Text, say, word
 plugins = App(
     name="plugins",
     help="Sector plugins: list, show, check, doctor, new.",
+    group_commands="Commands",  # not the panel that it stands in
     result_action="return_value",
 )
 
