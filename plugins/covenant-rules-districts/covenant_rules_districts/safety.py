@@ -52,7 +52,11 @@ def traffic(  # noqa: PLR0913  (three measures of two years)
     Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "huyện Gò Quao và An Biên giảm tai nạn giao thông cả 3
     tiêu chí so năm 2016".
     """
-    pairs = ((accidents, accidents_before), (deaths, deaths_before), (injuries, injuries_before))
+    pairs = (
+        (accidents, accidents_before),
+        (deaths, deaths_before),
+        (injuries, injuries_before),
+    )
     if none_left == "met":
         return when(all_of(*(any_of(a < b, equals(a, 0)) for a, b in pairs)), points, 0)
     return when(all_of(*(a < b for a, b in pairs)), points, 0)

@@ -30,7 +30,7 @@ recovered = oversight.criterion(
     defaults={"per": 1},
     optional={
         "each": {
-            "bonus": "oversight.recovered_excess",
+            "bonus": "oversight.recovered_bonus",
             "only_if": "full",
             "with": {"target": "$target", "per": "$per", "each": "$each"},
             "from": {"paid_in": "oversight.money_paid_in", "due": "oversight.money_due"},
@@ -69,7 +69,7 @@ complaints = oversight.criterion(
     defaults={"per": 1},
     optional={
         "each": {
-            "bonus": "oversight.complaints_excess",
+            "bonus": "oversight.complaints_bonus",
             "only_if": "full",
             "with": {"target": "$target", "per": "$per", "each": "$each"},
             "from": {

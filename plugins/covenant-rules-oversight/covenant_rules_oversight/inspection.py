@@ -31,29 +31,15 @@ def recovered(paid_in: Money, due: Money, /, *, target: RateTarget, points: Poin
 @oversight.rule(
     vi="Vượt chỉ tiêu thu nộp ngân sách", en="Money paid in beyond the target", better="higher"
 )
-def recovered_excess_(
-    paid_in: Money, due: Money, /, *, target: RateTarget, per: PercentagePoints, each: Value
-) -> Amount:
-    """Give the bonus of the first edition, which nothing due earned too; it stays for records."""
-    return each * maximum(rate(paid_in, due) - target, 0) / per
-
-
-@oversight.rule(
-    vi="Vượt chỉ tiêu thu nộp ngân sách",
-    en="Money paid in beyond the target",
-    better="higher",
-    edition=2,
-)
 def recovered_excess(
     paid_in: Money, due: Money, /, *, target: RateTarget, per: PercentagePoints, each: Value
 ) -> Amount:
     """Give *each* for every *per* percentage points by which the rate passes its target, parts counted.
 
-    "Vượt 20%" of a rate of 100 % is 100 − 80: relatively the target would be 83,33. Nothing due is no excess.
+    "Vượt 20%" of a rate of 100 % is 100 − 80: relatively the target would be 83,33.
     Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "đạt 100%, vượt 20% so chỉ tiêu thi đua".
     """
-    achieved = minimum(100 * ratio(paid_in, due, if_zero=0), MOST_OF_A_PLAN)
-    return each * maximum(achieved - target, 0) / per
+    return each * maximum(rate(paid_in, due) - target, 0) / per
 
 
 @oversight.rule(
@@ -101,25 +87,41 @@ def complaints(
     en="Complaints resolved beyond the target",
     better="higher",
 )
-def complaints_excess_(
+def complaints_excess(
     resolved: Count, received: Count, /, *, target: RateTarget, per: PercentagePoints, each: Value
 ) -> Amount:
-    """Give the bonus of the first edition, which none received earned too; it stays for records."""
+    """Give *each* for every *per* percentage points by which the rate passes its target, parts counted.
+
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "đạt 100%, vượt 5% so chỉ tiêu kế hoạch": 100 − 95.
+    """
     return each * maximum(rate(resolved, received) - target, 0) / per
+
+
+# The ready criteria use these two. Stored covenants name the rules `*_excess`, whose formulas must stay.
+@oversight.rule(
+    vi="Vượt chỉ tiêu thu nộp ngân sách", en="Money paid in beyond the target", better="higher"
+)
+def recovered_bonus(
+    paid_in: Money, due: Money, /, *, target: RateTarget, per: PercentagePoints, each: Value
+) -> Amount:
+    """Give *each* for every *per* percentage points above the target; nothing due is no excess.
+
+    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "đạt 100%, vượt 20% so chỉ tiêu thi đua".
+    """
+    achieved = minimum(100 * ratio(paid_in, due, if_zero=0), MOST_OF_A_PLAN)
+    return each * maximum(achieved - target, 0) / per
 
 
 @oversight.rule(
     vi="Vượt chỉ tiêu giải quyết khiếu nại",
     en="Complaints resolved beyond the target",
     better="higher",
-    edition=2,
 )
-def complaints_excess(
+def complaints_bonus(
     resolved: Count, received: Count, /, *, target: RateTarget, per: PercentagePoints, each: Value
 ) -> Amount:
-    """Give *each* for every *per* percentage points by which the rate passes its target, parts counted.
+    """Give *each* for every *per* percentage points above the target, up to 100 %; none received is no excess.
 
-    None received is no excess, and more resolved than received counts as 100 %.
     Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "đạt 100%, vượt 5% so chỉ tiêu kế hoạch": 100 − 95.
     """
     achieved = minimum(100 * ratio(resolved, received, if_zero=0), 100)

@@ -21,6 +21,12 @@ _BONUSES_FOR_NO_WORK = (
     "districts.cultural_hamlets_excess",
     "districts.health_insurance_excess",
 )
+_FORMER_BONUS_RULES = FrozenDict(
+    {
+        "oversight.complaints_bonus": "oversight.complaints_excess",
+        "oversight.recovered_bonus": "oversight.recovered_excess",
+    }
+)
 
 
 def with_former_profiles(registry: Registry) -> Registry:
@@ -31,7 +37,7 @@ def with_former_profiles(registry: Registry) -> Registry:
 
 
 def _former_plugin(plugin: Plugin) -> Plugin:
-    if plugin.sector not in ("courts", "districts") or plugin.outcome.sector is None:
+    if plugin.sector not in ("courts", "districts", "oversight") or plugin.outcome.sector is None:
         return plugin
     sector = plugin.outcome.sector
     profiles = {
@@ -45,4 +51,7 @@ def _former_slot(slot: Mapping[str, Any]) -> Mapping[str, Any]:
     match slot.get("lines"):
         case [award, bonus] if bonus.get("bonus") in _BONUSES_FOR_NO_WORK:
             return {**slot, "lines": [award, {**bonus, "from": award["from"]}]}
+        case [award, bonus] if bonus.get("bonus") in _FORMER_BONUS_RULES:
+            former_rule = _FORMER_BONUS_RULES[bonus["bonus"]]
+            return {**slot, "lines": [award, {**bonus, "bonus": former_rule}]}
     return slot
