@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import Any
 
 from pydantic import BaseModel, ConfigDict, Field
+from pydantic.json_schema import SkipJsonSchema
 
 from covenant_rules_server.api.common import Day, FileText
 from covenant_rules_server.api.documents import Diagnostic, Status, Text
@@ -41,7 +42,10 @@ class BlocYear(BaseModel):
 
     model_config = _with_example()
 
-    covenant: FileText | None = Field(None, description="The text of `covenant.yaml`: the criteria and their rules.")
+    # Generated clients know it as a plain string, so the description has no null.
+    covenant: FileText | SkipJsonSchema[None] = Field(
+        default_factory=lambda: None, description="The text of `covenant.yaml`: the criteria and their rules."
+    )
     registrations: FileText | None = Field(
         None, description="The text of `registrations.yaml`; without it, the units are those of the reports."
     )

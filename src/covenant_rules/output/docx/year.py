@@ -312,7 +312,8 @@ class Year:
         ]
         return {
             "office": letterhead(self.office, self.body, self.language, self.bloc),
-            "title": self.title,
+            "title": covenant.title.in_(self.language),
+            "title_with_year": self.title,
             "year": self._years or "………",
             "stage": stage_name(standings.stage).in_(self.language),
             "interim": self.is_interim,
