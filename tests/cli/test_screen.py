@@ -87,12 +87,12 @@ def test_completion_knows_every_command(shell, capsys):
 
 @pytest.mark.slow
 def test_score_writes_a_page(tmp_path, capsys):
-    """`--out` with .html writes the report, with the warnings that `check` gives, in the language asked for."""
+    """`--out` with .html writes the report, without advice on drafting, in the language asked for."""
     file = tmp_path / "F.html"
     assert run(["score", str(DEMO), "--out", str(file), "--lang", "en"]) == 0
     text = file.read_text(encoding="utf-8")
     assert text.startswith('<!DOCTYPE html>\n<html lang="en">')
-    assert "W316" in text
+    assert "W316" not in text
     assert "Rank" in capsys.readouterr().out
 
 

@@ -69,6 +69,7 @@ def test_every_key_of_the_schemas_is_drawn(years):
     # Known gaps of the generator. tests/plugins/test_ready.py and the plugins' examples cover these keys.
     figures_as_settings = {key for key in declared if key.startswith("with.") and key.endswith((".from", ".from.bloc", ".from.of"))}
     gaps = {"criterion.use", "filling.use", "quota.use"}
+    gaps.add("criterion.indicator")  # drawn in fillings, which are compiled alike; see tests/scoring/test_slot_rules.py
     gaps |= {"review.proposed", "review.read", "review.confirmed"}  # `import` writes these; see tests/drafting
     assert declared - drawn - figures_as_settings == gaps
 
