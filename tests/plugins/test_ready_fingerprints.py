@@ -33,9 +33,9 @@ def test_the_definitions_of_the_last_release_are_unchanged():
         now |= ready_fingerprints(sector)
 
     assert len(RELEASED) == 167
-    corrected = {  # by the second edition of their bonus
-        "ready: oversight.complaints": "fp:b316d8a478464c6b",
-        "ready: oversight.recovered": "fp:484f3216e2c03cb6",
+    corrected = {  # by the new rules of their bonus
+        "ready: oversight.complaints": "fp:f7eb0f5e8d31e534",
+        "ready: oversight.recovered": "fp:7e8a7dd2d54445c6",
     }
     assert {name: now.get(name) for name in RELEASED} == RELEASED | corrected
 
