@@ -86,9 +86,10 @@ def finish_form(person, page, questions, random):
     pages = []
     for _ in range(MAX_TRIES):
         typed = {}
-        for row in page.main.xpath(".//div[contains(@class, ' due')][textarea]"):
+        for row in page.main.xpath(".//div[contains(@class, ' due')][textarea or (contains(@class, ' cell') and (input or select))]"):
             key = row.get("id")
-            typed[f"note:{key}"] = f"theo sổ {random.random()}"
+            if row.find("textarea") is not None:  # the cells of a target take no note
+                typed[f"note:{key}"] = f"theo sổ {random.random()}"
             is_empty = not row.xpath(".//input[@value != ''] | .//option[@selected]")
             is_figure = questions[key].kind in ("measure", "tasks")  # cleared stated points only need a reason
             if is_figure and (is_empty or "wrong" in row.classes):

@@ -182,7 +182,7 @@ def test_from_an_empty_server_to_the_board(enter, installation, tmp_path):
     secretary.approve("Đăng ký chỉ tiêu")
 
     def report(clerk, round_, revenue):
-        clerk.press("Bảng chung", round_, "Phiếu của mình").write("Kết quả thực hiện", revenue)
+        clerk.press("Bảng chung", round_, "Phiếu của mình").write("Thu (tỷ đồng)", revenue)
         return clerk.write("Cải cách", "30").write("Phát động", "20").write("Chế độ", "9,5")
 
     report(first, "Sơ kết", "100").see("Tổng 79,5").hand_in()
