@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Container, Mapping
 from typing import Any
 
 from attrs import evolve
@@ -29,29 +29,35 @@ _FORMER_BONUS_RULES = FrozenDict(
 )
 
 
-def with_former_profiles(registry: Registry) -> Registry:
-    """Return *registry* without those corrections of its profiles that are being undone."""
-    if not undone("no-work-no-bonus"):
+def with_former_profiles(registry: Registry, recorded_rules: Container[str]) -> Registry:
+    """Return *registry* with its profiles on the rules that a record names, and without the undone corrections."""
+    replaced = {
+        rule: former
+        for rule, former in _FORMER_BONUS_RULES.items()
+        if f"{former}@1" in recorded_rules and f"{rule}@1" not in recorded_rules
+    }
+    if not replaced and not undone("no-work-no-bonus"):
         return registry
-    return evolve(registry, plugins=tuple(map(_former_plugin, registry.plugins)))
+    plugins = tuple(_former_plugin(plugin, replaced) for plugin in registry.plugins)
+    return evolve(registry, plugins=plugins)
 
 
-def _former_plugin(plugin: Plugin) -> Plugin:
+def _former_plugin(plugin: Plugin, replaced: Mapping[str, str]) -> Plugin:
     if plugin.sector not in ("courts", "districts", "oversight") or plugin.outcome.sector is None:
         return plugin
     sector = plugin.outcome.sector
     profiles = {
-        name: evolve(profile, slots=tuple(map(_former_slot, profile.slots)))
+        name: evolve(profile, slots=tuple(_former_slot(slot, replaced) for slot in profile.slots))
         for name, profile in sector.profiles.items()
     }
     return Plugin.of(evolve(sector, profiles=FrozenDict(profiles)))
 
 
-def _former_slot(slot: Mapping[str, Any]) -> Mapping[str, Any]:
+def _former_slot(slot: Mapping[str, Any], replaced: Mapping[str, str]) -> Mapping[str, Any]:
     match slot.get("lines"):
+        case [award, bonus] if bonus.get("bonus") in replaced:
+            return {**slot, "lines": [award, {**bonus, "bonus": replaced[bonus["bonus"]]}]}
         case [award, bonus] if bonus.get("bonus") in _BONUSES_FOR_NO_WORK:
-            return {**slot, "lines": [award, {**bonus, "from": award["from"]}]}
-        case [award, bonus] if bonus.get("bonus") in _FORMER_BONUS_RULES:
-            former_rule = _FORMER_BONUS_RULES[bonus["bonus"]]
-            return {**slot, "lines": [award, {**bonus, "bonus": former_rule}]}
+            if undone("no-work-no-bonus"):
+                return {**slot, "lines": [award, {**bonus, "from": award["from"]}]}
     return slot

@@ -186,7 +186,8 @@ class _Replay:
         parts = self.record.parts
         try:
             with undoing(correction.name for correction in undone):
-                bloc = load_texts(parts, with_former_profiles(self.registry), f"{self.file}/")
+                registry = with_former_profiles(self.registry, self.fingerprints)
+                bloc = load_texts(parts, registry, f"{self.file}/")
                 standings = score(bloc, stage=parts["decision"]["stage"])
                 results = results_of(standings, format_1="semantics" not in parts)
         except CovenantError as error:
