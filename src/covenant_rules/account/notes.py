@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from attrs import frozen
 
 from covenant_rules.compiled.covenant import Covenant, Criterion, measures_behind
+from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.text.language import Text
 
@@ -31,7 +32,7 @@ def figure_notes(ledger: Ledger) -> Iterator[FigureNote]:
         return
     card = ledger.card
     by_unit = ledger.bloc.at(card.stage)
-    signed = next(one for one in ledger.bloc.registrations if one.unit == card.unit)
+    signed = roster_of(ledger.bloc).registrations[card.unit]
     reports = [by_unit[unit] for unit in (*signed.merged_from, card.unit) if unit in by_unit]
     for criterion in card.filled.criteria:
         for key, title in dict(_figures(criterion, card.filled)).items():

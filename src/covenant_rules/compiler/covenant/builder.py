@@ -173,7 +173,8 @@ def _criterion(shape: shapes.Criterion, path: PathKey, scope: LineScope) -> Crit
 def _checked_slot(slot: Slot, path: PathKey, scope: LineScope) -> Slot:
     problems = scope.problems
     rules = scope.registry.rules.values() if slot.floors else ()  # all sectors are read for them
-    for name in (slot.floors or {}).keys() - {p.name for one in rules for p in one.settings}:
+    settings = {setting.name for installed in rules for setting in installed.settings}
+    for name in (slot.floors or {}).keys() - settings:
         at, remedy = (*path, "registered", "floors", name), word("files.idle_floor")
         problems.add("E256", at, key=True, name=name, remedy=remedy)
     rule = checked_rule(slot.with_, (*path, "registered", "with"), problems)

@@ -22,7 +22,9 @@ NEARER_A_THOUSAND = 316  # than a hundred, as a factor
 def check_scales(bloc: Bloc, problems: Problems) -> None:
     """Name the likely slips of the last stage, at the first criterion that uses each figure."""
     reports = bloc.at(bloc.stages[-1]).values()
-    seen = {told.values["measure"].vi for told in bloc.warnings if told.code in TOLD_ON_READING}
+    seen = {
+        warning.values["measure"].vi for warning in bloc.warnings if warning.code in TOLD_ON_READING
+    }
     for criterion, key, quantity in _scored_numbers(bloc):
         if key in seen:
             continue

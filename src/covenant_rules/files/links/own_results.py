@@ -15,8 +15,14 @@ from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.links import Extract, Figures, Links
 from covenant_rules.compiler.documents.problems import Places, Problems
-from covenant_rules.files.links.builder import check_names, has_errors, with_own_ids, with_unit_ids
-from covenant_rules.files.links.extraction import extract_columns, idle_units, needs_decisions
+from covenant_rules.files.links.builder import (
+    check_names,
+    has_errors,
+    takes_own_decisions,
+    with_own_ids,
+    with_unit_ids,
+)
+from covenant_rules.files.links.extraction import extract_columns, idle_units
 from covenant_rules.files.links.linked_values import LinkBuilder
 from covenant_rules.files.links.structuring import EACH_PERIOD, own_part
 from covenant_rules.files.reports.mergers import check_merged_values
@@ -52,11 +58,6 @@ class OwnResults:
     periods: tuple[Period, ...]
     policy: Policy | None
     places: Places = field(repr=False)
-
-    @property
-    def takes_decisions(self) -> bool:
-        """Whether a figure follows from classes or awards, which need the results of everybody."""
-        return any(needs_decisions(self.shape, name) for name in self.shape.sources)
 
     def settle(self, bloc: Bloc, stage: str) -> tuple[Links, list[Diagnostic]]:
         """Return the links of *bloc* with these figures computed, and why any could not be."""
@@ -124,7 +125,7 @@ def _settle(bloc: Bloc, stage: str, own: OwnResults) -> tuple[Links, list[Diagno
     units = [registration.unit for registration in bloc.registrations]
     if not own.givers <= set(units) or _has_impossible_figures(year, stage):
         return links, []
-    scored = units if own.takes_decisions else own.givers
+    scored = units if takes_own_decisions(own.shape) else own.givers
     # Cards of the bloc itself serve again when it is scored.
     home = bloc if year.covenant is bloc.covenant else year
     independent = {
@@ -155,9 +156,9 @@ def _run_rounds(
         problems = Problems(own.places, [])
         cards = [independent.get(unit) or scorecard_of(year, unit, stage) for unit in scored]
         standings = _standings(year, stage, cards)
-        conclusions = (
-            conclude(standings, bloc.awards or own.policy) if own.takes_decisions else None
-        )
+        conclusions = None
+        if takes_own_decisions(own.shape):
+            conclusions = conclude(standings, bloc.awards or own.policy)
         extracts = _extracts(standings, conclusions, own.shape, problems)
         if has_errors(problems):
             return links, problems.found

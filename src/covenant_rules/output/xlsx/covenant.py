@@ -215,9 +215,11 @@ def _policy(policy: dict[str, Any]) -> Iterator[tuple[str, dict[str, Any]]]:
 
 def _format(key: str) -> str:
     """Return the number format of a column: what is typed as an id or a band stays as it is typed."""
-    return (
-        DAY if key in DAYS else "@" if key in ("id", slots.CRITERION, *STRUCTURED, *COLUMNS) else ""
-    )
+    if key in DAYS:
+        return DAY
+    if key in ("id", slots.CRITERION, *STRUCTURED, *COLUMNS):
+        return "@"
+    return ""
 
 
 def _rows(contents: Sequence[dict[str, Any]]) -> Iterator[tuple[int, Text, dict[str, Any]]]:
