@@ -26,9 +26,10 @@ def printed(program, name, *arguments):
 def test_the_database_gets_totals_classes_and_points():
     units, points, *account = printed(sys.executable, "database.py")
 
-    # Two late files cost 2.5 each, one missed meeting 15, and the third unit has no violation.
-    assert units == "(1, '95.00', 'good') (2, '85.00', 'fair') (3, '100.00', 'good')"
-    assert points == "('1', '55') ('2', '40')"
+    # A late file costs 2.5 and a missed meeting 15. The third unit has no violation, and the fourth no figures.
+    assert units == "(1, '95.00', 'good') (2, '82.50', 'fair') (3, '100.00', 'good') (4, None, None)"
+    assert points == "(1, 55.0) (2, 57.5) (3, 60.0) (4, None)"
+    assert "An Bình" in account
     assert any("HS-0042" in line and "HS-0077" in line for line in account)
 
 
