@@ -1,5 +1,6 @@
 """Straight-line code gives what the exact fold gives, and leaves to it every unit that it was not made for."""
 
+import weakref
 from fractions import Fraction
 from random import Random
 
@@ -97,6 +98,25 @@ def test_only_a_bloc_that_gains_from_it_is_compiled(count, compiles, monkeypatch
 
     assert [standings[row["unit"]].total for row in rows] == [(row["done"] + 1) // 2 - 2 for row in rows]
     assert bool(calls) == compiles
+
+
+def test_a_few_single_reports_of_a_large_bloc_are_not_compiled(monkeypatch):
+    calls = []
+    monkeypatch.setattr(evaluation, "_compile", lambda *args: calls.append(args))
+    bloc = bloc_of(300)
+    rows = rows_of(80)
+    totals = [cr.score_unit(cr.with_frame(bloc, [row]), row["unit"]).total.exact for row in rows]
+
+    assert totals == [(row["done"] + 1) // 2 - 2 for row in rows]
+    assert calls == []
+
+
+def test_the_card_of_one_request_does_not_stay_with_its_bloc():
+    bloc = cr.with_frame(bloc_of(2), rows_of(2))
+    card = weakref.ref(cr.score_unit(bloc, "u0"))
+
+    assert card() is None
+    assert cr.score(bloc)["u0"].card is cr.score_unit(bloc, "u0")
 
 
 def test_odd_units_of_a_compiled_bloc_keep_their_results_and_errors():

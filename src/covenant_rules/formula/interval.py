@@ -31,6 +31,8 @@ class Interval:
     @classmethod
     def of(cls, low: int | str | Fraction, high: int | str | Fraction) -> Interval:
         """Return the interval between two exact numbers."""
+        if low == high:  # `exact` is told at once where both ends are one object
+            return cls.point(Fraction(low))
         return cls(Fraction(low), Fraction(high))
 
     @classmethod

@@ -52,7 +52,9 @@ class Shortcut:
             self._complete.clear()
         self._complete[participation] += 1
         seen = self._complete[participation]
-        expected = len(evidence.bloc.registrations) * seen // max(self._asked, 1)
+        # Of a large bloc a program may bring one report at a time; units without figures gain nothing.
+        with_figures = max(len(evidence.every.reports), len(evidence.bloc.links.figures))
+        expected = with_figures * seen // max(self._asked, 1)
         if self._is_allowed and seen >= self._first_units and max(seen, expected) >= MANY_UNITS:
             self._compiled[participation] = _compile(self._roots(), evidence)
 

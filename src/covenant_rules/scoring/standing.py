@@ -176,7 +176,7 @@ class Result:
 
 @frozen
 class Standings:
-    """The results of a bloc at one stage, best first; units without a rank come last.
+    """The results of a bloc at one stage, best first; units without a rank come last, as they are listed.
 
     >>> import covenant_rules as cr
     >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
@@ -338,7 +338,8 @@ def score_unit(bloc: Bloc, unit: UnitKey, *, stage: str | None = None) -> Scorec
     if unit not in roster_of(bloc).registrations:
         units = {one.unit: one.title for one in bloc.registrations}
         raise UnknownUnitError(unknown_unit(str(unit), units))
-    return scorecard_of(bloc, unit, chosen)
+    # A card refers to its bloc. Kept there, those of a server's requests would wait for the collector.
+    return scorecard_of(bloc, unit, chosen, keep=False)
 
 
 @once_per_value

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container, Iterator, Sequence
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import partial
 from typing import NamedTuple
@@ -19,6 +19,7 @@ from covenant_rules.files.tabular.cells import (
     plain_text,
 )
 from covenant_rules.files.tabular.grid import cell_text
+from covenant_rules.files.tabular.headers import Header
 from covenant_rules.files.tabular.labels import EVIDENCE, UNIT_OF_MEASURE, is_ditto, is_total
 from covenant_rules.files.tabular.layout import (
     MAX_FOREIGN_NAMES,
@@ -55,17 +56,27 @@ def figure_cells(
     return read(table, origin, vocabulary, problems)
 
 
-def _lookalikes(table: Table, vocabulary: Vocabulary) -> dict[str, set[str]]:
+def _lookalikes(table: Table, vocabulary: Vocabulary) -> Mapping[str, set[str]]:
     """Return the measures that each unknown name resembles. An unknown id is left out: it is always an error."""
     layout = table.layout
-    header = layout.header
     if MEASURE not in layout.roles:
-        labels = {own.measure: header.labels[column] for column, own in layout.figures.items()}
-    elif header.uses_ids:
+        return _lookalike_columns(layout, vocabulary)
+    if layout.header.uses_ids:
         return {}
-    else:
-        names = _texts_under(table, MEASURE) - _foreign_names(table, vocabulary)
-        labels = {name: (name,) for name in names}
+    names = _texts_under(table, MEASURE) - _foreign_names(table, vocabulary)
+    return _resemblances({name: (name,) for name in names}, layout.header, vocabulary)
+
+
+@once_per_value
+def _lookalike_columns(layout: Layout, vocabulary: Vocabulary) -> Mapping[str, set[str]]:
+    header = layout.header
+    labels = {own.measure: header.labels[column] for column, own in layout.figures.items()}
+    return _resemblances(labels, header, vocabulary)
+
+
+def _resemblances(
+    labels: Mapping[str, Sequence[str]], header: Header, vocabulary: Vocabulary
+) -> Mapping[str, set[str]]:
     unknown = [name for name in labels if name and not vocabulary.keys(name)]
     if len(unknown) > MAX_FOREIGN_NAMES:
         return {}
