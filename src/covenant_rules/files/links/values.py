@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from fractions import Fraction
 
-from covenant_rules.awards.evaluate import outside
 from covenant_rules.awards.facts import MAYBE, NO, YES
 from covenant_rules.formula.interval import Interval, maximum, minimum
 from covenant_rules.formula.quantity import Quantity
@@ -51,7 +50,7 @@ def is_in(band: Band, value: Interval) -> Interval:
         return YES if band.holds(exact) else NO
     if not band.meets(value):
         return NO
-    return MAYBE if any(other.meets(value) for other in outside(band)) else YES
+    return YES if band.covers(Band(value.low, value.high)) else MAYBE
 
 
 def fit_to_measure(value: Interval, quantity: Quantity, mode: RoundingMode | None) -> Interval:

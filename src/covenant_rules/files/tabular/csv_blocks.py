@@ -142,9 +142,13 @@ class CsvBlocks(Sequence[str]):
         """Return the table of the rows that begin on some lines, as `read_csv` would have them."""
         rows = {}
         distinct: dict[str, str] = {}  # equal cells share one string
+        parsed: Iterator[tuple[int, Row]] = iter(())
+        following = None
         for number in sorted(numbers):
-            lines = map(self.__getitem__, range(number - 1, len(self)))
-            _, row = next(self._parsed(lines, number))
+            if number != following:  # neighbouring rows share one reader
+                parsed = self._parsed(map(self.__getitem__, range(number - 1, len(self))), number)
+            following = number + 1
+            _, row = next(parsed)
             if len(row) > MAX_COLUMNS:
                 raise IrregularError
             if "".join(row).strip():
