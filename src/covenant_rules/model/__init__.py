@@ -14,7 +14,6 @@ from typing import TYPE_CHECKING, Any
 
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.rounding import RoundingMode
-from covenant_rules.model.awards import Awards, Election
 from covenant_rules.model.conditions import AllOf, AnyOf, Held, Marked, Measured, Not, OfUnit
 from covenant_rules.model.covenant import (
     Content,
@@ -30,37 +29,6 @@ from covenant_rules.model.covenant import (
     Registration,
     Registrations,
     Review,
-)
-from covenant_rules.model.links import Among, Link, Links, Over, Source, Take
-from covenant_rules.model.policy import (
-    Amount,
-    AwardRule,
-    Ballot,
-    Below,
-    ClassRule,
-    Compare,
-    Count,
-    Counted,
-    Decided,
-    Denominator,
-    Due,
-    Earlier,
-    Facts,
-    Floors,
-    Gone,
-    Manner,
-    Missed,
-    Named,
-    Order,
-    Person,
-    Quorum,
-    Quota,
-    Raised,
-    ShareRule,
-    Ties,
-    To,
-    Unclassified,
-    Violation,
 )
 from covenant_rules.model.presets import USUAL
 from covenant_rules.model.terms import (
@@ -78,6 +46,38 @@ from covenant_rules.model.terms import (
 
 if TYPE_CHECKING:
     from covenant_rules.files.conversion import read, to_dict, to_yaml
+    from covenant_rules.model.awards import Awards, Election
+    from covenant_rules.model.links import Among, Link, Links, Over, Source, Take
+    from covenant_rules.model.policy import (
+        Amount,
+        AwardRule,
+        Ballot,
+        Below,
+        ClassRule,
+        Compare,
+        Count,
+        Counted,
+        Decided,
+        Denominator,
+        Due,
+        Earlier,
+        Facts,
+        Floors,
+        Gone,
+        Manner,
+        Missed,
+        Named,
+        Order,
+        Person,
+        Quorum,
+        Quota,
+        Raised,
+        ShareRule,
+        Ties,
+        To,
+        Unclassified,
+        Violation,
+    )
 
 __all__ = [
     "USUAL",
@@ -154,16 +154,27 @@ __all__ = [
     "to_yaml",
 ]
 
+# Imported on first use: many years have no awards or links, and the readers stand on this package.
+_LATER_MODULES = ("awards", "links", "policy")
+_CONVERTERS = ("read", "to_dict", "to_yaml")
 
-def _import_converter(name: str) -> Any:
-    """Import a function that reads or writes files on first use, since the readers stand on this package."""
-    if name not in ("read", "to_dict", "to_yaml"):
-        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    return getattr(import_module("covenant_rules.files.conversion"), name)
+
+def _import_name(name: str) -> Any:
+    """Import a name of `_LATER_MODULES` or `_CONVERTERS`."""
+    if name in _CONVERTERS:
+        return getattr(import_module("covenant_rules.files.conversion"), name)
+    if name in _LATER_MODULES:
+        return import_module(f"{__name__}.{name}")
+    if name in __all__:
+        for module in map(_import_name, _LATER_MODULES):
+            if hasattr(module, name):
+                globals()[name] = getattr(module, name)  # the next use does not come here
+                return globals()[name]
+    raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
 
 
 if not TYPE_CHECKING:  # a type checker would accept every misspelt name
-    __getattr__ = _import_converter
+    __getattr__ = _import_name
 
 
 def __dir__() -> list[str]:
