@@ -10,8 +10,6 @@ from __future__ import annotations
 from enum import StrEnum
 from functools import partial
 
-from attrs import evolve
-
 from covenant_rules.formula.quantity import SWITCH, Quantity
 from covenant_rules.formula.tree import Node, Symbol, rewrite
 
@@ -55,7 +53,7 @@ def _named_at(period: str, node: Node) -> Node:
     if role is Role.BLOC:
         return switch(Role.BLOC, key[0], at_period(key[1], period), quantity=node.quantity)
     if role in (None, Role.PRESENT):
-        return evolve(node, name=at_period(node.name, period))
+        return Symbol(at_period(node.name, period), node.quantity)
     return node
 
 

@@ -180,9 +180,11 @@ def _scores(standings: Standings, link: Link, source: str) -> ResultColumn:
         title = word(f"links.{link.take}_of").filled(node)
         scale = covenant.nodes[node].points if link.take is Take.POINTS else None
         return ResultColumn(title, dict(_part_results(standings, link.take, node)), scale=scale)
-    totals = {result.unit: result.card.total for result in standings if result.card.is_classified}
     title = word(f"links.{link.take}")
-    if link.period is not None:
+    if link.period is None:
+        classified = (result for result in standings if result.card.is_classified)
+        totals = {result.unit: result.card.total for result in classified}
+    else:
         terms = {name: term.title for name, term in terms_of(covenant).items()}
         term = _require(link.period, terms, source)
         title = Text.joined(", ", [title, terms[term]])
