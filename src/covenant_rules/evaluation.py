@@ -15,7 +15,6 @@ from attrs import define, evolve, field, frozen
 
 from covenant_rules import model
 from covenant_rules.account.ledger import explain
-from covenant_rules.account.rows import statement
 from covenant_rules.account.sums import RowKind
 from covenant_rules.compiled.bloc import Bloc, Registration, fill, unknown_unit
 from covenant_rules.compiled.covenant import Covenant
@@ -124,6 +123,8 @@ class Evaluation(DeferredField):
 
     def text(self, language: Language = "vi") -> str:
         """Return the sentence of a criterion, or the account of a unit, followed by any warnings."""
+        from covenant_rules.account.rows import statement  # noqa: PLC0415  (points need no words)
+
         ledger = explain(self._bloc, self.card)
         if self._is_criterion:
             account = statement(ledger, language, has_headings=False)

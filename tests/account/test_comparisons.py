@@ -44,8 +44,8 @@ def test_figures_that_must_rise_together_rise_only_to_the_next_band():
 
     text = scored(covenant([criterion(15, line)], measures), {"a": {"first": 40, "second": 30}})["a"].ledger.text("en")
 
-    assert "first must reach 50" in text
-    assert "second must reach 50" in text
+    assert "first rose to 50" in text
+    assert "second rose to 50" in text
 
 
 def test_a_share_of_nothing_misses_no_target():
@@ -107,7 +107,7 @@ def test_a_cap_beside_a_mean_of_periods_is_that_of_each_period():
     assert "a bonus of 1.5, less 0.5 (bonus above its cap, which is 2 in each period)." in text
 
 
-def test_a_must_says_where_a_cap_of_the_covenant_takes_its_gain():
+def test_advice_promises_the_points_of_its_criterion_and_no_total():
     """The bonus of 1.2 is 3 for a, of which 2 count, so another in 1.1 adds nothing; b has room for it."""
     bonuses = [{"bonus": "core.per_case", "with": {"each": 1}, "at_most": 5, "from": {"count": name}} for name in ("first", "second")]
     mark = {"award": "core.graded", "with": {"step": 1}, "from": {"given": "mark"}}
@@ -119,6 +119,6 @@ def test_a_must_says_where_a_cap_of_the_covenant_takes_its_gain():
 
     for unit in ("a", "b"):
         text = standings[unit].ledger.text("en", "1.1")
-        assert "must reach 1" in text
-        assert ("The total may rise by less or not at all" in text) == (followed[unit].total == standings[unit].total)
+        assert text.splitlines()[-1].strip() == "It would earn 10 points if cases rose to 1."
+        assert followed[unit].card.criteria["1.1"].points.exact == 10
     assert followed["a"].total == 21

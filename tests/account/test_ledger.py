@@ -327,24 +327,24 @@ WAITING_TEXT = """\
 Bản thử
 A
 
-1 Một: 15–18 trên 20 điểm
-    1.1 Án: 7–10 trên 10 điểm
+1 Một: 15–18/20 điểm
+    1.1 Án: 7–10/10 điểm
         Điểm đạt: Đủ điểm chuẩn                                             + 10
         Điểm trừ: Vụ chậm                                                  −10–0
             Số vụ: 0–10
         giới hạn của dòng                                                  −3–10
         thiếu số liệu, dòng không tính điểm                                  + 0
-    1.2 Sàn: 8 trên 10 điểm
+    1.2 Sàn: 8/10 điểm
         đã xác định dù còn thiếu số liệu                                     + 8
 
-2 Hai: 0–10 trên 10 điểm
-    2.1 Tự chọn: 0–10 trên 10 điểm
+2 Hai: 0–10/10 điểm
+    2.1 Tự chọn: 0–10/10 điểm
         chưa đăng ký chỉ tiêu                                               0–10
 
-3 Ba: 7,5 trên 10 điểm
+3 Ba: 7,5/10 điểm
     điểm ghi sẵn trong báo cáo, không tính từ số liệu (biên bản 12/BB)     + 7,5
 
-4 Bốn: 7 trên 10 điểm
+4 Bốn: 7/10 điểm
     điểm ghi sẵn trong báo cáo, không tính từ số liệu                        + 7
 
 Tổng điểm: 29,5–42,5
@@ -407,8 +407,8 @@ ONE_CRITERION = """\
 Bản thử
 Đơn vị A
 
-1 Nhiệm vụ chính: 22 trên 40 điểm
-    1.1 Án: 16 trên 20 điểm
+1 Nhiệm vụ chính: 22/40 điểm
+    1.1 Án: 16/20 điểm
         Điểm đạt: Theo tỷ lệ hoàn thành                                     + 20
             Tỷ lệ: 90% (reports.csv:4)
             90 / 80 = 1,125
@@ -450,10 +450,10 @@ MARKDOWN = """\
 
 Bản thử
 
-- **2 Phong trào: 14 trên 20 điểm**
-  - **2.1 Tình nguyện: 0 trên 10 điểm**
+- **2 Phong trào: 14/20 điểm**
+  - **2.1 Tình nguyện: 0/10 điểm**
     - không áp dụng (không có đoàn) **+ 0**
-  - **2.2 Thể thao: 7 trên 10 điểm**
+  - **2.2 Thể thao: 7/10 điểm**
     - Điểm đạt: Giảm dần theo từng trường hợp **+ 7**
       - Sáng kiến: 4 (reports.csv:3)
       - 0,75 × 4 = 3
@@ -590,7 +590,7 @@ def test_the_whole_sheet_in_vietnamese(halves):
     lines = halves.text("vi", arithmetic=True).splitlines()
     assert lines[-3] == "Cả bản giao ước: làm tròn" + " " * 45 + "≈ − 0,0481"
     assert lines[-1] == "Tổng điểm: 12,1"
-    assert lines[3] == "1 Một: ≈ 12,1481 trên 20 điểm"
+    assert lines[3] == "1 Một: ≈ 12,1481/20 điểm"
 
 
 def test_what_is_waived_or_does_not_apply_says_so_beside_its_own_step(tmp_path):
@@ -651,7 +651,7 @@ def test_spans_and_standards_have_the_decimals_of_the_language(unknown):
 
 
 UNKNOWN_TEXT = """\
-    1.1 Án: −51,421875–11 trên 12,5 điểm
+    1.1 Án: −51,421875–11/12,5 điểm
         Điểm đạt: Theo tỷ lệ hoàn thành                            0,078125–12,5
             Tỷ lệ: 0,5%–99,5%
         Điểm trừ: Vụ việc để quá hạn giải quyết mà không có lý do chính đáng được chấp nhận  −50–0
@@ -677,7 +677,8 @@ def test_html_speaks_one_language(unknown):
     lines = unknown.html("vi", arithmetic=True).splitlines()
     assert lines[0] == '<table class="ledger" lang="vi">'
     assert lines[1] == "<caption>Đơn vị *A* · Bản thử</caption>"
-    assert lines[3] == '<tr><th scope="row">1 Một: −51,421875–11 trên 12,5 điểm</th><td class="amount"></td></tr>'
+    assert lines[3] == '<tr><th scope="row">Tổng điểm: −51,42–11</th><td class="amount"></td></tr>'
+    assert lines[4] == '<tr><th scope="row">1 Một: −51,421875–11/12,5 điểm</th><td class="amount"></td></tr>'
 
 
 def test_stated_points_tell_what_was_written_beside_them(tmp_path):

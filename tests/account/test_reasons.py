@@ -20,7 +20,7 @@ def test_the_mean_of_periods_is_worked_out(language, working, weight):
 
     assert result.total == Fraction(13, 2)
     assert working in text
-    assert text.count(weight) == 2  # the criterion and the total
+    assert text.count(weight) == 1
 
 
 @pytest.mark.parametrize(("language", "words"), [("vi", "kết quả không quá 90%: 0 điểm"), ("en", "the result is 90 % or less: 0 points")])
@@ -32,19 +32,17 @@ def test_a_band_without_bonus_does_not_read_as_a_cap(language, words, rate, has_
     assert (words in standings["a"].ledger.text(language)) != has_bonus
 
 
-@pytest.mark.parametrize(("language", "words"), [("vi", "(nhờ làm tròn điểm)"), ("en", "(once the points are rounded up)")])
 @pytest.mark.parametrize(("at", "needed"), [("line", 95), ("criterion", 95), ("total", 100)])
-def test_a_goal_that_works_by_rounding_says_so(language, words, at, needed):
+def test_advice_asks_for_no_more_than_the_rounding_needs(at, needed):
     rounding = {"decimals": 0, "mode": "half_up", "at": at}
     sheet = covenant([criterion(10, percentage("rate"))], {"rate": SHARE}, rounding=rounding)
 
-    text = scored(sheet, {"a": {"rate": 50}})["a"].ledger.text(language)
+    text = scored(sheet, {"a": {"rate": 50}})["a"].ledger.text("en")
 
-    assert f" {needed}" in text.splitlines()[-3]
-    assert (words in text) == (needed < 100)
+    assert f"It would earn 10 points if the result rose to {needed} %." in text
 
 
-@pytest.mark.parametrize(("language", "working", "route"), [("vi", "“A” (2) + 0,5 × “B” (4) = 4.", "Một cách để"), ("en", "“A” (2) + 0.5 × “B” (4) = 4.", "One way to")])
+@pytest.mark.parametrize(("language", "working", "route"), [("vi", "“A” (2) + 0,5 × “B” (4) = 4.", "Sẽ được 10 điểm nếu A tăng lên 3."), ("en", "“A” (2) + 0.5 × “B” (4) = 4.", "It would earn 10 points if A rose to 3.")])
 def test_a_weighted_sum_is_shown_and_one_route_is_no_must(language, working, route):
     measures = {"x": {**COUNT, "title": "A"}, "y": {**COUNT, "title": "B"}, "z": {"title": "Z", "from": {"sum": {"x": 1, "y": 0.5}}}}
     sheet = covenant([criterion(10, banded("z", {">= 5": 10, "< 5": 0}))], measures)

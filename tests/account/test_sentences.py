@@ -47,7 +47,7 @@ def sentence(account, language="en"):
     """Return the results and the points of the criterion, and their working; advice has tests of its own."""
     lines = [line.strip() for line in account.text(language, "1.1").splitlines()]
     start = next(place for place, line in enumerate(lines) if line.startswith("1.1")) + 1
-    return " ".join(line for line in lines[start:] if not re.search(r" must |^Để ", line))
+    return " ".join(line for line in lines[start:] if not re.search(r"^It would |^Sẽ ", line))
 
 
 def target(actual, value, better="higher"):
@@ -237,18 +237,18 @@ def test_a_working_leaves_out_what_changes_nothing(rule, figures, expected):
     assert sentence(ledger(line, figures, own_rules())).endswith(f": {expected}")
 
 
-def test_steps_of_a_per_cent_of_the_standard_are_turned_into_points():
+def test_steps_of_a_per_cent_of_the_standard_are_bare_arithmetic():
     line = {"award": "core.percent_deduction", "with": {"each": 15}, "from": {"count": "done"}}
 
     text = sentence(ledger(line, {"done": 4}))
 
-    assert text.endswith("Working: each step is 15 % of 10 points, that is 1.5 points; 10 − 4 × 1.5 = 4.")
+    assert text.endswith("Working: 10 − 4 × 15 × 10 / 100 = 4.")
 
 
 def test_a_must_beyond_the_standard_says_that_it_includes_the_bonus():
     lines = [target("done", 1), {"bonus": "core.per_case", "with": {"each": 0.5}, "at_most": 2, "from": {"count": "done"}}]
 
-    assert "For 10.5 points (with the bonus): done must reach 1" in ledger(lines, {"done": 0}).text("en")
+    assert "It would earn 10.5 points (with the bonus) if the result rose to 1." in ledger(lines, {"done": 0}).text("en")
 
 
 def test_a_stored_ledger_still_speaks():

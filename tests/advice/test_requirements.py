@@ -48,21 +48,21 @@ def account(name, figures, language="en", standard=10, **settings):
 def test_all_that_the_next_class_needs_is_named():
     text = account("military.unit_fitness_of_tested", FITNESS, target="khá")
 
-    assert "passed the fitness test must reach 180, and is 176, which is 4 short" in text
-    assert "good or excellent fitness must reach 100, and is 90, which is 10 short" in text
-    assert "people of excellent fitness must" not in text
+    assert "passed the fitness test rose to 180" in text
+    assert "good or excellent fitness rose to 100" in text
+    assert "people of excellent fitness rose" not in text
 
 
 def test_a_total_that_lacks_one_point_is_made_up_by_one_mark():
     text = account("communes.legal_access", {**MARKS, "heads_punished": 0}, "vi", **MAXIMA)
 
-    assert "phải đạt 9 điểm, hiện là 8 điểm, còn thiếu 1 điểm" in text
+    assert "tăng lên 9 điểm." in text
 
 
 def test_the_year_before_is_never_to_be_changed():
     text = account("communes.traffic", TRAFFIC)
 
-    assert "For 10 points: traffic accidents must be at most 9, and is 10, which is 1 over." in text
+    assert "It would earn 10 points if traffic accidents fell to 9." in text
 
 
 def test_a_whole_follows_its_part():
@@ -70,8 +70,8 @@ def test_a_whole_follows_its_part():
 
     text = account("districts.lower_secondary_education", figures, target="mức độ 3")
 
-    assert "For 10 points, all of these:" in text
-    assert text.count("must reach 20, and is 19") == 3
+    assert "It would earn 10 points if" in text
+    assert text.count("rose to 20") == 3
 
 
 def measure(title, unit="count", **keys):
@@ -83,7 +83,7 @@ def musts(criterion, measures, figures, others=(), language="en", **keys):
     covenant = covenant_of({"title": "One", **criterion}, measures=measures, **keys)
     units = {"a": figures, **{f"other-{number}": one for number, one in enumerate(others)}}
     rows = statement(scored(covenant, units)["a"].ledger, language)
-    return [text for row in rows for text in row.sentences if re.search("must|phải", text)]
+    return [text for row in rows for text in row.sentences if re.search("would|Sẽ", text)]
 
 
 def achievement(target):
@@ -96,7 +96,7 @@ def test_a_plan_is_not_lowered_though_that_would_be_the_only_way():
 
     told = musts(achievement({"from": "aim"}), measures, {"done": 20, "aim": 100})
 
-    assert told == ["For 5 points: done must reach 50, and is 20, which is 30 short."]
+    assert told == ["It would earn 5 points if the result rose to 50."]
 
 
 @pytest.mark.parametrize(("aggregate", "needed"), [("maximum", 90), ("mean", 70), ("median", 50)])
@@ -106,7 +106,7 @@ def test_the_unit_counts_in_the_aggregate_that_it_must_reach(aggregate, needed):
 
     (told,) = musts(criterion, {"done": measure("Done")}, {"done": 10}, [{"done": 50}, {"done": 90}])
 
-    assert told.startswith(f"For 10 points: done must reach {needed},")
+    assert told == f"It would earn 10 points if the result rose to {needed}."
 
 
 def test_a_late_day_is_to_be_earlier_and_the_deadline_stays():
@@ -118,14 +118,14 @@ def test_a_late_day_is_to_be_earlier_and_the_deadline_stays():
 
     told = musts({"lines": lines}, measures, figures)
 
-    assert told == ["For 10 points: day sent must be 2026-12-10 or earlier, and is 2026-12-12."]
+    assert told == ["It would earn 10 points if “day sent” were 2026-12-10."]
 
 
 def test_points_given_by_judgement_get_no_advice():
     covenant = covenant_of({"title": "One", "graded": 0.5})
     (name,) = cr.load(covenant).covenant.measures
 
-    assert "must" not in scored(covenant, {"a": {name: 6}})["a"].ledger.text("en")
+    assert "would" not in scored(covenant, {"a": {name: 6}})["a"].ledger.text("en")
 
 
 def test_of_several_periods_the_worst_is_named():
@@ -134,7 +134,7 @@ def test_of_several_periods_the_worst_is_named():
 
     told = musts(achievement(80), {"done": measure("Done")}, figures, periods=periods)
 
-    assert told == ["Q2: for 10 points in this period: done must reach 80, and is 40, which is 40 short."]
+    assert told == ["Q2 alone: it would earn 10 points if the result rose to 80."]
 
 
 def test_nothing_is_asked_for_that_brings_a_veto():
@@ -144,7 +144,7 @@ def test_nothing_is_asked_for_that_brings_a_veto():
 
     told = musts({"lines": [award, veto]}, {"done": measure("Done")}, {"done": 40})
 
-    assert told == ["For 7.5 points: done must reach 60, and is 40, which is 20 short."]
+    assert told == ["It would earn 7.5 points if the result rose to 60."]
 
 
 def test_nothing_is_asked_for_that_costs_more_in_another_criterion():
@@ -152,7 +152,7 @@ def test_nothing_is_asked_for_that_costs_more_in_another_criterion():
     other = {"title": "Two", "rule": "core.declining", "with": {"each": 0.2}, "from": {"count": "done"}}
     covenant = covenant_of({"title": "One", **achievement(40), "points": 5}, other, measures={"done": measure("Done")})
 
-    assert "must" not in scored(covenant, {"a": {"done": 0}})["a"].ledger.text("en")
+    assert "would" not in scored(covenant, {"a": {"done": 0}})["a"].ledger.text("en")
 
 
 def test_the_part_is_asked_for_and_not_a_smaller_whole():
@@ -162,7 +162,7 @@ def test_the_part_is_asked_for_and_not_a_smaller_whole():
         "one_stop_petitions_dragging": 0,
     }
 
-    assert "dealt with in time must reach 20" in account(
+    assert "dealt with in time rose to 20" in account(
         "oversight.one_stop_8", figures, standard=2
     )
 
@@ -172,7 +172,7 @@ def test_nobody_is_told_to_be_another_kind_of_unit():
         "communes.ward_population", {"residents": 22_500, "in_central_city": True}, standard=25
     )
 
-    assert "must reach 51,000" in text
+    assert "rose to 51,000" in text
     assert "must be no" not in text
 
 
@@ -228,8 +228,8 @@ def test_a_plugin_without_any_wording_is_explained():
         "a"
     ].ledger.text("en")
 
-    assert "returned must reach 93, and is 90, which is 3 short" in text
-    assert "“lost” is more than 3 and “returned” in per cent of “lent” is less than 93 %" in text
+    assert "returned rose to 93" in text
+    assert "“lost” is more than 3 and 90/100 is less than 93 %" in text
 
 
 @pytest.mark.parametrize(

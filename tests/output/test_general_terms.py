@@ -176,8 +176,8 @@ def test_the_terms_of_the_full_year(sentence, full_terms):
 
 def test_a_plain_covenant_gets_only_the_terms_that_apply():
     assert terms_of(small_year([FULL, per_case("n_late", 1)], [{"n_late": 0}]), "vi").splitlines() == [
-        "Cộng các khoản thành điểm tiêu chí, rồi thành điểm nội dung và tổng điểm. Ngoài giới hạn đã ghi, điểm có thể âm hoặc vượt điểm chuẩn",
-        "Thiếu số liệu hoặc số liệu bị bác bỏ: chờ bổ sung rồi mới chốt điểm. Khi chờ, chỉ chốt hạng nào không thể thay đổi. Khoản trừ được cấp có thẩm quyền miễn thì không tính",
+        "Cộng các khoản thành điểm tiêu chí, nội dung và tổng điểm. Ngoài giới hạn đã ghi, điểm có thể âm hoặc vượt điểm chuẩn",
+        "Số liệu thiếu hoặc bị bác bỏ: chờ bổ sung rồi mới chốt điểm. Khi chờ, chưa xếp hạng; chỉ xếp loại, khen thưởng nếu đã chắc chắn. Khoản trừ được cấp có thẩm quyền miễn thì không tính",
         "Xếp hạng theo tổng điểm đã làm tròn, từ cao xuống. Bằng điểm thì đồng hạng (1, 1, 3)",
     ]
 

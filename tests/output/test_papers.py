@@ -460,7 +460,7 @@ def test_the_covenant_states_classes_and_awards():
 def test_an_account_shows_the_factor_of_its_scaling():
     standings = scored("kien-giang/tinh/2018-illustration")
     (result,) = (result for result in standings if result.title.vi == "Khối thi đua số 1")
-    assert "(26,69 × 70/30): +62,28" in result.ledger.text(
+    assert "(26,69 × 70 / 30 ≈ 62,28): +62,28" in result.ledger.text(
         "vi"
     )  # 17,85 and 8,84 of the 30 points that apply
 

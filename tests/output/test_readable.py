@@ -98,7 +98,7 @@ def test_the_covenant_says_where_a_bonus_starts():
     }
     files = cr.papers(cr.score(small_year([FULL, bonus], [{"n_done": 1}])))
     method = word_tables(files["giao-uoc.docx"])[-1][-1][-1]
-    assert "với phần vượt quá 700, cứ 1% của mức đó thì cộng 1 điểm, phần lẻ tính theo tỷ lệ, tối đa 5 điểm" in method
+    assert "trên 700, cứ thêm 1% của mức đó cộng 1 điểm, phần lẻ tính theo tỷ lệ, tối đa 5 điểm" in method
 
 
 def test_why_a_unit_is_not_classified_is_shown_by_title():

@@ -66,7 +66,7 @@ def calculate(arithmetic, value_of=None):
 class Reader:
     def __init__(self, text, figures, subject, answers):
         """*answers* has the number of each level and answer that the text may name."""
-        text = plain_numbers(text)
+        text = re.sub(r" in all\b", "", plain_numbers(text))
         for pattern, plain in DAY_WORDS.items():
             text = re.sub(pattern, plain, text)
         for answer in sorted(answers, key=len, reverse=True):

@@ -69,7 +69,7 @@ def test_ids_are_unique_and_texts_are_whole(bloc) -> None:
 
 @settings(many, max_examples=examples(200))
 @given(strategies.blocs())
-def test_every_rendering_ends_in_the_total(bloc) -> None:
+def test_text_ends_in_the_total_and_a_page_begins_with_it(bloc) -> None:
     """Text, Markdown and HTML exist for every unit, in both languages, and name its total."""
     for result in score(bloc, stage=bloc.stages[0] if bloc.stages else None):
         ledger = result.ledger
@@ -78,5 +78,6 @@ def test_every_rendering_ends_in_the_total(bloc) -> None:
             assert ledger.markdown(language).startswith("# ")
             fragment = ledger.html(language)
             assert fragment.count("<tr>") == fragment.count("</tr>") >= 1
+            assert fragment.splitlines()[3].startswith(('<tr><th scope="row">Tổng điểm', '<tr><th scope="row">Total'))
         if result.card.status is Status.PENDING:
             assert "–" in ledger.text("vi").splitlines()[-1]

@@ -280,12 +280,17 @@ def test_the_level_of_a_last_branch_is_named():
 EQUATION = re.compile(rf"((?:[\d()./]|−| [×/+−] )+) ([=≈]) ({NUMBER})")
 
 
-def test_a_working_comes_out_as_printed_and_ends_in_the_points(covenants):
+@pytest.mark.parametrize("is_short", [False, True], ids=["alone", "after its figures"])
+def test_a_working_comes_out_as_printed_and_ends_in_the_points(covenants, is_short):
     equations = 0
     for line, rule, values, points in trials(covenants):
-        working = Working(rule, names_of(rule), values, line.effect, "en", rounded_beside)
+        told = list(rule.figures) if is_short else []
+        working = Working(rule, names_of(rule), values, line.effect, "en", rounded_beside, told=told)
         text = plain_numbers(working.text())
         figures = {name: values[symbol] for symbol, name in names_of(rule).items()}
+        for pattern, test in BANDS[:6]:
+            for name, *limits in re.findall(rf"(X\d+) is {pattern}(?=:| and \D|, X)", text):
+                assert test(figures[name], *map(calculate, limits)), text
         for name, shown in re.findall(rf"(X\d+|the result)(?: is| \() ?({NUMBER})(?:, which|\))", text):
             figure = values[rule.subject] if name == "the result" else figures[name]
             assert abs(calculate(shown) - figure) <= Fraction(1, 200), text

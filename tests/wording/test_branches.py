@@ -42,7 +42,7 @@ def bloc_of(rule):
 def test_the_value_that_earns_the_standard_points_is_named(rule):
     account = cr.evaluate(bloc_of(rule), {"x": 17, "y": "high"}).text("en")
 
-    assert "For 10 points: rate must be at most 13 %" in account
+    assert "It would earn 10 points if rate fell to 13 %" in account
 
 
 def test_a_factor_of_a_rule_is_not_tried_as_a_level():

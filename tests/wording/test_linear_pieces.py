@@ -11,7 +11,7 @@ import covenant_rules as cr
 from covenant_rules.compiled.bloc import fill
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.tree import Constant, evaluate, substitute, symbols
-from covenant_rules.wording.linear_pieces import worth
+from covenant_rules.wording.linear_pieces import straight_pieces
 from covenant_rules.wording.methods import Method
 
 SPECS = Path(__file__).parents[2] / "specs"
@@ -63,15 +63,15 @@ SAID = {  # the line, its measure and effect, and what a person would say of it
         {"unit": "yes_no", "effect": "penalty"}, "không: trừ 1,5 điểm", "no: minus 1.5 points",
     ),
     "core.exceed_points, with: {target: 80, per: 5, each: 1, better: higher, steps_of: part}, from: {actual: x}": (
-        {"effect": "bonus"}, "với phần vượt quá 80%, cứ 5 điểm phần trăm thì cộng 1 điểm, phần lẻ tính theo tỷ lệ",
+        {"effect": "bonus"}, "trên 80%, cứ thêm 5 điểm phần trăm cộng 1 điểm, phần lẻ tính theo tỷ lệ",
         "plus 1 point for each 5 percentage points above 80 %, a part of a step counting in proportion",
     ),
     "core.exceed_relative, with: {target: 20, per: 3, each: 1, better: lower, steps_of: whole}, from: {actual: x}": (
-        {"effect": "bonus"}, "với phần thấp hơn 20%, cứ 3% của mức đó thì cộng 1 điểm, phần lẻ không tính",
+        {"effect": "bonus"}, "dưới 20%, cứ giảm 3% của mức đó cộng 1 điểm, phần lẻ không tính",
         "plus 1 point for each 3 % of that mark below 20 %, a part of a step counting for nothing",
     ),
     "core.graded, with: {step: 0.5}, from: {given: x}": (
-        {"unit": "points, low: 0, high: 10, decimals: 1"}, "tính theo điểm được chấm, từ 0 đến điểm chuẩn",
+        {"unit": "points, low: 0, high: 10, decimals: 1"}, "chấm từ 0 đến điểm chuẩn",
         "the points that were given, from 0 to the standard",
     ),
     "core.target_met, with: {target: 1500000000, better: higher}, from: {actual: x}": (  # its title gives the unit
@@ -128,19 +128,21 @@ def test_every_answer_has_one_worth_and_it_is_the_score(bloc):
             seen |= {substitute(line.formula, signed) for line in fill(year.covenant, unit).lines}
     held = 0
     for formula in seen:
-        found = worth(formula)
-        every = symbols(formula)
-        if found is None or found.of not in every:
+        if len(symbols(formula)) != 1:
             continue
-        limits = found.of.quantity.range
-        ends = {end for piece in found.pieces for end in piece.band.limits} | {Fraction(7)}
+        (figure,) = symbols(formula)
+        pieces = straight_pieces(formula, figure)
+        if not pieces:
+            continue
+        limits = figure.quantity.range
+        ends = {end for piece in pieces for end in piece.band.limits} | {Fraction(7)}
         ends |= {end for end in (limits.low, limits.high) if end is not None}
         tried = {*ends, *((a + b) / 2 for a, b in pairwise(sorted(ends)))}
-        grain = found.of.quantity.grain
+        grain = figure.quantity.grain
         for answer in tried:
             if not limits.contains(answer) or (grain and answer % grain):
                 continue
-            (piece,) = (one for one in found.pieces if one.band.meets(Interval.point(answer)))
-            assert piece.worth(answer) == evaluate([formula], {found.of.name: answer})[0], formula
+            (piece,) = (one for one in pieces if one.band.meets(Interval.point(answer)))
+            assert piece.worth(answer) == evaluate([formula], {figure.name: answer})[0], formula
             held += 1
     assert held > 40

@@ -68,5 +68,5 @@ def test_advice_leads_to_the_nearest_figure_with_the_most_points():
     too_few = cr.evaluate(bloc, {"x": 3}).text("en")
     too_many = cr.evaluate(bloc, {"x": 25}).text("en")
 
-    assert " points: cases must reach 18" in too_few
-    assert " points: cases must be at most 20" in too_many
+    assert " points if the result rose to 18." in too_few
+    assert " points if the result fell to 20." in too_many

@@ -6,10 +6,10 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from fractions import Fraction
 from functools import partial
 
-from covenant_rules.account.outcomes import reading_of, value_at
+from covenant_rules.account.outcomes import value_at
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.computed_figures import applications_in
-from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line
+from covenant_rules.compiled.covenant import Criterion, Effect, Line, Source
 from covenant_rules.compiled.printed_numbers import (
     format_figure,
     format_number,
@@ -22,14 +22,13 @@ from covenant_rules.compiled.titles import line_titles, with_period
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import POINTS, Quantity
 from covenant_rules.formula.rounding import round_exact
-from covenant_rules.formula.tree import Apply, Constant, Node, Symbol
+from covenant_rules.formula.tree import Constant, Node, Symbol
 from covenant_rules.model.terms import Rounding
 from covenant_rules.scoring.evidence import ON, UnitEvidence, evidence_of
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.text.language import Language, Text, decimal_places, say
 from covenant_rules.wording.clauses import Amount, Cases, Each, Limit, points_of
 from covenant_rules.wording.conditions import Compared, holds, value_of
-from covenant_rules.wording.figure_methods import terms_text
 from covenant_rules.wording.figure_names import FigureNames, bloc_name, computed_under
 from covenant_rules.wording.indicators import Basis
 from covenant_rules.wording.line_clauses import GRADED, LineClause, clause_in
@@ -52,43 +51,12 @@ def workings_of(
     """
     covenant = evidence.covenant
     lines = [line for line in criterion.lines if _counts(line, evidence, period)]
-    applications = list(applications_in(lines, covenant)) if covenant.computed else []
-    for line in reversed(applications):
-        figure = covenant.computed[line.id]
-        text = _working(line, evidence, period, language, gives=figure.source.quantity)
-        if text:
-            yield f"{say('clauses.working_value', language, figure.title)}: {text}"
-    yield from _hidden_sums(lines, evidence, period, language)
+    if covenant.computed:
+        yield from _computed_workings(lines, evidence, period, language)
     for line in lines:
         if text := _headed_working(line, criterion, evidence, period, language):
             gate = "" if line.id in passed else Method(criterion, covenant, language).gate(line)
             yield f"{text} ({gate})" if gate else text
-    if any(line.rule.terms for line in (*lines, *applications)):
-        yield from _missed_terms(lines, applications, evidence, period, language)
-
-
-def _missed_terms(
-    lines: Sequence[Line],
-    applications: Sequence[Line],
-    evidence: UnitEvidence,
-    period: str | None,
-    language: Language,
-) -> Iterator[str]:
-    """Yield the rules behind an award that is not full, in the words of their authors."""
-    missed = []
-    for line in lines:
-        points = value_at(line.formula, evidence, period)
-        if line.effect is Effect.AWARD and points is not None and points < line.points:
-            missed.append(line)
-    for line in (*missed, *(applications if missed else ())):
-        if line.rule.terms is not None:
-            bound = {
-                name: node for name, node in line.bound.items() if isinstance(node, Symbol | Apply)
-            }
-            values = {name: value_at(node, evidence, period) for name, node in bound.items()}
-            settings = {name: value for name, value in values.items() if value is not None}
-            if terms := terms_text(line, settings, language):
-                yield say("clauses.the_rule", language, terms)
 
 
 def vetoes_text(bloc: Bloc, card: Scorecard, lines: Iterable[str]) -> Text:
@@ -102,13 +70,8 @@ def _veto_text(name: str, evidence: UnitEvidence, language: Language) -> str:
     """Return a veto that strikes: its own title, or else the unit's figures and the case that they fall in."""
     covenant = evidence.covenant
     line = evidence.participation.lines.get(name)
-    titles = [
-        criterion.title
-        for criterion in covenant.criteria
-        if any(own is line for own in criterion.lines)
-    ]
     texts = []
-    if line is not None and line.title in titles:
+    if line is not None and any(line.title == criterion.title for criterion in covenant.criteria):
         rule = clause_in(covenant, line)
         names = FigureNames(covenant, language, in_full=False)
         for period in evidence.participation.counting:
@@ -129,13 +92,16 @@ def _veto_text(name: str, evidence: UnitEvidence, language: Language) -> str:
     return "; ".join(texts) or line_titles(covenant, [name]).in_(language)
 
 
-def _hidden_sums(
+def _computed_workings(
     lines: Sequence[Line], evidence: UnitEvidence, period: str | None, language: Language
 ) -> Iterator[str]:
-    """Yield each sum behind *lines* that has weights, or whose value the results do not show."""
+    """Yield how rules compute the figures of *lines*, and each sum that has weights or is not shown."""
     covenant = evidence.covenant
-    if not covenant.computed:
-        return
+    for line in reversed(list(applications_in(lines, covenant))):
+        figure = covenant.computed[line.id]
+        text = _working(line, evidence, period, language, gives=figure.source.quantity)
+        if text:
+            yield f"{say('clauses.working_value', language, figure.title)}: {text}"
     sources = [source for line in lines for source in line.sources.values()]
     shown = {source.clamped for source in sources}
     for figure in computed_under(sources, covenant):
@@ -184,12 +150,9 @@ def _headed_working(
     return f"{heading}: {text}"
 
 
-def _told_figures(
-    line: Line, rule: LineClause, evidence: UnitEvidence, period: str | None
-) -> Iterator[Symbol]:
+def _told_figures(rule: LineClause, evidence: UnitEvidence, period: str | None) -> Iterator[Symbol]:
     """Yield the figures of *rule* that the sentence of its criterion gives as they count."""
-    indicators, _ = reading_of(evidence.covenant, line)
-    results = [indicator.result for indicator in indicators]
+    results = [indicator.result for indicator in rule.indicators]
     for symbol, source in rule.figures.items():
         if source.node not in results:
             continue
@@ -228,13 +191,14 @@ def _working(
     covenant = evidence.covenant
     rule = clause_in(covenant, line)
     values = _values(rule, evidence, period)
-    figure_names = FigureNames(covenant, language, in_full=False)
-    if values is None:
-        return _waiting_text(line, rule, figure_names, evidence, period)
-    if not values or _goes_without_saying(line, rule, values, covenant):
+    if values is None and value_at(line.formula, evidence, period) is None:
+        return "; ".join(_awaited(rule, evidence, period, language))
+    if not values or _goes_without_saying(line, rule, values):
         return ""
-    names = {symbol: figure_names.name(source) for symbol, source in rule.figures.items()}
-    told = list(rule.figures if is_bare else _told_figures(line, rule, evidence, period))
+    names = {
+        symbol: _name(source, evidence, period, language) for symbol, source in rule.figures.items()
+    }
+    told = list(rule.figures if is_bare else _told_figures(rule, evidence, period))
     if rule.subject is not None and is_bare:
         del names[rule.subject]
     elif rule.subject is not None and is_result and rule.subject in told:
@@ -258,28 +222,33 @@ def _working(
     return say("clauses.gives", language, f"{text}; {rounding}", format_number(multiple, language))
 
 
-def _waiting_text(
-    line: Line, rule: LineClause, names: FigureNames, evidence: UnitEvidence, period: str | None
-) -> str:
-    """Return the figures of the bloc that a line waits for, where the unit has all its own."""
+def _awaited(
+    rule: LineClause, evidence: UnitEvidence, period: str | None, language: Language
+) -> Iterator[str]:
+    """Yield the figures of the bloc that a line waits for, where the unit has all its own."""
     waiting = [
         source
         for source in rule.figures.values()
         if value_at(source.node, evidence, period) is None
     ]
-    if not all(bloc_name(source.node, names.language) for source in waiting):
-        return ""
-    if value_at(line.formula, evidence, period) is not None:
-        return ""
-    return "; ".join(
-        say("sentences.figure_open", names.language, names.name(source)) for source in waiting
-    )
+    if all(bloc_name(source.node, language) for source in waiting):
+        for source in waiting:
+            yield say("sentences.figure_open", language, _name(source, evidence, period, language))
 
 
-def _goes_without_saying(
-    line: Line, rule: LineClause, values: dict[Node, Fraction], covenant: Covenant
-) -> bool:
-    """Return whether the figure and the points say all: a mark, a level, a target met or missed, or no case."""
+def _name(source: Source, evidence: UnitEvidence, period: str | None, language: Language) -> str:
+    """Return the name of a figure; a share without a title goes by its two numbers, which were just told."""
+    names = FigureNames(evidence.covenant, language, in_full=False)
+    if source.making is None or source.making.kind != "ratio" or names.title(source):
+        return names.name(source)
+    part, whole = (value_at(part.clamped, evidence, period) for part in source.making.parts)
+    if part is None or not whole:
+        return names.name(source)
+    return f"{format_number(part, language)}/{format_number(whole, language)}"
+
+
+def _goes_without_saying(line: Line, rule: LineClause, values: dict[Node, Fraction]) -> bool:
+    """Return whether figure and points say all: a mark, a level, a target met or missed, all done, or no case."""
     clause = rule.clause
     points = points_of(clause, values)
     if line.round_to is not None and points % line.round_to:
@@ -288,25 +257,28 @@ def _goes_without_saying(
         clause = clause.clause
     if line.rule.id == GRADED and isinstance(clause, Amount):
         return True
+    figure, *others = rule.figures
+    is_extreme = not others and values[figure] in (figure.quantity.low, figure.quantity.high)
+    if line.effect is Effect.AWARD and points == line.points and is_extreme:
+        return True
     if line.effect in (Effect.PENALTY, Effect.VETO) and points == 0:
         return True
     if isinstance(clause, Each) and clause.start is None and not value_of(clause.figure, values):
         return True
-    if len(rule.figures) == 1 and all(is_named(figure.quantity) for figure in rule.figures):
+    if not others and is_named(figure.quantity):
         return True
     if isinstance(clause, Each):
-        clause = clause.spelt_out()
+        clause = clause.spelt_out
     if not isinstance(clause, Cases) or len(clause.cases) > MET_OR_MISSED:
         return False
     applying = next(case.clause for case in clause.cases if holds(case.condition, values))
     is_fixed = isinstance(applying, Amount) and isinstance(applying.formula, Constant)
-    return is_fixed and _only_limit_is_target(line, rule, covenant)
+    return is_fixed and _only_limit_is_target(rule)
 
 
-def _only_limit_is_target(line: Line, rule: LineClause, covenant: Covenant) -> bool:
+def _only_limit_is_target(rule: LineClause) -> bool:
     """Return whether the results of the account tell all that *rule* compares."""
-    indicators, _ = reading_of(covenant, line)
-    targets = [indicator.reference for indicator in indicators if indicator.basis is Basis.TARGET]
+    targets = [result.reference for result in rule.indicators if result.basis is Basis.TARGET]
     if len(targets) != 1 or rule.subject is None:
         return False
     others = {part.other for part in rule.comparisons if isinstance(part, Compared)}

@@ -13,7 +13,7 @@ from covenant_rules.compiled.switches import Role, in_period, role_of
 from covenant_rules.formula.tree import Apply, Calculation, Constant, Node, Op, Symbol, symbols
 from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.text.memo import once_per_value
-from covenant_rules.wording.indicators import Basis, Indicator, indicators_of
+from covenant_rules.wording.indicators import Basis, Indicator
 from covenant_rules.wording.line_clauses import clause_in
 
 
@@ -72,8 +72,9 @@ def _outcomes(lines: Iterable[Line], evidence: UnitEvidence, period: str | None)
     for line in sorted(lines, key=lambda line: line.effect is not Effect.AWARD):
         if not evidence.participation.in_force(line.valid):
             continue
-        indicators, limits = reading_of(evidence.covenant, line)
-        for indicator in _with_values(indicators, evidence, period):
+        rule = clause_in(evidence.covenant, line)
+        limits = rule.limits
+        for indicator in _with_values(rule.indicators, evidence, period):
             reference = value_at(indicator.reference, evidence, period)
             basis = indicator.basis
             key = (indicator.share or _whatever_of_nothing(indicator.result), basis, reference)
@@ -168,22 +169,3 @@ def value_at(node: Node | None, evidence: UnitEvidence, period: str | None) -> F
 @once_per_value
 def _calculation(_covenant: Covenant, node: Node, period: str | None) -> Calculation:
     return Calculation.of([in_period(node, period)])
-
-
-def reading_of(
-    covenant: Covenant, line: Line
-) -> tuple[tuple[Indicator, ...], tuple[Fraction, ...]]:
-    """Return the indicators of *line*, and the limits of its clauses."""
-    readings = _readings(covenant)
-    key = (line.id, line.formula)
-    if key not in readings:
-        rule = clause_in(covenant, line)
-        readings[key] = (indicators_of(line, rule.figures.values()), rule.limits)
-    return readings[key]
-
-
-@once_per_value
-def _readings(
-    _covenant: Covenant,
-) -> dict[tuple[str, Node], tuple[tuple[Indicator, ...], tuple[Fraction, ...]]]:
-    return {}

@@ -202,8 +202,7 @@ class Phrases:
         leads: list[tuple[Outcome, str]] = []
         for outcome in outcomes:
             if outcome.result is None:
-                say_open = self._open if outcome in computed else self._missing
-                clauses.setdefault(say_open(outcome), [])
+                clauses.setdefault(self._unknown(outcome, is_computed=outcome in computed), [])
                 continue
             result = as_decimal(outcome.result)
             if not isinstance(outcome.indicator.result, Symbol):
@@ -289,13 +288,10 @@ class Phrases:
         has_commas = any(", " in figure for figure in figures)
         return ("; " if has_commas else ", ").join(figures)
 
-    def _missing(self, outcome: Outcome) -> str:
-        if outcome.reference is None or not outcome.has_goal:
-            return self._figures(outcome)
-        return f"{self._figures(outcome)} ({self._goal(outcome, outcome.reference)})"
-
-    def _open(self, outcome: Outcome) -> str:
-        text = self._say("figure_open", self._computed_title(outcome.indicator.result))
+    def _unknown(self, outcome: Outcome, *, is_computed: bool) -> str:
+        text = self._figures(outcome)
+        if is_computed:
+            text = self._say("figure_open", self._computed_title(outcome.indicator.result))
         if outcome.reference is None or not outcome.has_goal:
             return text
         return f"{text} ({self._goal(outcome, outcome.reference)})"
@@ -363,7 +359,7 @@ class Phrases:
         names = FigureNames(self.evidence.covenant, self.language, in_full=False)
         for source in outcome.line.sources.values():
             if source.node == result and source.making is not None:
-                return names.kind(source)
+                return names.kind(source, source.making)
         return self._say("sum" if is_sum(result) else "result")
 
     def _computed_title(self, node: Node) -> str:
@@ -424,9 +420,10 @@ class Phrases:
         goal = self._goal(outcome, reference)
         if outcome.result == outcome.reference:
             return self._say({0: "met", -1: "not_passed", None: "level"}[outcome.verdict], goal)
-        gap = format_gap(
-            result, reference, indicator.quantity, self.language, relative=indicator.relative
-        )
+        # A gap in per cent of the target decides points, so it is not taken from rounded figures.
+        exact = (outcome.result or Fraction(0), outcome.reference)
+        compared = exact if indicator.relative else (result, reference)
+        gap = format_gap(*compared, indicator.quantity, self.language, relative=indicator.relative)
         if indicator.direction > 0 and is_amount:
             return self._say("exceeded" if outcome.verdict == 1 else "short", gap, goal)
         sides = ("earlier", "later") if indicator.quantity.unit is Unit.DATE else ("below", "above")

@@ -9,6 +9,7 @@ from attrs import Attribute, asdict
 
 from covenant_rules.account.html_table import AccountRow, table
 from covenant_rules.account.notes import FigureNote, figure_notes
+from covenant_rules.account.sums import RowKind
 from covenant_rules.compiled.printed_numbers import points_number, points_text
 from covenant_rules.formula.interval import Interval
 from covenant_rules.scoring.subtotals import subtotals
@@ -23,7 +24,6 @@ def _rows(
 ) -> Iterator[AccountRow]:
     """Yield a sentence for each criterion, or else the arithmetic of every line."""
     from covenant_rules.account.rows import statement  # noqa: PLC0415  (ranks need no words)
-    from covenant_rules.account.sums import RowKind  # noqa: PLC0415  (ranks need no words)
 
     noted = list(figure_notes(ledger)) if notes else []
     if arithmetic:
@@ -82,15 +82,11 @@ def _arithmetic_rows(
 
 
 def _heading(node: Account, language: Language) -> Iterator[AccountRow]:
-    from covenant_rules.account.rows import ready_notes  # noqa: PLC0415  (ranks need no words)
-
     points = points_text(node.points, language)
     of = say("ledger.of", language, points, points_number(node.standard, language))
     yield AccountRow((f"{node.id} {node.title.in_(language)}: {of}", ""), node.depth, heading=True)
     if node.source is not None:
         yield AccountRow((say("ledger.rests_on", language, node.source), ""), node.depth + 1)
-    for note in ready_notes(node.ready, language):
-        yield AccountRow((note, ""), node.depth + 1)
 
 
 def _amount(entry: Entry, language: Language) -> str:
@@ -172,14 +168,12 @@ def html(
     arithmetic: bool = False,
     notes: bool = False,
 ) -> str:
-    """Return the account as an HTML fragment: one table, headings in it."""
+    """Return the account as an HTML fragment: one table, the total first."""
     caption = f"{ledger.card.title.in_(language)} · {ledger.title.in_(language)}"
-    return table(
-        "ledger",
-        caption,
-        _rows(ledger, language, criterion, arithmetic=arithmetic, notes=notes),
-        language,
-    )
+    rows = list(_rows(ledger, language, criterion, arithmetic=arithmetic, notes=notes))
+    if criterion is None:
+        rows.insert(0, rows.pop())
+    return table("ledger", caption, rows, language)
 
 
 def data(ledger: Ledger, *, notes: bool = False) -> dict[str, Any]:

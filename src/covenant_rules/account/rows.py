@@ -9,28 +9,23 @@ from typing import TYPE_CHECKING
 from attrs import frozen
 
 from covenant_rules.account.sentences import Sentences
-from covenant_rules.account.sums import RowKind, applies, balance, printed_subtotal
+from covenant_rules.account.sums import RowKind, applies, balance, exact_sum, printed_subtotal
+from covenant_rules.advice.requirements import Requirement, requirement_of
 from covenant_rules.compiled.covenant import Content, Covenant
-from covenant_rules.compiled.printed_numbers import (
-    MIN_DECIMALS,
-    format_number,
-    format_points,
-    printed_points,
-)
+from covenant_rules.compiled.printed_numbers import format_number, format_points, printed_points
 from covenant_rules.compiled.titles import upper_first, wording_text
 from covenant_rules.formula.interval import Interval
-from covenant_rules.model.terms import NotApplicable
+from covenant_rules.formula.quantity import ANY
+from covenant_rules.formula.tree import Apply, Constant, Op, Symbol
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.periods import terms_of
 from covenant_rules.text.language import Language, say
+from covenant_rules.wording.equations import worked_out
 
 if TYPE_CHECKING:
     from covenant_rules.account.ledger import Chapter, Entry, Ledger
-    from covenant_rules.advice.requirements import Requirement
     from covenant_rules.rules.ready import Ready
     from covenant_rules.scoring.scorecard import Scorecard
-
-MAX_FACTOR_DECIMALS = 6
 
 
 @frozen
@@ -59,8 +54,6 @@ class StatementRow:
 
 def requirements_in(ledger: Ledger, named: str | None = None) -> dict[str, Requirement]:
     """Return what would give more points to the criteria of an account that lack some."""
-    from covenant_rules.advice.requirements import requirement_of  # noqa: PLC0415  (commands start sooner)
-
     if ledger.bloc is None:
         return {}
     card = ledger.card
@@ -76,13 +69,12 @@ def requirements_in(ledger: Ledger, named: str | None = None) -> dict[str, Requi
     return requirements
 
 
-def ready_notes(ready: Ready | None, language: Language) -> list[str]:
-    """Return what an account says of a ready criterion; a press report is no authority for points."""
-    if ready is None:
-        return []
-    if ready.source.is_law:
-        return [note.in_(language) for note in ready.notes]
-    return [] if ready.reading is None else [say("ready.reading", language, ready.reading)]
+def _ready_notes(ready: Ready | None, language: Language) -> Iterator[str]:
+    """Yield the law behind a ready criterion, and how it was read; a press report is no authority."""
+    if ready is not None and ready.source.is_law:
+        yield say("ready.rests_on", language, ready.source.text)
+    if ready is not None and ready.reading is not None:
+        yield say("ready.reading", language, ready.reading)
 
 
 def statement(
@@ -106,15 +98,11 @@ def statement(
     if requirements is None:
         requirements = requirements_in(ledger, named)
     sentences = Sentences(card, evidence, language, requirements, has_headings)
-    steps = [entry for entry in ledger.entries if not entry.of[1:]]
     contents = {content.id: content for content in card.filled.contents}
     rows: list[StatementRow] = []
     for chapter in ledger.chapters(named):
         content = contents[chapter.account.id]
-        outer = [entry for entry in steps if entry.of in ((), (content.id,))]
-        rows += _content_rows(
-            sentences, content, chapter, outer, is_whole=named in (None, content.id)
-        )
+        rows += _content_rows(sentences, content, chapter, is_whole=named in (None, content.id))
     if named is None:
         if card.is_classified:
             parts = [earned.points for earned in card.contents.values()]
@@ -131,12 +119,7 @@ def _points(card: Scorecard, node: str) -> Interval | None:
 
 
 def _content_rows(
-    sentences: Sentences,
-    content: Content,
-    chapter: Chapter,
-    outer: Sequence[Entry],
-    *,
-    is_whole: bool,
+    sentences: Sentences, content: Content, chapter: Chapter, *, is_whole: bool
 ) -> Iterator[StatementRow]:
     card = sentences.card
     language = sentences.language
@@ -175,6 +158,15 @@ def _content_rows(
                 depth=1 + criterion.headings.index(heading),
             )
         entries = part.entries if part else ()
+        texts = (
+            sentences.of(criterion, entries),
+            *(f"{working}." for working in sentences.workings(criterion, entries)),
+            *sentences.by_period(criterion, entries),
+            *sentences.needs(criterion),
+            # On one line, or the office's text could pass for rows of the account.
+            *(" ".join(text.split()) for text in wording_text(criterion, language)),
+            *_ready_notes(criterion.ready, language),
+        )
         yield StatementRow(
             RowKind.CRITERION,
             criterion.id,
@@ -182,15 +174,7 @@ def _content_rows(
             _points(card, criterion.id),
             criterion.points,
             depth=1 + len(criterion.headings),
-            sentences=(
-                sentences.of(criterion, entries),
-                *(f"{working}." for working in sentences.workings(criterion, entries)),
-                *sentences.by_period(criterion, entries),
-                *sentences.needs(criterion, outer),
-                # On one line, or the office's text could pass for rows of the account.
-                *(" ".join(text.split()) for text in wording_text(criterion, language)),
-                *ready_notes(criterion.ready, language),
-            ),
+            sentences=tuple(filter(None, texts)),
             source=part.account.source if part else criterion.source,
             entries=entries,
         )
@@ -220,36 +204,16 @@ def _scaling(sentences: Sentences, node: Covenant | Content, added: Interval) ->
     """Return how the added points come about, where one factor gives them."""
     card = sentences.card
     parts = node.criteria if isinstance(node, Content) else node.contents
-    exempt = [part for part in parts if not card.score(part.id).applies]
-    if card.filled.periods or any(
-        part.not_applicable is not NotApplicable.RESCALE for part in exempt
-    ):
+    standards = {part.id: part.points for part in parts if card.score(part.id).applies}
+    kept = sum(standards.values(), Fraction(0))
+    removed = sum(part.points for part in parts) - kept
+    scores = map(card.score, standards)
+    earned = exact_sum(score.points - score.bonus + score.penalty for score in scores)
+    if earned is None or not kept or earned * removed / kept != added.exact:
         return ""
-    if isinstance(node, Covenant):
-        criteria = (
-            criterion
-            for content in node.contents
-            if content not in exempt
-            for criterion in content.criteria
-        )
-        if not all(card.criteria[criterion.id].applies for criterion in criteria):
-            return ""
-    removed = sum((part.points for part in exempt), Fraction(0))
-    kept = sum(part.points for part in parts) - removed
-    if added.exact is None or not removed or not kept:
-        return ""
-    rounding = card.filled.rounding
-    # As many decimals as it takes for a calculator to give the printed step.
-    for decimals in range(MIN_DECIMALS, MAX_FACTOR_DECIMALS + 1):
-        base = round(added.exact * kept / removed, decimals)
-        if printed_points(Interval.point(base * removed / kept), rounding) == printed_points(
-            added, rounding
-        ):
-            break
-    else:
-        return ""
-    numbers = (format_points(number, sentences.language) for number in (base, removed, kept))
-    return " ({} \N{MULTIPLICATION SIGN} {}/{})".format(*numbers)
+    base = Symbol("earned", ANY)
+    scaled = Apply(Op.DIVIDE, (Apply(Op.MULTIPLY, (base, Constant(removed))), Constant(kept)))
+    return f" ({worked_out(scaled, {base: earned}, card.filled.rounding, sentences.language)})"
 
 
 def _total(card: Scorecard, language: Language) -> StatementRow:

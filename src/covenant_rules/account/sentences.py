@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import reduce
 from itertools import groupby
@@ -11,6 +11,9 @@ from typing import TYPE_CHECKING
 
 from attrs import frozen
 
+from covenant_rules.account.advice_sentence import must_sentence
+from covenant_rules.account.line_workings import workings_of
+from covenant_rules.account.period_means import mean_working
 from covenant_rules.account.phrases import Phrases, figure_title
 from covenant_rules.account.sums import ROUNDING, balance, step_title
 from covenant_rules.compiled.covenant import (
@@ -30,6 +33,7 @@ from covenant_rules.model.caps import CAPS
 from covenant_rules.model.terms import Combine
 from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.text.language import Language, key_for_count, say
+from covenant_rules.wording.line_clauses import GRADED
 
 if TYPE_CHECKING:
     from covenant_rules.account.ledger import Entry
@@ -57,13 +61,29 @@ class Sentences:
     has_headings: bool = True
 
     def of(self, criterion: Criterion, entries: Sequence[Entry]) -> str:
-        """Return the sentence of *criterion*, whose ledger has *entries*."""
+        """Return the sentence of *criterion*, whose ledger has *entries*; a heading says all of a mark."""
+        if self.has_headings and self._is_mark(criterion, entries):
+            return ""
         clauses = [self._results(criterion, entries), *self._points(criterion, entries)]
         clauses.append(self.short_of_standard(criterion))
         if any(line.id in self.card.vetoes for line in criterion.lines):
             clauses.append(self._say("veto"))
         clauses += dict.fromkeys(self._origins(criterion))
         return upper_first("; ".join(filter(None, clauses))) + "."
+
+    def _is_mark(self, criterion: Criterion, entries: Sequence[Entry]) -> bool:
+        """Say whether the printed points of *criterion* are just the one mark that the unit reported."""
+        kinds = [entry.kind for entry in entries]
+        rules = [line.rule.id for line in criterion.lines]
+        if self.evidence is None or kinds != [Effect.AWARD] or rules != [GRADED]:
+            return False
+        points = printed_points(self.card.criteria[criterion.id].points, self.card.filled.rounding)
+        marks = [self.evidence.report.values.get(name) for name in next(criterion.lines).measures]
+        return (
+            points.exact is not None
+            and marks == [points.exact]
+            and not any(self._origins(criterion))
+        )
 
     def short_of_standard(self, node: Content | Criterion) -> str:
         """Return the unrounded points of *node* if they are printed as its standard, and miss it."""
@@ -78,8 +98,6 @@ class Sentences:
         self, criterion: Criterion, entries: Sequence[Entry], period: str | None = None
     ) -> Iterator[str]:
         """Yield how the rules of *criterion* gave its points in *period*, or in a year that is scored as one."""
-        from covenant_rules.account.line_workings import workings_of  # noqa: PLC0415  (commands start sooner)
-
         if self.evidence is not None and self.evidence.participation.derives(criterion, period):
             failed = {entry.of[-1] for entry in entries if entry.kind == "gate"}
             passed = {entry.id for entry in entries} - failed
@@ -96,14 +114,11 @@ class Sentences:
                 wording = "links.awaited" if figure.value.exact is None else "links.taken"
                 yield say(wording, self.language, title, figure.origin.in_(self.language))
 
-    def needs(self, criterion: Criterion, outer: Iterable[Entry]) -> Iterator[str]:
-        """Yield what the unit must report if it lacks standard points; *outer* are the steps above *criterion*."""
-        from covenant_rules.account.advice_sentence import must_sentence  # noqa: PLC0415  (commands start sooner)
-
+    def needs(self, criterion: Criterion) -> Iterator[str]:
+        """Yield which figures would earn more, if the unit lacks standard points."""
         requirement = self.requirements.get(criterion.id)
         if self.evidence is not None and requirement is not None:
-            caps = {entry.kind for entry in outer if entry.points.exact}
-            yield must_sentence(criterion, requirement, self.evidence, self.language, caps)
+            yield must_sentence(criterion, requirement, self.evidence, self.language)
 
     def by_period(self, criterion: Criterion, entries: Sequence[Entry]) -> Iterator[str]:
         """Yield the results of each period that counts; neighbours with the same results share a line."""
@@ -135,10 +150,7 @@ class Sentences:
         yield from (f"{line}." for line in lines)
         total = self.card.criteria[criterion.id].points.exact
         if total is not None and len(participation.counting) > 1:
-            from covenant_rules.account.period_means import mean_working  # noqa: PLC0415  (commands start sooner)
-
-            if working := mean_working(criterion, total, evidence, self.language):
-                yield working
+            yield mean_working(criterion, total, evidence, self.language)
 
     def step(
         self, kind: str, node: Covenant | Content | Criterion, entries: Sequence[Entry]

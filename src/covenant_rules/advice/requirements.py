@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from functools import cached_property
-from itertools import pairwise
 from operator import itemgetter
 
 from attrs import frozen
@@ -28,18 +27,11 @@ MOST_COMPARED = 200
 
 @frozen
 class Requirement:
-    """The *values* of measures that together give a criterion more *points*, in one period or in the year.
-
-    Attributes:
-        is_rounded_up: whether rounding adds to what the values earn.
-        has_alternative: whether other figures could give the points too.
-    """
+    """The *values* of measures that together give a criterion more *points*, in one period or in the year."""
 
     values: Mapping[str, Fraction]
     points: Fraction
     period: str | None
-    is_rounded_up: bool = False
-    has_alternative: bool = False
 
 
 def period_points(criterion: Criterion, evidence: UnitEvidence) -> dict[str | None, Fraction]:
@@ -66,44 +58,7 @@ def requirement_of(criterion: Criterion, evidence: UnitEvidence) -> Requirement 
     if moved is None or not _gains_overall(bench, moved):
         return None
     values = {name: moved.changes[name] for name in bench.measures if name in moved.changes}
-    has_alternative = len(values) == 1 and _has_alternative(bench, levers, moved, criterion)
-    is_rounded_up = _is_rounded_up(moved, criterion)
-    return Requirement(values, moved.points, periods[0], is_rounded_up, has_alternative)
-
-
-def _has_alternative(
-    bench: Bench, levers: Sequence[Lever], moved: Bench, criterion: Criterion
-) -> bool:
-    """Say whether a figure that is not *moved* earns as much, or may stand in for one that is, in the same line."""
-    changed = {name.partition("@")[0] for name in moved.changes}
-    lines = [line for line in criterion.lines if changed.intersection(line.measures)]
-    partners = {measure for line in lines for measure in line.measures}
-    for lever in levers:
-        if lever.measure not in moved.changes:
-            most = lever.most()
-            is_partner = lever.measure.partition("@")[0] in partners
-            if most >= moved.points or (is_partner and most > bench.points):
-                return True
-    # These are never tried, so nothing is claimed against them.
-    return any(bench.moves_others(name) and not bench.is_given(name) for name in bench.measures)
-
-
-def _is_rounded_up(bench: Bench, criterion: Criterion) -> bool:
-    """Say whether rounding raises the points of *criterion*, or of one of its award lines."""
-    steps = bench.frame.compiled.formula.steps
-    ways = [("line", line.id) for line in criterion.lines if line.effect == "award"]
-    for way in (*ways, ("node", criterion.id)):
-        for before, step in pairwise(steps.get(way, ())):
-            places = [bench.frame.places.get(end.points) for end in (before, step)]
-            exact, rounded = (None if place is None else bench.numbers[place] for place in places)
-            if (
-                step.kind == "rounding"
-                and exact
-                and rounded
-                and Fraction(*rounded) > Fraction(*exact)
-            ):
-                return True
-    return False
+    return Requirement(values, moved.points, periods[0])
 
 
 def _best_change(bench: Bench, levers: Sequence[Lever], standard: Fraction) -> Bench | None:

@@ -72,6 +72,8 @@ def rounded_beside(value: Fraction, *limits: Fraction) -> Fraction:
     >>> float(rounded_beside(Fraction(299_999, 3000), Fraction(100)))
     99.9997
     """
+    if decimal_places(value) is None:  # no number of decimals keeps it on a limit that it equals
+        limits = tuple(limit for limit in limits if limit != value)
     for decimals in range(MIN_DECIMALS, MAX_DECIMALS + 1):
         rounded = round_exact(value, decimals, RoundingMode.HALF_UP)
         if rounded == value or all((rounded - limit) * (value - limit) > 0 for limit in limits):

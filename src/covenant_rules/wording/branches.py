@@ -24,6 +24,7 @@ from covenant_rules.formula.tree import (
     Symbol,
     arrange,
     rewrite,
+    symbols,
 )
 from covenant_rules.wording.clauses import (
     GUARDED,
@@ -50,7 +51,7 @@ from covenant_rules.wording.conditions import (
     joined,
     simple_parts,
 )
-from covenant_rules.wording.linear_pieces import Piece, worth
+from covenant_rules.wording.linear_pieces import Piece, straight_pieces
 
 # Beyond so many, the cases inside a case get a letter, since all of them repeat its condition.
 MOST_INNER_CASES = 6
@@ -100,7 +101,8 @@ def _held(clause: Clause, least: Node | None, most: Node | None) -> Clause:
 
 def _around_choice(formula: Node) -> Clause | None:
     """Return arithmetic over one choice, such as `points * share_of_band`, as the cases of that choice."""
-    choices = [node for node in arrange([formula]) if _is_branch(node) or _is_held_figure(node)]
+    nodes = arrange([formula])
+    choices = list(filter(_is_branch, nodes)) or list(filter(_is_held_figure, nodes))
     if len(choices) != 1:
         return None
     (choice,) = choices
@@ -123,27 +125,6 @@ def _around_choice(formula: Node) -> Clause | None:
             return None
         cases.append(Case(case.condition, Amount(chosen)))
     return evolve(inner, cases=tuple(cases))
-
-
-def with_choice_outside(formula: Node) -> Node:
-    """Return arithmetic around a choice as a choice between two pieces of arithmetic.
-
-    A formula with further choices beside that one is returned as it is.
-    """
-    choices = [node for node in arrange([formula]) if _is_branch(node)]
-    outermost = choices[-1] if choices else None
-    if not isinstance(outermost, Apply) or outermost.op is not Op.WHEN:
-        return formula
-    if not set(arrange([outermost])).issuperset(choices):
-        return formula
-    test, *amounts = outermost.args
-    try:
-        chosen = [
-            rewrite(formula, partial(_with_choice_made, outermost, amount)) for amount in amounts
-        ]
-    except ZeroDivisionError:
-        return formula
-    return Apply(Op.WHEN, (test, *chosen))
 
 
 def _with_choice_made(choice: Node, chosen: Node, node: Node) -> Node:
@@ -249,20 +230,23 @@ def _divided(divisor: Node, dividend: Node) -> Node:
 def _pieces(formula: Node) -> Clause | None:
     """Return a rule of one figure band by band; None unless its author wrote the ends of all bands."""
     is_table = isinstance(formula, Apply) and formula.op is Op.TABLE
-    pieces = None if is_table else worth(formula)
-    if pieces is None or not isinstance(pieces.of, Symbol):
+    figures = symbols(formula)
+    if is_table or len(figures) != 1:
         return None
-    figure = pieces.of
+    (figure,) = figures
+    pieces = straight_pieces(formula, figure)
+    if not pieces:
+        return None
     written = {*_limits_in(formula), figure.quantity.low, figure.quantity.high}
     cases = []
-    for piece in _with_edges_on_level_pieces(pieces.pieces):
+    for piece in _with_edges_on_level_pieces(pieces):
         if piece.band.low != piece.band.high and not written.issuperset(piece.band.limits):
             return None
         amount: Node = Constant(piece.points)
         if piece.slope:
             amount = _as_taken_at(formula, figure, _inside(piece.band))
         cases.append(Case(in_band(figure, _open_ended(piece.band, figure)), Amount(amount)))
-    if pieces.pieces[-1].points > pieces.pieces[0].points:  # offices begin with the best band
+    if pieces[-1].points > pieces[0].points:  # offices begin with the best band
         cases.reverse()
     return first_of(cases, None)
 

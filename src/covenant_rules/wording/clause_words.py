@@ -31,6 +31,7 @@ from covenant_rules.wording.clauses import (
     Clause,
     Each,
     Limit,
+    adds_to_base,
 )
 from covenant_rules.wording.conditions import (
     ALWAYS,
@@ -116,6 +117,8 @@ class ClauseWords:
         # Apart from its amount, a limit could be taken for that of the whole criterion.
         names_effect = is_apart and gives is None and self.effect in (Effect.BONUS, Effect.PENALTY)
         suffix = f"_{self.effect}" if names_effect else ""
+        if adds_to_base(clause.clause) and clause.least is None:
+            suffix = "_in_all"
         limits = ", ".join(
             self._say(key + suffix, self._size(end, gives))
             for key, end in ends.items()
@@ -184,10 +187,9 @@ class ClauseWords:
             quantity = DAYS
         elif each.step == ONE and quantity.unit in BARE and each.start is None:
             return self._say("unit")
-        step = self.operand(each.step, ANY if quantity.unit in IN_WORDS else quantity)
-        if each.start is None and each.step == ONE and quantity.unit is Unit.DAY:
-            return step.removeprefix("1 ")
-        return step
+        elif each.step == ONE and quantity.unit is Unit.DAY and each.start is None:
+            return self._say("day")
+        return self.operand(each.step, ANY if quantity.unit in IN_WORDS else quantity)
 
     def _counted_noun(self, figure: Node) -> str:
         """Return what one of a count is called: a month where its title counts months, and else a case."""

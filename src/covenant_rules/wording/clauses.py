@@ -68,12 +68,9 @@ class Each:
     is_whole: bool = field(default=False, kw_only=True)
     is_of_base: bool = field(default=False, kw_only=True)
 
-    def spelt_out(self) -> Clause:
-        """Return the same clause as arithmetic."""
-        return self._arithmetic
-
     @cached_property
-    def _arithmetic(self) -> Clause:
+    def spelt_out(self) -> Clause:
+        """The same clause as arithmetic."""
         count = self.figure
         if self.start is not None and self.is_downwards:
             count = Apply(Op.SUBTRACT, (self.start, self.figure))
@@ -131,10 +128,10 @@ def points_of(clause: Clause, known: dict[Node, Fraction]) -> Fraction:
         case Amount(formula):
             return value_of(formula, known)
         case Each():
-            return points_of(clause.spelt_out(), known)
+            return points_of(clause.spelt_out, known)
         case Cases(cases):
-            applying = next(case for case in cases if holds(case.condition, known))
-            return points_of(applying.clause, known)
+            applying = (case.clause for case in cases if holds(case.condition, known))
+            return points_of(next(applying, NOTHING), known)
     points = points_of(clause.clause, known)
     if clause.least is not None:
         points = max(points, value_of(clause.least, known))
@@ -151,6 +148,11 @@ def clauses_in(clause: Clause) -> Iterator[Clause]:
     elif isinstance(clause, Cases):
         for case in clause.cases:
             yield from clauses_in(case.clause)
+
+
+def adds_to_base(clause: Clause) -> bool:
+    """Return whether *clause* has two amounts, so that a limit or a condition must say that it binds both."""
+    return isinstance(clause, Each) and clause.base != ZERO and not clause.is_taken
 
 
 def quotient(part: Node, whole: Node) -> Node:

@@ -13,11 +13,14 @@ from covenant_rules.compiled.printed_numbers import (
     MIN_DECIMALS,
     format_figure,
     format_number,
+    printed_points,
     rounded_beside,
 )
+from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import ANY, Unit
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.formula.tree import Apply, Constant, Node, Op, arrange
+from covenant_rules.model.terms import Rounding
 from covenant_rules.text.language import Language, decimal_places, say
 from covenant_rules.wording.arithmetic import arithmetic, is_arithmetic, operation_text
 from covenant_rules.wording.branches import BRANCHING
@@ -185,6 +188,18 @@ class Equations:
             days = format_figure(result, DAYS, self.language)
             return self._say("days_counted" if value >= 0 else "days_before", *operands, days)
         return self._say("gives", operation_text(node, operands, self.language), shown_result)
+
+
+def worked_out(
+    formula: Node, known: dict[Node, Fraction], rounding: Rounding, language: Language
+) -> str:
+    """Return arithmetic without choices, and its result as an account prints points."""
+    equations = Equations(known, language, word_choice=repr)
+    last = equations.equation(
+        formula,
+        lambda points: printed_points(Interval.point(points), rounding).exact or Fraction(0),
+    )
+    return "; ".join([*equations.steps, last])
 
 
 def _needs_steps(term: Node) -> bool:

@@ -30,12 +30,14 @@ class FigureNames:
     """Names the figures of a covenant; *in_full* adds what decides rare cases, such as 0 of 0.
 
     The figure that is *told* already is not named again in the bloc's mean or best of it.
+    Where the general terms of a paper say what 0 of 0 counts as, that is *usual_if_zero*.
     """
 
     covenant: Covenant
     language: Language
     in_full: bool = True
     told: Source | None = None
+    usual_if_zero: Fraction | None = None
 
     def title(self, source: Source) -> str:
         """Return the title that the covenant gave to a figure, or "" if it has none."""
@@ -73,11 +75,8 @@ class FigureNames:
             return self._jury(source, making.kind, names)
         return self._say(_LISTS.get(making.kind, making.kind), listed(names, self.language))
 
-    def kind(self, source: Source) -> str:
+    def kind(self, source: Source, making: Making) -> str:
         """Return what a figure without a title is, such as a mean, for a sentence that lists its parts."""
-        making = source.making
-        if making is None:
-            return self._say("result")
         if making.kind == "sum" and set(making.numbers) == {1}:
             return say("sentences.sum", self.language)
         if making.kind in ("sum", "days") or making.kind.startswith("jury_"):
@@ -128,8 +127,11 @@ class FigureNames:
 
     def _ratio(self, making: Making, names: list[str]) -> str:
         text = self._say("ratio", *names)
-        can_be_zero = range_of(making.parts[1].node).contains(Fraction(0))
-        if not (self.in_full and making.numbers and can_be_zero):
+        if not (self.in_full and may_lack_cases(making)):
+            return text
+        if not making.numbers:  # its rule has a case of its own for zero
+            return text if self.usual_if_zero is None else self._say("not_if_zero", text)
+        if making.numbers[0] == self.usual_if_zero:
             return text
         return self._say("if_zero", text, format_figure(making.numbers[0], PERCENT, self.language))
 
@@ -151,6 +153,11 @@ class FigureNames:
             marks = self._say("jury_untrimmed", marks)
         lowest = format_figure(source.quantity.low or Fraction(0), source.quantity, self.language)
         return self._say("jury", name, marks, lowest)
+
+
+def may_lack_cases(making: Making) -> bool:
+    """Say whether a figure is a ratio whose whole can be zero."""
+    return making.kind == "ratio" and range_of(making.parts[1].node).contains(Fraction(0))
 
 
 def bloc_name(figure: Node | None, language: Language) -> str:

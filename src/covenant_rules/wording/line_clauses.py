@@ -23,6 +23,7 @@ from covenant_rules.wording.branches import clause_of_rule, plain
 from covenant_rules.wording.clauses import Cases, Clause, Each, Limit, clauses_in, points_of
 from covenant_rules.wording.conditions import Compared, InBand, simple_parts
 from covenant_rules.wording.core_clauses import CORE_CLAUSES
+from covenant_rules.wording.indicators import Indicator, indicators_of
 from covenant_rules.wording.shares import with_shares_named
 
 GRADED = "core.graded"
@@ -38,12 +39,14 @@ class LineClause:
         figures: what each symbol of the clause stands for.
         subject: the one figure that the rule is about, if there is one.
         is_stated: whether the rule stated the clause itself, so that its numbers have their units.
+        line: None for a rule that no covenant applies.
     """
 
     clause: Clause
     figures: Mapping[Symbol, Source]
     subject: Symbol | None
     is_stated: bool
+    line: Line | None = None
 
     @property
     def subject_source(self) -> Source | None:
@@ -67,6 +70,11 @@ class LineClause:
         return len(known) == len(self.figures) and not points_of(self.clause, known)
 
     @cached_property
+    def indicators(self) -> tuple[Indicator, ...]:
+        """What its line measures, and holds that against."""
+        return () if self.line is None else indicators_of(self.line, self.figures.values())
+
+    @cached_property
     def nodes(self) -> Mapping[Symbol, Node]:
         """The formula of each figure, as it counts."""
         return {symbol: source.clamped for symbol, source in self.figures.items()}
@@ -75,7 +83,7 @@ class LineClause:
     def comparisons(self) -> list[InBand | Compared]:
         """Every comparison of its cases, and that of each figure with the start of its steps."""
         clauses = [
-            clause.spelt_out() if isinstance(clause, Each) else clause
+            clause.spelt_out if isinstance(clause, Each) else clause
             for clause in clauses_in(self.clause)
         ]
         cases = (case for clause in clauses if isinstance(clause, Cases) for case in clause.cases)
@@ -88,15 +96,12 @@ class LineClause:
         return tuple({limit for band in bands for limit in band.limits})
 
 
-def line_clause(line: Line, targets: Targets = NO_TARGETS, *, is_capped: bool = True) -> LineClause:
-    """Return the clauses of *line*, with those of its *targets* in place that a unit registered.
-
-    Unless it *is_capped*, a capped figure counts in full.
-    """
+def line_clause(line: Line, targets: Targets = NO_TARGETS) -> LineClause:
+    """Return the clauses of *line*, with those of its *targets* in place that a unit registered."""
     figures: dict[Symbol, Source] = {}
     evidence = {}
     for name, source in line.sources.items():
-        evidence[name] = _symbol(name, source if is_capped else _uncapped(source), figures)
+        evidence[name] = _symbol(name, source, figures)
     results = list(figures)
     settings = _settings(line, targets, figures)
     state = CORE_CLAUSES.get(line.rule.id)
@@ -104,7 +109,7 @@ def line_clause(line: Line, targets: Targets = NO_TARGETS, *, is_capped: bool = 
         formula = bind(line.rule, evidence, settings)
         if line.effect is Effect.VETO:  # it strikes or not, however many points its rule gives
             formula = tree.when(tree.apply(Op.MORE, formula, ZERO), ONE, ZERO)
-        formula = with_shares_named(plain(formula), figures, is_capped=is_capped)
+        formula = with_shares_named(plain(formula), figures)
         figures = {symbol: figures[symbol] for symbol in symbols(formula)}
         results = [symbol for symbol in figures if symbol.name not in settings]
         clause = clause_of_rule(formula)
@@ -118,7 +123,7 @@ def line_clause(line: Line, targets: Targets = NO_TARGETS, *, is_capped: bool = 
     if line.at_most is not None:
         clause = _capped(clause, line.at_most)
     subject = results[0] if len(results) == 1 else None
-    return LineClause(clause, FrozenDict(figures), subject, is_stated=state is not None)
+    return LineClause(clause, FrozenDict(figures), subject, is_stated=state is not None, line=line)
 
 
 def clause_in(covenant: Covenant, line: Line) -> LineClause:
@@ -170,12 +175,6 @@ def _settings(
     if line.rule.takes_points:
         settings[POINTS_SETTING] = line.bound[POINTS_SETTING]
     return settings
-
-
-def _uncapped(source: Source) -> Source:
-    if not source.is_capped:
-        return source
-    return evolve(source, quantity=source.quantity.within(None, None))
 
 
 def _is_table(line: Line) -> bool:

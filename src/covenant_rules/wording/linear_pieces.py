@@ -1,21 +1,18 @@
-"""The worth fold: what every answer is worth, for a formula that rests on one thing.
+"""The straight pieces of a formula of one figure.
 
-Between two neighbouring limits such a formula is a straight line. So a few pieces say all of it, and what a
-reader is told of a rule, whoever wrote it, is what the rule computes.
+Between two neighbouring limits such a formula is a straight line, so a few pieces say all of it.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from fractions import Fraction
-from functools import partial
 from itertools import combinations, pairwise
 
 from attrs import evolve, frozen
 
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import ANY, IN_WORDS, Quantity, Unit
-from covenant_rules.formula.ranges import range_of
+from covenant_rules.formula.quantity import IN_WORDS, Unit
 from covenant_rules.formula.table import Band, Table
 from covenant_rules.formula.tree import (
     Apply,
@@ -23,21 +20,15 @@ from covenant_rules.formula.tree import (
     Node,
     Op,
     Symbol,
-    add,
     arrange,
     constant,
     evaluate,
-    multiply,
-    rewrite,
     symbols,
 )
 from covenant_rules.text.diagnostics import SpecError
 
-SHARE = Quantity(Unit.PERCENT, decimals=None)
 _COMPARING = (Op.MINIMUM, Op.MAXIMUM, Op.AT_LEAST, Op.MORE, Op.EQUAL)
-_ARITHMETIC = (Op.ADD, Op.SUBTRACT, Op.MULTIPLY, Op.DIVIDE, Op.RATIO)
-_BENT = (Op.ROUND, Op.ROOT, Op.LOGARITHM)
-MOST_STEPS = 12  # a reader gets through
+_BENT = (Op.ROUND, Op.ROOT, Op.LOGARITHM, Op.STEPS)
 
 
 @frozen
@@ -54,87 +45,20 @@ class Piece:
         return self.points + self.slope * (answer - self.start)
 
 
-@frozen
-class Worth:
-    """What a formula rests on, as a node with the quantity of its answers, and the worth of each."""
-
-    of: Node
-    quantity: Quantity
-    pieces: tuple[Piece, ...]
-
-
-def worth(root: Node) -> Worth | None:
-    """Return what every answer is worth, least answers first; None where no straight lines say it."""
-    found = _subject(root)
-    if found is None:
-        return None
-    of, answer, alone = found
-    if isinstance(alone, Apply) and alone.op is Op.TABLE and alone.args == (answer,):
-        assert isinstance(alone.data, Table)
-        rows = [Piece(row.bands[0], row.points) for row in alone.data.rows]
-        if alone.data.otherwise is None:  # as the sheet writes it
-            return Worth(of, answer.quantity, tuple(rows))
+def straight_pieces(root: Node, answer: Symbol) -> list[Piece]:
+    """Return the points for every *answer*, least answers first; nothing where no straight lines say it."""
+    limits = answer.quantity.range
     try:
         if answer.quantity.unit in IN_WORDS and answer.quantity.unit is not Unit.DATE:
-            last = answer.quantity.range.high or Fraction(0)
-            answers = [Fraction(number) for number in range(int(last) + 1)]
-            pieces = [Piece(Band(one, one), _at(alone, answer, one)) for one in answers]
-        else:
-            limits = answer.quantity.range
-            pieces = [*_joined(alone, answer, sorted(_limits(alone, answer, limits)), limits)]
+            answers = map(Fraction, range(int(limits.high or 0) + 1))
+            return [Piece(Band(value, value), _at(root, answer, value)) for value in answers]
+        return list(_joined(root, answer, sorted(_limits(root, answer, limits)), limits))
     except (SpecError, _NotStraight):
-        return None
-    return Worth(of, answer.quantity, tuple(pieces))
+        return []
 
 
 class _NotStraight(Exception):  # noqa: N818  (no error: it ends the search)
     pass
-
-
-def _subject(root: Node) -> tuple[Node, Symbol, Node] | None:
-    """Return the innermost node through which all evidence goes, a symbol for it, and *root* with that symbol.
-
-    A quotient of two measures is read as a per cent.
-    """
-    every = {*symbols(root)}
-    for node in arrange([root]) if every else ():
-        below = arrange([node])
-        if not every <= {*below} or any(
-            isinstance(one, Apply) and one.op not in _ARITHMETIC for one in below
-        ):
-            continue
-        is_share = isinstance(node, Apply) and node.op is Op.RATIO
-        limits = range_of(node)
-        ends = [
-            end if end is None or not is_share else end * 100 for end in (limits.low, limits.high)
-        ]
-        quantity = SHARE if is_share else _quantity(node, every)
-        quantity = quantity if isinstance(node, Symbol) else quantity.within(*ends)
-        answer = Symbol("answer", quantity)
-        stands = multiply(constant(Fraction(1, 100)), answer) if is_share else answer
-        alone = rewrite(root, partial(_put, node, stands))
-        if symbols(alone) == (answer,):
-            return node, answer, alone
-    return None
-
-
-def _put(old: Node, new: Node, node: Node) -> Node:
-    return new if node == old else node
-
-
-def _quantity(node: Node, under: Iterable[Symbol]) -> Quantity:
-    """Return how people read the values of *node*: sums and differences of one unit as it is."""
-    if isinstance(node, Symbol):
-        return node.quantity
-    units = {one.quantity.unit for one in under}
-    added = all(
-        one.op in (Op.ADD, Op.SUBTRACT) or (one.op is Op.MULTIPLY and one.args[0] == constant(-1))
-        for one in arrange([node])
-        if isinstance(one, Apply)
-    )
-    unit = units.pop() if added and len(units) == 1 else Unit.ANY
-    unit = {Unit.PERCENT: Unit.PERCENTAGE_POINT, Unit.DATE: Unit.DAY}.get(unit, unit)
-    return ANY if unit in IN_WORDS else Quantity(unit, decimals=None)
 
 
 def _at(node: Node, answer: Symbol, value: Fraction) -> Fraction:
@@ -169,7 +93,7 @@ def _limits(root: Node, answer: Symbol, limits: Interval) -> set[Fraction]:
         if not isinstance(node, Apply):
             continue
         moving = [arg for arg in node.args if symbols(arg)]
-        divides = node.op in (Op.DIVIDE, Op.RATIO, Op.STEPS) and symbols(*node.args[1:])
+        divides = node.op in (Op.DIVIDE, Op.RATIO) and symbols(*node.args[1:])
         if divides or (node.op is Op.MULTIPLY and len(moving) > 1) or (moving and node.op in _BENT):
             raise _NotStraight
         pairs: Iterable[tuple[Node, Node]] = ()
@@ -177,12 +101,6 @@ def _limits(root: Node, answer: Symbol, limits: Interval) -> set[Fraction]:
             pairs = combinations(node.args, 2)
         elif node.op in (Op.WHEN, Op.ALL, Op.ANY, Op.NOT):
             pairs = [(arg, constant(0)) for arg in node.args[: 1 if node.op is Op.WHEN else None]]
-        elif node.op is Op.STEPS:
-            value, over, step = node.args
-            if (range_of(node).high or MOST_STEPS) >= MOST_STEPS:
-                raise _NotStraight
-            ends = [add(over, multiply(constant(n), step)) for n in range(1, MOST_STEPS)]
-            pairs = [(value, end) for end in ends]
         elif isinstance(node.data, Table):
             columns = [[row.bands[n] for row in node.data.rows] for n in range(len(node.args))]
             pairs = [

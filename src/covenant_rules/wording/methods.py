@@ -14,12 +14,19 @@ from covenant_rules.formula.quantity import POINTS, Quantity, Unit
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.table import Band
 from covenant_rules.formula.tree import Constant
-from covenant_rules.model.terms import ALWAYS, NO_MAXIMUM, Combine
-from covenant_rules.text.language import Language, say
+from covenant_rules.model.terms import ALWAYS, NO_MAXIMUM, Combine, Dates
+from covenant_rules.text.language import Language, Text, say
 from covenant_rules.wording.arithmetic import listed
-from covenant_rules.wording.clauses import Amount, Limit, points_of, under_cap
+from covenant_rules.wording.clauses import (
+    Amount,
+    Limit,
+    adds_to_base,
+    clauses_in,
+    points_of,
+    under_cap,
+)
 from covenant_rules.wording.figure_methods import figure_texts, open_settings, terms_text, words_for
-from covenant_rules.wording.figure_names import FigureNames
+from covenant_rules.wording.figure_names import FigureNames, may_lack_cases
 from covenant_rules.wording.indicators import TARGET_NAMES
 from covenant_rules.wording.line_clauses import (
     GRADED,
@@ -38,6 +45,7 @@ class Method:
     """Words the rules of one criterion of *covenant*, with the *targets* that a unit registered.
 
     Where the general terms of a paper give the condition of every bonus, *is_gate_told*.
+    They may also say what a share of nothing counts as, *usual_if_zero*.
     """
 
     criterion: Criterion
@@ -45,6 +53,7 @@ class Method:
     language: Language
     targets: Targets = NO_TARGETS
     is_gate_told: bool = False
+    usual_if_zero: Fraction | None = None
 
     def texts(self, without: Iterable[Line] = ()) -> list[str]:
         """Return a paragraph for each line and group, and for each computed figure; *without* those lines."""
@@ -82,9 +91,19 @@ class Method:
         for name, cap in self.criterion.limits:
             yield say(f"caps.{name}_told", self.language, self._points(cap))
 
-    def measured(self, line: Line) -> str:
-        """Return what a line measures; nothing where the title says it."""
-        return self._subject(line)
+    def without_subject(self) -> tuple[str, Method]:
+        """Return the figure that the first line is about, and the method for a place that has named it."""
+        subject = next(map(self._subject, self.criterion.lines), "")
+        if not subject:
+            return "", self
+        return subject, evolve(self, criterion=evolve(self.criterion, title=Text.same(subject)))
+
+    def values_at_zero(self) -> set[Fraction]:
+        """Return what its shares count as where their whole is zero."""
+        clauses = map(self._clause, self.criterion.lines)
+        makings = (source.making for clause in clauses for source in clause.figures.values())
+        shares = (making for making in makings if making and may_lack_cases(making))
+        return {value for share in shares for value in share.numbers}
 
     def gate(self, line: Line) -> str:
         """Return the condition under which a bonus, penalty or veto counts; "" if it has none."""
@@ -103,6 +122,10 @@ class Method:
 
     def _say(self, key: str, *values: object) -> str:
         return say(f"clauses.{key}", self.language, *values)
+
+    @property
+    def _names(self) -> FigureNames:
+        return FigureNames(self.covenant, self.language, usual_if_zero=self.usual_if_zero)
 
     def _points(self, points: Fraction) -> str:
         return format_figure(points, POINTS, self.language, exactly=True)
@@ -147,7 +170,8 @@ class Method:
             )
         marker = MARKERS[depth] if depth else ""
         if isinstance(item, Line):
-            return [marker + _capital(_under(self._subject(item), self.line_text(item, remarks)))]
+            parts = (self._subject(item), self.line_text(item, remarks))
+            return [marker + _capital(": ".join(filter(None, parts)))]
         if item.at_most is not None:
             remarks.insert(0, self._say("most", self._points(item.at_most)))
         heading, *members = self._group(item.members, item.combine, remarks, depth + 1)
@@ -168,7 +192,7 @@ class Method:
         source = self._clause(line).subject_source
         if source is None:
             return ""
-        names = FigureNames(self.covenant, self.language, in_full)
+        names = evolve(self._names, in_full=in_full)
         subject = names.title(source) or names.name(source)
         return "" if subject == bare_title(self.criterion.title.in_(self.language)) else subject
 
@@ -180,10 +204,11 @@ class Method:
         if line.effect is Effect.BONUS and cap is not None and is_added:
             rule = evolve(rule, clause=under_cap(rule.clause, cap))
         told = self._clause(under or line).subject_source
-        words = words_for(line, rule, FigureNames(self.covenant, self.language, told=told))
+        words = words_for(line, rule, evolve(self._names, told=told))
         text = self._terms(line) or self._plain(line, rule) or words.text()
         remarks = [*self._remarks(line), *remarks]
-        if remarks and "; " in text:  # they hold for every case, not for the last alone
+        has_parts = "; " in text or any(map(adds_to_base, clauses_in(rule.clause)))
+        if remarks and has_parts:  # they hold for every part, not for the last alone
             text = self._say("of_whole_part", text, ", ".join(remarks))
         else:
             text = ", ".join([text, *remarks])
@@ -218,11 +243,8 @@ class Method:
         rule = self._clause(line)
         if terms and rule.figures and (rule.subject is None or len(rule.figures) > 1):
             # An author's words need not say which of the covenant's figures they are about.
-            names = FigureNames(self.covenant, self.language)
-            figures = listed(
-                [names.name(source) for source in rule.figures.values()], self.language
-            )
-            terms = self._say("on_figures", terms, figures)
+            names = [self._names.name(source) for source in rule.figures.values()]
+            terms = self._say("on_figures", terms, listed(names, self.language))
         if terms and line.rule.takes_points:
             terms = self._say("terms", terms, format_number(line.points, self.language))
         if terms and line.effect is not Effect.AWARD:
@@ -240,10 +262,7 @@ class Method:
         if line.only_if is not None and not (self.is_gate_told and line.effect is Effect.BONUS):
             yield self.gate(line)
         if line.valid != ALWAYS:
-            days = (line.valid.first, line.valid.last)
-            first, last = (None if day is None else Fraction(day.toordinal()) for day in days)
-            dates = format_band(Band(first, last), Quantity(Unit.DATE), self.language)
-            yield self._say("valid", dates)
+            yield self._say("valid", span_text(line.valid, self.language))
 
     def _with_counted_range(self, text: str, line: Line, rule: LineClause) -> str:
         """Return *text* with each end of a capped figure beyond which the points would else go on."""
@@ -262,21 +281,25 @@ class Method:
         return text
 
     def _points_go_on(self, line: Line, rule: LineClause, end: Fraction, side: int) -> bool:
-        """Return whether the criterion could get other points for a figure beyond *end* than at it."""
+        """Return whether the words of *rule* would give other points for a figure beyond *end* than at it."""
         if len(rule.figures) > 1:
             return True
-        # Whoever capped the figure wrote that limit; it is left out only where nothing could come of more.
-        open_ended = line_clause(line, self.targets, is_capped=False)
-        (figure,) = open_ended.figures
+        (figure,) = rule.figures
         caps = {
             Effect.BONUS: self.criterion.limits.bonus,
             Effect.PENALTY: self.criterion.limits.penalty,
         }
         cap = caps.get(line.effect) if stands_alone(line, self.criterion) else None
-        values = figure.quantity.probes([end, 2 * end + side, *open_ended.limits])
-        beyond = [value for value in values if (value - end) * side >= 0]
-        points = (points_of(open_ended.clause, {figure: value}) for value in beyond)
+        beyond = (end, end + side, end + side * (abs(end) + 1))
+        points = (points_of(rule.clause, {figure: value}) for value in beyond)
         return len({value if cap is None else min(value, cap) for value in points}) > 1
+
+
+def span_text(days: Dates, language: Language) -> str:
+    """Return from when to when something holds."""
+    first = None if days.first is None else Fraction(days.first.toordinal())
+    last = None if days.last is None else Fraction(days.last.toordinal())
+    return format_band(Band(first, last), Quantity(Unit.DATE), language)
 
 
 def stands_alone(line: Line, criterion: Criterion) -> bool:
@@ -303,10 +326,6 @@ def target_texts(
                     text += f" {quantity.name.in_(language)}"
                 texts.append(text)
     return list(dict.fromkeys(texts))
-
-
-def _under(subject: str, rule: str) -> str:
-    return f"{subject}: {rule}" if subject else rule
 
 
 def _capital(text: str) -> str:

@@ -25,7 +25,7 @@ from covenant_rules.wording.conditions import HUNDRED, PERCENT
 PAIR = 2
 
 
-def with_shares_named(formula: Node, figures: dict[Symbol, Source], *, is_capped: bool) -> Node:
+def with_shares_named(formula: Node, figures: dict[Symbol, Source]) -> Node:
     """Return *formula* with a symbol in per cent for each quotient of like figures, entered among *figures*."""
 
     def named(node: Node) -> Node:
@@ -41,7 +41,7 @@ def with_shares_named(formula: Node, figures: dict[Symbol, Source], *, is_capped
     given = set(figures)
     formula = rewrite(rewrite(formula, _divided_through), named)
     for symbol in [figure for figure in figures if figure not in given]:
-        formula = _with_cap_in_figure(formula, symbol, figures, is_capped=is_capped)
+        formula = _with_cap_in_figure(formula, symbol, figures)
     return formula
 
 
@@ -149,16 +149,14 @@ def _in_per_cent(node: Node) -> Node:
     return node
 
 
-def _with_cap_in_figure(
-    formula: Node, symbol: Symbol, figures: dict[Symbol, Source], *, is_capped: bool
-) -> Node:
+def _with_cap_in_figure(formula: Node, symbol: Symbol, figures: dict[Symbol, Source]) -> Node:
     """Return *formula* without a `min(share, limit)` through which every use of a share goes: that share is capped."""
     users = [node for node in arrange([formula]) if isinstance(node, Apply) and symbol in node.args]
     match users:
         case [Apply(Op.MINIMUM, (_, Constant(cap)) | (Constant(cap), _)) as capped]:
             limits = symbol.quantity.range
             if limits.contains(cap):
-                quantity = symbol.quantity.within(limits.low, cap if is_capped else None)
+                quantity = symbol.quantity.within(limits.low, cap)
                 counted = Symbol(symbol.name, quantity)
                 figures[counted] = evolve(figures.pop(symbol), quantity=quantity, is_capped=True)
                 return rewrite(formula, lambda node: counted if node == capped else node)

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from covenant_rules.compiled.bloc import Targets
-from covenant_rules.compiled.covenant import Covenant, Criterion
-from covenant_rules.compiled.titles import printed_number
+from covenant_rules.compiled.covenant import Criterion
 from covenant_rules.model.terms import REGISTERED
 from covenant_rules.rules.indicators import CHOICES, EACH, TARGET, with_usual
 from covenant_rules.text.language import Language, number_text, say
@@ -21,7 +19,7 @@ def slot_rule_texts(criterion: Criterion, language: Language) -> list[str]:
         if name in CHOICES:
             return say(f"slots.{name}_{rule[name]}", language)
         if rule[name] == REGISTERED:
-            return say("slots.registered", language)
+            return say("slots.registered_per" if name == "per" else "slots.registered", language)
         number = rule[name].removesuffix("%").strip()
         return number.replace(".", ",") if language == "vi" else number
 
@@ -36,10 +34,10 @@ def slot_rule_texts(criterion: Criterion, language: Language) -> list[str]:
     return texts
 
 
-def indicator_text(
-    criterion: Criterion, signed: Covenant, targets: Targets, language: Language
-) -> str:
+def indicator_text(method: Method) -> str:
     """Return what a unit's filling adds to its slot's rule; nothing where its method must be told in full."""
+    criterion = method.criterion
+    language = method.language
     rule = criterion.slot.with_ if criterion.slot else None
     if rule is None or not criterion.items:
         return ""
@@ -50,14 +48,13 @@ def indicator_text(
         return ""
     award = lines[0]
     bonus = lines[-1]
-    measured = Method(criterion, signed, language, targets).measured(award)
+    measured, _ = method.without_subject()
     direction = say(f"choices.slot.better.{award.bound['better']}", language)
     texts = ["; ".join(filter(None, (measured, direction))) + "."]
     if award.sources != bonus.sources:
         texts.append(say("slots.no_work", language))
     for name in own:
-        value = targets.get((bonus.id, name), bonus.settings.get(name))
+        value = method.targets.get((bonus.id, name), bonus.settings.get(name))
         number = "………" if value is None else number_text(value, language)
         texts.append(f"{say(f'worksheets.slot.{name}', language)} {number}.")
-    texts.append(say("slots.as_stated", language, printed_number(criterion.id)))
     return " ".join(texts)

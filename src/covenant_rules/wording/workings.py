@@ -14,12 +14,11 @@ from covenant_rules.formula.table import Band
 from covenant_rules.formula.tree import Apply, Constant, Node, Symbol, arrange, rewrite
 from covenant_rules.text.language import Language, decimal_places, say
 from covenant_rules.wording.arithmetic import is_arithmetic, listed
-from covenant_rules.wording.branches import BRANCHING, branches, with_choice_outside
+from covenant_rules.wording.branches import BRANCHING, branches
 from covenant_rules.wording.clause_words import amount_text, band_words, stated
 from covenant_rules.wording.clauses import Amount, Case, Cases, Clause, Each, Limit, points_of
 from covenant_rules.wording.conditions import (
     ALWAYS,
-    PERCENT,
     Compared,
     Condition,
     InBand,
@@ -77,10 +76,8 @@ class Working:
         match clause:
             case Amount(formula):
                 return self._amount(formula, gives, rounded)
-            case Each(rate=Constant(rate), base=Constant(base), is_of_base=True):
-                return self._clause(self._in_points(clause, rate, base), gives, rounded)
             case Each():
-                return self._clause(clause.spelt_out(), gives, rounded)
+                return self._clause(clause.spelt_out, gives, rounded)
             case Limit():
                 return self._limited(clause, gives, rounded)
         return self._case(clause, gives, rounded)
@@ -123,17 +120,6 @@ class Working:
         limits = condition.band.limits
         return any(isinstance(part, Constant) and part.value in limits for part in parts)
 
-    def _in_points(self, each: Each, rate: Fraction, base: Fraction) -> Each:
-        """Return steps of a per cent of the *base* as steps of points, and add how these follow."""
-        points = base * rate / 100
-        amounts = [
-            format_figure(value, quantity, self.language, exactly=True)
-            for value, quantity in ((rate, PERCENT), (base, POINTS), (points, POINTS))
-        ]
-        if points_of(each, self.known) != base:
-            self._equations.steps.append(self._say("rate_of_base", *amounts))
-        return evolve(each, rate=Constant(points), is_of_base=False)
-
     def _limited(self, limit: Limit, gives: Quantity | None, rounded: Rounded) -> str:
         before = points_of(limit.clause, self.known)
         after = points_of(limit, self.known)
@@ -144,9 +130,8 @@ class Working:
         return f"{text}, {self._say('least' if after > before else 'most', size)}"
 
     def _amount(self, formula: Node, gives: Quantity | None, rounded: Rounded) -> str:
-        choice = with_choice_outside(formula)
-        if isinstance(choice, Apply) and choice.op in BRANCHING:
-            return self._clause(branches(choice), gives, rounded)
+        if isinstance(formula, Apply) and formula.op in BRANCHING:
+            return self._clause(branches(formula), gives, rounded)
         formula = rewrite(formula, self._equations.without_idle_parts)
         if is_arithmetic(formula, self._equations.divides):
             return self._equations.equation(formula, rounded)
@@ -194,6 +179,8 @@ class Working:
         for member in condition.members:
             if holds(member, self.known):
                 yield from self._facts(member)
+                if not condition.is_all:
+                    return
 
     def _fact(self, fact: InBand | Compared) -> str:
         quantity = quantity_of(fact.figure)
@@ -219,21 +206,11 @@ class Working:
                 formula, lambda result: shortened(result, *band.limits)
             )
         else:
-            figure = self._worked_figure(fact.figure, shortened(value, *band.limits))
+            self._equations.work(fact.figure)
+            figure = format_figure(
+                shortened(value, *band.limits), quantity, self.language, exactly=True
+            )
         return self._say("which_is", figure, where)
-
-    def _worked_figure(self, figure: Node, shown: Fraction) -> str:
-        """Return the value of a computed *figure*; its last step stands for it where that ends on the same number."""
-        before = len(self._equations.steps)
-        self._equations.work(figure)
-        is_operation = isinstance(figure, Apply) and figure.op not in BRANCHING
-        if (
-            is_operation
-            and len(self._equations.steps) > before
-            and self.known[figure].denominator == 1
-        ):
-            return self._equations.steps.pop()
-        return format_figure(shown, quantity_of(figure), self.language, exactly=True)
 
     def _placed(self, fact: InBand | Compared, band: Band, where: str) -> str:
         """Return that the figure of *fact* lies *where*, with its value unless those words give it."""

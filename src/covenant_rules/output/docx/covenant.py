@@ -6,20 +6,23 @@ import re
 from collections.abc import Iterator
 from fractions import Fraction
 
-from covenant_rules.compiled.bloc import Registration
+from covenant_rules.compiled.bloc import Registration, Targets
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect
 from covenant_rules.compiled.printed_numbers import format_points
 from covenant_rules.compiled.switches import Role
 from covenant_rules.compiled.titles import content_number, printed_number, upper_first, wording_text
 from covenant_rules.files.tabular.units_of_measure import states_denomination
 from covenant_rules.model.terms import Combine, NotApplicable
+from covenant_rules.output.docx.general_terms import lacks_target
 from covenant_rules.output.docx.tables import Row, number_width, table
 from covenant_rules.output.docx.terms import agreed_terms
 from covenant_rules.output.docx.year import Year
-from covenant_rules.text.language import Text, key_for_count, say
+from covenant_rules.text.language import key_for_count, say
+from covenant_rules.wording.line_clauses import NO_TARGETS
 from covenant_rules.wording.methods import Method, target_texts
 from covenant_rules.wording.slot_rules import indicator_text, slot_rule_texts
 
+MAX_REPEATED = 60  # letters of a rule that is printed again, and not referred to
 # The heading of the paper already says what it is.
 _KIND = re.compile(r"^(giao ước thi đua|emulation covenant( of)?)[ ,:]+", re.IGNORECASE)
 
@@ -144,27 +147,35 @@ def _exemption_text(year: Year, node: Content | Criterion) -> str:
 def _rounding_text(year: Year) -> str:
     rounding = year.standings.covenant.rounding
     mode = say(f"choices.rounding.mode.{rounding.mode}", year.language)
+    levels = [rounding.at, "total"] if rounding.and_total else [rounding.at]
+    where = ", ".join(year.say(f"at_{level}") for level in dict.fromkeys(map(str, levels)))
     if not rounding.decimals:
-        return year.say("rounding_whole", mode, _rounded_levels(year))
-    key = key_for_count("rounding", rounding.decimals)
-    return year.say(key, mode, rounding.decimals, _rounded_levels(year))
+        return year.say("rounding_whole", mode, where)
+    return year.say(key_for_count("rounding", rounding.decimals), mode, rounding.decimals, where)
 
 
-def _rounded_levels(year: Year) -> str:
-    rounding = year.standings.covenant.rounding
-    levels = [f"at_{rounding.at}"]
-    if rounding.and_total:
-        levels.append("at_total")
-    return ", ".join(map(year.say, dict.fromkeys(levels)))
+def _method(year: Year, criterion: Criterion, covenant: Covenant, targets: Targets) -> Method:
+    is_gate_told = bool(year.bonus_gate)
+    return Method(criterion, covenant, year.language, targets, is_gate_told, year.usual_if_zero)
 
 
-def _method(
-    year: Year, criterion: Criterion, covenant: Covenant, registration: Registration
-) -> str:
+def _rule_text(method: Method) -> str:
+    criterion = method.criterion
     is_barred = criterion.limits.bonus == 0
     idle = [line for line in criterion.lines if is_barred and line.effect is Effect.BONUS]
-    method = Method(criterion, covenant, year.language, registration.targets, bool(year.bonus_gate))
     return method.listed(without=idle)
+
+
+def _reference(year: Year, criterion: Criterion, rule: str, first_rows: dict[str, str]) -> str:
+    """Return a reference to the first row of the table with the same long *rule*; "" for that row itself."""
+    number = printed_number(criterion.id)
+    key = f"{rule}\n{_terms(year, criterion)}"
+    if key in first_rows:
+        return say("terms.like_item", year.language, first_rows[key])
+    # The criteria of an imported table may count from 1 in each content.
+    if number == criterion.id and len(key) > MAX_REPEATED:
+        first_rows[key] = number
+    return ""
 
 
 def _is_registered(criterion: Criterion) -> bool:
@@ -175,7 +186,7 @@ def _is_registered(criterion: Criterion) -> bool:
 
 def _criterion_rows(year: Year) -> Iterator[Row]:
     language = year.language
-    anybody = Registration("", Text.same(""))
+    first_rows: dict[str, str] = {}
     for content in year.standings.covenant.contents:
         yield Row(
             [
@@ -197,16 +208,18 @@ def _criterion_rows(year: Year) -> Iterator[Row]:
                     ],
                     heading=True,
                 )
-            method = (
-                year.say("as_registered")
-                if _is_registered(criterion)
-                else _method(year, criterion, year.standings.covenant, anybody)
-            )
-            method = " ".join(slot_rule_texts(criterion, language)) or method
+            method = " ".join(slot_rule_texts(criterion, language))
+            if not _is_registered(criterion):
+                method = _rule_text(_method(year, criterion, year.standings.covenant, NO_TARGETS))
+            elif not method:
+                method = year.say("as_registered")
             wording = [] if criterion.is_read_whole else wording_text(criterion, language)
             if wording and method:
                 method = f"{say('rule_review.applied', language)}\n{method}"
             parts = [*wording, method, _terms(year, criterion)]
+            if criterion.slot is not None and not wording:
+                reference = _reference(year, criterion, method, first_rows)
+                parts = [upper_first(reference)] if reference else parts
             how = "\n".join(filter(None, [*parts, _sources(year, criterion)])).strip()
             yield Row(
                 [
@@ -229,6 +242,7 @@ def _is_in_dong(criterion: Criterion, signed: Covenant) -> bool:
 
 def _target_rows(year: Year, registration: Registration) -> Iterator[Row]:
     signed = year.signed[registration.unit]
+    first_rows: dict[str, str] = {}
     for criterion in filter(_is_registered, signed.criteria):
         terms = _terms(year, criterion)
         if terms == _terms(year, year.standings.covenant.nodes[criterion.id]):
@@ -239,21 +253,21 @@ def _target_rows(year: Year, registration: Registration) -> Iterator[Row]:
             year.language,
             is_in_dong=_is_in_dong(criterion, signed),
         )
-        roles = (role for line in criterion.lines for role in line.roles)
-        is_open = any(
-            role is Role.TARGET and key not in registration.targets for role, key in roles
-        )
-        if is_open or not criterion.items:
+        if lacks_target(criterion.lines, registration) or not criterion.items:
             targets.append("………")
-        method = _method(year, criterion, signed, registration) or say(
-            "papers.unfilled", year.language
-        )
-        brief = indicator_text(criterion, signed, registration.targets, year.language)
+        method = _method(year, criterion, signed, registration.targets)
+        how = indicator_text(method)
+        if not how:
+            subject, bare = method.without_subject()
+            reference = _reference(year, criterion, _rule_text(bare), first_rows)
+            how = f"{_rule_text(method) or say('papers.unfilled', year.language)}\n{terms}".strip()
+            if reference:
+                how = ": ".join(filter(None, (subject, reference)))
         yield Row(
             [
                 printed_number(criterion.id),
                 criterion.title.in_(year.language),
                 "\n".join(targets) or year.say("see_method"),
-                upper_first(brief) or f"{method}\n{terms}".strip(),
+                upper_first(how),
             ]
         )

@@ -23,20 +23,20 @@ from covenant_rules.compiled.covenant import (
     TieBreaker,
     measures_behind,
 )
-from covenant_rules.compiled.printed_numbers import format_band, format_figure, format_number
+from covenant_rules.compiled.printed_numbers import format_figure, format_number
 from covenant_rules.compiled.switches import Role
 from covenant_rules.compiled.titles import bare_title, line_title, measure_title, printed_number
 from covenant_rules.files.links.history import conditions_of
 from covenant_rules.formula.quantity import Quantity, Unit
-from covenant_rules.formula.table import Band
 from covenant_rules.model.caps import OF_MEASURES
 from covenant_rules.model.conditions import Marked, Measured
-from covenant_rules.model.terms import ALWAYS, Combine, Dates, NotApplicable, Unknown, rounds_total
+from covenant_rules.model.terms import ALWAYS, Combine, NotApplicable, Unknown, rounds_total
 from covenant_rules.output.docx.year import Year
 from covenant_rules.output.wording.ties import LESS_IS_BETTER, breaker_title
 from covenant_rules.text.language import Language, key_for_count, say, words
 from covenant_rules.text.stages import stage_name
 from covenant_rules.wording.figure_methods import figure_texts
+from covenant_rules.wording.methods import span_text
 
 DAY = Quantity(Unit.DATE)
 PERCENT = Quantity(Unit.PERCENT)
@@ -69,15 +69,15 @@ def total_name(covenant: Covenant, language: Language, *, is_rounded: bool) -> s
     return say("terms.total_rounded" if is_rounded else "terms.total_exact", language)
 
 
+def lacks_target(lines: Iterable[Line], registration: Registration) -> bool:
+    """Say whether a unit has yet to register a target that one of *lines* needs."""
+    needed = {key for line in lines for role, key in line.roles if role is Role.TARGET}
+    return not needed.issubset(registration.targets)
+
+
 def day_text(day: date, language: Language) -> str:
     """Return a day as figures print it."""
     return format_figure(Fraction(day.toordinal()), DAY, language)
-
-
-def _span_text(days: Dates, language: Language) -> str:
-    first = None if days.first is None else Fraction(days.first.toordinal())
-    last = None if days.last is None else Fraction(days.last.toordinal())
-    return format_band(Band(first, last), DAY, language)
 
 
 @frozen(eq=False)
@@ -88,30 +88,19 @@ class _GeneralTerms:
     covenant: Covenant
 
     @cached_property
-    def lines(self) -> list[Line]:
-        """The lines of the covenant and of all fillings."""
-        distinct = {
-            id(covenant): covenant for covenant in (self.covenant, *self.year.signed.values())
-        }
-        return [line for covenant in distinct.values() for line in covenant.lines]
-
-    @cached_property
     def caps(self) -> list[dict[str, Fraction]]:
         """The caps of the covenant, and of each content and criterion."""
         nodes = self.covenant.nodes.values()
         return [dict(self.covenant.limits), *(dict(node.limits) for node in nodes)]
 
     @cached_property
-    def effects(self) -> set[Effect]:
-        """The effects that some line has."""
-        return {line.effect for line in self.lines}
-
-    @cached_property
     def deciding_measures(self) -> set[str]:
         """The reported and built-in measures that a line, a tie-breaker or a condition reads."""
         policy = self.year.standings.bloc.awards
-        names = [key[-1] for line in self.lines for role, key in line.roles if role is Role.BLOC]
-        names += [name for line in self.lines for name in line.measures]
+        names = [
+            key[-1] for line in self.year.lines for role, key in line.roles if role is Role.BLOC
+        ]
+        names += [name for line in self.year.lines for name in line.measures]
         names += [breaker.node or "" for breaker in self.covenant.ranking.tie_breakers]
         names += policy.measures if policy else ()
         bare_names = {name.partition("@")[0] for name in names}
@@ -168,7 +157,7 @@ class _GeneralTerms:
         names |= {breaker.what for breaker in covenant.ranking.tie_breakers}
         if any(part.what == "without_bonus" for part in self.asked):
             names.add(Effect.BONUS)
-        return effect in self.effects and not names.isdisjoint({effect, "net_low", "net_high"})
+        return effect in self.year.effects and not names.isdisjoint({effect, "net_low", "net_high"})
 
     def definitions(self) -> Iterator[str]:
         """Yield how the figures come about that only a tie-breaker or a condition reads."""
@@ -193,13 +182,13 @@ class _GeneralTerms:
         covenant = self.covenant
         language = self.year.language
         if covenant.year != ALWAYS:
-            yield self.say("year", _span_text(covenant.year, language))
+            yield self.say("year", span_text(covenant.year, language))
         if covenant.periods:
             yield self.say("periods")
         if covenant.periods and not rounds_total(covenant.rounding):
             yield self.say("year_not_rounded")
         spans = [
-            f"{period.title.in_(language)} {_span_text(period.valid, language)}"
+            f"{period.title.in_(language)} {span_text(period.valid, language)}"
             for period in covenant.periods
             if period.valid != ALWAYS
         ]
@@ -220,11 +209,13 @@ class _GeneralTerms:
             yield self.say("rejected", rejected)
         elif missing:
             yield self.say("missing_or_rejected", missing)
-        if any(Unknown.PENDING in (line.when_missing, line.when_invalid) for line in self.lines):
+        if any(
+            Unknown.PENDING in (line.when_missing, line.when_invalid) for line in self.year.lines
+        ):
             yield self.say("ranks_wait")
-        if Effect.VETO in self.effects:
+        if Effect.VETO in self.year.effects:
             yield self.say("waivers_of_vetoes")
-        elif Effect.PENALTY in self.effects:
+        elif Effect.PENALTY in self.year.effects:
             yield self.say("waivers")
 
     def _treatments(self, treatment_of: Callable[[Line], Unknown]) -> list[tuple[str, Unknown]]:
@@ -278,8 +269,18 @@ class _GeneralTerms:
     def figures(self) -> Iterator[str]:
         covenant = self.covenant
         language = self.year.language
-        if any(role is Role.BLOC for line in self.lines for role, _ in line.roles):
+        if self.year.usual_if_zero is not None:
+            yield self.say("if_zero", format_figure(self.year.usual_if_zero, PERCENT, language))
+        lines = self.year.lines
+        statistics = {key[0] for line in lines for role, key in line.roles if role is Role.BLOC}
+        if statistics:
             yield self.say("bloc_figures", self.year.kind)
+        if statistics and {line.when_invalid or line.when_missing for line in lines} != {
+            Unknown.PENDING
+        }:
+            yield self.say("bloc_rejected")
+        if "mean" in statistics:
+            yield self.say("bloc_mean")
         marks = []
         for measure, juror in covenant.jurors.items():
             mark = f"“{measure_title(covenant, measure).in_(language)}”"
@@ -297,9 +298,9 @@ class _GeneralTerms:
         covenant = self.covenant
         if not self.treatments:
             return
-        if self.effects - {Effect.AWARD}:
+        if self.year.effects - {Effect.AWARD}:
             yield self.say("exempt")
-        if any(line.effect is Effect.AWARD and line.valid != ALWAYS for line in self.lines):
+        if any(line.effect is Effect.AWARD and line.valid != ALWAYS for line in self.year.lines):
             yield self.say("out_of_force")
         if NotApplicable.DROP in self.treatments:
             yield self.say("dropped")
@@ -365,7 +366,9 @@ class _GeneralTerms:
         if is_open:
             unfilled = [(place, slot.unfilled) for place, slot in slots]
             yield self.say("unfilled", self._gap_text(unfilled))
-        if any(map(self._lacks_target, self.year.registrations)):
+        if any(
+            lacks_target(self.year.signed[own.unit].lines, own) for own in self.year.registrations
+        ):
             yield self.say("no_target")
         floors = defaultdict[tuple[str, Fraction], list[str]](list)
         for place, slot in slots:
@@ -377,11 +380,6 @@ class _GeneralTerms:
         bounded = [place for place, slot in slots if slot.bounded]
         if bounded and is_open:
             yield self.say("bounded", ", ".join(bounded))
-
-    def _lacks_target(self, registration: Registration) -> bool:
-        lines = self.year.signed[registration.unit].lines
-        needed = {key for line in lines for role, key in line.roles if role is Role.TARGET}
-        return not needed.issubset(registration.targets)
 
     def members(self) -> Iterator[str]:
         for registration in self.year.registrations:
@@ -404,7 +402,7 @@ class _GeneralTerms:
         if not registration.ranked:
             yield self.say("unranked")
         if registration.active != ALWAYS:
-            yield self.say("active", _span_text(registration.active, language))
+            yield self.say("active", span_text(registration.active, language))
         if registration.signed is not None and DAYS_LATE in self.deciding_measures:
             yield self.say("signed", day_text(registration.signed, language))
         formers = []

@@ -119,8 +119,7 @@ def _grounds(year: Year, rule: AwardRule, who: str) -> Iterator[str]:
         )
         if fact.what == "proposed" or (is_rank and fact.value.exact == year.standings[who].rank):
             continue
-        yes = say("links.member", year.language, "")
-        yield lower_first(text.in_(year.language)).removeprefix(yes)
+        yield lower_first(text.in_(year.language))
 
 
 def _nominee(

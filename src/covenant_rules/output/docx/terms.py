@@ -44,13 +44,8 @@ def agreed_terms(year: Year) -> Iterator[str]:
     policy = year.standings.bloc.awards
     if policy is not None:
         yield from _PolicyTerms(year, policy).paragraphs()
-    elif _has_lines(year, Effect.VETO):
+    elif Effect.VETO in year.effects:
         yield say("terms.vetoed", year.language, "")
-
-
-def _has_lines(year: Year, effect: Effect) -> bool:
-    signed = year.signed.values()
-    return any(line.effect is effect for covenant in signed for line in covenant.lines)
 
 
 def _overlap(first: Band, second: Band) -> bool:
@@ -121,7 +116,7 @@ class _PolicyTerms:
 
     def _vetoes(self) -> Iterator[str]:
         policy = self.policy
-        if not policy.vetoes and not _has_lines(self.year, Effect.VETO):
+        if not policy.vetoes and Effect.VETO not in self.year.effects:
             return
         for veto in policy.vetoes:
             yield self.say("veto", veto.title, self._all_of(veto.when))
@@ -224,7 +219,7 @@ class _PolicyTerms:
         if quota.rounding is not None:
             clauses["rounding"] = self.say(f"rounding_{quota.rounding}")
         clauses["order"] = self.say(f"order_{quota.order}", self.policy.title(quota.ballot or ""))
-        if quota.order is Order.POINTS and _has_lines(self.year, Effect.BONUS):
+        if quota.order is Order.POINTS and Effect.BONUS in self.year.effects:
             clauses["order"] = self.say("order_points_with_bonus")
         clauses["ties"] = self.say(f"cut_{quota.ties}")
         return clauses

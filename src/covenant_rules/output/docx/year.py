@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from fractions import Fraction
 from functools import cached_property
 
 from attrs import evolve, field, frozen
@@ -11,7 +13,7 @@ from attrs import evolve, field, frozen
 from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.compiled.bloc import Registration, fill
-from covenant_rules.compiled.covenant import Covenant, Effect
+from covenant_rules.compiled.covenant import Covenant, Effect, Line
 from covenant_rules.compiled.titles import upper_first
 from covenant_rules.files.office import BLANK_OFFICE, Body, Member, Office
 from covenant_rules.model.policy import AwardRule, ClassRule
@@ -29,6 +31,7 @@ from covenant_rules.text.stages import stage_name
 from covenant_rules.wording.methods import Method
 
 HALF_YEAR = ("half_year", "half-year")
+MIN_REPEATS = 3  # cells with the same remark, for a general term to be shorter
 _YEARS = re.compile(r"(?<!\d)(?:19|20)\d\d(?![\d/])")  # not that in the number of a decree
 _BEFORE_NAME = re.compile(
     r"(?i)^(giao ước thi đua|emulation covenant)( (năm|of) \d{4})?,? (của )?(?=khối|cụm|bloc|cluster)"
@@ -92,19 +95,41 @@ class Year:
         return {unit.unit: fill(self.standings.covenant, unit) for unit in self.registrations}
 
     @cached_property
+    def methods(self) -> list[Method]:
+        """Each criterion that the covenant prints; one that all units share comes once."""
+        methods: dict[int, Method] = {}
+        covenants = (self.standings.covenant, *self.signed.values())
+        for signed in {id(covenant): covenant for covenant in covenants}.values():
+            for criterion in signed.criteria:
+                methods.setdefault(id(criterion), Method(criterion, signed, self.language))
+        return list(methods.values())
+
+    @cached_property
+    def lines(self) -> list[Line]:
+        """The lines of the covenant and of all fillings."""
+        return [line for method in self.methods for line in method.criterion.lines]
+
+    @cached_property
+    def effects(self) -> set[Effect]:
+        """The effects that some line has."""
+        return {line.effect for line in self.lines}
+
+    @cached_property
     def bonus_gate(self) -> str:
         """The condition that several bonuses have and none lacks, so that it is printed once."""
-        gates = {}
-        for signed in self.signed.values():
-            for criterion in signed.criteria:
-                for line in criterion.lines:
-                    if line.effect is not Effect.BONUS:
-                        continue
-                    if line.only_if != "full":
-                        return ""
-                    gates[id(line)] = Method(criterion, signed, self.language).gate(line)
-        distinct = set(gates.values())
-        return distinct.pop() if len(gates) > len(distinct) == 1 else ""
+        gates = [
+            method.gate(line) if line.only_if == "full" else ""
+            for method in self.methods
+            for line in method.criterion.lines
+            if line.effect is Effect.BONUS
+        ]
+        return gates[0] if len(gates) > len(set(gates)) == 1 else ""
+
+    @cached_property
+    def usual_if_zero(self) -> Fraction | None:
+        """What most shares count as where their whole is zero, so that it is printed once."""
+        counts = Counter(value for method in self.methods for value in method.values_at_zero())
+        return next((value for value, count in counts.most_common(1) if count >= MIN_REPEATS), None)
 
     @property
     def is_partial(self) -> bool:

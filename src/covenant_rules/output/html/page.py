@@ -215,9 +215,7 @@ def advice(bloc: Bloc | None, peers: Peers, card: Scorecard) -> list[Section]:
     Without *bloc* the page of the unit alone says what gains points.
     """
     told: list[Section] = []
-    if (
-        card.unrounded.exact is not None and card.total.exact is not None
-    ):  # else evidence is missing
+    if None not in (card.unrounded.exact, card.total.exact):
         told += reasons_sections(peers.reasons(card.unit), peers.cards)
     if bloc is None:
         apart = word("page.gains_apart").filled(card.unit)

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING
 
 from attrs import frozen
 
-from covenant_rules.account.advice_sentence import format_difference
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.printed_numbers import (
     as_decimal,
@@ -141,7 +140,7 @@ def _points(value: Fraction) -> Text:
 
 
 def _number(value: Fraction) -> Text:
-    return Text.each(lambda at: format_points(value, at))
+    return Text.each(partial(format_points, value))
 
 
 def _pending(card: Scorecard) -> Text:
@@ -177,7 +176,8 @@ def _move(quantity: Quantity, before: Fraction, after: Fraction) -> Text:
     if quantity.unit in IN_WORDS:
         return _say("move_other", *ends)
     if quantity.unit is Unit.PERCENT:
-        difference = Text.each(partial(format_difference, before, after, quantity))
+        gap = Quantity(Unit.PERCENTAGE_POINT)
+        difference = Text.each(partial(format_figure, abs(after - before), gap))
     else:  # the unit is said once
         ends[0] = Text.each(partial(format_number, before))
         difference = Text.each(partial(format_number, abs(after - before)))

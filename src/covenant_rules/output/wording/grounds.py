@@ -312,7 +312,13 @@ class Grounds:
         texts = {}
         for reason in verdict.reasons:
             for fact in reason.facts:
-                text = self._fact(fact, reason)
+                match fact.phrase:
+                    case Phrase(
+                        "links.member", (origin,)
+                    ):  # among grounds, "yes" goes without saying
+                        text = self.titled(origin)
+                    case _:
+                        text = self._fact(fact, reason)
                 texts[fact] = (
                     text if fact.who == verdict.who else word("sentences.own_unit").filled(text)
                 )

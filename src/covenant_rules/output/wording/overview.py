@@ -12,12 +12,7 @@ from attrs import frozen
 from covenant_rules.account.outcomes import Outcome, outcomes_of
 from covenant_rules.account.phrases import Phrases
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect
-from covenant_rules.compiled.printed_numbers import (
-    MINUS,
-    format_points,
-    printed_points,
-    rounded_beside,
-)
+from covenant_rules.compiled.printed_numbers import format_points, printed_points, rounded_beside
 from covenant_rules.compiled.titles import bare_title, measure_title, states_points
 from covenant_rules.formula.interval import Interval
 from covenant_rules.output.wording.bloc_sums import BlocSums
@@ -150,7 +145,7 @@ class Overview:
         if 0 < len(names) <= MAX_LISTED:
             yield self._say("exempt", Text.joined("; ", names))
 
-    def _points(self, card: Scorecard, node: Content | Criterion) -> str:
+    def _points(self, card: Scorecard, node: Content | Criterion) -> Interval:
         """Return the points as tables print them, unless they would seem to reach a mark that they miss."""
         points = card.score(node.id).points
         printed = printed_points(points, card.filled.rounding)
@@ -159,8 +154,8 @@ class Overview:
             if isinstance(node, Content):
                 marks += _marks(node)
             if any((points.exact >= mark) != (printed.exact >= mark) for mark in marks):
-                return format_points(rounded_beside(points.exact, *marks), self.language)
-        return format_points(printed, self.language)
+                return Interval.point(rounded_beside(points.exact, *marks))
+        return printed
 
     def _with_standard(self, text: str, portion: Fraction, node: Content | Criterion) -> str:
         """Return *text* with the standard of a unit that is exempt in part."""
@@ -181,16 +176,15 @@ class Overview:
         listed = _listed(scored, node)
         clauses = []
         groups = groupby(listed, lambda card: (self._points(card, node), self._portion(card, node)))
-        for (amount, portion), equals in groups:
+        for (points, portion), equals in groups:
             names = [card.title.in_(self.language) for card in equals]
             key = "unit_points" if len(names) == 1 else "equal_points"
-            if amount.startswith(MINUS) and not node.points:
-                clauses.append(
-                    self._say("lost_points", ", ".join(names), amount.removeprefix(MINUS))
-                )
-            else:
-                clause = self._say(key, ", ".join(names), amount)
-                clauses.append(self._with_standard(clause, portion, node))
+            shown = points
+            if not node.points and points.exact is not None and points.exact < 0:
+                key = "lost_points"
+                shown = -points
+            clause = self._say(key, ", ".join(names), format_points(shown, self.language))
+            clauses.append(self._with_standard(clause, portion, node))
         if clauses:
             yield self._say(
                 "points" if len(listed) == len(scored) else "highest", "; ".join(clauses)
@@ -218,7 +212,9 @@ class Overview:
     def _result(self, card: Scorecard, criterion: Criterion) -> str:
         periods = self._periods(card, criterion)
         if len(periods) > MAX_PERIODS_LISTED:
-            return self._say("mean_points", self._points(card, criterion))
+            return self._say(
+                "mean_points", format_points(self._points(card, criterion), self.language)
+            )
         evidence = self._evidence(card.unit)
         results = {
             period: _named_result(Phrases(evidence, period, self.language), signed)
@@ -241,19 +237,17 @@ class Overview:
             result = self._result(card, criterion)
             if with_points and self._adds_points(card, criterion):
                 key = "earned_in_all" if self.standings.covenant.periods else "earned"
-                result = self._say(key, result.removesuffix("."), self._points(card, criterion))
+                points = format_points(self._points(card, criterion), self.language)
+                result = self._say(key, result, points)
                 result = self._with_standard(result, self._portion(card, criterion), criterion)
             title = card.filled.nodes[criterion.id].title
             if title != criterion.title:
                 result = f"{title.in_(self.language)}: {result}"
             units[result].append(card.title.in_(self.language))
         if len(units) == 1 and len(cards) == len(self.standings) > 1:
-            return [self._say("all_alike", next(iter(units)).removesuffix("."))]
+            return [self._say("all_alike", next(iter(units)))]
         mark = ":" if criterion.slot is None else "."
-        return [
-            f"{', '.join(names)}{mark} {result.removesuffix('.')}."
-            for result, names in units.items()
-        ]
+        return [f"{', '.join(names)}{mark} {result}." for result, names in units.items()]
 
     def _adds_points(self, card: Scorecard, criterion: Criterion) -> bool:
         """Say whether the points of a unit are known, and are not its result already."""
