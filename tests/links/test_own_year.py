@@ -31,6 +31,16 @@ def test_results_pass_up_several_levels():
     assert cr.next_year(bloc)["links"]["sources"]["s"]["path"] == "."
 
 
+@pytest.mark.parametrize("other", [99, 100])
+def test_a_sum_over_several_levels_is_refused_and_not_cut(other):
+    """The leader has 30, so the head would have 129 or 130 of at most 100."""
+    links = own({"head": ["leader", "d"], "leader": ["a"]}, over="sum")
+
+    problems = cr.check(**parts({"head": None, "leader": None, "a": 30, "d": other}), links=links)
+
+    assert "E463" in {problem.code for problem in problems}
+
+
 def test_they_follow_the_reports_of_each_stage():
     bloc = year(dict.fromkeys(("head", "a", "b")), links=own({"head": "all"}, over="mean"))
     rows = [{"unit": "a", "stage": "self", "x": 90}, {"unit": "b", "stage": "self", "x": 70}, {"unit": "a", "stage": "final", "x": 50}]

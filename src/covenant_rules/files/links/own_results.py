@@ -37,6 +37,7 @@ from covenant_rules.scoring.standing import Receipt, Standings, ranked
 from covenant_rules.text.diagnostics import Diagnostic, Severity
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.semantics import undone
 from covenant_rules.text.stages import FINAL
 
 CYCLE_OF_UNITS = "E479"
@@ -167,7 +168,12 @@ def _run_rounds(
             return links, problems.found
         links = evolve(links, figures=_replaced(bloc.links.figures, own.awaited, computed))
         values = (figure.value for figures in computed.values() for figure in figures.values())
-        if links == year.links or all(value.exact is not None for value in values):
+        is_settled = all(value.exact is not None for value in values)
+        if not undone("linked-sum-is-not-cut"):
+            # A range that was cut to its measure's limit is one number too, before its givers have theirs.
+            totals = (card.total for card in cards if card.unit in own.givers)
+            is_settled = is_settled and all(total.exact is not None for total in totals)
+        if links == year.links or is_settled:
             break
         year = evolve(year, links=links)
     return links, []
