@@ -69,12 +69,13 @@ def requirements_in(ledger: Ledger, named: str | None = None) -> dict[str, Requi
     return requirements
 
 
-def _ready_notes(ready: Ready | None, language: Language) -> Iterator[str]:
-    """Yield the law behind a ready criterion, and how it was read; a press report is no authority."""
-    if ready is not None and ready.source.is_law:
-        yield say("ready.rests_on", language, ready.source.text)
-    if ready is not None and ready.reading is not None:
-        yield say("ready.reading", language, ready.reading)
+def _ready_notes(ready: Ready | None, language: Language) -> list[str]:
+    """Return what an account says of a ready criterion; a press report is no authority for points."""
+    if ready is None:
+        return []
+    if ready.source.is_law:
+        return [note.in_(language) for note in ready.notes]
+    return [] if ready.reading is None else [say("ready.reading", language, ready.reading)]
 
 
 def statement(

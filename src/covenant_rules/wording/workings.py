@@ -179,8 +179,6 @@ class Working:
         for member in condition.members:
             if holds(member, self.known):
                 yield from self._facts(member)
-                if not condition.is_all:
-                    return
 
     def _fact(self, fact: InBand | Compared) -> str:
         quantity = quantity_of(fact.figure)
