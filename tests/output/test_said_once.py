@@ -98,6 +98,16 @@ def test_a_row_refers_only_to_one_that_is_scored_alike(change, is_referred_to):
     assert ("chấm như mục 1" in text.partition("CHỈ TIÊU ĐĂNG KÝ CỦA")[2].lower()) == is_referred_to
 
 
+def test_slots_without_a_rule_are_not_said_to_be_scored_alike():
+    limits = model.Limits(bonus=1, penalty=2, ceiling=11)
+    slots = [cr.Criterion(number, "Việc", 10, registered=model.Slot("pending"), limits=limits) for number in "12"]
+
+    text = word_text(write_covenant(Year(cr.score(cr.load(cr.covenant_of("Giao ước", slots))), "vi")))
+
+    assert text.count("Theo Phụ lục II") == 2
+    assert "như mục" not in text
+
+
 def test_an_account_to_sign_begins_with_its_total_and_gives_a_mark_once():
     year = Year(cr.score(cr.load(BLOC)), "vi")
 

@@ -208,16 +208,15 @@ def _criterion_rows(year: Year) -> Iterator[Row]:
                     ],
                     heading=True,
                 )
-            method = " ".join(slot_rule_texts(criterion, language))
+            slot_rule = " ".join(slot_rule_texts(criterion, language))
+            method = slot_rule or year.say("as_registered")
             if not _is_registered(criterion):
                 method = _rule_text(_method(year, criterion, year.standings.covenant, NO_TARGETS))
-            elif not method:
-                method = year.say("as_registered")
             wording = [] if criterion.is_read_whole else wording_text(criterion, language)
             if wording and method:
                 method = f"{say('rule_review.applied', language)}\n{method}"
             parts = [*wording, method, _terms(year, criterion)]
-            if criterion.slot is not None and not wording:
+            if slot_rule and not wording:
                 reference = _reference(year, criterion, method, first_rows)
                 parts = [upper_first(reference)] if reference else parts
             how = "\n".join(filter(None, [*parts, _sources(year, criterion)])).strip()
