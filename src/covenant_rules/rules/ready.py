@@ -194,7 +194,7 @@ class Ready(AddedFields):
 
     @property
     def notes(self) -> tuple[Text, ...]:
-        """What `rules` says of it: its source, whom that binds, what it decides, and how it was read."""
+        """What an account says of it: its source, whom that binds, what it decides, and how it was read."""
         notes = [word("ready.rests_on").filled(self.source.text)]
         if self.source.binds is not None:
             notes.append(word("ready.binds").filled(self.source.binds))
