@@ -111,7 +111,7 @@ _HOMES = {
     "CovenantError": "text.diagnostics",
     "Criterion": "model.covenant",
     "Diagnostic": "text.diagnostics",
-    "Draft": "drafting.draft",
+    "Draft": "office.drafting.draft",
     "Draws": "analysis.assumptions",
     "Election": "model.awards",
     "Entries": "files.reports.entries",
@@ -144,7 +144,7 @@ _HOMES = {
     "SpecError": "text.diagnostics",
     "Standings": "scoring.standing",
     "Status": "scoring.scorecard",
-    "TableColumns": "files.tabular.scoring_tables.columns",
+    "TableColumns": "office.scoring_tables.columns",
     "Text": "text.language",
     "UnknownUnitError": "text.diagnostics",
     "Verification": "records.replay",
@@ -157,12 +157,12 @@ _HOMES = {
     "covenant_of": "compiler.listed_criteria",
     "definition": "files.definition",
     "evaluate": "evaluation",
-    "apply_wording": "compiler.rule_text.typed",
-    "import_table": "drafting.draft:draft",
+    "apply_wording": "office.rule_text.typed",
+    "import_table": "office.drafting.draft:draft",
     "label": "text.labels",
     "load": "files.loader",
     "next_year": "files.next_year",
-    "papers": "output.papers",
+    "papers": "office.papers",
     "prove": "analysis.proofs.proof",
     "questions": "files.reports.form_layout",
     "rank": "scoring.standing",
@@ -177,7 +177,7 @@ _HOMES = {
     "verify": "records.replay",
     "what_if": "analysis.whatif",
     "with_frame": "files.loader",
-    "write_form": "output.xlsx.form",
+    "write_form": "office.xlsx.form",
 }
 
 if TYPE_CHECKING:
@@ -197,10 +197,7 @@ if TYPE_CHECKING:
     from covenant_rules.compiled.bloc import Bloc, Registration, Report
     from covenant_rules.compiled.covenant import Covenant
     from covenant_rules.compiler.listed_criteria import covenant_of
-    from covenant_rules.compiler.rule_text.typed import apply_wording
     from covenant_rules.criterion_words import rule_in_words
-    from covenant_rules.drafting.draft import Draft
-    from covenant_rules.drafting.draft import draft as import_table
     from covenant_rules.engine import batch, score
     from covenant_rules.evaluation import evaluate
     from covenant_rules.files.definition import definition
@@ -208,16 +205,19 @@ if TYPE_CHECKING:
     from covenant_rules.files.next_year import next_year
     from covenant_rules.files.reports.entries import Entries, read_entries, read_value
     from covenant_rules.files.reports.form_layout import Page, questions
-    from covenant_rules.files.tabular.scoring_tables.columns import TableColumns
     from covenant_rules.formula.interval import Interval
     from covenant_rules.formula.quantity import Quantity
     from covenant_rules.model.awards import Awards, Election
     from covenant_rules.model.covenant import Content, Criterion, Line, Measure
     from covenant_rules.model.policy import AwardRule, Ballot, ClassRule, Policy, Quota
+    from covenant_rules.office.drafting.draft import Draft
+    from covenant_rules.office.drafting.draft import draft as import_table
+    from covenant_rules.office.papers import papers
+    from covenant_rules.office.rule_text.typed import apply_wording
+    from covenant_rules.office.scoring_tables.columns import TableColumns
+    from covenant_rules.office.xlsx.form import write_form
     from covenant_rules.output.atomic_write import WriteError
     from covenant_rules.output.formats import Format, render
-    from covenant_rules.output.papers import papers
-    from covenant_rules.output.xlsx.form import write_form
     from covenant_rules.records.record import RecordError
     from covenant_rules.records.replay import Verification, record, verify
     from covenant_rules.rules.registry import Registry

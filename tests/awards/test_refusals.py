@@ -5,7 +5,7 @@ from tests.support.one_criterion import scored
 from tests.support.small_covenants import COUNT, SHARE, banded, covenant, criterion, percentage
 
 import covenant_rules as cr
-from covenant_rules.output.docx.year import Year
+from covenant_rules.office.docx.year import Year
 from covenant_rules.output.wording import awards
 from covenant_rules.output.wording.standings import notes
 

@@ -11,7 +11,7 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules import model
-from covenant_rules.files.tabular.xlsx_reader import read_workbook
+from covenant_rules.office.readers.xlsx_reader import read_workbook
 
 from .pages import DOCS, ROOT
 
@@ -26,8 +26,8 @@ LIMITS = {
     "stages": "files.tabular.cells:MOST_STAGES",
     "rows of other worksheets": "files.tabular.limits:MAX_ROWS",
     "repeated rows in ods": "files.tabular.limits:MAX_REPEATED_ROWS",
-    "unpacked text of a Word file, MB": "files.tabular.docx_reader:MAX_MARKUP",
-    "columns of a Word table": "files.tabular.docx_reader:MAX_COLUMNS",
+    "unpacked text of a Word file, MB": "office.readers.docx_reader:MAX_MARKUP",
+    "columns of a Word table": "office.readers.docx_reader:MAX_COLUMNS",
     "rows of a CSV report": "files.tabular.limits:MAX_LINES",
     "rows of a long table": "files.tabular.limits:MAX_PLAIN_LINES",
     "long table, MB": "files.tabular.limits:MAX_PLAIN_BYTES",
@@ -36,9 +36,9 @@ LIMITS = {
     "CSV report, MB": "files.tabular.limits:MAX_TEXT_BYTES",
     "workbook or Word file, MB": "files.tabular.limits:MAX_ZIP_BYTES",
     "unpacked workbook, MB": "files.tabular.limits:MAX_UNPACKED_BYTES",
-    "cells of a table to import": "drafting.draft:MAX_CELLS",
-    "PDF, MB": "files.tabular.pdf_reader:MAX_BYTES",
-    "pages of a PDF": "files.tabular.pdf_reader:MAX_PAGES",
+    "cells of a table to import": "office.drafting.draft:MAX_CELLS",
+    "PDF, MB": "office.readers.pdf_reader:MAX_BYTES",
+    "pages of a PDF": "office.readers.pdf_reader:MAX_PAGES",
     "paths through a rule": "formula.paths:MAX_PATHS",
     "conditions on one path": "formula.paths:MAX_DECISIONS",
     "steps of one assumption": "analysis.assumptions:MOST_VALUES",

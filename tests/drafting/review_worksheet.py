@@ -9,8 +9,8 @@ from tests.drafting.tables import as_csv
 
 import covenant_rules as cr
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
-from covenant_rules.files.covenant_xlsx.cell_syntax import plain
-from covenant_rules.output.xlsx.covenant import bloc_workbook
+from covenant_rules.office.covenant_xlsx.cell_syntax import plain
+from covenant_rules.office.xlsx.covenant import bloc_workbook
 
 
 @dataclass

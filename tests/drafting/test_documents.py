@@ -13,7 +13,7 @@ from tests.support import pdf
 from tests.support.shared import shared_file
 
 import covenant_rules as cr
-from covenant_rules.files.tabular import old_word, pdf_reader
+from covenant_rules.office.readers import old_word, pdf_reader
 
 HEAD = ("TT", "Nội dung", "Điểm chuẩn")
 LONG_TITLE = "Giải quyết hồ sơ của người dân và doanh nghiệp đúng thời hạn đã hẹn"

@@ -12,8 +12,8 @@ from hypothesis import strategies as st
 from tests.drafting.tables import as_csv, as_docx, as_xlsx
 
 import covenant_rules as cr
-from covenant_rules.drafting.definition import Role
-from covenant_rules.drafting.draft import draft
+from covenant_rules.office.drafting.definition import Role
+from covenant_rules.office.drafting.draft import draft
 
 TOPICS = ("Thu ngân sách", "Thi đua, khen thưởng", "Cải cách hành chính", "Tổng số hộ nghèo", "Đánh giá cán bộ", "Điểm sáng văn hóa")
 ROMAN = ("I", "II", "III", "IV")

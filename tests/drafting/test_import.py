@@ -17,13 +17,13 @@ from tests.support.shared import shared_file
 
 from covenant_rules.cli import run
 from covenant_rules.compiled.covenant import Effect
-from covenant_rules.drafting.draft import draft
-from covenant_rules.drafting.items import Item
-from covenant_rules.drafting.outline import outline_by_numbers
-from covenant_rules.drafting.words import PATTERNS
 from covenant_rules.files.loader import load
-from covenant_rules.files.tabular.scoring_tables.numbering import split_label
 from covenant_rules.formula.quantity import Unit
+from covenant_rules.office.drafting.draft import draft
+from covenant_rules.office.drafting.items import Item
+from covenant_rules.office.drafting.outline import outline_by_numbers
+from covenant_rules.office.drafting.words import PATTERNS
+from covenant_rules.office.scoring_tables.numbering import split_label
 from covenant_rules.scoring.standing import score
 
 REAL = "tables/tien-giang-bang-diem.docx"  # github.com/synd276/chitieuthidua

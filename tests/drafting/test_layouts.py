@@ -10,8 +10,8 @@ from tests.support.shared import shared_file
 
 import covenant_rules as cr
 from covenant_rules.cli import run
-from covenant_rules.drafting.definition import Role
-from covenant_rules.drafting.draft import draft
+from covenant_rules.office.drafting.definition import Role
+from covenant_rules.office.drafting.draft import draft
 
 HEAD = "TT|Nội dung|Điểm chuẩn / "
 PLAIN = "I|Kinh tế|60 / 1|Thu thuế|40 / 2|Giải ngân|20 / II|Xã hội|40 / 1|Y tế|30 / 2|Giáo dục|10"

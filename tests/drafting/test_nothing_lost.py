@@ -15,9 +15,9 @@ from tests.support.shared import shared_file
 
 import covenant_rules as cr
 from covenant_rules.compiled.titles import content_number
-from covenant_rules.compiler.rule_text.typed import scored_criteria
-from covenant_rules.drafting.words import number
-from covenant_rules.output.xlsx.form import form
+from covenant_rules.office.drafting.words import number
+from covenant_rules.office.rule_text.typed import scored_criteria
+from covenant_rules.office.xlsx.form import form
 
 HEAD = "TT|Nội dung|Điểm chuẩn|Cách chấm\n"
 PLAIN = "1|Đoàn kết|20|\n2|Báo cáo|10|\n"

@@ -11,10 +11,10 @@ from tests.drafting.review_worksheet import Workbook
 from tests.drafting.worded import imported
 
 import covenant_rules as cr
-from covenant_rules.compiler.rule_review.alone import scorer_of
-from covenant_rules.compiler.rule_review.examples import examples_of
-from covenant_rules.compiler.rule_text.reading import reading_of
-from covenant_rules.compiler.rule_text.reading_forms import quotable
+from covenant_rules.office.rule_review.alone import scorer_of
+from covenant_rules.office.rule_review.examples import examples_of
+from covenant_rules.office.rule_text.reading import reading_of
+from covenant_rules.office.rule_text.reading_forms import quotable
 
 pytestmark = pytest.mark.slow
 

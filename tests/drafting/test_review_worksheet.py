@@ -15,9 +15,9 @@ from tests.drafting.worded import imported, totals
 
 import covenant_rules as cr
 from covenant_rules.cli import run
-from covenant_rules.compiler.rule_review.fingerprints import fingerprint
-from covenant_rules.compiler.rule_text.reading import reading_of
-from covenant_rules.output.xlsx.form import form
+from covenant_rules.office.rule_review.fingerprints import fingerprint
+from covenant_rules.office.rule_text.reading import reading_of
+from covenant_rules.office.xlsx.form import form
 
 LATE = ("Báo cáo", "10", "Mỗi báo cáo chậm trừ 2 điểm, không quá 6 điểm")
 BANDS = ("Hồ sơ", "5", "Từ 98% trở lên: 5 điểm; từ 95% đến dưới 98%: 3 điểm; dưới 95%: 0 điểm")

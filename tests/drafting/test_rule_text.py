@@ -9,7 +9,7 @@ from tests.drafting.tables import as_csv, rows_of
 from tests.drafting.worded import PLACES, imported, is_listed, totals
 
 import covenant_rules as cr
-from covenant_rules.compiler.rule_text.writer import Writer
+from covenant_rules.office.rule_text.writer import Writer
 
 # Each wording of a criterion of 10 points, with answers and what they give.
 READ = {

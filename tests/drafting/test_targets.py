@@ -8,7 +8,7 @@ import pytest
 from tests.drafting.tables import as_csv, rows_of
 
 import covenant_rules as cr
-from covenant_rules.drafting.draft import draft
+from covenant_rules.office.drafting.draft import draft
 from covenant_rules.rules.registry import Registry
 
 REGISTERED = "Đạt chỉ tiêu đăng ký: 20 điểm. Vượt mỗi 1% cộng 0,5 điểm, tối đa 2 điểm. Thấp hơn mỗi 1% trừ 1 điểm"

@@ -2,7 +2,7 @@
 
 import pytest
 
-from covenant_rules.files.covenant_xlsx.cell_syntax import meant, told
+from covenant_rules.office.covenant_xlsx.cell_syntax import meant, told
 
 
 @pytest.mark.parametrize(

@@ -11,7 +11,7 @@ from tests.support.shared import shared_file
 
 import covenant_rules as cr
 from covenant_rules.cli import run
-from covenant_rules.drafting.draft import draft
+from covenant_rules.office.drafting.draft import draft
 
 BLANK = rows_of("""
     TT  | Nội dung     | Điểm chuẩn

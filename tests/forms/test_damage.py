@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from covenant_rules.files.loader import Files, inspect
-from covenant_rules.output.xlsx.form import form
+from covenant_rules.office.xlsx.form import form
 from covenant_rules.text.diagnostics import catalogue
 
 from . import person, sheet

@@ -8,7 +8,7 @@ from tests.support.office import COVENANT, HALF_YEARS, REGISTRATIONS, TASKS
 import covenant_rules as cr
 from covenant_rules.cli import run
 from covenant_rules.files.loader import Files, inspect
-from covenant_rules.output.xlsx.form import form
+from covenant_rules.office.xlsx.form import form
 from covenant_rules.text.language import word
 
 from . import person

@@ -15,8 +15,8 @@ from tests.support.cells import cells_of
 from covenant_rules.compiled.bloc import Bloc, Report
 from covenant_rules.files.loader import take_reports
 from covenant_rules.files.reports.readers import read_reports
+from covenant_rules.office.xlsx.form import form
 from covenant_rules.output.data.reports_csv import reports_csv
-from covenant_rules.output.xlsx.form import form
 from covenant_rules.text.language import decimal_places, normalise
 
 from . import person

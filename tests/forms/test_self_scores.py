@@ -7,8 +7,8 @@ from attrs import evolve
 
 import covenant_rules as cr
 from covenant_rules.files.loader import Files, inspect
+from covenant_rules.office.xlsx.form import form
 from covenant_rules.output.data.reports_csv import reports_csv
-from covenant_rules.output.xlsx.form import form
 
 from . import person, sheet
 

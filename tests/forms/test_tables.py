@@ -12,7 +12,7 @@ import pyarrow.parquet
 import pytest
 
 from covenant_rules.files.loader import Files, inspect, load
-from covenant_rules.output.xlsx.form import form
+from covenant_rules.office.xlsx.form import form
 
 from . import person, sheet
 

@@ -30,7 +30,7 @@ from tests.fuzz.blocs import put_bloc
 
 WORDS = ("old", "new", "torn", "failed")
 STEPS = ("open", "os.rename", "os.link", "os.chmod", "os.remove")
-WRITING = ("output.xlsx.standings", "output.xlsx.form", "output.docx.minutes", "output.html.page")
+WRITING = ("office.xlsx.standings", "office.xlsx.form", "office.docx.minutes", "output.html.page")
 MOMENTS = ("any", "step", "write")
 KILLED = (-signal.SIGKILL, -signal.SIGALRM)  # the kernel ends the process, none of its code runs
 Hook = Callable[[str, tuple[Any, ...]], None]

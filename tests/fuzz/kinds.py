@@ -82,7 +82,7 @@ def linked(file: str) -> Sequence[Folder]:
     from tempfile import TemporaryDirectory
 
     from covenant_rules import Registry, definition
-    from covenant_rules.output.xlsx.covenant import bloc_workbook
+    from covenant_rules.office.xlsx.covenant import bloc_workbook
     from covenant_rules.testing.years.strategy import draw_year, seeded_tape
 
     bases = []

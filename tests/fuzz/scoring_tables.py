@@ -41,7 +41,7 @@ def scoring_tables(name: str) -> Sequence[Mapping[str, bytes]]:
     """Return the table as the file *name*, beside the covenant that it prints."""
     from docx import Document
 
-    from covenant_rules.drafting.draft import draft
+    from covenant_rules.office.drafting.draft import draft
 
     data = TABLE.encode()
     if name.endswith(".docx"):

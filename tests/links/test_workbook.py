@@ -11,8 +11,8 @@ from attrs import evolve
 import covenant_rules as cr
 from covenant_rules import model
 from covenant_rules.cli import run
-from covenant_rules.files.covenant_xlsx.cell_syntax import cell_value, facts_from_lines, meant
-from covenant_rules.files.covenant_xlsx.links import COLUMNS
+from covenant_rules.office.covenant_xlsx.cell_syntax import cell_value, facts_from_lines, meant
+from covenant_rules.office.covenant_xlsx.links import COLUMNS
 
 from .years import award, write
 

@@ -10,8 +10,8 @@ import openpyxl
 from rich.console import Console
 
 import covenant_rules as cr
-from covenant_rules.output.docx.account import write_account
-from covenant_rules.output.docx.year import Year
+from covenant_rules.office.docx.account import write_account
+from covenant_rules.office.docx.year import Year
 from covenant_rules.output.terminal.standings import StandingsTable
 
 

@@ -18,8 +18,8 @@ from tests.properties.test_signed_paper import REMOVED, all_changes, changed, pa
 
 import covenant_rules as cr
 from covenant_rules.model import awards, covenant, links, policy, terms
-from covenant_rules.output.docx.terms import agreed_terms
-from covenant_rules.output.docx.year import Year
+from covenant_rules.office.docx.terms import agreed_terms
+from covenant_rules.office.docx.year import Year
 from covenant_rules.rules.registry import Registry
 from covenant_rules.testing.years.year import BlocYear
 

@@ -9,9 +9,9 @@ from tests.support.one_criterion import covenant_of, scored
 from tests.support.small_covenants import COUNT, SHARE, banded, criterion, percentage, share
 
 import covenant_rules as cr
-from covenant_rules.output.docx.minutes import write_minutes
-from covenant_rules.output.docx.report import write_report
-from covenant_rules.output.docx.year import Year
+from covenant_rules.office.docx.minutes import write_minutes
+from covenant_rules.office.docx.report import write_report
+from covenant_rules.office.docx.year import Year
 from covenant_rules.output.wording.awards import why_lines
 
 RATES = {"a": 95, "b": 85, "c": 40}

@@ -13,8 +13,8 @@ from tests.support.formatted_tables import COVENANT, MILLIONS
 
 import covenant_rules as cr
 from covenant_rules.cli import run
-from covenant_rules.output.docx.template_builder import default_template
-from covenant_rules.output.docx.template_renderer import fill_template
+from covenant_rules.office.docx.template_builder import default_template
+from covenant_rules.office.docx.template_renderer import fill_template
 
 pytestmark = pytest.mark.slow
 

@@ -14,9 +14,9 @@ from attrs import evolve
 from tests.forms import sheet
 
 from covenant_rules.files.loader import load
-from covenant_rules.output.docx.minutes import minutes
-from covenant_rules.output.xlsx.standings import workbook
-from covenant_rules.output.xlsx.writer import as_number
+from covenant_rules.office.docx.minutes import minutes
+from covenant_rules.office.xlsx.standings import workbook
+from covenant_rules.office.xlsx.writer import as_number
 from covenant_rules.scoring.standing import score
 from covenant_rules.text.language import Text
 

@@ -11,7 +11,7 @@ from attrs import evolve
 
 import covenant_rules as cr
 from covenant_rules import model
-from covenant_rules.output.xlsx.covenant import bloc_workbook
+from covenant_rules.office.xlsx.covenant import bloc_workbook
 from covenant_rules.plugin import Citation, Quantity, Sector
 from covenant_rules.testing.ready_checks import worked
 from covenant_rules.testing.subject import subject

@@ -20,10 +20,10 @@ from tests.support.years import load_without_lints
 
 import covenant_rules as cr
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
-from covenant_rules.files.covenant_xlsx.cell_syntax import plain
 from covenant_rules.files.loader import Files, inspect
 from covenant_rules.files.tabular.vocabulary import Vocabulary
-from covenant_rules.output.xlsx.covenant import bloc_workbook
+from covenant_rules.office.covenant_xlsx.cell_syntax import plain
+from covenant_rules.office.xlsx.covenant import bloc_workbook
 from covenant_rules.scoring.scorecard import reach
 from covenant_rules.testing.years.covenant import nodes_of
 from covenant_rules.testing.years.links import SOURCE_NAME

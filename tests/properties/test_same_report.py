@@ -25,8 +25,8 @@ from covenant_rules.compiled.bloc import Report, Waiver
 from covenant_rules.files.loader import load, take_reports
 from covenant_rules.files.reports.readers import read_reports
 from covenant_rules.formula.quantity import Unit
+from covenant_rules.office.xlsx.form import form
 from covenant_rules.output.data.reports_csv import reports_csv
-from covenant_rules.output.xlsx.form import form
 from covenant_rules.rules.registry import Registry
 
 from .effort import examples

@@ -13,10 +13,10 @@ from attrs import evolve
 from tests.properties.effort import examples
 
 import covenant_rules as cr
-from covenant_rules.output.docx import general_terms
-from covenant_rules.output.docx.covenant import write_covenant
-from covenant_rules.output.docx.year import Year
-from covenant_rules.output.papers import _blocs
+from covenant_rules.office.docx import general_terms
+from covenant_rules.office.docx.covenant import write_covenant
+from covenant_rules.office.docx.year import Year
+from covenant_rules.office.papers import _blocs
 from covenant_rules.rules.registry import Registry
 from covenant_rules.testing.years.strategy import draw_year, seeded_tape
 

@@ -113,7 +113,7 @@ BLOC = "cr.load('specs/nghe-an/du-thao/2025')"
         ("prove", "z3", f"cr.prove({BLOC})"),
         ("columns", "polars", f"cr.batch({BLOC}, 'in.csv', 'out.csv')"),
         ("columns", "pyarrow", "from covenant_rules.files.tabular import frame_reader; frame_reader.parquet_table(b'', 'a.parquet')"),
-        ("pdf", "pdfplumber", "from covenant_rules.files.tabular import pdf_reader; pdf_reader.read_pdf(b'', 'a.pdf')"),
+        ("pdf", "pdfplumber", "from covenant_rules.office.readers import pdf_reader; pdf_reader.read_pdf(b'', 'a.pdf')"),
         ("sign", "cryptography", "from covenant_rules.records import signing; signing._library()"),
         ("spark", "polars", "import covenant_rules.spark"),
         ("testing", "hypothesis", "from covenant_rules.cli import plugins; plugins.check_command('police')"),

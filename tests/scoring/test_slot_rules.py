@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 import covenant_rules as cr
 from covenant_rules.cli import run
-from covenant_rules.output.xlsx.covenant import bloc_workbook
+from covenant_rules.office.xlsx.covenant import bloc_workbook
 from covenant_rules.rules.registry import Registry
 
 RULE = {"below": "proportion", "each": 1, "counted": "relative"}

@@ -10,7 +10,7 @@ import pytest
 from tests.scoring.test_computed_figures import COUNT, PUPILS, REGISTRY, covenant
 
 import covenant_rules as cr
-from covenant_rules.output.xlsx.covenant import bloc_workbook
+from covenant_rules.office.xlsx.covenant import bloc_workbook
 from covenant_rules.plugin import Quantity, Sector
 
 CODES = ("E269", "W270")

@@ -10,12 +10,12 @@ from pathlib import Path
 from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.options import Lang
 from covenant_rules.cli.screen import CLEAN, document_language, language_of, write
-from covenant_rules.compiler.rule_text.typed import scored_criteria
-from covenant_rules.drafting.criteria import RuleState
-from covenant_rules.drafting.definition import Role
-from covenant_rules.drafting.draft import OPEN_ROW, TOTAL_DIFFERS, Draft, draft
 from covenant_rules.files.loader import AWARDS, COVENANT, REGISTRATIONS, WORKBOOK
-from covenant_rules.files.tabular.scoring_tables.columns import TableColumns
+from covenant_rules.office.drafting.criteria import RuleState
+from covenant_rules.office.drafting.definition import Role
+from covenant_rules.office.drafting.draft import OPEN_ROW, TOTAL_DIFFERS, Draft, draft
+from covenant_rules.office.rule_text.typed import scored_criteria
+from covenant_rules.office.scoring_tables.columns import TableColumns
 from covenant_rules.output.atomic_write import create_whole, make_folder
 from covenant_rules.text.diagnostics import CovenantError, diagnostic
 from covenant_rules.text.language import Language, key_for_count, number_text, say
@@ -67,7 +67,7 @@ def import_command(  # noqa: PLR0913  (one for each option)
         target = out / COVENANT
         data = result.covenant.encode()
     else:
-        from covenant_rules.output.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (slow to import)
+        from covenant_rules.office.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (slow to import)
 
         parts = {COVENANT: result.definition(with_notes=True), AWARDS: {"compare": "rounded"}}
         target = out / WORKBOOK

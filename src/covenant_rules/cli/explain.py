@@ -25,8 +25,8 @@ from covenant_rules.compiled.bloc import Bloc, called, unknown_unit
 from covenant_rules.files.loader import Files
 from covenant_rules.files.office import office_beside, read_office
 from covenant_rules.formula.quantity import number_from_text
+from covenant_rules.office.backups import write_document
 from covenant_rules.output.atomic_write import check_place
-from covenant_rules.output.backups import write_document
 from covenant_rules.output.data.analysis import gains_data, goal_data, reasons_data
 from covenant_rules.output.data.standings import json_document
 from covenant_rules.output.wording.advice import (
@@ -188,8 +188,8 @@ def _write_file(
 
         data = page(standings, language, Scope(unit))
     else:
-        from covenant_rules.output.docx.year import Year  # noqa: PLC0415
-        from covenant_rules.output.papers import read_templates, unit_paper  # noqa: PLC0415
+        from covenant_rules.office.docx.year import Year  # noqa: PLC0415
+        from covenant_rules.office.papers import read_templates, unit_paper  # noqa: PLC0415
 
         office = read_office(office_beside(folder), standings.bloc)
         own_templates = {} if templates is None else read_templates(templates)

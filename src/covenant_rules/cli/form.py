@@ -9,11 +9,11 @@ from covenant_rules.cli.options import Folder, Lang, Registrations
 from covenant_rules.cli.screen import CLEAN, backing_up, document_language, language_of, write
 from covenant_rules.compiled.bloc import unknown_unit
 from covenant_rules.files.loader import Files, Loaded, inspect
-from covenant_rules.files.reports.stored_forms import stored_form
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
 from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.office.backups import FORMS_MOVED_ASIDE, write_over_form
+from covenant_rules.office.forms.stored_forms import stored_form
 from covenant_rules.output.atomic_write import make_folder
-from covenant_rules.output.backups import FORMS_MOVED_ASIDE, write_over_form
 from covenant_rules.output.file_names import file_stems
 from covenant_rules.text.diagnostics import ReportError, diagnostic
 from covenant_rules.text.progress import tracked
@@ -73,7 +73,7 @@ def form_command(
             for unit_id in known
             if unit in (None, unit_id)
         }
-    from covenant_rules.output.xlsx.form import form  # noqa: PLC0415  (Excel is heavy)
+    from covenant_rules.office.xlsx.form import form  # noqa: PLC0415  (Excel is heavy)
 
     language = document_language(lang)
     with backing_up(language_of(lang), FORMS_MOVED_ASIDE) as backups:

@@ -72,7 +72,7 @@ def next_year_command(
 
     documents = {f"{name}.yaml": values for name, values in parts.items() if values is not None}
     if is_workbook(files.covenant):
-        from covenant_rules.output.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (Excel is heavy)
+        from covenant_rules.office.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (Excel is heavy)
 
         contents = {WORKBOOK: bloc_workbook(documents, installed_rules(), document_language(lang))}
     else:

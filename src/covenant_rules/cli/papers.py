@@ -11,8 +11,8 @@ from covenant_rules.cli.screen import CLEAN, backing_up, document_language, lang
 from covenant_rules.files.disk import Backups
 from covenant_rules.files.loader import Files, Seen, inspect
 from covenant_rules.files.office import office_beside
+from covenant_rules.office.backups import write_document
 from covenant_rules.output.atomic_write import make_folder
-from covenant_rules.output.backups import write_document
 from covenant_rules.scoring.scorecard import Status
 from covenant_rules.scoring.standing import Standings, score
 from covenant_rules.text.diagnostics import ReportError, diagnostic, unknown
@@ -65,7 +65,7 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
     """
     import logging  # noqa: PLC0415
 
-    from covenant_rules.output.papers import papers  # noqa: PLC0415  (help does not wait for Word)
+    from covenant_rules.office.papers import papers  # noqa: PLC0415  (help does not wait for Word)
 
     # The command shows the warnings itself, in its own language.
     logging.getLogger(papers.__module__).addHandler(logging.NullHandler())
@@ -114,7 +114,7 @@ def templates_command(*, out: Path, replace: bool = False, lang: Lang = None) ->
     replace
         Replace files that are already there; edited ones are moved to ban-cu.
     """
-    from covenant_rules.output.docx import template_builder  # noqa: PLC0415
+    from covenant_rules.office.docx import template_builder  # noqa: PLC0415
 
     make_folder(out)
     with backing_up(language_of(lang)) as backups:

@@ -10,11 +10,11 @@ from covenant_rules.cli.options import Lang
 from covenant_rules.cli.ready_pages import form_lines, ready_heading, ready_lines
 from covenant_rules.cli.screen import CLEAN, fitted, language_of, show, write
 from covenant_rules.compiled.covenant import Effect
-from covenant_rules.files.covenant_xlsx.cell_syntax import choices
 from covenant_rules.formula.quantity import ANY, Quantity
 from covenant_rules.formula.reading import Parameter
 from covenant_rules.formula.tree import Apply, Node, Op, Symbol, rewrite, symbols
 from covenant_rules.formula.words import describe
+from covenant_rules.office.covenant_xlsx.cell_syntax import choices
 from covenant_rules.rules.loading import PluginStatus
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import Registry

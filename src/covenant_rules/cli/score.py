@@ -14,8 +14,8 @@ from covenant_rules.cli import screen
 from covenant_rules.cli.blocs import installed_rules, ready
 from covenant_rules.compiler.covenant.lints import check_results
 from covenant_rules.files.loader import Files, Seen, inspect
+from covenant_rules.office.backups import write_document
 from covenant_rules.output.atomic_write import check_place
-from covenant_rules.output.backups import write_document
 from covenant_rules.output.formats import Format, filed, format_names, format_of
 from covenant_rules.scoring.standing import Standings, score
 from covenant_rules.text.language import Language, say

@@ -8,7 +8,6 @@ from covenant_rules.cli.blocs import installed_rules, ready
 from covenant_rules.cli.options import Folder, Lang
 from covenant_rules.cli.screen import CLEAN, backing_up, document_language, language_of, write
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
-from covenant_rules.files.covenant_xlsx.cell_syntax import plain
 from covenant_rules.files.definition import definition
 from covenant_rules.files.loader import (
     AWARDS,
@@ -22,8 +21,9 @@ from covenant_rules.files.loader import (
     is_workbook,
     scorecard_files,
 )
+from covenant_rules.office.backups import write_keeping_old
+from covenant_rules.office.covenant_xlsx.cell_syntax import plain
 from covenant_rules.output.atomic_write import create_whole
-from covenant_rules.output.backups import write_keeping_old
 from covenant_rules.rules.ready import Kind
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import CovenantError, ReportError, diagnostic
@@ -63,8 +63,8 @@ def sheet_command(path: Folder, *, out: Path, replace: bool = False, lang: Lang 
         names = ", ".join([WORKBOOK, *texts])
         raise ReportError(diagnostic(NO_SUCH_PART, file=out, part=part, names=names))
     if out.suffix.lower() == KINDS[0]:
-        from covenant_rules.files.covenant_xlsx.reader import read_award_settings  # noqa: PLC0415
-        from covenant_rules.output.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (Excel is heavy)
+        from covenant_rules.office.covenant_xlsx.reader import read_award_settings  # noqa: PLC0415
+        from covenant_rules.office.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (Excel is heavy)
 
         parts = {name: plain(parse_yaml(text, name).value) for name, text in texts.items()}
         if AWARDS in parts:

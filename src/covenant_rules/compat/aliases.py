@@ -71,6 +71,14 @@ ALIASES: Mapping[str, tuple[str, ...]] = {
     "sheet.worth": ("wording.methods",),
     # Release 4f4984f8
     "scoring.ledger": ("account.ledger",),
+    # Release 3bc47237
+    "drafting": (),
+    "drafting.criteria": ("office.drafting.criteria",),
+    "drafting.definition": ("office.drafting.definition",),
+    "drafting.draft": ("office.drafting.draft",),
+    "drafting.writing": ("office.drafting.writing",),
+    "files.tabular.scoring_tables": (),
+    "files.tabular.scoring_tables.columns": ("office.scoring_tables.columns",),
 }
 
 

@@ -35,6 +35,7 @@ from covenant_rules.compiler.documents.value_keys import value_key
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, MOST_VALUES, parse_yaml
 from covenant_rules.compiler.policy.ready import expand_awards
 from covenant_rules.compiler.structuring import structure
+from covenant_rules.files import office_input
 from covenant_rules.files.definition_cache import DefinitionCache
 from covenant_rules.files.disk import BACKUPS
 from covenant_rules.files.reports.absent_zeros import ABSENT_ZERO
@@ -526,9 +527,7 @@ def _with_review(covenant: Covenant, document: Document, problems: Problems) -> 
         for criterion in covenant.criteria
     ):
         return covenant
-    from covenant_rules.compiler.rule_review.states import review_rules  # noqa: PLC0415  (many covenants have none)
-
-    return review_rules(covenant, document, problems)
+    return office_input.review_rules(covenant, document, problems)
 
 
 def _with_later_measures(covenant: Covenant, scope: LineScope, digest: str) -> Covenant:
@@ -740,10 +739,8 @@ def _twice(workbook: Path, other: str) -> Diagnostic:
 
 def _workbook(path: Path | Given, warnings: list[Diagnostic]) -> Mapping[str, Document]:
     """Return what a workbook holds by the names of the files that would say the same."""
-    from covenant_rules.files.covenant_xlsx.reader import read_bloc_workbook  # noqa: PLC0415  (Excel is heavy)
-
     data = path.data if isinstance(path, Given) else read_data(path, str(path))
-    return read_bloc_workbook(data, str(path), warnings)
+    return office_input.read_covenant_workbook(data, str(path), warnings)
 
 
 def _opened(files: Files, found: list[Diagnostic]) -> Files:

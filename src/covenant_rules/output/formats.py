@@ -80,9 +80,9 @@ FORMATS: Mapping[str, Format] = FrozenDict(
         ),
         "html": Format("covenant_rules.output.html.page:page", printed=False),
         "xlsx": Format(
-            "covenant_rules.output.xlsx.standings:workbook", printed=False, official=True
+            "covenant_rules.office.xlsx.standings:workbook", printed=False, official=True
         ),
-        "docx": Format("covenant_rules.output.docx.minutes:minutes", printed=False, official=True),
+        "docx": Format("covenant_rules.office.docx.minutes:minutes", printed=False, official=True),
         "json": Format("covenant_rules.output.data.standings:json_text"),
         "csv": Format("covenant_rules.output.data.standings_csv:csv_text", concludes=False),
     }

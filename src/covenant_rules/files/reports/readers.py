@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from covenant_rules.compiler.documents.in_memory import Given
 from covenant_rules.compiler.documents.problems import read_data
+from covenant_rules.files import office_input
 from covenant_rules.files.tabular.cells import UNIT, Cell
 from covenant_rules.files.tabular.formats import (
     PARQUET,
@@ -139,14 +140,11 @@ def _read(
     grids = read_grids(data, shown) if table is None else (read_arrow(table, shown),)
     problems += [warning for grid in grids if not grid.hidden for warning in grid.warnings]
     if any(grid.sheet for grid in grids):
-        from covenant_rules.files.reports.form_reader import is_form, read_form  # noqa: PLC0415
-
-        if is_form(grids):
-            return read_form(grids, bloc, problems)
+        answers = office_input.read_form(grids, bloc, problems)
+        if answers is not None:
+            return answers
     if any(map(_speaks_of_points, grids)):
-        from covenant_rules.files.reports.scoring_table import read_scoring_tables  # noqa: PLC0415
-
-        scores = read_scoring_tables(grids, bloc, problems)
+        scores = office_input.read_scoring_tables(grids, bloc, problems)
         if scores is not None:
             return scores
     if any(grid.lines for grid in grids) and b"\0" not in data:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from pathlib import PurePath
 
+from covenant_rules.files import office_input
 from covenant_rules.files.tabular.frame_reader import parquet_table, read_arrow
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
@@ -24,11 +25,9 @@ def read_grids(data: bytes, shown: str) -> tuple[Grid, ...]:
         ReportError: the file is of another kind, damaged, protected, or too large.
     """
     if data.startswith(b"PK\3\4"):
-        return _read_zipped(data, shown)
+        return office_input.read_zipped(data, shown)
     if data.startswith(b"\xd0\xcf\x11\xe0"):
-        from covenant_rules.files.tabular.xls_reader import read_old_workbook  # noqa: PLC0415
-
-        return read_old_workbook(data, shown)
+        return office_input.read_xls(data, shown)
     if data.startswith(PARQUET):
         return (read_arrow(parquet_table(data, shown), shown),)
     if PurePath(shown).suffix.lower() in _NEVER_TEXT:
@@ -53,15 +52,3 @@ def unknown_format(shown: str, kind: str) -> ReportError:
     """Return the error for a file of a *kind* that no reader takes."""
     kinds = ", ".join(USUAL_SUFFIXES)
     return ReportError(diagnostic(UNKNOWN_FORMAT, Span(shown, 1, 1), kind=kind, kinds=kinds))
-
-
-def _read_zipped(data: bytes, shown: str) -> tuple[Grid, ...]:
-    # Imported here, so that a CSV file does not wait for zip and XML.
-    from covenant_rules.files.tabular import docx_reader, ods_reader, ooxml, xlsx_reader  # noqa: PLC0415
-
-    parts = ooxml.read_package(data, shown, lambda package: package.archive.namelist())
-    if "content.xml" in parts:
-        return ods_reader.read_open_document(data, shown)
-    if any(part.startswith("word/") for part in parts):
-        return docx_reader.read_document(data, shown)
-    return xlsx_reader.read_workbook(data, shown)

@@ -1,0 +1,74 @@
+"""The one door from `files` to `office`: which kind of input needs which reader.
+
+Each import is deferred, so that a program which loads objects, YAML or CSV never waits for the office tools.
+"""
+
+# ruff: noqa: PLC0415
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from covenant_rules.compiled.bloc import Bloc
+    from covenant_rules.compiled.covenant import Covenant
+    from covenant_rules.compiler.documents.problems import Document, Problems
+    from covenant_rules.files.tabular.cells import Cell
+    from covenant_rules.files.tabular.grid import Grid
+    from covenant_rules.text.diagnostics import Diagnostic
+
+
+def read_zipped(data: bytes, shown: str) -> tuple[Grid, ...]:
+    """Return the tables of an ods, docx or xlsx file."""
+    from covenant_rules.office.readers import docx_reader, ods_reader, ooxml, xlsx_reader
+
+    parts = ooxml.read_package(data, shown, lambda package: package.archive.namelist())
+    if "content.xml" in parts:
+        return ods_reader.read_open_document(data, shown)
+    if any(part.startswith("word/") for part in parts):
+        return docx_reader.read_document(data, shown)
+    return xlsx_reader.read_workbook(data, shown)
+
+
+def read_xls(data: bytes, shown: str) -> tuple[Grid, ...]:
+    """Return the tables of a workbook of Excel 97 to 2003."""
+    from covenant_rules.office.readers import xls_reader
+
+    return xls_reader.read_old_workbook(data, shown)
+
+
+def read_form(
+    grids: Sequence[Grid], bloc: Bloc, problems: list[Diagnostic]
+) -> Iterable[Cell] | None:
+    """Return the cells of a returned Excel form, or None if the worksheets are no form."""
+    from covenant_rules.office.forms import form_reader
+
+    if not form_reader.is_form(grids):
+        return None
+    return form_reader.read_form(grids, bloc, problems)
+
+
+def read_scoring_tables(
+    grids: Sequence[Grid], bloc: Bloc, problems: list[Diagnostic]
+) -> Iterable[Cell] | None:
+    """Return the cells of filled scoring tables, or None if the grids hold no such table."""
+    from covenant_rules.office.forms import scoring_table
+
+    return scoring_table.read_scoring_tables(grids, bloc, problems)
+
+
+def read_covenant_workbook(
+    data: bytes, shown: str, warnings: list[Diagnostic]
+) -> Mapping[str, Document]:
+    """Return the documents of a covenant.xlsx, by the names of the YAML files that would say the same."""
+    from covenant_rules.office.covenant_xlsx import reader
+
+    return reader.read_bloc_workbook(data, shown, warnings)
+
+
+def review_rules(covenant: Covenant, document: Document, problems: Problems) -> Covenant:
+    """Return *covenant* after comparing its rules with the office's prose for them."""
+    from covenant_rules.office.rule_review import states
+
+    return states.review_rules(covenant, document, problems)

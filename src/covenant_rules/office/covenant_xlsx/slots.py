@@ -1,0 +1,224 @@
+"""The two worksheets of slots: a row for the rule of each, and a row for each target that a unit registers."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import Any
+
+from attrs import evolve, frozen
+
+from covenant_rules.compiler.documents.problems import PathKey
+from covenant_rules.files.tabular.amounts import compound_amount, split_amount
+from covenant_rules.files.tabular.grid import Box
+from covenant_rules.files.tabular.values import parse_value
+from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit, unmistakable_text
+from covenant_rules.office.covenant_xlsx.review import criteria_with_paths
+from covenant_rules.office.covenant_xlsx.typed_rules import replaced_lines
+from covenant_rules.office.rule_text.typed import remove_rule
+from covenant_rules.rules.indicators import OF_THE_BONUS, TARGET
+from covenant_rules.text.diagnostics import (
+    Diagnostic,
+    NumberError,
+    Span,
+    SpecError,
+    diagnostic,
+    unknown,
+)
+from covenant_rules.text.language import id_of, word
+from covenant_rules.text.names import NameIndex, name_key
+
+EMPTY_CELL = "E415"
+OTHER_UNIT = "E416"
+SET_BY_SECTOR = "E417"
+
+READY = "use:"  # before the name of a ready criterion, in a cell
+CRITERION = "slot.criterion"
+BELOW = "slot.below"
+BODY = "slot.body"
+INDICATOR = "slot.indicator"
+UNIT = "slot.unit"
+BETTER = "slot.better"
+NUMBER = "slot.target"
+RULE_SETTINGS = ("below", *OF_THE_BONUS)
+RULE_COLUMNS = (CRITERION, *(f"slot.{name}" for name in RULE_SETTINGS))
+TARGET_COLUMNS = (BODY, CRITERION, INDICATOR, UNIT, BETTER, NUMBER, "with")
+# Every measure has a range; the worksheet of measures can give another.
+HIGHEST = {"money": 10**15, "percent": 1000}
+USUAL_HIGHEST = 10**9
+WHOLE_UNITS = ("count", "money")
+
+Body = dict[str, Any]
+Cells = Mapping[str, Box]
+
+
+@frozen
+class SlotReader:
+    """Puts rows into the *values* of a workbook. Its methods raise `SpecError` for a row that cannot be taken."""
+
+    values: Body
+    value_of: Callable[[Box, str], Any]
+    put: Callable[[Body, PathKey, Sequence[str], Any, Span], None]
+    warnings: list[Diagnostic]
+
+    def rule(self, cells: Cells) -> None:
+        """Make the criterion of a row a slot with the rule of that row."""
+        box = _needed(cells, CRITERION)
+        path, criterion = self._criterion(box)
+        if "registered" not in criterion:
+            self.warnings.extend(replaced_lines(criterion, box.span))
+            remove_rule(self.values, criterion)
+            self.put(criterion, path, ("registered", "unfilled"), "pending", box.span)
+        self.put(criterion, path, ("registered", "with"), {}, box.span)
+        for name in RULE_SETTINGS:
+            key = f"slot.{name}"
+            if key in cells:
+                value = self.value_of(cells[key], key)
+                self.put(criterion, path, ("registered", "with", name), value, cells[key].span)
+
+    def target(self, cells: Cells) -> None:
+        """Fill a slot of a unit."""
+        if cells.keys() <= {BODY, CRITERION}:
+            return  # as it was written for a slot that is still empty
+        number = self._unit(_needed(cells, BODY))
+        _, criterion = self._criterion(_needed(cells, CRITERION))
+        for keys, value, box in self._filling(cells):
+            inner = ("slots", criterion["id"], *keys)
+            self.put(self.values["units"][number], ("units", number), inner, value, box.span)
+
+    def _filling(self, cells: Cells) -> Iterator[tuple[tuple[str, ...], Any, Box]]:
+        box = _needed(cells, INDICATOR)
+        if READY in box.text:
+            for key in (UNIT, BETTER):
+                if key in cells:
+                    raise SpecError(diagnostic(SET_BY_SECTOR, cells[key].span))
+            yield ("use",), box.text.rpartition(READY)[2].strip(), box
+        else:
+            better = _needed(cells, BETTER)
+            yield ("title",), box.text, box
+            yield ("indicator", "figure"), self._measure(box, _needed(cells, UNIT)), box
+            yield ("indicator", "better"), self.value_of(better, BETTER), better
+        if NUMBER in cells:
+            yield ("with", TARGET), self._target(cells), cells[NUMBER]
+        if "with" in cells:
+            yield ("with",), self.value_of(cells["with"], "with"), cells["with"]
+
+    def _target(self, cells: Cells) -> Any:
+        """Return the target of a row. An own indicator's may name its unit as a result does: `4 tỷ`."""
+        box = cells[NUMBER]
+        text = self.value_of(box, NUMBER)
+        names_unit = split_amount(text)[1] not in ("", "%") or compound_amount(text)
+        if UNIT not in cells or not names_unit:
+            return text
+        unit = self.value_of(cells[UNIT], "unit")
+        if unit not in set(Unit) - set(IN_WORDS):
+            return text
+        quantity = Quantity(unit, decimals=0 if unit in WHOLE_UNITS else None)
+        try:
+            return unmistakable_text(parse_value(box.value, quantity, title=cells[INDICATOR].text))
+        except NumberError as error:
+            raise SpecError([evolve(one, span=box.span) for one in error.diagnostics]) from error
+
+    def _measure(self, title: Box, unit_cell: Box) -> str:
+        """Return the id of the measure with this *title*, which is declared if it is new."""
+        unit = self.value_of(unit_cell, "unit")
+        measures = self.values.setdefault("measures", {})
+        name = _measure_called(title.text, measures)
+        if name is None:
+            name = id_of(title.text)
+            while name in measures:
+                name += "-2"
+            high = str(HIGHEST.get(unit, USUAL_HIGHEST))
+            measure = {"title": title.text, "unit": unit, "low": "0", "high": high}
+            if unit not in WHOLE_UNITS:
+                measure["decimals"] = "2"
+            self.put(measures, ("measures",), (name,), measure, title.span)
+        if measures[name].get("unit", unit) != unit:
+            raise SpecError(diagnostic(OTHER_UNIT, unit_cell.span, title=title.text))
+        return name
+
+    def _criterion(self, box: Box) -> tuple[PathKey, Body]:
+        criteria = _criteria(self.values.get("contents"))
+        if box.text not in criteria:
+            raise SpecError(unknown("E216", box.span, word=box.text, words=list(criteria)))
+        return criteria[box.text]
+
+    def _unit(self, box: Box) -> int:
+        titles = {unit["unit"]: _title(unit) for unit in self.values.get("units", ())}
+        name = NameIndex({unit: (title,) for unit, title in titles.items()}).find(box.text)
+        if name is None:
+            raise SpecError(unknown("E216", box.span, word=box.text, words=list(titles.values())))
+        return list(titles).index(name)
+
+
+def take_slot_rows(
+    contents: object, units: Sequence[Body], measures: Mapping[str, Body]
+) -> tuple[list[Body], list[Body]]:
+    """Take out of criteria and *units* what the rows of rules and those of targets can hold."""
+    rules = {}
+    for name, (_, criterion) in _criteria(contents).items():
+        slot = criterion.get("registered") or {}
+        if slot.get("with") is None:
+            continue
+        settings = dict(slot.pop("with"))
+        if TARGET in settings:
+            slot["with"] = {TARGET: settings.pop(TARGET)}
+        rules[name] = {"slot": {"criterion": name, **settings}}
+    targets = []
+    titles = [name_key(_title(unit)) for unit in units]
+    for unit in units if rules else ():
+        is_unique = titles.count(name_key(_title(unit))) == 1
+        body = _title(unit) if is_unique else unit["unit"]
+        fillings = unit.pop("slots", None) or {}
+        for name in rules:
+            row = _target_row(fillings.get(name, {}), measures)
+            if row is not None:
+                fillings.pop(name, None)
+                row["slot"] |= {"body": body, "criterion": name}
+                targets.append(row)
+        if fillings:
+            unit["slots"] = fillings
+    return list(rules.values()), targets
+
+
+def _target_row(filling: Body, measures: Mapping[str, Body]) -> Body | None:
+    """Return the row of a filling, or None if it says more than a row can."""
+    settings = dict(filling.get("with") or {})
+    cells = {TARGET: settings.pop(TARGET, None)}
+    keys = filling.keys() - {"with"}
+    if not isinstance(cells[TARGET], str | None):
+        return None
+    if keys == {"use"}:
+        cells["indicator"] = f"{READY} {filling['use']}"
+    elif keys == {"title", "indicator"} and isinstance(filling["title"], str):
+        name = _measure_called(filling["title"], measures)
+        if name is None or name != filling["indicator"]["figure"] or "unit" not in measures[name]:
+            return None
+        cells["indicator"] = filling["title"]
+        cells["unit"] = measures[name]["unit"]
+        cells["better"] = filling["indicator"]["better"]
+    elif keys:
+        return None
+    return {"slot": cells, "with": settings or None}
+
+
+def _needed(cells: Cells, key: str) -> Box:
+    if key not in cells:
+        first = next(iter(cells.values()))
+        raise SpecError(diagnostic(EMPTY_CELL, first.span, column=word(f"worksheets.{key}")))
+    return cells[key]
+
+
+def _criteria(contents: object) -> dict[str, tuple[PathKey, Body]]:
+    found = criteria_with_paths(contents, ("contents",))
+    return {str(body["id"]): (path, body) for path, body in found if "id" in body}
+
+
+def _measure_called(title: str, measures: Mapping[str, Body]) -> str | None:
+    return next((name for name, measure in measures.items() if _title(measure) == title), None)
+
+
+def _title(body: Body) -> str:
+    title = body.get("title", "")
+    if isinstance(title, dict):
+        title = title.get("vi") or title.get("en", "")
+    return str(title)

@@ -1,0 +1,100 @@
+"""The columns of registered targets on the worksheet of units, such as "Chỉ tiêu 1.2"."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any
+
+from attrs import frozen
+
+from covenant_rules.model.terms import REGISTERED, Combine
+from covenant_rules.office.covenant_xlsx.cell_syntax import choices
+from covenant_rules.text.language import Text, unmarked, word
+
+Values = Mapping[str, Any]
+
+
+@frozen
+class TargetColumn:
+    """One number that each unit registers: a *setting* of all *lines* that look at the same evidence."""
+
+    header: Text
+    title: Any
+    setting: str
+    lines: tuple[str, ...]
+
+
+def is_target_header(text: str) -> bool:
+    """Say whether *text* heads a column of targets."""
+    return re.match(r"(chi tieu|target)\b", unmarked(text), re.IGNORECASE) is not None
+
+
+def target_columns(contents: object) -> Iterator[TargetColumn]:
+    """Yield the columns that the values of `contents` ask for; they may still be malformed."""
+    earlier: dict[str, Values] = {}
+    for written in _criteria(contents):
+        name = str(written.get("id"))
+        criterion = {**earlier.get(str(written.get("like")), {}), **written}
+        earlier[name] = criterion
+        lines = defaultdict(list)
+        for line_id, line in _lines(criterion, name):
+            for setting, value in _mapping(line.get("with")).items():
+                if value == REGISTERED:
+                    evidence = str(list(_mapping(line.get("from")).values()))
+                    lines[setting, evidence].append(line_id)
+        settings = [setting for setting, _ in lines]
+        for (setting, _), ids in lines.items():
+            header = word("worksheets.target").filled(
+                name if settings.count(setting) == 1 else ids[0]
+            )
+            if len(set(settings)) > 1:
+                header = Text.same("{}, {}").filled(header, choices("with").get(setting, setting))
+            yield TargetColumn(
+                header, criterion.get("title", criterion.get("use")), setting, tuple(ids)
+            )
+
+
+def take_target(unit: dict[str, Any], column: TargetColumn) -> Any:
+    """Take out of a registration what *column* can hold; lines with different targets keep them."""
+    targets = unit.get("targets") or {}
+    value, *others = (targets.get(line, {}).get(column.setting) for line in column.lines)
+    if value is None or any(other != value for other in others):
+        return None
+    for line in column.lines:
+        del targets[line][column.setting]
+        if not targets[line]:
+            del targets[line]
+    if not targets:
+        del unit["targets"]
+    return value
+
+
+def _mapping(value: object) -> Values:
+    return value if isinstance(value, dict) else {}
+
+
+def _items(value: object) -> Iterable[Values]:
+    return map(_mapping, value) if isinstance(value, list) else ()
+
+
+def _criteria(nodes: object) -> Iterator[Values]:
+    for node in _items(nodes):
+        yield from _criteria(node["criteria"]) if "criteria" in node else [node]
+
+
+def _lines(criterion: Values, name: str) -> Iterator[tuple[str, Values]]:
+    """Yield each line with the id that the loader gives it."""
+    if "lines" not in criterion:
+        yield name, criterion
+    for number, line in enumerate(_items(criterion.get("lines")), start=1):
+        line_id = str(line.get("id", f"{name}/{number}"))
+        yield from _with_members(line_id, line)
+
+
+def _with_members(line_id: str, line: Values) -> Iterator[tuple[str, Values]]:
+    yield line_id, line
+    members = (member for combine in Combine for member in _items(line.get(combine)))
+    for position, member in enumerate(members, start=1):
+        yield from _with_members(str(member.get("id", f"{line_id}.{position}")), member)

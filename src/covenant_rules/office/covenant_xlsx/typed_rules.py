@@ -1,0 +1,61 @@
+"""Rules that an official types in Vietnamese into the cell that says how a row is scored."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from attrs import frozen
+
+from covenant_rules.files.tabular.grid import Box
+from covenant_rules.office.rule_text.typed import replace_rule
+from covenant_rules.text.diagnostics import Diagnostic, Span, SpecError, diagnostic
+
+LINES_REPLACED = "W966"
+_ENDS_WITH_ID = re.compile(r"(?:.*\s)?[a-z_]\w*\.[a-z_][\w.]*(?:@\S+)?", re.ASCII | re.DOTALL)
+_ENTERED = ("core.graded", "core.levels")
+
+
+@frozen
+class TypedRule:
+    """The words in the row of a *criterion*, or in that of one *line* of it."""
+
+    box: Box
+    criterion: dict[str, Any]
+    line: dict[str, Any] | None
+
+
+def is_typed(box: Box) -> bool:
+    """Say whether a cell states a rule in words, instead of naming one from the list."""
+    has_points = re.search(r"\d|điểm|t[ỷỉ] lệ|chấm|/", box.text, re.IGNORECASE)
+    is_words = box.problem is None and re.search(r"[\s/]", box.text)
+    return bool(has_points and is_words) and not _ENDS_WITH_ID.fullmatch(box.text)
+
+
+def apply_typed_rules(
+    covenant: dict[str, Any], rules: Sequence[TypedRule], *, keeps_words: bool
+) -> Iterator[Diagnostic]:
+    """Give each criterion the lines of its typed rule; yield the errors and warnings."""
+    for rule in rules:
+        if rule.line is None:
+            yield from replaced_lines(rule.criterion, rule.box.span)
+        try:
+            yield from replace_rule(
+                covenant,
+                rule.criterion,
+                rule.box.text,
+                line=rule.line,
+                span=rule.box.span,
+                keeps_words=keeps_words,
+            )
+        except SpecError as error:
+            yield from error.diagnostics
+
+
+def replaced_lines(criterion: dict[str, Any], span: Span) -> Iterator[Diagnostic]:
+    """Warn that the cell at *span* replaces the lines of a criterion, unless they only took entered points."""
+    lines = criterion.get("lines") or []
+    is_entered = len(lines) == 1 and any(name in lines[0].values() for name in _ENTERED)
+    if lines and not is_entered:
+        yield diagnostic(LINES_REPLACED, span, criterion=criterion.get("id"), count=len(lines))

@@ -1,0 +1,52 @@
+"""The account of one unit, to sign."""
+
+from __future__ import annotations
+
+from covenant_rules.account.rows import statement
+from covenant_rules.account.sums import RowKind
+from covenant_rules.compiled.printed_numbers import format_points
+from covenant_rules.compiled.titles import printed_number
+from covenant_rules.office.docx.tables import Row, number_width, table
+from covenant_rules.office.docx.year import Year
+from covenant_rules.output.wording.letterhead import text_or
+from covenant_rules.output.wording.standings import total_text
+from covenant_rules.output.wording.ties import broken_ties
+from covenant_rules.text.language import say
+
+
+def write_account(year: Year, unit: str) -> bytes:
+    """Return a sentence and the points for each criterion, then the class."""
+    language = year.language
+    rows = []
+    for row in statement(year.standings[unit].ledger, language):
+        standard = "" if row.standard is None else format_points(row.standard, language)
+        points = row.amount(language, year.standings.covenant.rounding.decimals)
+        cells = [printed_number(row.id), row.title, standard, points]
+        rows.append(
+            Row(
+                cells,
+                bold=row.depth == 0,
+                heading=row.kind in (RowKind.CONTENT, RowKind.SUBTOTAL),
+                remark="\n".join(row.sentences),
+            )
+        )
+    heads = [
+        say(f"papers.{key}", language) for key in ("head_number", "text", "standard", "points")
+    ]
+    policy = year.standings.bloc.awards
+    given = year.classes.get(unit)
+    return year.write(
+        "giai-trinh",
+        name=year.names[unit],
+        account=table(
+            heads, rows, [number_width(rows), 0, 19, 20], "clrr", together=False, signed=True
+        ),
+        rating=policy.title(given).in_(language) if policy and given else "",
+        reasons=[
+            *(tie.in_(language) for tie in broken_ties(year.standings, unit)),
+            *year.class_reasons(unit),
+        ],
+        representative=text_or(year.member(unit).name, "", language),
+        total=total_text(year.standings[unit].card, year.standings.covenant.rounding, language),
+        rank=year.standings[unit].rank or "",
+    )

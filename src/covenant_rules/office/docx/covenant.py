@@ -1,0 +1,272 @@
+"""The covenant to sign: its scoring table, and the targets of each unit."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from fractions import Fraction
+
+from covenant_rules.compiled.bloc import Registration, Targets
+from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect
+from covenant_rules.compiled.printed_numbers import format_points
+from covenant_rules.compiled.switches import Role
+from covenant_rules.compiled.titles import content_number, printed_number, upper_first, wording_text
+from covenant_rules.files.tabular.units_of_measure import states_denomination
+from covenant_rules.model.terms import Combine, NotApplicable
+from covenant_rules.office.docx.general_terms import lacks_target
+from covenant_rules.office.docx.tables import Row, number_width, table
+from covenant_rules.office.docx.terms import agreed_terms
+from covenant_rules.office.docx.year import Year
+from covenant_rules.text.language import key_for_count, say
+from covenant_rules.wording.line_clauses import NO_TARGETS
+from covenant_rules.wording.methods import Method, target_texts
+from covenant_rules.wording.slot_rules import indicator_text, slot_rule_texts
+
+MAX_REPEATED = 60  # letters of a rule that is printed again, and not referred to
+# The heading of the paper already says what it is.
+_KIND = re.compile(r"^(giao ước thi đua|emulation covenant( of)?)[ ,:]+", re.IGNORECASE)
+
+
+def write_covenant(year: Year) -> bytes:
+    """Return the covenant; it holds no reported figure."""
+    covenant = year.standings.covenant
+    language = year.language
+    number, title, points, target, how = (
+        say(f"papers.head_{key}", language)
+        for key in ("number", "criteria", "points", "target", "how")
+    )
+    contents = [
+        Row(
+            [
+                content_number(year.standings.covenant, content.id),
+                content.title.in_(language),
+                format_points(content.points, language),
+                _terms(year, content),
+            ]
+        )
+        for content in covenant.contents
+    ]
+    standard = format_points(
+        sum((content.points for content in covenant.contents), Fraction(0)), language
+    )
+    contents.append(Row(["", year.say("sum"), standard, _terms(year, covenant)], bold=True))
+    targets = []
+    for registration in year.registrations:
+        rows = list(_target_rows(year, registration))
+        if rows:
+            own = table(
+                [number, title, target, how],
+                rows,
+                [number_width(rows), 42, _target_width(rows), 0],
+                "clcl",
+                together=False,
+            )
+            targets.append({"name": year.names[registration.unit], "table": own})
+    criteria = list(_criterion_rows(year))
+    return year.write(
+        "giao-uoc",
+        subject=upper_first(_KIND.sub("", year.title)),
+        members="; ".join(year.names[registration.unit] for registration in year.registrations),
+        contents=table(
+            [number, title, points, year.say("note")], contents, [13, 0, 18, 50], "clcl"
+        ),
+        criteria=table(
+            [number, title, points, how],
+            criteria,
+            [number_width(criteria), _title_width(criteria), 19, 0],
+            "clcl",
+            together=False,
+        ),
+        periods="; ".join(
+            f"{period.title.in_(language)} ({format_points(period.weight, language)})"
+            for period in covenant.periods
+        ),
+        rounding=_rounding_text(year),
+        registered=[f"{award}: {'; '.join(names)}" for award, names in year.registered_awards()],
+        decisions=list(agreed_terms(year)),
+        targets=targets,
+        receipt=year.say("covenant_digest", covenant.edition, covenant.digest[7:19]),
+        **year.signatures(),
+    )
+
+
+def _title_width(rows: list[Row]) -> int:
+    """Return the width of the titles: some tables say everything there, others in the method."""
+    titles = sum(len(row.cells[1]) for row in rows)
+    methods = sum(len(row.cells[3]) for row in rows)
+    return min(max(130 * titles // (titles + methods + 1), 48), 80)
+
+
+def _target_width(rows: list[Row]) -> int:
+    """Return a width in which a sum of money stays on one line."""
+    longest = max(len(part) for row in rows for part in row.cells[2].split())
+    return min(max(2 * longest + 4, 20), 46)
+
+
+def _sources(year: Year, criterion: Criterion) -> str:
+    """Return the documents that a criterion rests on: the one that the covenant names, and its sector's."""
+    sources = [criterion.source] if criterion.source else []
+    if criterion.ready is not None and criterion.ready.source.is_law:
+        sources.append(criterion.ready.source.text.in_(year.language))
+    return say("ready.rests_on", year.language, "; ".join(sources)) if sources else ""
+
+
+def _terms(year: Year, node: Covenant | Content | Criterion) -> str:
+    """Return the caps of a node, and why its standard points are not the sum of its parts."""
+    language = year.language
+    terms = [
+        year.say("no_bonus")
+        if name == "bonus" and not cap
+        else f"{say(f'caps.{name}', language)}: {format_points(cap, language)}"
+        for name, cap in node.limits
+    ]
+    if not isinstance(node, Criterion):
+        parts = node.contents if isinstance(node, Covenant) else node.criteria
+        standard = sum((part.points for part in parts), Fraction(0))
+        if node.combine is not Combine.SUM:
+            terms.append(say(f"sentences.step_{node.combine}", language))
+        elif isinstance(node, Content) and standard != node.points:
+            terms.append(say("papers.standards_sum", language, format_points(standard, language)))
+    if not isinstance(node, Covenant):
+        if node.weight != 1:
+            terms.append(year.say("weight", format_points(node.weight, language)))
+        if node.not_applicable is not None:
+            terms.append(_exemption_text(year, node))
+    return upper_first("; ".join(terms))
+
+
+def _exemption_text(year: Year, node: Content | Criterion) -> str:
+    treatment = node.not_applicable
+    if isinstance(node, Criterion):
+        return year.say("if_exempt", year.say(f"exempt_{treatment}"))
+    if treatment is NotApplicable.RESCALE:  # the parts beside a content are the whole covenant
+        treatment = NotApplicable.RESCALE_SHEET
+    return year.say("if_content_exempt", year.say(f"exempt_{treatment}"))
+
+
+def _rounding_text(year: Year) -> str:
+    rounding = year.standings.covenant.rounding
+    mode = say(f"choices.rounding.mode.{rounding.mode}", year.language)
+    levels = [rounding.at, "total"] if rounding.and_total else [rounding.at]
+    where = ", ".join(year.say(f"at_{level}") for level in dict.fromkeys(map(str, levels)))
+    if not rounding.decimals:
+        return year.say("rounding_whole", mode, where)
+    return year.say(key_for_count("rounding", rounding.decimals), mode, rounding.decimals, where)
+
+
+def _method(year: Year, criterion: Criterion, covenant: Covenant, targets: Targets) -> Method:
+    is_gate_told = bool(year.bonus_gate)
+    return Method(criterion, covenant, year.language, targets, is_gate_told, year.usual_if_zero)
+
+
+def _rule_text(method: Method) -> str:
+    criterion = method.criterion
+    is_barred = criterion.limits.bonus == 0
+    idle = [line for line in criterion.lines if is_barred and line.effect is Effect.BONUS]
+    return method.listed(without=idle)
+
+
+def _reference(year: Year, criterion: Criterion, rule: str, first_rows: dict[str, str]) -> str:
+    """Return a reference to the first row of the table with the same long *rule*; "" for that row itself."""
+    number = printed_number(criterion.id)
+    key = f"{rule}\n{_terms(year, criterion)}"
+    if key in first_rows:
+        return say("terms.like_item", year.language, first_rows[key])
+    # The criteria of an imported table may count from 1 in each content.
+    if number == criterion.id and len(key) > MAX_REPEATED:
+        first_rows[key] = number
+    return ""
+
+
+def _is_registered(criterion: Criterion) -> bool:
+    return criterion.slot is not None or any(
+        role is Role.TARGET for line in criterion.lines for role, _ in line.roles
+    )
+
+
+def _criterion_rows(year: Year) -> Iterator[Row]:
+    language = year.language
+    first_rows: dict[str, str] = {}
+    for content in year.standings.covenant.contents:
+        yield Row(
+            [
+                content_number(year.standings.covenant, content.id),
+                content.title.in_(language),
+                format_points(content.points, language),
+                _terms(year, content),
+            ],
+            heading=True,
+        )
+        for headings, criterion in content.outline():
+            for heading in headings:
+                yield Row(
+                    [
+                        printed_number(heading.id),
+                        heading.title.in_(language),
+                        format_points(heading.points, language),
+                        "",
+                    ],
+                    heading=True,
+                )
+            slot_rule = " ".join(slot_rule_texts(criterion, language))
+            method = slot_rule or year.say("as_registered")
+            if not _is_registered(criterion):
+                method = _rule_text(_method(year, criterion, year.standings.covenant, NO_TARGETS))
+            wording = [] if criterion.is_read_whole else wording_text(criterion, language)
+            if wording and method:
+                method = f"{say('rule_review.applied', language)}\n{method}"
+            parts = [*wording, method, _terms(year, criterion)]
+            if slot_rule and not wording:
+                reference = _reference(year, criterion, method, first_rows)
+                parts = [upper_first(reference)] if reference else parts
+            how = "\n".join(filter(None, [*parts, _sources(year, criterion)])).strip()
+            yield Row(
+                [
+                    printed_number(criterion.id),
+                    criterion.title.in_(language),
+                    format_points(criterion.points, language),
+                    how,
+                ]
+            )
+
+
+def _is_in_dong(criterion: Criterion, signed: Covenant) -> bool:
+    """Say whether the money of a criterion counts in đồng, as it does unless a title says otherwise."""
+    names = {name for line in criterion.lines for name in line.measures}
+    if not names <= signed.measures.keys() - signed.computed.keys():
+        return False  # what is computed may have another scale
+    titles = [signed.measures[name].title for name in names]
+    return not any(states_denomination(title.vi) for title in (criterion.title, *titles))
+
+
+def _target_rows(year: Year, registration: Registration) -> Iterator[Row]:
+    signed = year.signed[registration.unit]
+    first_rows: dict[str, str] = {}
+    for criterion in filter(_is_registered, signed.criteria):
+        terms = _terms(year, criterion)
+        if terms == _terms(year, year.standings.covenant.nodes[criterion.id]):
+            terms = ""  # the table of criteria has them
+        targets = target_texts(
+            criterion.lines,
+            registration.targets,
+            year.language,
+            is_in_dong=_is_in_dong(criterion, signed),
+        )
+        if lacks_target(criterion.lines, registration) or not criterion.items:
+            targets.append("………")
+        method = _method(year, criterion, signed, registration.targets)
+        how = indicator_text(method)
+        if not how:
+            subject, bare = method.without_subject()
+            reference = _reference(year, criterion, _rule_text(bare), first_rows)
+            how = f"{_rule_text(method) or say('papers.unfilled', year.language)}\n{terms}".strip()
+            if reference:
+                how = ": ".join(filter(None, (subject, reference)))
+        yield Row(
+            [
+                printed_number(criterion.id),
+                criterion.title.in_(year.language),
+                "\n".join(targets) or year.say("see_method"),
+                upper_first(how),
+            ]
+        )

@@ -1,0 +1,106 @@
+"""The terms of the covenant to sign on what it takes from the results of other years."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from attrs import evolve, frozen
+
+from covenant_rules.compiled.links import Links
+from covenant_rules.compiled.printed_numbers import format_band, format_number
+from covenant_rules.compiled.titles import item_title, measure_title, with_period
+from covenant_rules.files.links.structuring import ALL_UNITS, EACH_PERIOD, column_key
+from covenant_rules.formula.quantity import ANY
+from covenant_rules.model import links as shapes
+from covenant_rules.office.docx.year import Year
+from covenant_rules.text.language import Text, say, word
+from covenant_rules.text.stages import stage_name
+
+
+def linked_terms(year: Year) -> Iterator[str]:
+    """Yield a paragraph for each linked figure and group, and those on the sources."""
+    links = year.standings.bloc.links
+    if links.shape is not None:
+        yield from _LinkedTerms(year, links, links.shape).paragraphs()
+
+
+@frozen(eq=False)
+class _LinkedTerms:
+    """The paragraphs of one `links.yaml`. A source without an extract is the year itself."""
+
+    year: Year
+    links: Links
+    shape: shapes.Links
+
+    def say(self, key: str, *values: object) -> str:
+        return say(f"terms.linked_{key}", self.year.language, *values)
+
+    def paragraphs(self) -> Iterator[str]:
+        for name, link in self.shape.figures.items():
+            title = measure_title(self.year.standings.covenant, name)
+            yield self.say("figure", title, "; ".join(self._link(link)))
+        for name, link in self.shape.groups.items():
+            yield self.say("group", name, "; ".join(self._link(link)))
+        if self.shape.earlier:
+            yield self.say("earlier", self._labels(self.shape.earlier))
+        for name, source in self.shape.sources.items():
+            matches = "; ".join(self._matches(name))
+            if matches:
+                yield self.say("match", self._labels([name]), matches)
+            if source.mergers:
+                yield self.say("mergers", self._labels([name]))
+            if name in self.links.vetoing:
+                yield self.say("vetoes", self._labels([name]))
+
+    def _labels(self, sources: Iterable[str]) -> Text:
+        extracts = self.links.extracts
+        this_year = word("links.this_year")
+        labels = (extracts[name].label if name in extracts else this_year for name in sources)
+        return Text.joined(", ", labels)
+
+    def _link(self, link: shapes.Link) -> Iterator[str]:
+        language = self.year.language
+        yield say("links.origin", language, self._result(link), self._labels(link.from_))
+        if link.is_ is not None:
+            yield self.say("is", format_band(link.is_, ANY, language))
+        if link.over is not None:
+            yield self.say(link.over)
+        if link.rounding is not None:
+            yield self.say("rounding", word(f"choices.rounding.mode.{link.rounding}"))
+        if link.default is not None:
+            yield self.say("default", format_number(link.default, language))
+        if link.stages:
+            yield self.say("stages", Text.joined(", ", map(stage_name, link.stages)))
+
+    def _result(self, link: shapes.Link) -> Text:
+        """Return the title of the result that *link* takes."""
+        extract = self.links.extracts.get(link.from_[0])
+        if extract is not None:
+            return extract.columns[column_key(link)].title
+        if link.period == EACH_PERIOD:
+            return word("links.each").filled(self._result(evolve(link, period=None)))
+        covenant = self.year.standings.covenant
+        policy = self.year.standings.bloc.awards
+        if link.take in (shapes.Take.CLASS, shapes.Take.AWARD) and policy is not None:
+            titles = Text.joined(", ", map(policy.title, link.of))
+            return word(f"links.{link.among}").filled(titles) if link.among else titles
+        if link.take is shapes.Take.FIGURE:
+            title = measure_title(covenant, link.of[0])
+        elif link.of:
+            title = word(f"links.{link.take}_of").filled(item_title([covenant], link.of[0]))
+        else:
+            title = word(f"links.{link.take}")
+        return with_period(covenant, title, link.period or "")
+
+    def _matches(self, source: str) -> Iterator[str]:
+        """Yield, for each unit that does not simply take its own results, whose it takes."""
+        language = self.year.language
+        extract = self.links.extracts.get(source)
+        titles = dict(self.year.names)
+        if extract is not None:
+            titles = {unit: title.in_(language) for unit, title in extract.units.items()}
+        for unit, names in self.shape.sources[source].match.items():
+            counterparts = ", ".join(titles.get(name, name) for name in names)
+            if names == ALL_UNITS:
+                counterparts = self.say("all")
+            yield f"{self.year.names.get(unit) or titles.get(unit, unit)} ({counterparts or self.say('none')})"

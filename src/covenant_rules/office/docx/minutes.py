@@ -1,0 +1,66 @@
+"""The minutes of the meeting that scores a bloc; what only the meeting knows is left blank."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from fractions import Fraction
+
+from covenant_rules.compiled.printed_numbers import format_share
+from covenant_rules.files.office import BLANK_OFFICE, Body, Office
+from covenant_rules.office.docx.ranking import ranking_values
+from covenant_rules.office.docx.tables import Row, table
+from covenant_rules.office.docx.year import Year
+from covenant_rules.scoring.standing import Standings
+from covenant_rules.text.language import Language, word
+
+MAX_UNDER_TEXT = 7  # more signatures take the proposals to a third page, and leave the second empty
+
+
+def minutes(standings: Standings, language: Language, office: Office = BLANK_OFFICE) -> bytes:
+    """Return the minutes, as the format `docx` writes them."""
+    return write_minutes(Year(standings, language, office))
+
+
+def write_minutes(year: Year) -> bytes:
+    """Return the minutes of *year*."""
+    rows = []
+    for number, registration in enumerate(year.registrations, 1):
+        member = year.member(registration.unit)
+        person = ", ".join(text.in_(year.language) for text in (member.name, member.title) if text)
+        rows.append(Row([str(number), year.names[registration.unit], person]))
+    return year.write(
+        "bien-ban",
+        attendance=table(
+            [year.say(key) for key in ("no", "unit", "person")], rows, [12, 0, 70], "cll"
+        ),
+        council=year.body is Body.COUNCIL and not year.office.members,
+        ballots=[*_ballots(year), *year.decisions("election")],
+        classes=year.decisions("class"),
+        awards=year.decisions("award"),
+        **year.signatures(MAX_UNDER_TEXT),
+        **ranking_values(year),
+    )
+
+
+def _ballots(year: Year) -> Iterator[str]:
+    policy = year.standings.bloc.awards
+    if policy is None:
+        return
+    for name, count in policy.year.ballots.items():
+        ballot = policy.ballot[name]
+        whole = ballot.whole(count)
+        results = [year.say("passed", year.names[who]) for who in count.stated if who in year.names]
+        for who, votes in (count.votes or {}).items():
+            if who in year.names:
+                share = (
+                    format_share(Fraction(votes), Fraction(whole), year.language) if whole else "—"
+                )
+                results.append(year.say("voted", year.names[who], votes, whole, share))
+        if year.bloc and not results:
+            continue  # a ballot of another bloc
+        papers = {"written": count.written, "spoilt": count.spoilt}
+        counts = [year.say(key, number) for key, number in papers.items() if number]
+        if count.votes:
+            counts.append(year.say("ballot_base", word(f"terms.whole_{ballot.denominator}"), whole))
+        present = "……" if count.present is None else count.present
+        yield "; ".join([year.say("ballot", policy.title(name), present), *counts, *results])

@@ -1,0 +1,160 @@
+"""The proposal (tờ trình) for awards, with the achievements of each unit that is proposed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from attrs import evolve
+
+from covenant_rules.account.phrases import lower_first
+from covenant_rules.account.sums import adjustment, applies
+from covenant_rules.compiled.printed_numbers import format_points, printed_points
+from covenant_rules.compiled.titles import bare_title
+from covenant_rules.model.policy import AwardRule
+from covenant_rules.office.docx.year import Year
+from covenant_rules.output.wording.overview import Overview
+from covenant_rules.output.wording.standings import total_text
+from covenant_rules.scoring.standing import Standings
+from covenant_rules.text.language import say
+
+MAX_LEADERS = 3  # where more units share the first rank, it singles out nobody
+
+
+def write_proposal(issuer: Year, blocs: Sequence[Year] = ()) -> bytes:
+    """Return the proposal of *issuer* for its own units, or for those of several *blocs*.
+
+    An award that is not decided has a blank for the name. A year without a policy has the results of its first
+    unit, under a blank for the award.
+    """
+    nominees: dict[str, list[dict[str, object]]] = {}
+    undecided = set()
+    for year in blocs or [issuer]:
+        described: set[str] = set()
+        for rule, given, is_open in _proposed(year):
+            title = year.say("blank_award") if rule is None else rule.title.in_(year.language)
+            nominees.setdefault(title, [])
+            for who in given:
+                nominees[title].append(
+                    _nominee(year, rule, who, issuer, is_first=who not in described)
+                )
+                described.add(who)
+            if is_open:
+                undecided.add(title)
+    awards = [
+        {"title": title, "nominees": listed, "open": title in undecided}
+        for title, listed in nominees.items()
+    ]
+    titles = dict.fromkeys(
+        year.standings.covenant.title.in_(year.language) for year in blocs or [issuer]
+    )
+    return issuer.write(
+        "to-trinh", awards=awards, title="”, “".join(titles), **issuer.provenance(blocs or [issuer])
+    )
+
+
+def _proposed(year: Year) -> Iterator[tuple[AwardRule | None, list[str], bool]]:
+    """Yield each award with those who get it, and whether it is open for somebody."""
+    policy = year.standings.bloc.awards
+    if policy is None:
+        leaders = [
+            result.unit for result in year.standings if result.rank == 1 and not result.card.vetoes
+        ]
+        if 0 < len(leaders) <= MAX_LEADERS:
+            yield None, leaders, False
+        return
+    for rule in policy.awards:
+        given, undecided = year.receivers(rule)
+        if not rule.elected and (given or undecided):
+            yield rule, given, bool(undecided)
+
+
+def _result(year: Year, unit: str) -> str:
+    """Return the total and the rank of a unit."""
+    result = year.standings[unit]
+    text = year.say("reached", total_text(result.card, result.card.filled.rounding, year.language))
+    if result.rank is not None:
+        ranked = sum(
+            other.rank is not None and other.card.bloc == result.card.bloc
+            for other in year.standings
+        )
+        text += year.say("ranked_first" if result.rank == 1 else "ranked", result.rank, ranked)
+    return text
+
+
+def _scored_in(year: Year, unit: str) -> list[Standings]:
+    """Return where a unit was scored; in a province, first its own bloc."""
+    links = year.standings.bloc.links
+    blocs = [links.standings[name] for name in links.member_blocs if name in links.standings]
+    return [
+        standings
+        for standings in (*blocs, year.standings)
+        if unit in standings and standings[unit].title == year.standings[unit].title
+    ]
+
+
+def _content_points(year: Year, unit: str) -> Iterator[str]:
+    """Yield the points of each content, which are all that a table without targets says of a unit."""
+    card = year.standings[unit].card
+    if len(card.contents) == 1:
+        return
+    for content in card.filled.contents:
+        if applies(card, content.id):
+            earned = printed_points(card.contents[content.id].points, card.filled.rounding)
+            points = format_points(earned, year.language)
+            if content.points:
+                points += f"/{format_points(content.points, year.language)}"
+            yield year.say("content_points", bare_title(content.title.in_(year.language)), points)
+    change = adjustment(card)
+    if change:
+        amount = format_points(change, year.language, signed=True)
+        yield year.say("content_points", say("papers.adjusted", year.language), amount)
+
+
+def _grounds(year: Year, rule: AwardRule, who: str) -> Iterator[str]:
+    """Yield the facts behind an award, without those that the proposal has just stated."""
+    assert year.conclusions is not None
+    for fact, text in year.grounds.of(year.conclusions.verdict(rule.id, who)).items():
+        is_rank = (
+            fact.what == "rank" and fact.who == who and not year.standings.bloc.links.member_blocs
+        )
+        if fact.what == "proposed" or (is_rank and fact.value.exact == year.standings[who].rank):
+            continue
+        yield lower_first(text.in_(year.language))
+
+
+def _nominee(
+    year: Year, rule: AwardRule | None, who: str, issuer: Year, *, is_first: bool
+) -> dict[str, object]:
+    language = year.language
+    achievements: list[str] = []
+    contents = []
+    if rule is not None and rule.to_people:
+        assert year.conclusions is not None
+        person = next(
+            person for person in year.conclusions.policy.year.people if person.person == who
+        )
+        result = year.say("works_at", year.names[person.unit])
+    else:
+        # The total that a province gives a unit compares different covenants; that of its own bloc is named.
+        own = _scored_in(year, who)[0]
+        home = (
+            year
+            if own is year.standings
+            else evolve(year, standings=own, bloc=own[who].card.bloc or "")
+        )
+        result = _result(home, who)
+        if home is not issuer:
+            result += year.say("in_bloc", home.bloc_name)
+        if own[who].position.tied:
+            result += year.say("shared")
+        if own[who].card.is_classified and is_first:
+            contents = list(_content_points(home, who))
+            for standings in _scored_in(year, who):
+                achievements += Overview(standings, language).achievements(standings[who].card)
+    return {
+        "name": year.names[who],
+        "result": result,
+        "grounds": "" if rule is None else "; ".join(_grounds(year, rule, who)),
+        "contents": contents,
+        "achievements": achievements,
+    }

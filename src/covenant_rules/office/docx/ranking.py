@@ -1,0 +1,128 @@
+"""The ranking on paper: tables that fit the page, their notes, and a chart."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from fractions import Fraction
+from typing import TYPE_CHECKING
+
+from covenant_rules.account.sums import ROUNDING, RowKind
+from covenant_rules.compiled.printed_numbers import format_points
+from covenant_rules.compiled.titles import content_number
+from covenant_rules.files.office import Body
+from covenant_rules.office.docx.tables import TEXT_WIDTH, Row, bar_chart, table
+from covenant_rules.office.docx.year import Year
+from covenant_rules.output.wording.standings import MAX_NOTED, notes, total_text
+from covenant_rules.output.wording.tables import (
+    INCLUDED,
+    PointsTable,
+    by_bloc,
+    content_table,
+    ranking_table,
+)
+from covenant_rules.scoring.standing import Standings
+from covenant_rules.text.language import say
+
+if TYPE_CHECKING:
+    from markupsafe import Markup
+
+RESCALE = "rescale"
+RANK_WIDTH = 13
+MIN_NAME_WIDTH = 34
+NAME_WIDTH = 76
+MAX_BARS = 20
+MAX_RANGE = 8  # characters of a range on one line
+
+
+def ranking_values(year: Year) -> dict[str, object]:
+    """Return `rankings`, each a caption and a table, and the `notes` under them."""
+    rankings = []
+    for name, standings in by_bloc(year.standings).items():
+        for number, part in enumerate(_tables(year, standings)):
+            rankings.append({"caption": year.say("continued") if number else name, "table": part})
+    points = ranking_table(year.standings)
+    remarks = [*_column_notes(year, points), *_rescaled_contents(year)]
+    remarks += [note.in_(year.language) for note in (*points.marks(), *notes(year.standings))]
+    return {"rankings": rankings, "notes": remarks}
+
+
+def _column_notes(year: Year, points: PointsTable) -> Iterator[str]:
+    """Yield what each column holds, and which of them add up to the total."""
+    language = year.language
+    contents = [series for series in points.series if series.kind == RowKind.CONTENT]
+    for series in contents:
+        standard = format_points(series.standard or Fraction(0), language)
+        yield year.say("content_note", series.head, series.title, standard)
+    steps = [series for series in points.series if series.step]
+    if steps:
+        yield year.say("adds_up", contents[0].head, steps[-1].title)
+    for series in steps:
+        kind = series.step if series.step in (ROUNDING, RESCALE) else "step"
+        yield year.say(f"column_{kind}", series.title)
+    included = [series.title.in_(language) for series in points.series if series.kind == INCLUDED]
+    if included:
+        yield year.say("included", "”, “".join(included))
+
+
+def _rescaled_contents(year: Year) -> Iterator[str]:
+    """Yield the points of scaling that are inside a content, and so in no column."""
+    standings = year.standings
+    if len(standings) > MAX_NOTED:
+        return
+    for content in standings.covenant.contents:
+        number = content_number(standings.covenant, content.id)
+        for series in content_table(standings, content).series:
+            for result, cell in zip(standings, series.cells, strict=True):
+                if series.step == RESCALE and cell.points is not None:
+                    amount = format_points(cell.points, year.language)
+                    yield year.say("content_rescaled", result.title, number, amount)
+
+
+def chart(year: Year) -> str:
+    """Return the totals of the first units as bars; nothing while ranks are open."""
+    rounding = year.standings.covenant.rounding
+    bars = [
+        (year.names[result.unit], result.total, total_text(result.card, rounding, year.language))
+        for result in year.standings
+        if result.rank is not None and result.total is not None
+    ]
+    return bar_chart(bars[:MAX_BARS]) if bars else ""
+
+
+def _tables(year: Year, standings: Standings) -> Iterator[Markup]:
+    """Yield the ranking; columns that do not fit go on in another table."""
+    language = year.language
+    points = ranking_table(standings)
+    groups: list[list[tuple[int, str, list[str]]]] = [[]]
+    for series in points.series:
+        cells = [
+            text if len(text) <= MAX_RANGE else text.replace("–", "–\n")
+            for text in points.texts(series, language)
+        ]
+        head = (series.head if series.kind == RowKind.CONTENT else series.title).in_(language)
+        if series.standard is not None:
+            head += f" ({format_points(series.standard, language)})"
+        digits = max((len(piece) for text in cells for piece in text.split()), default=0)
+        letters = max(map(len, head.split()))  # bold, so wider
+        width = min(max(2 * digits, 7 * letters // 3) + 3, 60)
+        if (
+            sum(column[0] for column in groups[-1]) + width
+            > TEXT_WIDTH - RANK_WIDTH - MIN_NAME_WIDTH
+        ):
+            groups.append([])
+        groups[-1].append((width, head, cells))
+    who = year.say("staff_name" if year.body is Body.STAFF else "unit")
+    for group in groups:
+        widths, heads, columns = zip(*group, strict=True)
+        spare = max(0, TEXT_WIDTH - RANK_WIDTH - NAME_WIDTH - sum(widths)) // len(widths)
+        widths = tuple(width + spare for width in widths)
+        rows = [
+            Row([result.position.shown, year.names[result.unit], *cells])
+            for result, *cells in zip(standings, *columns, strict=True)
+        ]
+        yield table(
+            [say("standings.rank", language), who, *heads],
+            rows,
+            [RANK_WIDTH, 0, *widths],
+            "cl" + "r" * len(group),
+        )

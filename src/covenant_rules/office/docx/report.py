@@ -1,0 +1,114 @@
+"""The mid-year and the year-end report of a bloc."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from covenant_rules.compiled.covenant import Content
+from covenant_rules.compiled.printed_numbers import format_points, printed_points
+from covenant_rules.compiled.titles import content_number, numbered, printed_number
+from covenant_rules.office.docx.ranking import chart, ranking_values
+from covenant_rules.office.docx.tables import Row, table
+from covenant_rules.office.docx.year import Year
+from covenant_rules.output.wording.last_year import former_ids
+from covenant_rules.output.wording.overview import MAX_LISTED, Overview
+from covenant_rules.output.wording.standings import total_text
+from covenant_rules.scoring.standing import Standings
+
+if TYPE_CHECKING:
+    from markupsafe import Markup
+
+
+def write_report(year: Year) -> bytes:
+    """Return the report; judgements, lessons and next tasks are blanks."""
+    overview = Overview(year.standings, year.language, year.previous)
+    covenant = year.standings.covenant
+    kinds = () if year.is_interim else ("class", "award", "election")
+    return year.write(
+        "bao-cao",
+        members="; ".join(year.names[registration.unit] for registration in year.registrations),
+        scale="" if covenant.scale is None else format_points(covenant.scale, year.language),
+        contents=[_content(year, overview, content) for content in covenant.contents],
+        unclassified="; ".join(
+            year.names[result.unit] for result in year.standings if not result.card.is_classified
+        ),
+        registered=list(_registered(year)),
+        chart=chart(year),
+        comparison="" if year.previous is None else _comparison(year, year.previous),
+        decisions=[line for kind in kinds for line in year.decisions(kind)],
+        **ranking_values(year),
+    )
+
+
+def _registered(year: Year) -> Iterator[str]:
+    units = {year.names[result.unit] for result in year.standings}
+    for award, names in year.registered_awards():
+        if units.issuperset(names):  # else it is an award for people
+            yield year.say("registered", len(names), len(year.standings), award)
+
+
+def _content(year: Year, overview: Overview, content: Content) -> dict[str, object]:
+    language = year.language
+    criteria = []
+    for headings, criterion in content.outline():
+        summary, results = overview.of_criterion(content, criterion)
+        criteria.append(
+            {
+                "headings": [
+                    numbered(heading.id, heading.title).in_(language) for heading in headings
+                ],
+                "id": criterion.id,
+                "number": printed_number(criterion.id),
+                "title": criterion.title.in_(language).rstrip(".:"),
+                "summary": summary,
+                "results": results,
+            }
+        )
+    # The units of a large bloc are not listed, and a criterion under a heading keeps its place.
+    slots = [one for one in content.criteria if one.slot is not None and not one.headings]
+    if len(year.standings) > MAX_LISTED:
+        slots = []
+    slot_ids = {slot.id for slot in slots}
+    targets = overview.of_targets(content, slots)
+    bonus = content.limits.bonus
+    return {
+        "id": content_number(year.standings.covenant, content.id),
+        "title": content.title.in_(language),
+        "points": format_points(content.points, language),
+        "bonus": format_points(bonus, language) if bonus else "",
+        "summary": overview.of_content(content),
+        "criteria": criteria,
+        "common_criteria": [one for one in criteria if one["id"] not in slot_ids],
+        "targets": [
+            {"name": year.names[unit], "results": results} for unit, results in targets.items()
+        ],
+    }
+
+
+def _comparison(year: Year, previous: Standings) -> Markup:
+    """Return ranks and totals of both years; totals on different scales are not subtracted."""
+    language = year.language
+    covenant = year.standings.covenant
+    scales = {
+        sheet.scale or sum(content.points for content in sheet.contents)
+        for sheet in (covenant, previous.covenant)
+    }
+    former = former_ids(year.standings, previous)
+    rows = []
+    for result in year.standings:
+        now = [result.position.shown, total_text(result.card, covenant.rounding, language)]
+        before = ["—", "—"]
+        change = "—"
+        earlier = previous[former[result.unit]] if result.unit in former else None
+        if earlier is not None:
+            rounding = previous.covenant.rounding
+            before = [earlier.position.shown, total_text(earlier.card, rounding, language)]
+            if len(scales) == 1 and None not in (result.total, earlier.total):
+                gain = printed_points(result.card.total, covenant.rounding) - printed_points(
+                    earlier.card.total, rounding
+                )
+                change = format_points(gain, language, covenant.rounding.decimals, signed=True)
+        rows.append(Row([year.names[result.unit], *before, *now, change]))
+    heads = ("unit", "rank_before", "total_before", "rank_now", "total_now", "change")
+    return table([year.say(key) for key in heads], rows, [0, 18, 22, 18, 22, 22], "lcrcrr")

@@ -1,0 +1,118 @@
+"""Fills a Word template. It may show values, loop and choose; it can call and compute nothing."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from functools import lru_cache
+from html import unescape
+from io import BytesIO
+from typing import Any
+
+from docx.oxml import parse_xml
+from docxtpl import DocxTemplate
+from jinja2 import StrictUndefined, Template, TemplateError, TemplateSyntaxError, nodes
+from jinja2.sandbox import ImmutableSandboxedEnvironment
+from markupsafe import Markup
+
+from covenant_rules.office.docx.tables import xml_text
+from covenant_rules.office.readers.ooxml import read_package
+from covenant_rules.output.atomic_write import DAY_ZERO, rezipped
+from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
+from covenant_rules.text.language import word
+
+BAD_TEMPLATE = "E563"
+MAX_LOOP_DEPTH = 3
+_UNCLOSED = re.compile(
+    r"(</w:tcPr>|<w:tcPr/>|</w:tbl>|<w:(?:tc|txbxContent|hdr|ftr)(?: [^<>]*[^<>/])?>)"
+    r"((?:\s|<w:bookmark(?:Start|End)[^<>]*/>)*+</w:(?:tc|txbxContent|hdr|ftr)>)"
+)
+FILTERS = ("upper", "lower", "length", "first", "last")
+_ALLOWED = (
+    nodes.Template, nodes.Output, nodes.TemplateData, nodes.For, nodes.If, nodes.CondExpr, nodes.Name, nodes.Const,
+    nodes.Getattr, nodes.Getitem, nodes.Filter, nodes.Compare, nodes.Operand, nodes.And, nodes.Or, nodes.Not,
+)  # fmt: skip
+
+
+def fill_template(template: bytes, name: str, values: Mapping[str, object]) -> bytes:
+    """Return the Word file that *template* gives with *values*, which are text, lists and dicts.
+
+    Raises:
+        ReportError: the template, which readers know as *name*, is no Word file or has a wrong field.
+    """
+    document = _Document(BytesIO(template))
+    read_package(template, name, lambda _: document.init_docx())
+    try:
+        document.render(values, _Sandbox())
+    except (TemplateError, TypeError, SyntaxError, RecursionError) as error:
+        reason: object = error
+        if isinstance(error, SyntaxError):  # of the XML
+            reason = word("minutes.misplaced_field")
+        elif isinstance(error, TemplateSyntaxError) and error.source:
+            paragraph = re.sub("<[^>]*>", "", error.source.split("\n")[error.lineno - 1])
+            reason = f"“{unescape(paragraph)[:120]}”: {error.message}"
+        problem = diagnostic(
+            BAD_TEMPLATE, Span(name, 1, 1), reason=reason, fields=", ".join(sorted(values))
+        )
+        raise ReportError(problem) from error
+    document.docx.core_properties.modified = DAY_ZERO  # tells it from a paper that was edited
+    stream = BytesIO()
+    document.save(stream)
+    return rezipped(stream.getvalue())
+
+
+class _Document(DocxTemplate):  # type: ignore[misc]  # docxtpl has no types
+    def patch_xml(self, src_xml: str) -> str:
+        return _patched(src_xml)
+
+    def fix_tables(self, xml: str) -> Any:
+        # docxtpl repairs broken XML silently, and loses text by it.
+        if parse_xml(xml).xpath("//w:t/*"):
+            raise SyntaxError
+        return super().fix_tables(xml)
+
+    def render_xml_part(self, *arguments: Any, **options: Any) -> str:
+        return _with_last_paragraphs(super().render_xml_part(*arguments, **options))
+
+
+def _with_last_paragraphs(xml: str) -> str:
+    """Close each cell, header and text box with a paragraph. Word refuses a file where a field has taken it."""
+    return _UNCLOSED.sub(r"\1<w:p/>\2", xml)
+
+
+@lru_cache(16)
+def _patched(xml: str) -> str:
+    """Return Word's XML as a Jinja source; thousands of forms have the same."""
+    return str(DocxTemplate(None).patch_xml(xml))
+
+
+class _Sandbox(ImmutableSandboxedEnvironment):
+    def __init__(self) -> None:
+        super().__init__(autoescape=True, undefined=StrictUndefined, finalize=_as_text)
+        self.globals.clear()
+        self.filters = {name: self.filters[name] for name in FILTERS}
+
+    def from_string(self, source: str | nodes.Template, *_: Any, **__: Any) -> Template:
+        return _compiled(source)
+
+
+@lru_cache(32)
+def _compiled(source: str) -> Template:
+    sandbox = _Sandbox()
+    parsed = sandbox.parse(source)
+    _check(parsed, source, 0)
+    return ImmutableSandboxedEnvironment.from_string(sandbox, parsed)
+
+
+def _check(node: nodes.Node, source: str, depth: int) -> None:
+    depth += isinstance(node, nodes.For)
+    if not isinstance(node, _ALLOWED) or depth > MAX_LOOP_DEPTH:
+        error = TemplateSyntaxError(f"{type(node).__name__} is not allowed here", node.lineno or 1)
+        error.source = source
+        raise error
+    for child in node.iter_child_nodes():
+        _check(child, source, depth)
+
+
+def _as_text(value: object) -> Markup:
+    return value if isinstance(value, Markup) else xml_text(str(value))

@@ -1,0 +1,348 @@
+"""One bloc's year as its papers see it, and the values that all templates share."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from fractions import Fraction
+from functools import cached_property
+
+from attrs import evolve, field, frozen
+
+from covenant_rules.awards.conclude import Conclusions, conclude
+from covenant_rules.awards.evaluate import State
+from covenant_rules.compiled.bloc import Registration, fill
+from covenant_rules.compiled.covenant import Covenant, Effect, Line
+from covenant_rules.compiled.titles import upper_first
+from covenant_rules.files.office import BLANK_OFFICE, Body, Member, Office
+from covenant_rules.model.policy import AwardRule, ClassRule
+from covenant_rules.office.docx.tables import MAX_KEPT_TOGETHER, Row, signature_grid, table
+from covenant_rules.office.docx.template_builder import default_template
+from covenant_rules.office.docx.template_renderer import fill_template
+from covenant_rules.output.wording.awards import is_illustrative, receivers, share_remark
+from covenant_rules.output.wording.grounds import Grounds
+from covenant_rules.output.wording.letterhead import body_of, letterhead, text_or
+from covenant_rules.output.wording.standings import check_code, total_text
+from covenant_rules.output.wording.tables import MAX_ACCOUNTS
+from covenant_rules.scoring.standing import Standings
+from covenant_rules.text.language import Language, Text, say
+from covenant_rules.text.stages import stage_name
+from covenant_rules.wording.methods import Method
+
+HALF_YEAR = ("half_year", "half-year")
+MIN_REPEATS = 3  # cells with the same remark, for a general term to be shorter
+_YEARS = re.compile(r"(?<!\d)(?:19|20)\d\d(?![\d/])")  # not that in the number of a decree
+_BEFORE_NAME = re.compile(
+    r"(?i)^(giao ước thi đua|emulation covenant)( (năm|of) \d{4})?,? (của )?(?=khối|cụm|bloc|cluster)"
+)
+
+
+@frozen(eq=False)
+class Year:
+    """The standings that papers are about, and how they are to be written.
+
+    Attributes:
+        templates: the office's own, each with the name of its file.
+        bloc: the name of this bloc, where it is one of several that *whole* holds.
+    """
+
+    standings: Standings
+    language: Language
+    office: Office = BLANK_OFFICE
+    templates: Mapping[str, tuple[bytes, str]] = field(factory=dict)
+    previous: Standings | None = None
+    bloc: str = ""
+    whole: Year | None = None
+
+    @property
+    def body(self) -> Body:
+        """Who meets."""
+        return body_of(self.office, self.standings.covenant, self.bloc)
+
+    @property
+    def bloc_name(self) -> str:
+        """The name of the bloc, as far as the title of its covenant gives it."""
+        title = self.standings.covenant.title.in_(self.language)
+        return self.bloc or upper_first(_BEFORE_NAME.sub("", title))
+
+    @property
+    def kind(self) -> str:
+        """What the terms call this group of units."""
+        return say("terms.cluster" if self.body is Body.CLUSTER else "terms.bloc", self.language)
+
+    @property
+    def title(self) -> str:
+        """The title of the covenant, with its year if it does not name that."""
+        title = self.standings.covenant.title.in_(self.language)
+        if not self._years or any(year in self._years for year in _YEARS.findall(title)):
+            return title
+        return say("terms.title_of_year", self.language, title, self._years)
+
+    @property
+    def _years(self) -> str:
+        covenant = self.standings.covenant
+        dated = [str(day.year) for day in (covenant.year.first, covenant.year.last) if day]
+        named = _YEARS.findall(covenant.edition) or _YEARS.findall(covenant.title.vi)
+        years = "–".join(dict.fromkeys(dated or named))
+        if self.language == "vi" and "–" in years and "năm học" in covenant.title.vi.lower():
+            return f"học {years}"  # templates put "năm" before it
+        return years
+
+    @cached_property
+    def signed(self) -> Mapping[str, Covenant]:
+        """The covenant with the slots of each unit filled."""
+        return {unit.unit: fill(self.standings.covenant, unit) for unit in self.registrations}
+
+    @cached_property
+    def methods(self) -> list[Method]:
+        """Each criterion that the covenant prints; one that all units share comes once."""
+        methods: dict[int, Method] = {}
+        covenants = (self.standings.covenant, *self.signed.values())
+        for signed in {id(covenant): covenant for covenant in covenants}.values():
+            for criterion in signed.criteria:
+                methods.setdefault(id(criterion), Method(criterion, signed, self.language))
+        return list(methods.values())
+
+    @cached_property
+    def lines(self) -> list[Line]:
+        """The lines of the covenant and of all fillings."""
+        return [line for method in self.methods for line in method.criterion.lines]
+
+    @cached_property
+    def effects(self) -> set[Effect]:
+        """The effects that some line has."""
+        return {line.effect for line in self.lines}
+
+    @cached_property
+    def bonus_gate(self) -> str:
+        """The condition that several bonuses have and none lacks, so that it is printed once."""
+        gates = [
+            method.gate(line) if line.only_if == "full" else ""
+            for method in self.methods
+            for line in method.criterion.lines
+            if line.effect is Effect.BONUS
+        ]
+        return gates[0] if len(gates) > len(set(gates)) == 1 else ""
+
+    @cached_property
+    def usual_if_zero(self) -> Fraction | None:
+        """What most shares count as where their whole is zero, so that it is printed once."""
+        counts = Counter(value for method in self.methods for value in method.values_at_zero())
+        return next((value for value, count in counts.most_common(1) if count >= MIN_REPEATS), None)
+
+    @property
+    def is_partial(self) -> bool:
+        """Whether only some periods are scored."""
+        return any(not period.weight for period in self.standings.covenant.periods)
+
+    @property
+    def is_interim(self) -> bool:
+        """Whether the year is not over."""
+        return self.is_partial or self.standings.stage in HALF_YEAR
+
+    @property
+    def is_illustrative(self) -> bool:
+        """Whether figures, facts or ballots are made up."""
+        bloc = self.standings.bloc
+        return bloc.illustrative or (bloc.awards is not None and is_illustrative(bloc.awards))
+
+    @cached_property
+    def conclusions(self) -> Conclusions | None:
+        """Classes and awards; quotas may span blocs, so they are concluded for all together."""
+        if self.whole is not None:
+            return self.whole.conclusions
+        return None if self.standings.bloc.awards is None else conclude(self.standings)
+
+    @cached_property
+    def classes(self) -> Mapping[str, str | None]:
+        """The class of each unit."""
+        return {} if self.conclusions is None else self.conclusions.classes
+
+    @cached_property
+    def registrations(self) -> Sequence[Registration]:
+        """The units of this bloc, in the order in which they registered."""
+        return [unit for unit in self.standings.bloc.registrations if unit.unit in self.standings]
+
+    @cached_property
+    def names(self) -> Mapping[str, str]:
+        """The names of this bloc's units and of their people."""
+        names = {result.unit: result.title for result in self.standings}
+        policy = self.standings.bloc.awards
+        for person in policy.year.people if policy else ():
+            if person.unit in self.standings:
+                names[person.person] = person.title
+        return {who: title.in_(self.language) for who, title in names.items()}
+
+    @cached_property
+    def grounds(self) -> Grounds:
+        """The reasons of the conclusions, in words."""
+        assert self.conclusions is not None
+        return Grounds(self.conclusions)
+
+    @cached_property
+    def personal_grounds(self) -> Grounds:
+        """The same for a person's own paper, which names no colleague."""
+        return evolve(self.grounds, is_personal=True)
+
+    def say(self, key: str, *values: object) -> str:
+        """Return a word of the papers."""
+        return say(f"minutes.{key}", self.language, *values)
+
+    def receivers(self, rule: ClassRule | AwardRule) -> tuple[list[str], list[str]]:
+        """Return who of this bloc gets a class or an award, and of whom it is not decided."""
+        assert self.conclusions is not None
+        given, undecided = receivers(self.conclusions, rule)
+        return [who for who in given if who in self.names], [
+            who for who in undecided if who in self.names
+        ]
+
+    def decisions(self, kind: str) -> list[str]:
+        """Return a line for each `class`, `award` or `election`."""
+        lines = []
+        for rule in self.conclusions.policy.decisions if self.conclusions else ():
+            is_election = isinstance(rule, AwardRule) and rule.elected
+            if kind != ("election" if is_election else rule.sort):
+                continue
+            given, undecided = (
+                [self.names[who] for who in units] for units in self.receivers(rule)
+            )
+            is_for_units = not (isinstance(rule, AwardRule) and rule.to_people)
+            if is_for_units and len(undecided) == len(self.standings):
+                given.append(say("awards.open", self.language))
+            elif undecided:
+                given.append(self.say("open", "; ".join(undecided)))
+            if given or kind != "class":
+                title = (
+                    self.say("class", rule.title)
+                    if kind == "class"
+                    else rule.title.in_(self.language)
+                )
+                lines.append(f"{title}: {'; '.join(given) or self.say('nobody')}")
+            if kind != "class":
+                lines += self._choices(rule)
+            if kind != "class" and len(self.standings) <= MAX_ACCOUNTS:
+                lines += self._grounds_of_people(rule)
+                lines += self._passed_over(rule)
+        return [*lines, *self._remarks(kind)]
+
+    def _choices(self, rule: ClassRule | AwardRule) -> Iterator[str]:
+        """Yield who settled a tie for an award, and for whom."""
+        conclusions = self.grounds.conclusions
+        for decided in conclusions.policy.year.decided:
+            if decided.award == rule.id and decided.unit in self.receivers(rule)[0]:
+                for text in self.grounds.decisions(conclusions.verdict(rule.id, decided.unit)):
+                    yield f"{self.names[decided.unit]}: {text.in_(self.language)}"
+
+    def _grounds_of_people(self, rule: ClassRule | AwardRule) -> Iterator[str]:
+        """Yield why each person gets an award; no table of the paper shows it."""
+        conclusions = self.grounds.conclusions
+        given, _ = self.receivers(rule)
+        if len(given) > MAX_ACCOUNTS:
+            return
+        for person in conclusions.policy.year.people:
+            if person.person in given:
+                facts = self.grounds.of(conclusions.verdict(rule.id, person.person))
+                grounds = Text.joined("; ", facts.values())
+                unit = self.names[person.unit]
+                yield self.say("person_grounds", person.title, unit, rule.title, grounds)
+
+    def _passed_over(self, rule: ClassRule | AwardRule) -> Iterator[str]:
+        """Yield who withdrew from an award, or meets its conditions and loses it to no rival."""
+        for verdict in self.grounds.conclusions.verdicts:
+            if (verdict.sort, verdict.name) == (rule.sort, rule.id) and verdict.who in self.names:
+                cause = self.grounds.passed_over(verdict)
+                if cause is not None:
+                    yield self.say("passed_over", self.names[verdict.who], rule.title, cause)
+
+    def _remarks(self, kind: str) -> Iterator[str]:
+        """Yield the reasons of unexpected classes, or the shares that the awards do not meet."""
+        if self.conclusions is None:
+            return
+        if kind == "class":
+            decided = {entry.unit for entry in self.conclusions.policy.year.decided}
+            for unit, name in self.classes.items():
+                is_unusual = name is None or unit in decided
+                if unit in self.standings and (is_unusual or len(self.standings) <= MAX_ACCOUNTS):
+                    yield from (f"{self.names[unit]}: {text}" for text in self.class_reasons(unit))
+        elif kind == "award" and self.whole is None:  # a share is about all blocs together
+            for share in self.conclusions.shares:
+                if share.state is State.REFUSED:
+                    yield share_remark(share).in_(self.language)
+
+    def class_reasons(self, unit: str, *, is_personal: bool = False) -> list[str]:
+        """Return why a unit has no class, or not the one that its points reach."""
+        if self.conclusions is None:
+            return []
+        grounds = self.personal_grounds if is_personal else self.grounds
+        return [reason.in_(self.language) for reason in grounds.class_reasons(unit)]
+
+    def registered_awards(self) -> Iterator[tuple[str, list[str]]]:
+        """Yield each award that somebody of this bloc registered for, with their names."""
+        policy = self.standings.bloc.awards
+        if policy is None:
+            return
+        for award, units in (policy.year.registered or {}).items():
+            names = [self.names[who] for who in units if who in self.names]
+            if names:
+                yield policy.title(award).in_(self.language), names
+
+    def member(self, unit: str) -> Member:
+        """Return what the office says of a unit."""
+        return self.office.members.get(unit, Member())
+
+    def signatures(self, max_under_text: int = MAX_KEPT_TOGETHER) -> dict[str, str]:
+        """Return room for every unit to sign: under the text, or in a list where that would fill pages."""
+        units = [registration.unit for registration in self.registrations]
+        signers = [
+            (self.names[unit], text_or(self.member(unit).name, "", self.language)) for unit in units
+        ]
+        if len(signers) <= max_under_text:
+            return {"signatures": signature_grid(signers), "signature_list": ""}
+        rows = [Row([str(number), *signer, "\n\n"]) for number, signer in enumerate(signers, 1)]
+        heads = [self.say(key) for key in ("no", "unit", "person", "signature")]
+        return {"signatures": "", "signature_list": table(heads, rows, [12, 0, 50, 40], "cllc")}
+
+    def provenance(self, blocs: Sequence[Year]) -> dict[str, str]:
+        """Return the footer of a paper about *blocs*, and the notice that figures are made up."""
+        codes = dict.fromkeys(check_code(bloc.standings) for bloc in blocs)
+        is_made_up = any(bloc.is_illustrative for bloc in blocs)
+        return {
+            "illustrative": self.say("made_up") if is_made_up else "",
+            "receipt": self.say("computed", self.standings.receipt.engine, ", ".join(codes)),
+        }
+
+    def write(self, template: str, **values: object) -> bytes:
+        """Return a paper: its template filled with *values* and those that all papers have."""
+        data, name = self.templates.get(template) or (
+            default_template(template, self.language),
+            template,
+        )
+        values = self._common_values | values
+        if "name" in values:  # the page that is signed says whose it is
+            values["receipt"] = f"{values['name']}. {values['receipt']}"
+        return fill_template(data, name, values)
+
+    @cached_property
+    def _common_values(self) -> dict[str, object]:
+        standings = self.standings
+        covenant = standings.covenant
+        units = [
+            {
+                "name": self.names[result.unit],
+                "rank": result.position.shown,
+                "total": total_text(result.card, covenant.rounding, self.language),
+            }
+            for result in standings
+        ]
+        return {
+            "office": letterhead(self.office, self.body, self.language, self.bloc),
+            "title": covenant.title.in_(self.language),
+            "title_with_year": self.title,
+            "year": self._years or "………",
+            "stage": stage_name(standings.stage).in_(self.language),
+            "interim": self.is_interim,
+            "staff": self.body is Body.STAFF,
+            **self.provenance([self]),
+            "units": units,
+        }

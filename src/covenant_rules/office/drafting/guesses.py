@@ -1,0 +1,111 @@
+"""Whether the reading of a criterion is only a guess, and what a person enters in its place."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from fractions import Fraction
+
+from attrs import evolve
+
+from covenant_rules.model.terms import NO_MAXIMUM
+from covenant_rules.office.drafting.items import Item
+from covenant_rules.office.drafting.words import PATTERNS, says
+from covenant_rules.office.rule_text.scales import values_around
+from covenant_rules.office.rule_text.sentences import figures_about_points
+from covenant_rules.office.rule_text.statements import Cap, Clause, Note, Origin, Statement
+from covenant_rules.office.rule_text.thresholds import comparison_in, per_cents_in
+from covenant_rules.office.rule_text.unused import (
+    clauses_with_unused_figures,
+    unused_points,
+    unused_words,
+)
+from covenant_rules.office.rule_text.writer import Writer
+
+
+def left_unused(
+    item: Item, writer: Writer, statements: Sequence[Statement], listed: Sequence[Note]
+) -> list[Note]:
+    """Return what the rows of *item* say, and a right rule would use; *listed* is named already."""
+    rows = list(item.walk())
+    text = "\n".join(row.text for row in rows)
+    known = {one.points for one in statements if isinstance(one, Cap | Clause)}
+    known |= {points for row in rows for points in (row.points, row.limit) if points}
+    for note in (*listed, *writer.notes):
+        known |= {figure for figure in figures_about_points(_quoted(note)) if figure is not None}
+    return [
+        *unused_words(writer, text),
+        *unused_points(writer, text, Origin(item.row), known),
+        *(note for note in writer.notes if note.key == "requirement" and _has_terms(_quoted(note))),
+    ]
+
+
+def unused_in_cells(writer: Writer, printed: Sequence[Clause]) -> list[Note]:
+    """Return the notes on those bonuses and penalties that rows print in cells of their own."""
+    origins = {clause.origin for clause in printed if not clause.is_entered}
+    return [note for note in unused_words(writer, "") if note.origin in origins]
+
+
+def lone_bands(writer: Writer) -> Iterator[Note]:
+    """Yield a note for each band that is asked as met or not, although a unit may pass it."""
+    for line in writer.lines:
+        is_asked = any(rule in line.body.values() for rule in ("core.yes_no", "core.levels"))
+        if is_asked and (values := values_around(line.clauses)):
+            yield Note(line.clauses[0].origin, "gap", (values,))
+
+
+def unread_exemptions(item: Item, writer: Writer) -> list[Note]:
+    """Return a note for each row that leaves some units out, in words that the grammar passes over.
+
+    The grammar also reads the rules that are typed in stored workbooks, so it must not learn them.
+    """
+    if writer.not_applicable or any(note.key == "exempt" for note in writer.notes):
+        return []
+    return [Note(Origin(row.row), "exempt") for row in item.walk() if says("not_for_all", row.text)]
+
+
+def points_in_words(item: Item) -> list[str]:
+    """Return points that a row spells out, as in “trừ hai điểm”; in a title the grammar passes them over."""
+    match = PATTERNS["points_in_words"].search(item.text)
+    return [match[0]] if match else []
+
+
+def _quoted(note: Note) -> str:
+    return "\n".join(value for value in note.values if isinstance(value, str))
+
+
+def _has_terms(text: str) -> bool:
+    return bool(comparison_in(text) or per_cents_in(text) or figures_about_points(text))
+
+
+def entered_instead(guess: Writer, statements: Sequence[Statement]) -> dict[Statement, Clause]:
+    """Return what a person enters for each bonus or penalty whose figure *guess* does not use."""
+    # The lines hold copies of the clauses.
+    unsound = {
+        (clause.origin.row, clause.text, clause.sign)
+        for clause in clauses_with_unused_figures(guess)
+        if clause.sign
+    }
+    return {
+        one: _entered(one, guess)
+        for one in statements
+        if isinstance(one, Clause) and (one.origin.row, one.text, one.sign) in unsound
+    }
+
+
+def _entered(clause: Clause, guess: Writer) -> Clause:
+    return evolve(
+        clause,
+        is_entered=True,
+        points=_most_of(clause, guess) or NO_MAXIMUM,
+        rate=None,
+        threshold=None,
+        at_most=None,
+    )
+
+
+def _most_of(clause: Clause, guess: Writer) -> Fraction | None:
+    """Return the most that the words of a bonus or penalty may mean, if anything limits them."""
+    if comparison_in(clause.condition) and not clause.rate:
+        return clause.points
+    most = clause.at_most or guess.limits.get(str(clause.sign))
+    return most or (guess.points if clause.sign == "penalty" else None)

@@ -1,0 +1,121 @@
+"""Cues for the outline of a table, each with an example. Rules are read by `office.rule_text`."""
+
+from __future__ import annotations
+
+import re
+from fractions import Fraction
+from typing import Literal
+
+from attrs import frozen
+
+from covenant_rules.office.rule_text.vocabulary import read_number
+from covenant_rules.text.frozen import FrozenDict
+
+N = r"(?<![\d/])(?<!\d[.,])((?<!\d )[13]/[24](?!\d)|\d{1,9}+(?:[.,]\d{1,6}+)?+)"
+_OF_POINTS = (
+    r"\s*(?:điểm|đ\b)(?<!/\d điểm(?= (?:chuẩn|của|tối|tiêu|mục|nội)))"  # not `1/2 điểm chuẩn`
+)
+
+Effect = Literal["bonus", "penalty"]
+
+
+@frozen
+class Pattern:
+    """An expression and a text in which it finds something."""
+
+    expression: str
+    example: str
+
+    def search(self, text: str) -> re.Match[str] | None:
+        """Return where it first stands in *text*, in small or capital letters."""
+        return re.search(self.expression, text, re.IGNORECASE)
+
+
+PATTERNS = FrozenDict(
+    {
+        "amount": Pattern(
+            rf"(?:(?<!bài )(?<!phòng )(?<!không )(?<!không bị )\b(?P<loss>trừ)"
+            rf"|(?<!tổng )(?<!khen )(?<!giải )(?<!công )\b(?:cộng|thưởng)"
+            rf"|(?<![\w%])(?<!\d )(?P<sign>\+|-(?=\d)|(?<=: )-|(?<=\()-))"
+            rf"(?: thêm| đi| ngay)?:?\s*\(?\s*{N}{_OF_POINTS}",
+            "mỗi trường hợp trừ 0,5 điểm",
+        ),
+        "cap": Pattern(
+            rf"(?:không (?:vượt )?quá|tối đa)(?: là| không quá| trừ| cộng)?\s*{N}{_OF_POINTS}",
+            "điểm trừ không quá 2 điểm",
+        ),
+        "up_to": Pattern(r"tối đa|không quá|\bđến\b", "-10 điểm (tối đa)"),
+        "per": Pattern(r"\d\s*(?:điểm|đ)?\s*/\s*(?:0?1\s)?\s*[^\W\d]|\bmỗi\b", "-1 điểm/lần"),
+        "cap_of_all": Pattern(
+            r"(?:tổng (?:số )?)?điểm (?P<of>trừ(?:, cộng)?|cộng(?:, trừ)?|thưởng)\b"
+            r"(?:[^.;(]{0,40}?(?:mục|đối với) (?P<where>[a-z]?[\d.]*\d\b|[a-z]\b))?",
+            "Ghi chú: Tổng điểm trừ của mục a1 không quá 1,5 điểm",
+        ),
+        "threshold": Pattern(
+            r"\d ?%|(?:ít nhất|tối thiểu|[≥≤]) ?\d|\d[^.;:]{0,60}\btrở (?:lên|xuống)", "đạt từ 90% trở lên"
+        ),
+        "choice": Pattern(
+            r"\b(?:một|0?1) trong\b|\bchỉ (?:chọn|tính|lấy)\b|\bmức cao nhất",
+            "cộng điểm đối với 01 trong 02 trường hợp sau",
+        ),
+        "if_full": Pattern(r"đạt (?:đủ )?điểm chuẩn", "trường hợp đạt điểm chuẩn mục này thì cộng điểm"),
+        "unranked": Pattern(r"không (?:được )?(?:xếp loại|xếp hạng|xét thi đua)", "(không xếp loại)"),
+        "not_for_all": Pattern(
+            r"\b(?:không|chỉ) (?:phải )?(?:áp dụng|đánh giá|chấm)(?: điểm)? (?:đối với|với|cho) "
+            r"(?!(?:các |những )?trường hợp|[^.;)\n]*\d ?%)"  # these say which cases count
+            r"|\bcấp \w+ không (?:phải )?(?:áp dụng|đánh giá|chấm)(?: điểm)?(?=[.)\n]|$)",
+            "không đánh giá đối với cấp xã",
+        ),
+        "points_in_words": Pattern(
+            r"\b(?:trừ|cộng|thưởng) (?:một|hai|ba|bốn|năm|sáu|bảy|tám|chín|mười) điểm\b",
+            "nộp chậm bị trừ hai điểm",
+        ),
+        "adjustments": Pattern(
+            r"^(?:(?:các|phần|mục|nội dung|tiêu chí|trường hợp|hành vi|lỗi|vi phạm|bị|được|tính) ){0,5}"
+            r"(?:điểm (?:thưởng|cộng(?! đồng)|khuyến khích|ưu tiên|trừ|phạt)"
+            r"|(?:trừ|cộng|thưởng) điểm|(?:thưởng|phạt)$)"
+            r"|\(điểm (?:thưởng|cộng|trừ)\)$",
+            "Các trường hợp bị trừ điểm",
+        ),
+        "figure": Pattern(
+            rf"{N}{_OF_POINTS}|: ?{N}\.?(?:$|\n)|không (?:được |cho |tính |có |đánh giá chấm )điểm(?! dưới)"
+            r"|trừ (?:hết|toàn bộ|một nửa|\d|\[)|\d ?% (?:số )?điểm|\d/\d (?:số )?điểm",
+            "không ban hành: 0",
+        ),
+        "note": Pattern(r"^\(?(?:ghi chú|lưu ý|chú ý)\b", "Ghi chú: chấm vào tháng 12"),
+        "aside": Pattern(
+            r"theo dõi, kiểm tra|^\(?(?:ghi chú|căn cứ|tài liệu|hồ sơ) (?:chấm|kiểm chứng|minh chứng)|không trừ điểm",
+            "(Văn phòng Sở theo dõi, kiểm tra, đánh giá tiêu chuẩn 2)",
+        ),
+    }
+)  # fmt: skip
+
+
+def number(text: str) -> Fraction | None:
+    """Return the one number of a cell, such as `+ 0,5` or `100 điểm`; None where it may mean thousands."""
+    numbers = re.findall(N, text.partition("/")[0] if says("per", text) else text)
+    return read_number(numbers[0]) if len(numbers) == 1 else None
+
+
+def says(name: str, text: str) -> bool:
+    """Return whether the pattern called *name* stands in *text*."""
+    return PATTERNS[name].search(text) is not None
+
+
+def sign_of(title: str) -> Effect | None:
+    """Return whether a title opens a section of bonuses or of penalties; None for neither or both."""
+    if not says("adjustments", title):
+        return None
+    words = re.findall(r"\w+", title.casefold().partition("(")[0])[:8]
+    if says("adjustments", "(" + title.rpartition("(")[2]) and "(" in title:
+        words = re.findall(r"\w+", title.casefold().rpartition("(")[2])
+    takes = not {"trừ", "phạt"}.isdisjoint(words)
+    gives = not {"thưởng", "cộng", "khích", "tiên"}.isdisjoint(words)
+    if takes == gives:
+        return None
+    return "penalty" if takes else "bonus"
+
+
+def names_both_signs(title: str) -> bool:
+    """Say whether a title opens a section of bonuses and penalties alike."""
+    return says("adjustments", title) and sign_of(title) is None and "trừ" in title.casefold()

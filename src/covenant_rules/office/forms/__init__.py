@@ -1,0 +1,1 @@
+"""Readers of returned Excel forms and of filled scoring tables."""

@@ -1,0 +1,222 @@
+"""The scoring table itself as a report: units hand it in with their self-scores, appraisers add theirs."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from itertools import islice
+
+from attrs import evolve
+
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.covenant import Covenant, Criterion
+from covenant_rules.files.tabular.captions import read_caption
+from covenant_rules.files.tabular.cells import UNIT, Cell
+from covenant_rules.files.tabular.grid import Grid
+from covenant_rules.files.tabular.labels import PERSON, column_role
+from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.office.forms.scoring_columns import Scorer, numeric_columns, score_columns
+from covenant_rules.office.forms.scoring_points import ColumnReader, entered_line
+from covenant_rules.office.forms.scoring_rows import Matching, match_rows, nodes_of, row_key
+from covenant_rules.office.scoring_tables.header import Hint, hint_of
+from covenant_rules.office.scoring_tables.printed import match_points
+from covenant_rules.office.scoring_tables.rows import PrintedRow, printed_rows
+from covenant_rules.office.scoring_tables.table import ScoringTable, find_scoring_tables
+from covenant_rules.text.diagnostics import Diagnostic, diagnostic
+from covenant_rules.text.language import Text, unmarked
+
+NO_UNIT = "E958"
+NO_PERIOD = "E959"
+TABLE_NOT_READ = "W901"
+HIDDEN_CELLS = "W904"
+ROW_DIFFERS = "W957"
+NOT_FILLED = "W958"
+COLUMN_NOT_READ = "W959"
+
+MAX_ROWS = 4_000  # twice the lines that a covenant may have
+MAX_LETTERHEAD_ROWS = 6
+Copy = dict[ScoringTable, list[PrintedRow]]  # the tables that print the covenant once
+
+
+def read_scoring_tables(
+    grids: Sequence[Grid], bloc: Bloc, problems: list[Diagnostic]
+) -> list[Cell] | None:
+    """Return the scores in the filled scoring tables of one file; None where it has no such table."""
+    visible = [grid for grid in grids if not grid.hidden and len(grid.values) <= MAX_ROWS]
+    vocabulary = Vocabulary.of(bloc)
+    copies = []
+    for copy in _copies(visible, bloc.covenant):
+        matching = match_rows([row for rows in copy.values() for row in rows], bloc.covenant)
+        if _holds_scores(next(iter(copy)), matching, vocabulary):
+            copies.append((copy, matching))
+    if not copies:
+        return None
+    cells: list[Cell] = []
+    for copy, matching in copies:
+        grid = _with_letterhead(next(iter(copy)), grids)
+        if len(copies) == 1 and not vocabulary.unit_titles:
+            grid = evolve(grid, sheet=None)  # every unit's file has the same worksheet name
+        cells += _read_copy(copy, matching, grid, vocabulary, problems)
+    read = {table.grid for copy, _ in copies for table in copy}
+    for grid in grids:
+        if grid in read and (count := len(grid.hidden_rows) + len(grid.hidden_columns)):
+            problems.append(diagnostic(HIDDEN_CELLS, grid.span(1, 1), count=count))
+        elif grid not in read and grid.sheet and _has_figures(grid):
+            problems.append(diagnostic(TABLE_NOT_READ, grid.span(1, 1), sheet=grid.sheet.name))
+    return cells
+
+
+def _has_figures(grid: Grid) -> bool:
+    rows = islice(grid.values.values(), MAX_ROWS)
+    return any(match_points(str(value)) for row in rows for value in row[1:] if value is not None)
+
+
+def _copies(grids: Sequence[Grid], covenant: Covenant) -> Iterator[Copy]:
+    """Group the tables that name criteria; one that begins with the first again is another unit's."""
+    known = Counter(node.key for node in nodes_of(covenant) if node.is_criterion)
+    copy: Copy = {}
+    left = known
+    for table in find_scoring_tables(grids):
+        rows = [*printed_rows(table)]
+        named = Counter(row_key(row, known) for row in rows) & known
+        if not (named or (copy and table.is_continuation)):
+            continue
+        if 2 * (named & left).total() < named.total():
+            yield copy
+            copy = {}
+            left = known
+        copy[table] = rows
+        left = left - named
+    if copy:
+        yield copy
+
+
+def _holds_scores(table: ScoringTable, matching: Matching, vocabulary: Vocabulary) -> bool:
+    """Say whether the numbers of a table are points. Measures may have the titles of their criteria."""
+    criteria = [node.part for node in matching.rows if isinstance(node.part, Criterion)]
+    strangers = [row for row in matching.strangers if row.points]
+    hint = table.hint(table.columns.points)
+    has_standard = hint in (Hint.STANDARD, Hint.POINTS, Hint.WEIGHT) or not table.columns.points
+    if len(criteria) <= len(strangers) or not (has_standard or hint is Hint.SCORE):
+        return False
+    if any(
+        column_role(text) in (UNIT, PERSON)
+        for column in table.columns.groups
+        for text in table.headers[column]
+    ):
+        return False
+    numeric = numeric_columns(table) - {table.columns.points}
+    scored = score_columns(table, vocabulary).keys() & {*numeric, table.columns.points}
+    if not scored:
+        return has_standard and numeric <= {
+            *table.columns.numbers,
+            table.columns.detail,
+            table.columns.bonus,
+            table.columns.penalty,
+        }
+    headers = [text for column in scored for text in table.headers[column]]
+    sums = [row for node, row in matching.rows.items() if not node.is_criterion]
+    sums += [row for row, _ in matching.totals]
+    return (
+        all(map(entered_line, criteria))
+        or any(row.cell(column) for row in sums for column in scored)
+        or any(
+            "diem" in unmarked(text) or (has_standard and hint_of(text) is Hint.SCORE)
+            for text in headers
+        )
+    )
+
+
+def _with_letterhead(table: ScoringTable, grids: Sequence[Grid]) -> Grid:
+    """Return the grid with all that stands above the header as its caption; a letterhead is a table."""
+    lines = [line.replace(":\t", ": ").replace("\t", "\n") for line in table.preamble]
+    for grid in reversed(grids[: grids.index(table.grid)]):
+        if len(grid.values) > MAX_LETTERHEAD_ROWS or _has_figures(grid):
+            break
+        cells = (
+            grid.text(row, column) for row in grid.values for column in grid.filled_columns(row)
+        )
+        lines[:0] = [grid.caption, "\n".join(cells).replace(":\n", ": ")]
+    return evolve(table.grid, caption="\n".join(lines))
+
+
+def _read_copy(
+    copy: Copy, matching: Matching, grid: Grid, vocabulary: Vocabulary, problems: list[Diagnostic]
+) -> Iterator[Cell]:
+    covenant = vocabulary.covenant
+    location = next(iter(copy)).grid.span(1, 1)
+    caption = read_caption(grid, (), vocabulary)
+    filled = _filled_columns(copy, matching, vocabulary, problems)
+    if not filled:
+        problems.append(diagnostic(NOT_FILLED, location))
+        return
+    problems += _differences(matching)
+    for (scorer, _), columns in filled.items():
+        name = scorer.unit or caption.unit
+        unit = vocabulary.unit(name) or name
+        period = scorer.period or caption.period
+        if not unit or (
+            vocabulary.unit_titles and not scorer.unit and unit not in vocabulary.unit_titles
+        ):
+            examples = Text.joined(", ", islice(vocabulary.unit_titles.values(), 10))
+            problems.append(diagnostic(NO_UNIT, location, units=examples))
+            return
+        if covenant.periods and not period:
+            periods = Text.joined(", ", (period.title for period in covenant.periods))
+            problems.append(diagnostic(NO_PERIOD, location, periods=periods))
+            return
+        title = vocabulary.unit_titles.get(unit, Text.same(unit))
+        resolved = Scorer(unit, scorer.stage, period)
+        yield from ColumnReader(covenant, matching, columns, resolved, title, problems).read()
+
+
+def _filled_columns(
+    copy: Copy, matching: Matching, vocabulary: Vocabulary, problems: list[Diagnostic]
+) -> dict[tuple[Scorer, int], dict[ScoringTable, int]]:
+    """Return the column of each scorer in each table. Two with one header stay two, and are refused later."""
+    scored = {row for node, row in matching.rows.items() if node.is_criterion}
+    scored.update(*matching.details.values())
+    sections = {*matching.rows.values()} - scored
+    filled: dict[tuple[Scorer, int], dict[ScoringTable, int]] = {}
+    for table, rows in copy.items():
+        scorers = score_columns(table, vocabulary)
+        repeats: Counter[Scorer] = Counter()
+        numeric = numeric_columns(table)
+        for column, scorer in scorers.items():
+            repeats[scorer] += 1
+            texts = [row.cell(column) for row in rows if row in scored]
+            # Above an empty column, the sums of Excel show zero.
+            texts += [row.cell(column).strip("0.,") for row in rows if row in sections]
+            if any(re.fullmatch(r"[-–+ ]*\d[\d.,/ ]*(điểm|đ)?", text) for text in texts):
+                filled.setdefault((scorer, repeats[scorer]), {})[table] = column
+        layout = table.columns
+        for column in sorted(numeric - {*scorers, layout.points, layout.detail}):
+            header = table.headers.get(column, ())
+            is_printed = column in (layout.bonus, layout.penalty) and column < min(
+                scorers, default=column + 1
+            )
+            if (
+                column > layout.text
+                and not is_printed
+                and table.hint(column) not in (Hint.FIGURE, Hint.REMARK)
+            ):
+                location = table.grid.span(rows[0].number, column)
+                problems.append(diagnostic(COLUMN_NOT_READ, location, column=" ".join(header)))
+    return filled
+
+
+def _differences(matching: Matching) -> Iterator[Diagnostic]:
+    """Name the rows whose title or standard points a unit changed."""
+    for node, row in matching.rows.items():
+        part = node.part
+        columns = row.table.columns
+        has_standard = row.table.hint(columns.points) is not Hint.SCORE and bool(part.points)
+        is_level = any(not detail.text for detail in matching.details.get(node, ()))
+        is_maximum = not is_level and "/" not in row.points_text
+        other_points = has_standard and is_maximum and row.points not in (None, part.points)
+        if other_points or row_key(row, {node.key}) != node.key:
+            location = row.table.grid.span(row.number, columns.text)
+            yield diagnostic(
+                ROW_DIFFERS, location, node=part.id, title=part.title, points=part.points
+            )

@@ -1,0 +1,234 @@
+"""Which papers a year has, and the public way to get them."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import partial
+from os import PathLike
+from pathlib import Path
+
+from attrs import evolve
+
+from covenant_rules.compiler.documents.problems import read_data
+from covenant_rules.files.office import Body, read_office
+from covenant_rules.office.docx.account import write_account
+from covenant_rules.office.docx.covenant import write_covenant
+from covenant_rules.office.docx.minutes import write_minutes
+from covenant_rules.office.docx.proposal import write_proposal
+from covenant_rules.office.docx.report import write_report
+from covenant_rules.office.docx.staff_forms import write_form_01, write_form_02
+from covenant_rules.office.docx.summary import write_summary
+from covenant_rules.office.docx.template_builder import TEMPLATES
+from covenant_rules.office.docx.year import HALF_YEAR, Year
+from covenant_rules.office.xlsx.standings import workbook
+from covenant_rules.output.file_names import file_stems
+from covenant_rules.output.wording.tables import by_bloc
+from covenant_rules.scoring.standing import Standings, score
+from covenant_rules.text.arguments import expect
+from covenant_rules.text.diagnostics import ReportError, Span, diagnostic, told, unknown
+from covenant_rules.text.language import Language, environment_language
+
+UNKNOWN_TEMPLATE = "E564"
+NO_TEMPLATES = "E565"
+PREVIOUS_OF_SEVERAL = "E568"
+Writers = dict[str, Callable[[], bytes]]
+
+
+def papers(
+    standings: Standings | Sequence[Standings],
+    *,
+    office: str | PathLike[str] | Mapping[str, object] | None = None,
+    previous: Standings | None = None,
+    templates: str | PathLike[str] | None = None,
+    language: Language = "vi",
+) -> Mapping[str, bytes]:
+    """Return the papers of a year by file name; each is written when it is looked up.
+
+    Warnings that can affect the results are logged; unless logging is configured, they appear on stderr.
+
+    Args:
+        standings: what `score` returned. Those of several covenants give the province's summary and proposal.
+        office: the heading and the signers: `office.yaml`, the folder that holds it, or its values.
+        previous: the standings of the year before, which the report compares with; by default the linked one.
+        templates: a folder of Word templates that replace those of the same name.
+        language: `vi` or `en`.
+
+    Raises:
+        SpecError: the office cannot be read.
+        ReportError: a template is wrong; that is known only when its paper is looked up.
+
+    >>> import covenant_rules as cr
+    >>> standings = cr.score(cr.load("specs/kien-giang/cum-1/2017-illustration"))
+    >>> files = cr.papers(standings, office={"name": "Cụm thi đua số 1", "place": "An Minh"})
+    >>> list(files)
+    ['giao-uoc.docx', 'bao-cao-tong-ket.docx', 'bien-ban.docx', 'to-trinh.docx', 'xep-hang.xlsx']
+    >>> files["to-trinh.docx"][:2]
+    b'PK'
+    """
+    several = list(standings) if isinstance(standings, Sequence) else [standings]
+    if not several:
+        raise ValueError("`standings` is empty; wanted is what `score` returned")
+    if language not in ("vi", "en"):
+        raise ValueError(f"`language` is {language!r}; wanted is 'vi' or 'en'")
+    for scored in several:
+        expect(scored, Standings, "standings")
+    if previous is not None:
+        expect(previous, Standings, "previous")
+        if not isinstance(standings, Standings):
+            raise ReportError(diagnostic(PREVIOUS_OF_SEVERAL))
+    for scored in several:
+        _log_warnings(scored)
+    issuer = read_office(office, *(scored.bloc for scored in several))
+    own_templates = {} if templates is None else read_templates(Path(templates))
+    years = [
+        Year(scored, language, issuer, own_templates, previous or _linked_year_before(scored))
+        for scored in several
+    ]
+    blocs = [bloc for year in years for bloc in _blocs(year)]
+    writers = _year_writers(years[0], blocs) if isinstance(standings, Standings) else {}
+    if not writers or (len(blocs) > 1 and years[0].body is not Body.STAFF):
+        council = evolve(years[0], office=evolve(issuer, kind=Body.COUNCIL))
+        writers["tong-hop.docx"] = partial(write_summary, council, blocs)
+        if not council.is_interim:
+            writers["to-trinh.docx"] = partial(write_proposal, council, blocs)
+    elif members := _member_blocs(years[0]):
+        writers["tong-hop.docx"] = partial(write_summary, years[0], members, with_own_awards=True)
+    return _Papers(writers)
+
+
+def _log_warnings(standings: Standings) -> None:
+    """Tell whoever prints official papers of the doubts about their figures.
+
+    They are logged, not issued by `warnings.warn`, which would stop a program that turns warnings into errors.
+    """
+    affecting = [warning for warning in standings.bloc.warnings if warning.affects_results]
+    for text in told(affecting, environment_language()):
+        logging.getLogger(__name__).warning("%s", text)
+
+
+def unit_paper(year: Year, unit: str) -> bytes:
+    """Return what one unit signs: form 02 of a civil servant, else its account."""
+    write = write_form_02 if year.body is Body.STAFF else write_account
+    return write(year, unit)
+
+
+def read_templates(folder: Path) -> dict[str, tuple[bytes, str]]:
+    """Return the templates of *folder* with their paths; one under a wrong name is never passed over."""
+    known = {f"{name}.docx": name for name in TEMPLATES}
+    templates = {}
+    for path in sorted(folder.iterdir()) if folder.is_dir() else ():
+        name = path.name.lower()
+        if name.startswith(("~", ".")) or not name.endswith((".docx", ".doc", ".dotx", ".odt")):
+            continue
+        if name not in known:
+            raise ReportError(
+                unknown(UNKNOWN_TEMPLATE, Span(str(path), 1, 1), name=path.name, names=known)
+            )
+        templates[known[name]] = (read_data(path, str(path)), str(path))
+    if not templates:
+        raise ReportError(diagnostic(NO_TEMPLATES, folder=folder))
+    return templates
+
+
+def _linked_year_before(standings: Standings) -> Standings | None:
+    """Return the source that is last year's edition of the same covenant, at the same stage."""
+    covenant = standings.covenant
+    if covenant.year.last is None or any(not period.weight for period in covenant.periods):
+        return None
+    source: Standings
+    for source in standings.bloc.sources.values():
+        end = source.covenant.year.last
+        is_year_before = end is not None and end.year == covenant.year.last.year - 1
+        if is_year_before and source.covenant.id == covenant.id:
+            if source.stage == standings.stage:
+                return source
+            if standings.stage in source.bloc.stages:
+                return score(source.bloc, stage=standings.stage)
+    return None
+
+
+def _blocs(year: Year) -> list[Year]:
+    return [
+        evolve(year, standings=part, bloc=name, whole=year)
+        for name, part in by_bloc(year.standings).items()
+    ]
+
+
+def _member_blocs(council: Year) -> list[Year]:
+    """Return the blocs from which a province takes its units."""
+    links = council.standings.bloc.links
+    return [
+        bloc
+        for name, standings in links.standings.items()
+        if name in links.member_blocs
+        for bloc in _blocs(evolve(council, standings=standings, previous=None))
+    ]
+
+
+def _year_writers(year: Year, blocs: Sequence[Year]) -> Writers:
+    writers: Writers = {}
+    stems = file_stems([bloc.bloc for bloc in blocs])
+    for bloc in blocs:
+        suffix = f"-{stems[bloc.bloc]}" if bloc.bloc else ""
+        for name, write in _bloc_writers(bloc):
+            writers[f"{name}{suffix}.docx"] = partial(write, bloc)
+    writers["xep-hang.xlsx"] = partial(workbook, year.standings, year.language, year.office)
+    if year.body is Body.STAFF:
+        for unit, stem in file_stems(
+            [registration.unit for registration in year.registrations]
+        ).items():
+            writers[f"mau-01-{stem}.docx"] = partial(write_form_01, year, unit)
+            if not year.is_interim:
+                writers[f"mau-02-{stem}.docx"] = partial(write_form_02, year, unit)
+    return writers
+
+
+def _bloc_writers(year: Year) -> Iterator[tuple[str, Callable[[Year], bytes]]]:
+    bloc = year.standings.bloc
+    # The units of a province signed the covenants of their blocs, and its report is the summary.
+    if year.body is not Body.STAFF and not bloc.links.member_blocs:
+        if not year.is_partial:
+            yield "giao-uoc", write_covenant
+        for stage in HALF_YEAR:
+            if stage in bloc.stages and not year.is_interim:
+                yield "bao-cao-so-ket", partial(_write_earlier_report, stage)
+        yield "bao-cao-so-ket" if year.is_interim else "bao-cao-tong-ket", write_report
+    yield "bien-ban", write_minutes
+    if bloc.awards is None:
+        has_awards = year.body is not Body.STAFF and not year.is_interim
+    else:
+        has_awards = any(not rule.elected for rule in bloc.awards.awards)
+    if has_awards:
+        yield "to-trinh", write_proposal
+
+
+def _write_earlier_report(stage: str, year: Year) -> bytes:
+    """Return the mid-year report of a year that has ended; half a year is compared with half a year only."""
+    standings = by_bloc(score(year.standings.bloc, stage=stage))[year.bloc]
+    previous = None
+    if year.previous is not None and stage in year.previous.bloc.stages:
+        previous = score(year.previous.bloc, stage=stage)
+    return write_report(evolve(year, standings=standings, previous=previous, whole=None))
+
+
+class _Papers(Mapping[str, bytes]):
+    """Keeps no file: an agency may have ten thousand."""
+
+    def __init__(self, writers: Writers) -> None:
+        self._writers = writers
+
+    def __getitem__(self, name: str) -> bytes:
+        return self._writers[name]()
+
+    def __contains__(self, name: object) -> bool:
+        return name in self._writers
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._writers)
+
+    def __len__(self) -> int:
+        return len(self._writers)
+
+    def __repr__(self) -> str:
+        return f"<papers: {', '.join(self)}>"

@@ -1,0 +1,1 @@
+"""Readers that turn Word, Excel, OpenDocument and PDF files into grids."""

@@ -1,0 +1,196 @@
+"""Excel's number format codes, such as `#,##0.0,," tỷ";[Red]-0;"-"`, parsed into how they display a value."""
+
+from __future__ import annotations
+
+import operator
+import re
+from collections.abc import Callable, Sequence
+from functools import lru_cache
+
+from attrs import evolve, field, frozen
+
+from covenant_rules.office.readers.display import PLAIN, UNSEEN, Look, Run
+from covenant_rules.office.readers.number_formats import Clock, NumberDisplay
+
+_MAX_CODE_LENGTH = 255  # as in Excel
+_TEXT_SECTION = 3  # after those for positive numbers, negative numbers and zero
+_TOKEN = re.compile(
+    r'"[^"]*"?|[\\_*].|\[[^\]]*\]|general|am/pm|a/p|e[+-]|.', re.IGNORECASE | re.DOTALL
+)
+_CONDITION = re.compile(
+    r"\[(<=|>=|<>|[<>=]) *(-?[0-9]+(?:\.[0-9]+)?(?:e[+-]?[0-9]+)?)\]", re.IGNORECASE
+)
+_COLOUR = re.compile(r"\[(red|blue|green|magenta|cyan|yellow|color ?[0-9]+)\]", re.IGNORECASE)
+_ELAPSED = re.compile(r"\[(h+|m+|s+)\]")
+_COMPARISONS: dict[str, Callable[[float, float], bool]] = {
+    "<": operator.lt,
+    "<=": operator.le,
+    ">": operator.gt,
+    ">=": operator.ge,
+    "=": operator.eq,
+    "<>": operator.ne,
+}
+_DIGITS = ("0", "#", "?", "general", "@")
+_NO_TEXT = ("_", "*", "[")  # padding, filling, and what brackets say of colour and language
+
+
+@frozen
+class _Section:
+    """One part of a code. A *condition*, such as `(">=", 1000)`, says for which numbers it is."""
+
+    display: NumberDisplay
+    condition: tuple[str, float] | None = None
+
+
+@frozen
+class NumberFormat:
+    """A parsed code.
+
+    Attributes:
+        text: the pieces that stand around a text; one piece alone stands instead of it.
+    """
+
+    sections: tuple[_Section, ...] = ()
+    text: tuple[str, ...] = ("", "")
+
+    def display_of(self, number: float) -> NumberDisplay:
+        """Return how the format displays *number*."""
+        sections = self.sections
+        if not sections:
+            return NumberDisplay()
+        if any(section.condition for section in sections):
+            return _conditional_display(sections, number)
+        if number < 0 and len(sections) > 1:
+            return evolve(sections[1].display, adds_minus=False)
+        has_own_section = number == 0 and len(sections) == _TEXT_SECTION
+        return sections[-1 if has_own_section else 0].display
+
+    def runs_of(self, runs: Sequence[Run]) -> Sequence[Run]:
+        """Return a text as the format displays it."""
+        before, *after = self.text
+        if not after:
+            return [*(Run(run.text, UNSEEN) for run in runs), Run(before)]
+        if not runs or not "".join(self.text).strip():
+            return runs
+        return [Run(before, runs[0].look), *runs, Run(after[0], runs[-1].look)]
+
+
+@frozen
+class CellStyle:
+    """How Excel displays a cell."""
+
+    number_format: NumberFormat = field(factory=NumberFormat)
+    look: Look = PLAIN
+
+    @property
+    def affects_text(self) -> bool:
+        """Whether a text is displayed otherwise than it is stored."""
+        return self.look != PLAIN or self.number_format.text != ("", "")
+
+
+def _conditional_display(sections: Sequence[_Section], number: float) -> NumberDisplay:
+    for index, section in enumerate(sections):
+        # The middle one of three is for negative numbers, unless it says otherwise.
+        is_middle = index == 1 and len(sections) == _TEXT_SECTION
+        condition = section.condition or (("<", 0) if is_middle else None)
+        if condition is None:
+            return section.display
+        comparison, limit = condition
+        if _COMPARISONS[comparison](number, limit):
+            is_for_negatives = comparison in ("<", "<=") and limit <= 0
+            return evolve(section.display, adds_minus=not is_for_negatives)
+    return NumberDisplay()
+
+
+@lru_cache(maxsize=1024)
+def parse_format(code: str) -> NumberFormat:
+    """Return the meaning of a format code.
+
+    >>> display = parse_format('#,##0.0,," triệu"').display_of(1_500_000)
+    >>> display.divisor, display.places, display.after
+    (1000000, 1, ' triệu')
+    """
+    parts: list[list[str]] = [[]]
+    for token in _TOKEN.findall(code[:_MAX_CODE_LENGTH] or "General"):
+        if token == ";":  # noqa: S105  (no password)
+            parts.append([])
+        else:
+            parts[-1].append(token)
+    if len(parts) <= _TEXT_SECTION and "@" not in parts[-1]:
+        return NumberFormat(tuple(map(_section, parts)))
+    *numbers, text = parts[: _TEXT_SECTION + 1]
+    pieces = "".join(
+        "\0" if token.lower() in ("@", "general") else _literal(token) for token in text
+    )
+    return NumberFormat(tuple(map(_section, numbers)), tuple(pieces.split("\0")))
+
+
+def _literal(token: str) -> str:
+    """Return what a token that stands for no digit prints."""
+    if token.startswith("[$"):  # a currency and its language, as in [$₫-42A]
+        return token[2:-1].partition("-")[0]
+    if token.startswith(_NO_TEXT):
+        return ""
+    return token[1:] if token.startswith("\\") else token.strip('"')
+
+
+def _section(tokens: Sequence[str]) -> _Section:
+    match = next(filter(None, map(_CONDITION.fullmatch, tokens)), None)
+    condition = (match[1], float(match[2])) if match else None
+    codes = [token.lower() for token in tokens]
+    if clock := _clock(codes):
+        return _Section(NumberDisplay(clock=clock), condition)
+    digits = [index for index, code in enumerate(codes) if code in _DIGITS]
+    if not digits:
+        words = "".join(map(_literal, tokens))
+        return _Section(NumberDisplay(before=words, has_digits=False), condition)
+    start = digits[0]
+    if start and codes[start - 1] == ".":
+        start -= 1
+    end = digits[-1] + 1
+    is_fraction = codes[end - 1 : end + 1] == ["?", "/"]  # such as `# ?/4`
+    while end < len(codes) and codes[end] in ("/123456789" if is_fraction else ",."):
+        end += 1
+    display = NumberDisplay(
+        before="".join(_literal(token) for token in tokens[:start] if token != "%"),  # noqa: S105
+        after="".join(_literal(token) for token in tokens[end:] if token != "%"),  # noqa: S105
+        percent="%" in codes,
+        is_coloured=any(map(_COLOUR.fullmatch, tokens)),
+        alters_digits=codes.count("%") > 1,
+    )
+    return _Section(_with_digits(display, codes[start:end]), condition)
+
+
+def _clock(codes: Sequence[str]) -> Clock | None:
+    """Return what a code of dates and times displays; None for any other code."""
+    letters = set(codes) & set("dmyhs")
+    if any(map(_ELAPSED.fullmatch, codes)):
+        return Clock.ELAPSED
+    if not letters:
+        return None
+    if letters & set("dy") or letters == {"m"} or {"am/pm", "a/p"} & set(codes):
+        return Clock.DATE
+    if "s" not in letters:
+        return Clock.HOURS_MINUTES
+    return Clock.HOURS_MINUTES_SECONDS if "h" in letters else Clock.MINUTES_SECONDS
+
+
+def _with_digits(display: NumberDisplay, codes: Sequence[str]) -> NumberDisplay:
+    """Return *display* with what the codes from its first digit to its last say."""
+    if {"/", "e+", "e-"} & set(codes):  # a fraction or an exponent only rounds the number
+        return display
+    # Text between the digits is harmless where it parts thousands, as in #"."##0.
+    pattern = "".join(
+        code if code in (*_DIGITS, ",", ".") else "'" * bool(_literal(code)) for code in codes
+    )
+    ungrouped = re.sub(r"'(?=[0#?]{3}(?![0#?]))", "", pattern)
+    digits = ungrouped.rstrip(",.")
+    whole, point, decimals = digits.partition(".")
+    commas = ungrouped[len(digits) :].count(",") + len(whole) - len(whole.rstrip(","))
+    is_fixed = set(decimals) == {"0"} if point else whole.endswith("0")
+    return evolve(
+        display,
+        divisor=1000**commas,
+        places=len(decimals) if is_fixed else None,
+        alters_digits=display.alters_digits or "'" in ungrouped,
+    )

@@ -1,0 +1,170 @@
+"""What a number in a spreadsheet means as it is displayed: a figure in some unit, a date or a duration."""
+
+from __future__ import annotations
+
+import re
+from datetime import datetime, time
+from enum import Enum, auto
+from fractions import Fraction
+
+from attrs import astuple, evolve, frozen
+
+from covenant_rules.files.tabular.grid import BadCell, CellDuration, CellNumber
+from covenant_rules.files.tabular.scaled_numbers import ScaledNumber
+from covenant_rules.files.tabular.units_of_measure import is_unit_of_measure, multiplier_of
+from covenant_rules.formula.quantity import ANSWERS, SURE_DIGITS, shortest_decimal
+from covenant_rules.office.readers.display import LEFT_OUT, READ_AS_SCALED, Remarked
+from covenant_rules.text.language import exact_text
+from covenant_rules.text.names import clean_name
+
+SHOWN_OTHERWISE = "E630"
+UNSAVED_FORMULA = "E917"
+ERROR_VALUE = "E918"
+TIME_OF_DAY = "E921"
+TOO_MANY_DIGITS = "E923"
+
+SECONDS_PER_DAY = 86_400
+_SECONDS_PER_HOUR = 3_600
+_ABBREVIATIONS = {"k": 10**3, "m": 10**6, "mn": 10**6, "b": 10**9, "bn": 10**9}
+_MINUS = re.compile(r"^[-−–]|[-−–▼↓](?![^\W\d_])")
+_PUNCTUATION = " '\"()+-−–▲▼↑↓.,:*"
+
+
+class Clock(Enum):
+    """What a format of dates and times displays."""
+
+    DATE = auto()
+    ELAPSED = auto()  # such as [h]:mm, which does not begin again after a day
+    HOURS_MINUTES = auto()
+    HOURS_MINUTES_SECONDS = auto()
+    MINUTES_SECONDS = auto()
+
+
+@frozen
+class NumberDisplay:
+    """How a cell displays its number.
+
+    Attributes:
+        before: the text before the digits, or instead of them.
+        after: the text after them, without the sign of a percentage.
+        divisor: by what the number is divided, as in a table of thousands.
+        places: the decimals, where they are fixed.
+        adds_minus: whether a negative number gets its sign, apart from that text.
+        is_coloured: whether it has a colour of its own, as negative numbers have in accounts.
+        alters_digits: whether the digits are displayed as those of another number.
+    """
+
+    before: str = ""
+    after: str = ""
+    has_digits: bool = True
+    divisor: int = 1
+    places: int | None = None
+    percent: bool = False
+    adds_minus: bool = True
+    is_coloured: bool = False
+    alters_digits: bool = False
+    clock: Clock | None = None
+
+
+def read_number(number: float, display: NumberDisplay, *, since_1904: bool = False) -> object:
+    """Return the value of a cell that holds *number*.
+
+    >>> print(read_number(1_540_000_000, NumberDisplay(after=" tỷ", divisor=10**9, places=1)))
+    1.54 tỷ
+    """
+    if display.clock is not None:
+        return _read_moment(number, display.clock, since_1904=since_1904)
+    decimal = shortest_decimal(number)
+    if not decimal.is_finite() or abs(decimal) >= 10**SURE_DIGITS:
+        return BadCell(TOO_MANY_DIGITS, str(decimal))
+    stored = Fraction(decimal * 100 if display.percent else decimal)
+    figure = CellNumber(exact_text(stored), display.percent, display.places)
+    if not display.has_digits:
+        return _read_words(figure, display.before)
+    if display.divisor == 1 and display.adds_minus and not (display.before or display.after):
+        return BadCell(SHOWN_OTHERWISE, str(figure)) if display.alters_digits else figure
+    if _shows_another_number(stored, display):
+        return BadCell(SHOWN_OTHERWISE, str(figure)) if stored else figure
+    return _with_words(figure, display)
+
+
+def _read_words(figure: CellNumber, words: str) -> object:
+    """Return the value of a number that is displayed without digits. Accounts show zero as a dash or a gap."""
+    is_same_answer = str(ANSWERS.get(clean_name(words).casefold())) == figure.shown
+    if figure.shown == "0" or is_same_answer:
+        return figure
+    if not words.strip():
+        return Remarked(None, LEFT_OUT, str(figure))
+    return Remarked(words, READ_AS_SCALED, str(figure))
+
+
+def _shows_another_number(stored: Fraction, display: NumberDisplay) -> bool:
+    adds_digits = re.search(r"[0-9][.,]?$", display.before) or re.match(
+        r"[., ]?[0-9]", display.after
+    )
+    if display.alters_digits or adds_digits:
+        return True
+    if stored >= 0:
+        return display.before.strip() in ("-", "−")
+    has_sign = _MINUS.search(display.before + display.after) or "(" in display.before
+    return not (display.adds_minus or has_sign or display.is_coloured)
+
+
+def _with_words(figure: CellNumber, display: NumberDisplay) -> object:
+    """Return a figure with the words of its format, and with both readings where the format scales it."""
+    label = clean_name(display.before).strip(_PUNCTUATION)
+    unit = clean_name(display.after).strip(_PUNCTUATION)
+    if not unit and (is_unit_of_measure(label) and label.upper() == label):  # ₫ or VND, not Ngày
+        unit = label
+        label = ""
+    if _ABBREVIATIONS.get(unit.casefold()) == display.divisor:
+        return evolve(figure, places=None)
+    scaled = exact_text(Fraction(figure.shown) / display.divisor)
+    shown = evolve(figure, shown=scaled, unit=unit, label=label)
+    if multiplier_of(unit) > 1:
+        stored = figure if display.divisor == 1 else evolve(figure, places=None)
+        return ScaledNumber(*astuple(shown), stored=stored, scaled=shown)
+    if display.divisor == 1 or figure.shown == "0":
+        return shown
+    # Nothing in the cell says which of the two is in the unit of the table.
+    stored = evolve(shown, shown=figure.shown, places=None)
+    both = ScaledNumber(*astuple(stored), stored=stored, scaled=shown)
+    return Remarked(both, READ_AS_SCALED, figure.shown, shown=str(shown))
+
+
+def _read_moment(number: float, clock: Clock, *, since_1904: bool) -> object:
+    from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH, from_excel  # noqa: PLC0415
+
+    try:
+        if clock is Clock.ELAPSED or (clock is not Clock.DATE and 0 <= number < 1):
+            # A float holds a part of a day only nearly, and spreadsheets count in milliseconds.
+            return read_duration(Fraction(round(number * SECONDS_PER_DAY * 1000), 1000), clock)
+        return _date_only(from_excel(number, MAC_EPOCH if since_1904 else WINDOWS_EPOCH))
+    except (OverflowError, ValueError):  # Excel shows no date either
+        return BadCell(ERROR_VALUE, "#VALUE!")
+
+
+def read_duration(seconds: Fraction, clock: Clock) -> BadCell:
+    """Return the value of a cell that holds a time; a clock that has gone round shows another one."""
+    minutes, rest = divmod(int(abs(seconds)), 60)
+    text = f"{'-' * (seconds < 0)}{minutes // 60}:{minutes % 60:02}:{rest:02}"
+    longest = _SECONDS_PER_HOUR if clock is Clock.MINUTES_SECONDS else SECONDS_PER_DAY
+    if clock is Clock.DATE or (clock is not Clock.ELAPSED and not 0 <= seconds < longest):
+        return BadCell(TIME_OF_DAY, text)
+    if clock is Clock.HOURS_MINUTES:
+        return CellDuration(TIME_OF_DAY, text[:-3], seconds, may_be_minutes=True)
+    return CellDuration(TIME_OF_DAY, text, seconds)
+
+
+def read_iso_date(text: str) -> object:
+    """Return the value of a cell that holds a date or a time as ISO text."""
+    try:
+        return _date_only(datetime.fromisoformat(text))
+    except ValueError:
+        return BadCell(TIME_OF_DAY, text)
+
+
+def _date_only(moment: object) -> object:
+    if isinstance(moment, datetime) and moment.time() == time():
+        return moment.date()
+    return BadCell(TIME_OF_DAY, str(moment))

@@ -1,0 +1,154 @@
+"""The value of one cell of an OpenDocument spreadsheet, which stores its displayed text beside it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from decimal import Decimal
+from fractions import Fraction
+from itertools import product
+from xml.etree.ElementTree import Element
+
+from attrs import evolve
+
+from covenant_rules.files.tabular.grid import BadCell
+from covenant_rules.formula.quantity import GROUP, LONGEST_NUMBER, SURE_DIGITS, shortest_decimal
+from covenant_rules.office.readers.display import (
+    PLAIN,
+    UNSEEN,
+    Run,
+    displayed_text,
+    displayed_value,
+)
+from covenant_rules.office.readers.number_formats import (
+    ERROR_VALUE,
+    TIME_OF_DAY,
+    UNSAVED_FORMULA,
+    NumberDisplay,
+    read_duration,
+    read_iso_date,
+    read_number,
+)
+from covenant_rules.office.readers.ods_styles import (
+    DataStyle,
+    Settings,
+    Styles,
+    attributes_of,
+    look_of,
+)
+from covenant_rules.office.readers.ooxml import name_of
+
+_WHITESPACE = {"s": " ", "tab": "\t", "line-break": "\n"}
+_MAX_SPACES = 100
+_ERROR = re.compile(r"#[A-Z][A-Z/0_]+[!?]?|Err:[0-9]+")
+_DIGITS = re.compile(r"[.,]?[0-9]+(?:[.,'\s][0-9]+)*")
+_ROUNDED = re.compile(r"[0-9]E[+-]?[0-9]|^#+$")  # an exponent, or a column that is too narrow
+_DURATION = re.compile(r"(-?)P(?:([0-9]+)D)?T?(?:([0-9]+)H)?(?:([0-9]+)M)?(?:([0-9.]+)S)?")
+_SECONDS = (86_400, 3_600, 60, 1)  # of the parts of a duration
+
+
+def cell_value(cell: Element, attributes: Settings, style: Settings, styles: Styles) -> object:
+    """Return what a cell with these *attributes* and the settings of its *style* displays."""
+    runs: list[Run] = []
+    paragraphs = [child for child in cell if name_of(child) == "p"]
+    for paragraph in paragraphs:
+        runs += [Run("\n"), *_runs(paragraph, style, styles)]
+    runs = runs[1:]
+    text = "".join(run.text for run in runs)
+    value: object
+    match attributes.get("value-type"):
+        case "float" | "currency" | "percentage" if _ERROR.fullmatch(text):  # as Excel saves them
+            value = BadCell(ERROR_VALUE, text)
+        case "float" | "currency" | "percentage" as kind:
+            number = float(attributes["value"])
+            display = NumberDisplay(percent=kind == "percentage")
+            if paragraphs:
+                display = _display(number, text, display, styles.data_style(style))
+            value = read_number(number, display)
+        case "date":
+            value = read_iso_date(attributes.get("date-value", text))
+        case "time":
+            value = _duration(attributes.get("time-value", ""), text, styles.data_style(style))
+        case "boolean":
+            value = attributes["boolean-value"] == "true"
+        case "error":
+            value = BadCell(ERROR_VALUE, text)
+        case None if "formula" in attributes and not paragraphs:
+            value = BadCell(UNSAVED_FORMULA, attributes["formula"])
+        case _ if text:
+            return displayed_text(runs)
+        case _:
+            stored = attributes.get("string-value", "")
+            look = look_of(style)
+            return displayed_text(
+                [Run(stored, evolve(look, is_left_out=True) if paragraphs else look)]
+            )
+    is_left_out = any(run.look.is_left_out for run in runs) or look_of(style).is_left_out
+    return displayed_value(value, UNSEEN if is_left_out else PLAIN)
+
+
+def _runs(element: Element, settings: Settings, styles: Styles) -> Iterator[Run]:
+    name = name_of(element)
+    attributes = attributes_of(element)
+    if "style-name" in attributes:
+        family = "paragraph" if name == "p" else "text"
+        settings = {**settings, **styles.inherited(family, attributes["style-name"])}
+    look = look_of(settings)
+    if name in _WHITESPACE:
+        yield Run(_WHITESPACE[name] * min(int(attributes.get("c", 1)), _MAX_SPACES), look)
+    if element.text:
+        yield Run(element.text, look)
+    for child in element:
+        yield from _runs(child, settings, styles)
+        if child.tail:
+            yield Run(child.tail, look)
+
+
+def _display(number: float, text: str, plain: NumberDisplay, style: DataStyle) -> NumberDisplay:
+    """Return the display under which *number* gives *text*, whose separators may be of any language."""
+    if text.isdecimal() and text == f"{number:.0f}":  # most cells
+        return NumberDisplay(percent=plain.percent, places=0)
+    stored = shortest_decimal(number) * (100 if plain.percent else 1)
+    is_too_long = not stored.is_finite() or abs(stored) >= 10**SURE_DIGITS
+    if is_too_long or style.only_rounds or _ROUNDED.search(text):
+        return plain
+    matches = list(_DIGITS.finditer(text[: 2 * LONGEST_NUMBER]))
+    if not matches:
+        is_rounded_away = abs(stored) < min(style.divisors, default=0) / 2  # as `#` displays 0.4
+        if is_rounded_away:
+            return plain
+        return evolve(plain, before=text, has_digits=False)
+    for match, divisor in product(matches, sorted(style.divisors) or [1]):
+        for places, shown in _readings(match[0]):
+            half = Decimal("0.500001").scaleb(-places)
+            if abs(shown - abs(stored) / divisor) <= half:
+                after = text[match.end() :]
+                return evolve(
+                    plain,
+                    before=text[: match.start()],
+                    after=after.replace("%", "") if plain.percent else after,
+                    divisor=divisor,
+                    places=places,
+                    adds_minus=not shown,
+                    is_coloured=style.is_coloured,
+                )
+    return evolve(plain, alters_digits=True)
+
+
+def _readings(digits: str) -> Iterator[tuple[int, Decimal]]:
+    """Yield the decimal places and the number, if the last separator parts thousands and if it does not."""
+    first, *groups = re.split("[^0-9]", digits)
+    number = Decimal(first + "".join(groups))
+    if not groups or len(groups[-1]) == GROUP:
+        yield 0, number
+    if groups:
+        yield len(groups[-1]), number.scaleb(-len(groups[-1]))
+
+
+def _duration(stored: str, text: str, style: DataStyle) -> BadCell:
+    match = _DURATION.fullmatch(stored[:LONGEST_NUMBER])
+    if match is None:
+        return BadCell(TIME_OF_DAY, text)
+    sign, *parts = match.groups("0")
+    seconds = sum(Fraction(part) * length for part, length in zip(parts, _SECONDS, strict=True))
+    return read_duration(round(Fraction(-seconds if sign else seconds), 3), style.clock)

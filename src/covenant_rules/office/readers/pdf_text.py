@@ -1,0 +1,101 @@
+"""The characters of a PDF as lines and paragraphs, and whether they spell anything."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Sequence
+from itertools import pairwise
+from statistics import median
+
+from attrs import frozen
+
+from covenant_rules.office.readers.pdf_letters import Letter
+from covenant_rules.text.language import unmarked
+
+SPACE = 0.15  # of the size of the letters: a wider gap parts two words
+SMALL = 0.8  # smaller digits are the marks of footnotes
+PADDING = 12  # points, on both sides of a cell together
+_RAISED = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")
+# What the fonts TCVN3 and VNI, or a lost table of letters, put in the place of Vietnamese letters.
+_FOREIGN = r"\(cid:\d+\)|[\ufffd¡¢£¤¥¦§¨©ª«¬®µ¶¸¹»ÆÇÎÏÑÖØÞßäåæçëîïñöøûüþ\u0180-\u019f\u01b1-\u02af\u0370-\u1cff]"
+_BEGINS_ITEM = r"[-–+•*] |\(?(?:\d{1,2}|[a-zđ])[.)] "
+
+
+@frozen
+class Line:
+    """A line of text, where it ends, and how wide its first word is."""
+
+    text: str
+    width: float
+    first_word: float
+
+
+def lines_of(letters: Sequence[Letter]) -> list[Line]:
+    """Return the lines that upright *letters* make, from the top."""
+    rows: list[list[Letter]] = []
+    for letter in sorted(letters, key=lambda letter: letter.bounds.middle[1]):
+        if rows and letter.bounds.middle[1] < rows[-1][0].bounds.bottom:
+            rows[-1].append(letter)
+        else:
+            rows.append([letter])
+    lines = (_line(sorted(row, key=lambda letter: letter.bounds.left)) for row in rows)
+    return [line for line in lines if line is not None]
+
+
+def _line(letters: Sequence[Letter]) -> Line | None:
+    if not any(letter.text.strip() for letter in letters):
+        return None
+    visible = [letter for letter in letters if not letter.text.isspace()]  # struck ones too
+    size = median(letter.size for letter in visible)
+    largest = max(letter.size for letter in visible)
+    text = ""
+    first_end = None
+    before = None
+    for letter in letters:
+        left = letter.bounds.left
+        if letter.text.isspace() and before is not None and left < before.bounds.right - 1:
+            continue  # the space of an empty paragraph, which lies over the text
+        is_gap = before is not None and left - before.bounds.right > SPACE * size
+        if before is not None and letter.text == before.text and left - before.bounds.left < 1:
+            continue  # bold that is made by printing twice
+        if text.strip() and first_end is None and (is_gap or letter.text.isspace()):
+            first_end = left
+        is_raised = letter.size < SMALL * largest
+        text += " " * is_gap + (letter.text.translate(_RAISED) if is_raised else letter.text)
+        before = letter
+    start = visible[0].bounds.left
+    end = visible[-1].bounds.right
+    words = unicodedata.normalize("NFC", " ".join(text.split()))
+    return Line(re.sub("^[\uf02d\uf0b7]", "-", words), end - start, (first_end or end) - start)
+
+
+def paragraphs_of(lines: Sequence[Line], left: float, right: float) -> str:
+    """Return the text of a cell, with a new line only where the author began one."""
+    text = lines[0].text if lines else ""
+    for before, line in pairwise(lines):
+        is_number = re.fullmatch(r"\d+[.,]\d* \d+", f"{text} {line.text}")
+        if is_number and before.width + line.width + 2 * PADDING > right - left:
+            text += line.text  # its column is too narrow for it
+            continue
+        would_fit = before.width + line.first_word + 2 * PADDING < right - left
+        has_ended = re.search(r"[.;]$|: ?\d[\d.,]*(?: điểm)?$", before.text)
+        is_capital = line.text[0].isupper() or line.text[0].isdigit()
+        is_new = re.match(_BEGINS_ITEM, line.text) or (is_capital and (would_fit or has_ended))
+        if before.text.endswith((":", "%")) and re.fullmatch(r"[\d.,]+(?: điểm)?", line.text):
+            is_new = False
+        text += f"\n{line.text}" if is_new else f" {line.text}"
+    return text
+
+
+def is_garbled(text: str) -> bool:
+    """Say whether *text* came from a font whose letters are not those that it shows.
+
+    >>> is_garbled("Điểm tối đa của tiêu chí"), is_garbled("§iÓm tèi ®a cña tiªu chÝ")
+    (False, True)
+    """
+    words = re.findall(r"\S+", text)
+    foreign = sum(bool(re.search(_FOREIGN, word)) for word in words)
+    small = [word for word in words if word.isalpha() and word.islower()]
+    without_vowel = sum(not re.search("[aeiouy]", unmarked(word)) for word in small)
+    return 10 * foreign > len(words) or 4 * without_vowel > len(small) + 20

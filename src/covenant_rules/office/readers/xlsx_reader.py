@@ -1,0 +1,268 @@
+"""Read the worksheets of an xlsx workbook into grids; a formula gives its saved value."""
+
+from __future__ import annotations
+
+import re
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import islice
+from xml.etree.ElementTree import Element
+from zipfile import BadZipFile
+
+from attrs import define, field
+
+from covenant_rules.files.tabular.grid import TOO_MANY_CELLS, Area, BadCell, Grid
+from covenant_rules.files.tabular.limits import MAX_CELLS, MAX_COLUMNS, MAX_ROWS
+from covenant_rules.office.readers.display import (
+    CONDITIONAL_FORMAT,
+    MAX_NAMED_CELLS,
+    Look,
+    Remarked,
+    Remarks,
+    Run,
+    cost_of,
+    displayed_text,
+    displayed_value,
+)
+from covenant_rules.office.readers.number_formats import (
+    ERROR_VALUE,
+    UNSAVED_FORMULA,
+    read_iso_date,
+    read_number,
+)
+from covenant_rules.office.readers.ooxml import Package, name_of, read_package
+from covenant_rules.office.readers.xlsx_styles import Styles, look_of
+from covenant_rules.text.diagnostics import ReportError, Sheet, Span, diagnostic
+
+MAX_MERGED_AREAS = 200_000
+MAX_CELL_LENGTH = 32_767  # Excel shows no more
+_TRUE = ("1", "true")
+_ESCAPE = re.compile("_x([0-9A-Fa-f]{4})_")
+_MAX_SEARCHED_ROWS = 100
+
+_RichText = Sequence[tuple[str, Look | None]]  # a run without a look has that of its cell
+
+
+def read_workbook(data: bytes, shown: str) -> tuple[Grid, ...]:
+    """Return the worksheets of a workbook, in their order.
+
+    Raises:
+        ReportError: the file is no workbook, is protected, or too large.
+    """
+    return read_package(data, shown, lambda package: tuple(_Workbook(package).grids()))
+
+
+@define
+class _Workbook:
+    """Reads the parts of one workbook."""
+
+    package: Package
+    strings: list[str | _RichText] = field(factory=list)
+    styles: Styles = field(factory=Styles)
+    values: dict[tuple[str, str, str], object] = field(factory=dict)  # by kind, text and style
+    since_1904: bool = False
+    awaits_calculation: bool = False
+    cell_count: int = 0
+
+    def grids(self) -> Iterator[Grid]:
+        """Yield the worksheets."""
+        ((_, book),) = self.package.linked("", "officeDocument").values()
+        parts = self.package.linked(book, "")
+        kinds = dict(parts.values())
+        if "sharedStrings" in kinds:
+            items = self.package.elements(kinds["sharedStrings"], "si")
+            self.strings = [_shared_string(item) for _, item in items]
+        if "styles" in kinds:
+            self.styles = Styles.read(self.package, kinds["styles"])
+        sheets = []
+        for name, element in self.package.elements(book, "workbookPr", "calcPr", "sheet"):
+            if name == "sheet":
+                (link,) = (value for key, value in element.items() if key.endswith("}id"))
+                sheets.append((element.get("name", ""), element.get("state"), *parts[link]))
+            self.since_1904 |= element.get("date1904") in _TRUE
+            self.awaits_calculation |= element.get("fullCalcOnLoad") in _TRUE
+        if len({part for *_, part in sheets}) < len(sheets):
+            raise BadZipFile("two sheets are one part")
+        for number, (title, state, kind, part) in enumerate(sheets, 1):
+            if kind == "worksheet":
+                yield self._grid(part, Sheet(number, title), hidden=state not in (None, "visible"))
+
+    def _grid(self, part: str, sheet: Sheet, *, hidden: bool) -> Grid:
+        file = self.package.whole.file
+        rows: dict[int, tuple[object, ...]] = {}
+        merged: list[Area] = []
+        hidden_rows = []
+        hidden_columns: list[int] = []
+        conditional: list[Area] = []
+        remarks = Remarks()
+        row = 0
+        wanted = ("mergeCell", "col", "row", "conditionalFormatting")
+        for name, element in self.package.elements(part, *wanted):
+            is_hidden = element.get("hidden") in _TRUE
+            if name == "row":
+                row = int(element.get("r", row + 1))
+                values = tuple(self._row(element, row, remarks))
+                self.cell_count += len(values)
+                if not values:
+                    continue
+                if row >= MAX_ROWS or len(values) >= MAX_COLUMNS or self.cell_count > MAX_CELLS:
+                    farthest = Span(file, row, len(values), sheet=sheet)
+                    raise ReportError(diagnostic(TOO_MANY_CELLS, farthest))
+                if row < 1 or rows.setdefault(row, values) is not values:
+                    raise BadZipFile("a row has no number of its own")
+                if is_hidden:
+                    hidden_rows.append(row)
+            elif name == "mergeCell":
+                merged.append(_area(element.get("ref", "")))
+            elif name == "conditionalFormatting":
+                if any(rule.get("dxfId") in self.styles.conditional for rule in element):
+                    conditional += map(_area, element.get("sqref", "").split()[:MAX_NAMED_CELLS])
+            elif is_hidden:
+                first = int(element.get("min", 0))
+                hidden_columns += range(first, int(element.get("max", 0)) + 1)[:MAX_COLUMNS]
+            if len(merged) > MAX_MERGED_AREAS or len(hidden_columns) > MAX_COLUMNS:
+                raise ReportError(diagnostic(TOO_MANY_CELLS, Span(file, 1, 1, sheet=sheet)))
+        rows = dict(sorted(rows.items()))
+        _note_conditional_cells(conditional, rows, remarks)
+        return Grid(
+            file,
+            rows,
+            sheet,
+            merged=tuple(merged),
+            hidden=hidden,
+            hidden_rows=tuple(hidden_rows),
+            hidden_columns=tuple(hidden_columns),
+            warnings=remarks.warnings(file, sheet),
+        )
+
+    def _row(self, element: Element, row: int, remarks: Remarks) -> list[object]:
+        from openpyxl.utils import column_index_from_string  # noqa: PLC0415
+
+        namespace = element.tag.removesuffix("row")
+        digits = str(row)
+        values: list[object] = []
+        column = 0
+        for cell in element:
+            reference = cell.get("r")
+            # A reference to another row leaves digits, which are no column.
+            letters = reference and reference.removesuffix(digits)
+            column = column_index_from_string(letters) if letters else column + 1
+            value = self._value(cell, namespace) if len(cell) else None
+            if type(value) is Remarked:
+                value = remarks.take(value, row, column)
+            if value is None:
+                continue
+            if column == len(values) + 1:
+                values.append(value)
+            else:
+                values += [None] * (column - len(values))
+                values[column - 1] = value
+        return values
+
+    def _value(self, cell: Element, namespace: str) -> object:
+        kind = cell.get("t", "n")
+        text = cell.findtext(namespace + "v")
+        style = cell.get("s", "0")
+        if kind == "inlineStr":
+            runs = [run for item in cell.findall(namespace + "is") for run in _rich_text(item)]
+            return self._text(runs, style)
+        formula = cell.findtext(namespace + "f")
+        if formula is not None:
+            # Libraries that cannot calculate save nothing or 0, and ask Excel to do it on opening.
+            is_placeholder = text == "0" and self.awaits_calculation and kind != "s"
+            if is_placeholder or text is None or (not text and kind != "str"):
+                return displayed_value(
+                    BadCell(UNSAVED_FORMULA, f"={formula}"), self.styles.of(style).look
+                )
+        if not text:
+            return None
+        if kind == "s" and style not in self.styles.affecting_text:
+            string = self.strings[int(text)]
+            if isinstance(string, str):
+                return string or None
+        if (kind, text, style) not in self.values:
+            self.values[kind, text, style] = self._saved_value(kind, text, style)
+        return self.values[kind, text, style]
+
+    def _saved_value(self, kind: str, text: str, style: str) -> object:
+        cell_style = self.styles.of(style)
+        value: object
+        match kind:
+            case "n":
+                display = cell_style.number_format.display_of(float(text))
+                value = read_number(float(text), display, since_1904=self.since_1904)
+            case "b":
+                value = text in _TRUE
+            case "e":
+                value = BadCell(ERROR_VALUE, text)
+            case "d":
+                value = read_iso_date(text)
+            case "s":
+                string = self.strings[int(text)]
+                pieces = [(string, None)] if isinstance(string, str) else string
+                self.cell_count += cost_of([Run(piece) for piece, _ in pieces])
+                if self.cell_count > MAX_CELLS:
+                    raise ReportError(diagnostic(TOO_MANY_CELLS, self.package.whole))
+                return self._text(pieces, style)
+            case _:
+                return self._text([(_unescape(text), None)], style)
+        return displayed_value(value, cell_style.look)
+
+    def _text(self, pieces: _RichText, style: str) -> object:
+        cell_style = self.styles.of(style)
+        runs = [Run(text, look or cell_style.look) for text, look in pieces]
+        return displayed_text(cell_style.number_format.runs_of(runs))
+
+
+def _area(reference: str) -> Area:
+    from openpyxl.utils import range_boundaries  # noqa: PLC0415
+
+    left, top, right, bottom = range_boundaries(reference)
+    return top or 1, left or 1, bottom or MAX_ROWS, right or MAX_COLUMNS
+
+
+def _note_conditional_cells(
+    areas: Sequence[Area], rows: Mapping[int, Sequence[object]], remarks: Remarks
+) -> None:
+    """Name the first filled cell of each area: only a spreadsheet program can tell which ones are struck."""
+    numbers = list(rows)
+    for top, left, bottom, right in areas[:MAX_NAMED_CELLS]:
+        inside = numbers[bisect_left(numbers, top) : bisect_right(numbers, bottom)]
+        cells = (
+            (row, column, value)
+            for row in inside[:_MAX_SEARCHED_ROWS]
+            for column, value in enumerate(rows[row][left - 1 : right], left)
+            if value is not None
+        )
+        for row, column, value in islice(cells, 1):
+            remarks.take(Remarked(value, CONDITIONAL_FORMAT, str(value)), row, column)
+
+
+def _rich_text(element: Element) -> _RichText:
+    """Return the runs of a text; how it is pronounced is left out."""
+    runs: list[tuple[str, Look | None]] = []
+    room = MAX_CELL_LENGTH
+    for run in element:
+        if name_of(run) == "t":
+            text = run.text
+            font = None
+        elif name_of(run) == "r":
+            text = run.findtext("{*}t")
+            font = run.find("{*}rPr")
+        else:
+            continue
+        if text and room:
+            runs.append((_unescape(text[:room]), None if font is None else look_of(font)))
+            room = max(0, room - len(text))
+    return runs
+
+
+def _shared_string(element: Element) -> str | _RichText:
+    runs = _rich_text(element)
+    if any(look for _, look in runs):
+        return runs
+    return "".join(text for text, _ in runs)
+
+
+def _unescape(text: str) -> str:
+    return _ESCAPE.sub(lambda escape: chr(int(escape[1], 16)), text[:MAX_CELL_LENGTH])

@@ -1,0 +1,131 @@
+"""The comparison of a criterion's words with its rule by their figures alone, for words that are not read."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from fractions import Fraction
+
+from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line, groups_of
+from covenant_rules.formula.quantity import Unit
+from covenant_rules.formula.table import Table
+from covenant_rules.formula.tree import Constant, arrange
+from covenant_rules.model.terms import NO_MAXIMUM
+from covenant_rules.office.rule_text.vocabulary import read_number
+from covenant_rules.text.language import Text, number_text, word
+
+_NUMBER = r"(?<![\w.,/])\d{1,12}(?:[.,]\d{1,6}){0,4}(?![\d/])"
+_AMOUNT = rf"({_NUMBER}) ?(?:điểm|đ)\b|\b(?:trừ|cộng|thưởng):? ({_NUMBER})"
+# A scoring table prints amounts in cells of their own, which `import` keeps in square brackets.
+_CELL = rf"\[[-+ ]*({_NUMBER})"
+_STATED = rf"{_AMOUNT}|({_NUMBER}) ?%|{_CELL}"
+_SIGNED_AMOUNT = rf"\b(?:trừ|cộng|thưởng):? ({_NUMBER}) ?(?:điểm|đ)\b"
+_SHARE_OF_POINTS = rf"({_NUMBER}) ?%[ *×x]*(?:của |tổng |số |mức )*điểm"
+_ANY_AMOUNT = rf"{_AMOUNT}|{_CELL}|(?:[:=*×(]|\bx|\bđược)[-+ ]*({_NUMBER})(?! ?%)"
+_REPEATED_CELL = re.compile(rf"(({_NUMBER}) ?(?:điểm|đ)\b[^\n\[]{{0,200}})\[[-+ ]*\2(?: điểm)?\]")
+_AMOUNT_SETTINGS = ("each", "lose", "yes", "no", "first", "base", "most")
+# Settings that words leave out when they have their usual value: each 1 %, of 100 % of a plan.
+_IMPLIED = {"per": 1, "step": 1, "target": 100}
+
+
+def has_rule_in_title(criterion: Criterion) -> bool:
+    """Say whether the title states other points than the standard."""
+    return bool(set(_figures(_AMOUNT, criterion.title.vi)) - {criterion.points})
+
+
+def has_printed_cells(wording: str) -> bool:
+    """Say whether a wording holds the cells of a table, which the grammar of sentences does not read."""
+    return re.search(_CELL, wording) is not None
+
+
+def changed_figure(criterion: Criterion) -> Text | None:
+    """Return which figure of the printed words the rule has replaced with another, or None."""
+    words = f"{criterion.title.vi}\n{criterion.wording or ''}"
+    amounts = Counter(amount for line in criterion.lines for amount in _amounts(line, criterion))
+    amounts.update(abs(cap) for _, cap in criterion.limits)
+    amounts.update(group.at_most for group in groups_of(criterion.items) if group.at_most)
+    thresholds = {figure for line in criterion.lines for figure in _thresholds(line)}
+    settings = {*amounts, *thresholds}
+    named = set(_figures(f"({_NUMBER})", words))
+    derived = {
+        share * points / 100: share
+        for share in _figures(_SHARE_OF_POINTS, words)
+        for points in (*named, criterion.points)
+    }
+    # Amounts are counted: the 1 of `lần 1` is none, and a 2 that one clause states does not cover another.
+    surplus = amounts - Counter(_figures(_ANY_AMOUNT, _REPEATED_CELL.sub(r"\1", words)))
+    unworded = {*surplus, *(thresholds - named)} - derived.keys() - {0}
+    unapplied = set(_figures(_STATED, words)) - settings - _constants(criterion.lines)
+    unapplied -= {share for points, share in derived.items() if points in settings}
+    unapplied -= {criterion.points, Fraction(0), Fraction(100)}
+    if unworded and unapplied:
+        return word("rule_review.figures_differ").filled(_listed(unapplied), _listed(unworded))
+    return None
+
+
+def outdated_question(criterion: Criterion, covenant: Covenant) -> Text | None:
+    """Return a question whose own words, which forms print, state an amount that its line does not have."""
+    for line in criterion.lines:
+        settings = {*_amounts(line, criterion), *_thresholds(line)}
+        for name in line.measures:
+            measure = covenant.measures.get(name)
+            if measure is None or not settings:
+                continue
+            for text in (measure.title.vi, *measure.quantity.names):
+                amounts = set(_figures(_SIGNED_AMOUNT, text))
+                if amounts and amounts.isdisjoint(settings | _constants(criterion.lines)):
+                    applied = _listed(settings - {0})
+                    return word("rule_review.question_differs").filled(text, applied)
+    return None
+
+
+def _amounts(line: Line, criterion: Criterion) -> Iterator[Fraction]:
+    """Yield the points of a line that its words would name."""
+    if line.at_most is not None:
+        yield line.at_most
+    if line.points not in (criterion.points, NO_MAXIMUM):
+        yield line.points
+    for name, value in line.bound.items():
+        if line.effect is Effect.VETO:
+            return
+        if isinstance(value, Table):
+            yield from (abs(row.points) for row in value.rows)
+            yield abs(value.otherwise or Fraction(0))
+        elif isinstance(value, Constant) and name in _AMOUNT_SETTINGS:
+            yield abs(value.value)
+
+
+def _thresholds(line: Line) -> Iterator[Fraction]:
+    """Yield the other figures of a line that its words would name: limits, targets and steps."""
+    if line.rule.id == "core.graded":
+        return
+    units = {source.quantity.unit for source in line.sources.values()}
+    has_limits = units.isdisjoint({Unit.LEVEL, Unit.YES_NO, Unit.DATE})
+    for name, value in line.bound.items():
+        if isinstance(value, Table) and has_limits:
+            yield from (limit for row in value.rows for band in row.bands for limit in band.limits)
+        elif name in ("points", *_AMOUNT_SETTINGS):
+            continue
+        elif isinstance(value, Constant) and value.value != _IMPLIED.get(name):
+            yield abs(value.value)
+
+
+def _constants(lines: Iterable[Line]) -> set[Fraction]:
+    """Return the figures that rules hold in their own code."""
+    formulas = [line.formula for line in lines if not line.rule.id.startswith("core.")]
+    return {abs(node.value) for node in arrange(formulas) if isinstance(node, Constant)}
+
+
+def _figures(pattern: str, text: str) -> list[Fraction]:
+    """Return the numbers that the groups of *pattern* find; `1.000` gives both of its readings."""
+    figures = []
+    for match in re.finditer(pattern, text, re.IGNORECASE):
+        number = next(group for group in match.groups() if group).replace(",", ".")
+        readings = {read_number(number, may_group=True), read_number(number, decimal_mark=".")}
+        figures += [reading for reading in readings if reading is not None]
+    return figures
+
+
+def _listed(figures: set[Fraction]) -> Text:
+    return Text.each(lambda language: "; ".join(number_text(n, language) for n in sorted(figures)))

@@ -1,0 +1,299 @@
+"""One piece of a sentence as a clause.
+
+clause  := condition outcome rider* | outcome rider* ("nếu" | "khi" | …) condition
+outcome := [verb] amount | formula | "theo tỷ lệ" | "không tính điểm"
+amount  := N "điểm" | part of the standard | the standard
+rider   := "/" unit | "cho mỗi" unit | cap | rounding | "toàn tiêu chí"
+
+A condition is any words that say nothing about points. It may hold a threshold, or a rate.
+"""
+
+from __future__ import annotations
+
+import re
+from fractions import Fraction
+from typing import Literal
+
+from attrs import evolve
+
+from covenant_rules.office.rule_text import vocabulary as words
+from covenant_rules.office.rule_text.formulas import read_formula
+from covenant_rules.office.rule_text.sentences import blank, outcomes_in
+from covenant_rules.office.rule_text.statements import Cap, Clause, Origin, Rate, Share, Sign
+from covenant_rules.office.rule_text.thresholds import has_figure, read_threshold
+from covenant_rules.office.rule_text.vocabulary import NUMBER, find, read_number
+
+_FORMULA_START = (
+    r"(?:\bthì )?(?:\b(?:tính|chấm) )?(?:\bđiểm )?(?:đánh giá )?(?:được )?(?:tính )?"
+    r"(?:(?:theo )?công thức(?: tính)?(?: sau)?:? ?(?:điểm[^=:]{0,100}= ?)?|(?<=điểm )bằng )"
+    r"|(?:\bthì )?\b(?:số )?điểm[^=:]{0,100}= ?|[:=] ?|\bthì (?:được |tính |lấy )*|^|(?<=%),? (?:được |tính |lấy )*"
+)
+_MOVE = rf"(?:{words.ABOVE}|{words.BELOW})"
+_STEP = (
+    rf"(?:{words.EACH})(?:,? (?:mỗi|{_MOVE}|{words.PLAN}|đi|chậm|trễ|có|được|đủ)){{0,4}}"
+    rf" (?P<step>{NUMBER})(?P<percent> ?%| điểm (?:%|phần trăm))?"
+)
+_UNIT = (
+    r"^(?: ?/ ?| (?:cho|đối với|trên|với|của) (?=mỗi |0?1 |một )| (?=mỗi ))"
+    r"(?:mỗi )?(?:một |(?P<step>\d[\d.,]*) ?)?(?P<unit>%[^\d()]*|[^\W\d][^\d()]*)"
+)
+_CONDITION_AFTER = r"^(?:,? ?(?:nếu|khi|đối với|cho|trong trường hợp)|:) (?P<condition>.+)"
+# A verb that takes or adds points, but was not read with the amount: the sign would be lost.
+_STRAY_VERB = (
+    r"(?:^|[:,] |\b(?:bị|thì|sẽ|được|thể) )(?:trừ|phạt)\b(?! trường hợp| khi| các| những)(?:(?: \w+){0,3}$| bổ sung)"
+    r"|(?:: |\bthì )(?:được )?(?:cộng(?! đồng| tác)|thưởng)(?: \w+){0,3}$"
+    r"|\b(?:giảm|tăng) dần$"
+)
+_BARE_POINTS = (
+    r"^ điểm(?! (?:tối đa|chuẩn|quy định|của|(?:cho |ở )?(?:tiêu|mục|nội dung|chỉ tiêu|phần)))"
+)
+_PUNCTUATION = " .,:;=→>-–"
+
+
+def read_amount(match: re.Match[str], standard: Fraction) -> Fraction | None:
+    """Return the points that a match of `AMOUNT` names, or None where they are not certain."""
+    if match["points"]:
+        return read_number(match["points"])
+    if not standard:
+        return None
+    if match["full"]:
+        return standard
+    part = match["part"].casefold()
+    is_bare = find(_BARE_POINTS, match.string[match.end("part") :])
+    if is_bare and not part.endswith("%") and standard != 1:
+        return None  # `1/2 điểm` is half a point to some, and half the standard to others
+    if part.endswith("nửa"):
+        return standard / 2
+    share = read_number(part.rstrip(" %"))
+    if share is None:
+        return None
+    points = standard * share / (100 if part.endswith("%") else 1)
+    return points if (points * 10**6).denominator == 1 else None
+
+
+def read_cap(piece: str, origin: Origin, standard: Fraction) -> tuple[Cap | None, str]:
+    """Return the cap in points that *piece* names, and the piece without it."""
+    for match in re.finditer(words.CAP, piece, re.IGNORECASE):
+        points = None if match["cases"] else read_amount(match, standard)
+        if points is None:
+            continue
+        takes = find(r"\btrừ\b|-\d", match[0])
+        adds = find(r"\b(?:cộng|thưởng)\b|\+\d", match[0])
+        sign: Sign | None = None
+        if bool(takes) != bool(adds):
+            sign = "penalty" if takes else "bonus"
+        section = match["section"] or match["section_after"] or ""
+        is_total = bool(find(r"\btổng\b", match[0]) or (takes and adds))
+        return Cap(piece, origin, points, sign, section, is_total), blank(piece, match)
+    return None, piece
+
+
+def read_clause(piece: str, origin: Origin, standard: Fraction) -> Clause | None:
+    """Return the clause that all of *piece* states, or None.
+
+    >>> clause = read_clause("Mỗi vụ trừ 0,5 điểm, tối đa 2 điểm", Origin(), Fraction(5))
+    >>> clause.sign, str(clause.points), str(clause.at_most)
+    ('penalty', '1/2', '2')
+    """
+    cap, rest = read_cap(piece, origin, standard)
+    rounding = find(words.ROUNDING, rest)
+    for rider in (rounding, find(words.DOWN_TO_ZERO, rest)):
+        if rider:
+            rest = blank(rest, rider)
+    rest = re.sub(r"\([ ,]*\)", "", rest).rstrip(" ,.")
+    clause = _share_clause(rest, origin, standard) or _amount_clause(rest, origin, standard)
+    if clause is None or not _is_condition(clause.condition):
+        return None
+    clause = evolve(clause, text=piece)
+    if rounding:
+        clause = evolve(clause, round_to=Fraction(1, 10 ** int(rounding["decimals"])))
+    if cap is None:
+        return clause
+    # `Dự họp (tối đa 5 điểm): vắng trừ 1 điểm` names the standard, and limits nothing.
+    if cap.points == standard and not (clause.rate or cap.sign):
+        return clause
+    return with_cap(clause, cap)
+
+
+def with_cap(clause: Clause, cap: Cap) -> Clause | None:
+    """Return *clause* under its own cap; an amount below its cap can only be one for each case."""
+    if clause.at_most is not None or (cap.sign and cap.sign != (clause.sign or "bonus")):
+        return None
+    if clause.share:
+        return clause if cap.points == clause.points else None
+    if cap.points < clause.points:
+        return None
+    if cap.points == clause.points and not clause.rate:
+        return clause
+    rate = evolve(clause.rate or Rate(), is_implied=False)
+    if clause.rate and clause.rate.is_implied and rate.is_step:
+        clause = evolve(clause, threshold=None)  # the figure of `vượt 1%` is the step
+    return evolve(clause, rate=rate, at_most=cap.points)
+
+
+def read_rate(condition: str) -> Rate | None:
+    """Return how a condition says `for each`, if it does."""
+    step = find(_STEP, condition)
+    if step:
+        size = read_number(step["step"], may_group=not step["percent"]) or Fraction()
+        unit = "%" if step["percent"] else ""
+        return Rate(size, unit, _direction(condition))
+    if find(words.EACH, condition):
+        return Rate()
+    if find(rf"{_MOVE} 0?1 ?%(?! trở)", condition):
+        return Rate(unit="%", direction=_direction(condition), is_implied=True)
+    if find(words.ONE, re.sub(words.SUM_LEVEL, "", condition, flags=re.IGNORECASE)):
+        return Rate(is_implied=True)
+    return None
+
+
+def _direction(condition: str) -> Literal["above", "below", ""]:
+    is_below = find(rf"{words.BELOW}|% dưới \d", condition)
+    is_above = find(words.ABOVE, re.sub(rf"({words.BELOW}) thêm", r"\1", condition))
+    if bool(is_above) == bool(is_below):
+        return ""
+    return "above" if is_above else "below"
+
+
+def _share_clause(text: str, origin: Origin, standard: Fraction) -> Clause | None:
+    named = find(words.IN_PROPORTION, text)
+    if named and standard and not find("quy định", named["name"]):
+        share = Share(((f"tỷ lệ{named['name']}", standard),))
+        return _with_share(text[: named.start()], share, origin)
+    if not find(words.TIMES, text):
+        return None
+    starts = list(re.finditer(_FORMULA_START, text, re.IGNORECASE))
+    # The start of the piece is tried last: a condition must not be taken for a name.
+    for start in sorted(starts, key=lambda match: not match.end()):
+        if formula := read_formula(text[start.end() :], standard):
+            return _with_share(text[: start.start()], formula, origin)
+    return None
+
+
+def _with_share(before: str, share: Share, origin: Origin) -> Clause:
+    condition = _tidy(re.sub(r"(?i)^cách (?:tính|chấm)(?: điểm)?", "", before))
+    points = max(points for _, points in share.parts)
+    return Clause("", origin, condition, points, threshold=read_threshold(condition), share=share)
+
+
+def _amount_clause(text: str, origin: Origin, standard: Fraction) -> Clause | None:
+    outcomes = outcomes_in(text)
+    if outcomes[1:] and outcomes[0]["full"] and _repeats_standard(outcomes[1], standard):
+        text = blank(text, outcomes.pop(1))
+    if len(outcomes) != 1:
+        return None
+    (outcome,) = outcomes
+    points = _points(outcome, standard)
+    if points is None:
+        return None
+    condition = _tidy(text[: outcome.start()])
+    clause = Clause(
+        "",
+        origin,
+        condition,
+        points,
+        _sign(outcome),
+        rate=read_rate(condition),
+        is_label=not (outcome["take"] or outcome["add"] or outcome["give"] or outcome["zero"]),
+    )
+    tail = text[outcome.end() :]
+    if points == standard and tail.startswith(" chuẩn"):  # `(đạt 2 điểm chuẩn)`
+        clause = evolve(clause, is_label=True)
+        tail = tail.removeprefix(" chuẩn")
+    whole = _with_riders(clause, tail)
+    if whole is None or (whole.rate and not whole.rate.step):
+        return None
+    return evolve(whole, threshold=read_threshold(without_steps(whole.condition)))
+
+
+def without_steps(condition: str) -> str:
+    """Return a condition without the words that say how large a step is."""
+    return re.sub(_STEP, " ", condition, flags=re.IGNORECASE)
+
+
+def _repeats_standard(outcome: re.Match[str], standard: Fraction) -> bool:
+    """Say whether it is the bracket of `điểm tối đa (5 điểm)`."""
+    return outcome[0].startswith("(") and _points(outcome, standard) == standard
+
+
+def _points(outcome: re.Match[str], standard: Fraction) -> Fraction | None:
+    if outcome["zero"]:
+        return Fraction()
+    if outcome["bare"]:
+        return read_number(outcome["bare"])
+    return read_amount(outcome, standard)
+
+
+def _sign(outcome: re.Match[str]) -> Sign | None:
+    if outcome["take"] or outcome["minus"] or outcome["spared"]:
+        return "penalty"
+    return "bonus" if outcome["add"] or outcome["plus"] else None
+
+
+def _with_riders(clause: Clause, tail: str) -> Clause | None:
+    """Return *clause* with what follows its amount, or None where some of that is no rider."""
+    cases = find(words.CAP, tail)
+    if cases:
+        tail = blank(tail, cases).rstrip(" ,()")
+    if unit := find(_UNIT, tail):
+        name = unit["unit"].strip(_PUNCTUATION)
+        step = read_number(unit["step"] or "1", may_group=True) or Fraction()
+        direction = _direction(f"{clause.condition} {name}")
+        rate = Rate(step, "%" if name.startswith("%") else name, direction)
+        if not (clause.rate and clause.rate.is_step):
+            clause = evolve(clause, rate=rate)
+        if find(words.ABOUT_POINTS, name):
+            return None
+        tail = tail[unit.end() :]
+    if cases:
+        count = read_number(cases["cases"] or "")
+        if not (count and clause.rate) or clause.rate.is_step:
+            return None
+        noun = cases[0][cases.end("cases") - cases.start() :].split()[0].casefold()
+        if noun not in f"lần trường hợp {clause.condition} {clause.rate.unit}".casefold().split():
+            return None  # it limits something else than the cases
+        rate = evolve(clause.rate, is_implied=False)
+        clause = evolve(clause, rate=rate, at_most=count * clause.points)
+    if for_all := find(rf"^ {words.FOR_ALL}", tail):
+        if clause.points:
+            return None
+        clause = evolve(clause, is_for_all=True)
+        tail = tail[for_all.end() :]
+    tail = re.sub(rf"(?i)^{words.THIS_ROW}", "", tail)
+    if after := find(_CONDITION_AFTER, tail):
+        condition = _tidy(f"{clause.condition} {after['condition']}")
+        return evolve(clause, condition=condition, rate=clause.rate or read_rate(condition))
+    remarks = re.findall(r"\(([^()]*)\)", tail)
+    if any(map(_says_more, remarks)) or find(r"\w", re.sub(r"\([^()]*\)", "", tail)):
+        return None
+    return clause
+
+
+def _says_more(remark: str) -> bool:
+    """Say whether words in brackets may change the amount before them."""
+    if find(r"^không liên quan|^đồng thời bị trừ điểm tại", remark):
+        return False  # they point to another row
+    return has_figure(remark) or bool(find(f"{words.ABOUT_POINTS}|tối đa|{words.EACH}", remark))
+
+
+def _is_condition(text: str) -> bool:
+    """Say whether *text* says nothing about the points of the criterion."""
+    if find(r"\b(?:không|chưa|hoặc|từ|đến)$", text) and find(r"\s", text):
+        return False
+    if find(_STRAY_VERB, text):
+        return False
+    if read_threshold(text) and not find(", |: ", text):
+        text = re.sub(rf"(?i)\d{words.POINTS_UNIT}", "", text)  # a score elsewhere is the figure
+    text = re.sub(
+        r"(?i)\b[a-z] ?= ?0\b|không (?:được )?xếp loại|^điểm (?:trừ|cộng|thưởng):", "", text
+    )
+    return not find(words.ABOUT_POINTS, text)
+
+
+def _tidy(condition: str) -> str:
+    """Return a condition without its punctuation, and without a title before an open bracket."""
+    before, bracket, inside = condition.rpartition("(")
+    if bracket and ")" not in inside:
+        condition = inside if find(r"\w", inside) else before
+    condition = re.sub(r"\([ ,]*\)", "", " ".join(condition.split()))
+    return re.sub(r"(?i)[ ,]+(?:thì|sẽ|bị|được)$", "", condition.rstrip(_PUNCTUATION)).lstrip(" ,:")

@@ -1,0 +1,85 @@
+"""The questions of a criterion as units see them: their titles, and the answers that they accept."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from fractions import Fraction
+from typing import Any
+
+from covenant_rules.formula.table import Band
+from covenant_rules.office.rule_text.vocabulary import OUTCOME, PLAN, find, read_number
+from covenant_rules.text.diagnostics import NumberError
+
+_UNIT_WORD = (
+    r"(?:t[ỷỉ]|triệu|nghìn|ngàn|tr\.?đ?|đồng|đ|vn[đd]|usd|ha|km[2²]?|m[23²³]?|tấn|tạ|kg|lít"
+    r"|người|hộ|lượt|vụ|hồ sơ|giờ|ngày|năm|tháng)"
+)
+_UNIT_WORDS = rf"{_UNIT_WORD}(?:[ /]{_UNIT_WORD}){{0,4}}"
+_INTRODUCTION = r"(?:đvt|đơn vị tính|đơn vị(?= ?:)|tính bằng|tính theo) ?:? ?"
+_STATED_UNIT = (
+    rf" ?[(\[](?:{_INTRODUCTION})?{_UNIT_WORDS}[)\]]"
+    rf"|(?:[,;.:]| [-–]) (?:{_INTRODUCTION})?{_UNIT_WORDS}(?=\.?$|, )"
+)
+_STEPS = ("core.exceed_points", "core.exceed_relative", "core.stepped")
+_ALL = 100
+
+
+def without_unit(title: str) -> str:
+    """Return a title without the unit of measure that it states, for a question about a per cent.
+
+    >>> without_unit("Thu ngân sách (triệu đồng), so với kế hoạch")
+    'Thu ngân sách, so với kế hoạch'
+    """
+    return re.sub(_STATED_UNIT, "", title, flags=re.IGNORECASE).strip() or title
+
+
+def is_only_an_amount(title: str) -> bool:
+    """Say whether a title states points and nothing that they are for.
+
+    >>> is_only_an_amount("Được cộng 02 điểm."), is_only_an_amount("Nộp chậm trừ 1 điểm")
+    (True, False)
+    """
+    rest = re.sub(OUTCOME, "", title, flags=re.IGNORECASE)
+    return rest != title and not re.search(r"\w", rest)
+
+
+def may_pass_all(lines: list[Mapping[str, Any]], words: str) -> bool:
+    """Say whether the per cent that *lines* score can be above 100, as it can against a plan or a target."""
+    if not all(map(_scores_any_excess, lines)):
+        return False
+    return find(PLAN, words) is not None or any(map(_measures_from_target, lines))
+
+
+def _rule_of(line: Mapping[str, Any]) -> str:
+    return str(line.get("award") or line.get("bonus") or line.get("penalty"))
+
+
+def _measures_from_target(line: Mapping[str, Any]) -> bool:
+    if _rule_of(line) in _STEPS:  # steps from nothing count a share
+        return bool(line["with"].get("target"))
+    if _rule_of(line) == "core.proportional":
+        return bool(line["with"]["target"] == _ALL)
+    return any(band.high is None and band.low == _ALL for band in _bands(line))
+
+
+def _scores_any_excess(line: Mapping[str, Any]) -> bool:
+    """Say whether a line states its points above 100 %, and stays within those of its criterion."""
+    settings = line.get("with") or {}
+    if _rule_of(line) in _STEPS:
+        return "award" not in line or settings.get("better") == "lower"
+    if _rule_of(line) == "core.proportional":
+        return bool(settings["exceed"] == "stop")
+    return any(band.high is None for band in _bands(line))
+
+
+def _bands(line: Mapping[str, Any]) -> list[Band]:
+    table = (line.get("with") or {}).get("table") or ()
+    try:
+        return [Band.parse(band, _limit) for band in table if band != "otherwise"]
+    except NumberError:
+        return []  # loading names the band, with its place
+
+
+def _limit(text: str) -> Fraction:
+    return read_number(text.strip(), decimal_mark=".") or Fraction()

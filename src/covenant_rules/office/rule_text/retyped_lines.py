@@ -1,0 +1,267 @@
+"""One fixed sentence of a reading as the line that it states."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from fractions import Fraction
+from typing import Any
+
+from attrs import define, field, frozen
+
+from covenant_rules.formula.quantity import unmistakable_text
+from covenant_rules.formula.table import Band
+from covenant_rules.model.terms import NO_MAXIMUM, REGISTERED
+from covenant_rules.office.rule_text.reading_forms import (
+    AMOUNT_GAPS,
+    BAND_ENDS,
+    EFFECTS,
+    FORMS,
+    POINTS_GAPS,
+    SETTING_OF_GAP,
+    USUAL_STEP,
+    Form,
+    NoSentenceError,
+    match,
+    number_of,
+    quotable,
+    typed_amount,
+    typed_number,
+)
+from covenant_rules.office.rule_text.scales import ALL, DECIMALS, EXCEEDED, LARGEST
+from covenant_rules.office.rule_text.writer import ENTERED_DECIMALS, MAX_CASES, Body
+from covenant_rules.text.language import Language, decimal_places
+
+# What may follow a rule, from the last to the first.
+_RIDERS = ("only_if", "round_to", "at_most", "step", "most", "parts")
+_CHOICES = ("level", "yes_no")
+
+
+@frozen
+class Asked:
+    """The answers that a sentence needs.
+
+    Attributes:
+        unit: empty where any figure will do.
+        reach: a value that must be possible.
+        title: its own title, where the sentence asks more than one question.
+    """
+
+    unit: str
+    reach: Fraction = Fraction(0)
+    names: tuple[str, ...] = ()
+    decimals: int = DECIMALS
+    title: str = ""
+
+    @property
+    def kind(self) -> str:
+        """What two questions must share to be the same one."""
+        return self.unit if self.unit in (*_CHOICES, "points") else "figure"
+
+    def fits(self, measure: Body) -> bool:
+        """Say whether a measure that exists gives such answers."""
+        unit = measure.get("unit")
+        if self.unit == "level":
+            return sorted(map(quotable, measure.get("names") or ())) == sorted(self.names)
+        if unit is not None and unit != self.unit and (self.unit or unit in _CHOICES):
+            return False
+        try:
+            high = number_of(measure.get("high", self.reach))
+        except NoSentenceError:
+            return False
+        return self.reach == high if self.unit == "points" else self.reach <= high
+
+    def new_quantity(self) -> Body:
+        """Return the keys of a new measure for it."""
+        if self.unit in _CHOICES:
+            return {"unit": self.unit, "names": list(self.names) or None}
+        if self.unit in ("count", "day"):
+            return {"unit": self.unit, "low": 0, "high": 10 * MAX_CASES}
+        if self.unit == "points":
+            high = self.reach
+        elif self.unit == "percent":
+            high = ALL if self.reach <= ALL else max(EXCEEDED, Fraction(2 * int(self.reach)))
+        else:
+            high = max(LARGEST, Fraction(1000 * int(self.reach)))
+        return {"unit": self.unit or "number", "low": 0, "high": high, "decimals": self.decimals}
+
+
+def split_riders(text: str, language: Language) -> tuple[str, dict[str, str]]:
+    """Return a sentence without what follows its rule, such as a cap, and the number of each such rider."""
+    riders: dict[str, str] = {}
+    for _ in _RIDERS:  # in whatever order they were typed
+        for key in _RIDERS:
+            if key not in riders and (gaps := match(f"with_{key}", text, language)):
+                text = gaps.pop("rest").rstrip(" ,:")
+                riders[key] = "".join(gaps.values())
+    return text, riders
+
+
+def read_line(
+    text: str,
+    standard: Fraction,
+    quotations: Sequence[str],
+    language: Language,
+    measure_for: Callable[[Asked], str],
+) -> dict[str, Any]:
+    """Return the line that *text* states in a criterion of so many *standard* points.
+
+    Raises:
+        NoSentenceError: it is none of the fixed sentences.
+    """
+    rule, riders = split_riders(text, language)
+    reader = _LineReader(standard, quotations, language, riders)
+    line, asked = reader.read(rule)
+    for key in ("at_most", "round_to"):
+        if key in riders:
+            line[key] = typed_number(riders.pop(key), language)
+    if riders.pop("only_if", None) is not None:
+        line["only_if"] = "full"
+    if riders:
+        raise NoSentenceError
+    if line.get("points") == standard:
+        del line["points"]
+    if reader.shares:
+        weights = {measure_for(Asked("", title=title)): n for title, n in reader.shares.items()}
+        line["from"]["actual"]["ratio"] |= {"of": {"sum": weights}, "to": measure_for(Asked(""))}
+    elif asked is not None:
+        line["from"] = dict.fromkeys(line["from"], measure_for(asked))
+    return line
+
+
+@define
+class _LineReader:
+    """Reads the gaps of one sentence, and notes what they say about its effect and its question."""
+
+    standard: Fraction
+    quotations: Sequence[str]
+    language: Language
+    riders: dict[str, str]
+    effects: set[str] = field(factory=set)
+    figures: list[Fraction] = field(factory=list)
+    is_percent: bool = False
+    shares: dict[str, Fraction] = field(factory=dict)
+
+    def read(self, text: str) -> tuple[dict[str, Any], Asked | None]:
+        if gaps := self._match("full", text):
+            return {"award": "core.full", "points": self._number(gaps["points"])}, None
+        if self._match("veto", text) is not None:
+            return {"veto": "core.if_any", "with": {"lose": 1}, "from": ["count"]}, Asked("count")
+        for effect in EFFECTS:
+            if self._match(f"entered_{effect}", text) is not None:
+                return self._entered(effect)
+        if gaps := self._match("shares", text):
+            return self._shares(gaps), None
+        for form in FORMS:
+            if gaps := self._match(form.key, text):
+                return self._of_form(form, gaps)
+        raise NoSentenceError
+
+    def _match(self, key: str, text: str) -> dict[str, str] | None:
+        return match(key, text.strip(), self.language)
+
+    def _number(self, text: str) -> Fraction:
+        return typed_number(text, self.language)
+
+    def _amount(self, text: str) -> Fraction:
+        effect, points = typed_amount(text, self.language)
+        if points and effect is None:
+            effect = "award"
+        if effect is not None and (points or effect != "award"):
+            self.effects.add(effect)
+        return points
+
+    def _effect(self) -> str:
+        """Return the one effect of all amounts of the sentence."""
+        if len(self.effects) > 1:
+            raise NoSentenceError
+        return next(iter(self.effects), "award")
+
+    def _figure(self, text: str) -> Fraction:
+        self.is_percent |= text.endswith("%")
+        self.figures.append(typed_number(text, self.language, may_group=not text.endswith("%")))
+        return self.figures[-1]
+
+    def _quoted(self, name: str) -> str:
+        return self.quotations[int(name.strip("“”"))]
+
+    def _entered(self, effect: str) -> tuple[dict[str, Any], Asked]:
+        most = self.riders.pop("most", None) or self.riders.pop("at_most", None)
+        points = self.standard if effect == "award" else NO_MAXIMUM
+        if most is not None:
+            points = self._number(most)
+        step = self._number(self.riders.pop("step")) if "step" in self.riders else USUAL_STEP
+        line = {effect: "core.graded", "points": points, "with": {"step": step}, "from": ["given"]}
+        decimals = max(ENTERED_DECIMALS, decimal_places(step) or 0)
+        return line, Asked("points", points, decimals=decimals)
+
+    def _shares(self, gaps: dict[str, str]) -> dict[str, Any]:
+        for part in gaps["shares"].split(";"):
+            share = self._match("share", part)
+            if share is None:
+                raise NoSentenceError
+            self.shares[self._quoted(share["name"])] = self._number(share["points"])
+        most = max(self.shares.values())
+        ratio = {"if_zero": ALL * self._amount(gaps["worth"])}
+        return {
+            self._effect(): "core.proportional",
+            "points": most,
+            "with": {"target": ALL * most, "exceed": "stop"},
+            "from": {"actual": {"ratio": ratio, "low": 0, "high": ALL * most}},
+        }
+
+    def _of_form(self, form: Form, gaps: dict[str, str]) -> tuple[dict[str, Any], Asked]:
+        settings = {SETTING_OF_GAP.get(gap, gap): self._setting(gap, gaps[gap]) for gap in gaps}
+        settings |= form.fixed
+        if "steps_of" in settings and self.riders.pop("parts", None) is not None:
+            settings["steps_of"] = "part"
+        own = {"points": settings.pop("points")} if "points" in settings else {}
+        line = {self._effect(): form.rule, **own, "with": settings or None, "from": [form.evidence]}
+        if form.unit:
+            return line, Asked(form.unit, names=tuple(settings.get("levels", ())))
+        reach = max(self.figures, default=Fraction(0))
+        if form.key in (
+            "stepped",
+            "higher",
+        ):  # such a rule gives nothing unless its start is passed
+            reach += Fraction(1, 100)
+        decimals = max([DECIMALS, *(decimal_places(figure) or 0 for figure in self.figures)])
+        return line, Asked("percent" if self.is_percent else "", reach, decimals=decimals)
+
+    def _setting(self, gap: str, text: str) -> Any:
+        if gap in AMOUNT_GAPS:
+            return self._amount(text)
+        if gap in (*POINTS_GAPS, "share"):
+            return self._number(text)
+        if gap == "levels":
+            return self._levels(text.split(";"))
+        if gap == "table":
+            rows = [self._band(part) for part in text.split(";")]
+            if len(dict(rows)) < len(rows):
+                raise NoSentenceError
+            return dict(rows)
+        return REGISTERED if self._match("registered", text) is not None else self._figure(text)
+
+    def _levels(self, parts: Sequence[str]) -> dict[str, Fraction]:
+        levels = {}
+        for part in parts:
+            level = self._match("level", part)
+            if level is None or self._quoted(level["name"]) in levels:
+                raise NoSentenceError
+            levels[self._quoted(level["name"])] = self._amount(level["amount"])
+        return dict(sorted(levels.items(), key=lambda level: level[1]))
+
+    def _band(self, text: str) -> tuple[str, Fraction]:
+        if gaps := self._match("band_otherwise", text):
+            return "otherwise", self._amount(gaps["amount"])
+        if gaps := self._match("band_exactly", text):
+            return unmistakable_text(self._figure(gaps["low"])), self._amount(gaps["amount"])
+        for key, (with_low, with_high) in BAND_ENDS.items():
+            if gaps := self._match(key, text):
+                low, high = (
+                    self._figure(gaps[end]) if end in gaps else None for end in ("low", "high")
+                )
+                if low is not None and with_low is False:
+                    self.figures.append(low + Fraction(1, 100))
+                band = Band(low, high, with_low is not False, with_high is not False)
+                return band.written(unmistakable_text), self._amount(gaps["amount"])
+        raise NoSentenceError

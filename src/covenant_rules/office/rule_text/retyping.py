@@ -1,0 +1,254 @@
+"""A reading that is typed back, edited or not, becomes the lines of its criterion.
+
+A question that is asked as before keeps its measure, and so the figures that units have reported for it.
+A sentence that is none of the fixed ones goes to the grammar.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Mapping
+from fractions import Fraction
+from typing import Any
+
+from attrs import define, field, frozen
+
+from covenant_rules.model.terms import NotApplicable
+from covenant_rules.office.rule_text.reading import question_of, questions_of, single_lines
+from covenant_rules.office.rule_text.reading_forms import (
+    CARRIED_KEYS,
+    EFFECTS,
+    EXEMPTIONS,
+    GROUPS,
+    LIMITS,
+    NoSentenceError,
+    match,
+    quotable,
+    typed_number,
+)
+from covenant_rules.office.rule_text.retyped_lines import Asked, read_line, split_riders
+from covenant_rules.office.rule_text.statements import NotUnderstoodError, Origin
+from covenant_rules.office.rule_text.writer import Body, Writer, WrittenLine
+from covenant_rules.text.language import Language
+
+_LANGUAGES: tuple[Language, ...] = ("vi", "en")
+_MAX_SENTENCE = 4_000  # this bounds the time of the patterns
+
+
+@frozen
+class _Sentence:
+    """A sentence in which each quotation is replaced by its number, as in `Hỏi “0”: …`."""
+
+    text: str
+    number: int | None
+    is_member: bool
+
+
+def read_back(
+    writer: Writer, text: str, criterion: Body, measures: Body, read_words: Callable[[str], Writer]
+) -> bool:
+    """Write the lines of a reading into *writer*. Return False, and write nothing, if *text* is no reading.
+
+    Args:
+        writer: the new criterion.
+        text: the typed sentences.
+        criterion: the old criterion, whose questions may be asked again.
+        measures: those of the covenant.
+        read_words: the grammar, for the other sentences.
+
+    Raises:
+        NotUnderstoodError: a sentence is neither a fixed one, nor read by the grammar.
+    """
+    quotations: list[str] = []
+    sentences = list(_sentences(text, quotations))
+    for language in _LANGUAGES:
+        if any(_is_of_reading(sentence.text, language) for sentence in sentences):
+            _Retyper(writer, criterion, measures, read_words, quotations, language).read(sentences)
+            return True
+    return False
+
+
+def _sentences(text: str, quotations: list[str]) -> Iterator[_Sentence]:
+    def set_aside(quotation: re.Match[str]) -> str:
+        quotations.append(quotable(quotation[0][1:-1]))
+        return f"“{len(quotations) - 1}”"
+
+    # A keyboard has only straight quotation marks.
+    for row in re.sub(r'“[^“”]*”|"[^"\n]*"', set_aside, text).splitlines():
+        for part in re.split(r"(?<=\.) ", " ".join(row.split())):
+            opening = re.match(r"(- ?)?(?:\((\d{1,3})\) ?)?", part)
+            assert opening is not None
+            if words := part[opening.end() :].strip(" .:"):
+                yield _Sentence(words, int(opening[2]) if opening[2] else None, bool(opening[1]))
+
+
+def _is_of_reading(sentence: str, language: Language) -> bool:
+    if len(sentence) > _MAX_SENTENCE:
+        return False
+    bare, _ = split_riders(sentence, language)
+    keys = ("ask", "ask_title", "full", *(f"entered_{effect}" for effect in EFFECTS))
+    return any(match(key, bare, language) is not None for key in keys)
+
+
+@define
+class _Retyper:
+    writer: Writer
+    criterion: Body
+    measures: Body
+    read_words: Callable[[str], Writer]
+    quotations: list[str]
+    language: Language
+    asked: dict[tuple[int | None, str, str], str] = field(factory=dict)
+    old_lines: list[Body] = field(factory=list)
+
+    def read(self, sentences: list[_Sentence]) -> None:
+        self.old_lines = list(single_lines(self.criterion))
+        lines: list[dict[str, Any]] = []
+        members: list[Body] | None = None
+        others = []
+        for sentence in sentences:
+            try:
+                if len(sentence.text) > _MAX_SENTENCE:
+                    raise NoSentenceError  # noqa: TRY301  (the same message as for any other)
+                if group := self._group(sentence.text):
+                    lines.append(group)
+                    members = next(iter(group.values()))
+                elif not _is_of_reading(sentence.text, self.language):
+                    if not self._take_term(sentence.text):
+                        others.append(self._unquoted(sentence.text))
+                elif sentence.is_member and members is not None:
+                    members += self._lines(sentence)
+                else:
+                    lines += self._lines(sentence)
+                    members = None
+            except NoSentenceError:
+                raise NotUnderstoodError(
+                    Origin(), "clause", self._unquoted(sentence.text)
+                ) from None
+        if others:
+            lines += self._worded("\n".join(others))
+        writer = self.writer
+        writer.lines = [WrittenLine(line) for line in lines]
+        has_award = any("award" in member for line in writer.lines for member in line.members)
+        if writer.points and not has_award:
+            writer.lines.insert(0, WrittenLine({"award": "core.full"}))
+        writer.settle_questions()
+
+    def _unquoted(self, text: str) -> str:
+        return re.sub(r"“(\d+)”", lambda number: f"“{self.quotations[int(number[1])]}”", text)
+
+    def _group(self, text: str) -> dict[str, Any] | None:
+        bare, riders = split_riders(text, self.language)
+        for key in GROUPS:
+            if match(key, bare, self.language) is not None and riders.keys() <= {"at_most"}:
+                caps = {name: typed_number(cap, self.language) for name, cap in riders.items()}
+                return {key: [], **caps}
+        return None
+
+    def _take_term(self, text: str) -> bool:
+        """Take a limit or an exemption of the whole criterion; say whether *text* is one."""
+        for key in LIMITS:
+            if gaps := match(f"limit_{key}", text, self.language):
+                self.writer.limits[key] = typed_number(gaps["points"], self.language)
+                return True
+        for key in EXEMPTIONS:
+            if match(f"exempt_{key}", text, self.language) is not None:
+                self.writer.not_applicable = NotApplicable(key)
+                return True
+        return False
+
+    def _lines(self, sentence: _Sentence) -> list[dict[str, Any]]:
+        title = quotable(self.writer.title)
+        rule = sentence.text
+        if gaps := match("ask", rule, self.language):
+            title = self.quotations[int(gaps["name"].strip("“”"))]
+            rule = gaps["rest"]
+        elif gaps := match("ask_title", rule, self.language):
+            rule = gaps["rest"]
+
+        def measure_for(asked: Asked) -> str:
+            return self._measure(asked, asked.title or title, sentence.number)
+
+        try:
+            line = read_line(rule, self.writer.points, self.quotations, self.language, measure_for)
+        except NoSentenceError:
+            return self._worded(self._unquoted(rule), title)
+        return [self._with_carried_keys(line)]
+
+    def _worded(self, text: str, title: str | None = None) -> list[dict[str, Any]]:
+        """Return the lines that the grammar reads in *text*; a single question of theirs gets *title*."""
+        worded = self.read_words(text)
+        lines = [dict(line.body) for line in worded.lines if line.clauses] or [
+            dict(line.body) for line in worded.lines
+        ]
+        asked = questions_of({"lines": lines})
+        for name, measure in worded.measures.items():
+            is_named = title is not None and asked == [name]
+            self.writer.measures[name] = {**measure, "title": title} if is_named else measure
+        self.writer.notes += worded.notes
+        # The grammar adds a floor by itself; a reading has a sentence for it.
+        self.writer.limits |= {key: cap for key, cap in worded.limits.items() if key != "floor"}
+        self.writer.not_applicable = worded.not_applicable or self.writer.not_applicable
+        return lines
+
+    def _measure(self, asked: Asked, title: str, number: int | None) -> str:
+        """Return the measure of a question: that of an earlier sentence, of the old rule, or a new one."""
+        key = (number, title, asked.kind)
+        known = {**self.measures, **self.writer.measures}
+        if key in self.asked and asked.fits(known[self.asked[key]]):
+            return self.asked[key]
+        for name in self._old_measures(number):
+            measure = self.measures.get(name)
+            if name in self.asked.values() or not isinstance(measure, Mapping):
+                continue
+            if quotable(measure.get("title")) == title and asked.fits(measure):
+                self.asked[key] = name
+                return name
+        repeated = self._repeated(asked, title)
+        self.asked[key] = repeated or self.writer.declare("", title, asked.new_quantity())
+        return self.asked[key]
+
+    def _repeated(self, asked: Asked, title: str) -> str | None:
+        """Return the measure of an earlier sentence with the same question, whatever its number."""
+        if asked.kind == "points":
+            return None  # each line of entered points has its own mark, under the same title
+        for (_, earlier_title, kind), name in self.asked.items():
+            if (earlier_title, kind) != (title, asked.kind):
+                continue
+            if asked.fits(self.writer.measures.get(name) or self.measures[name]):
+                return name
+            if kind == "figure" and name in self.writer.measures:
+                # A new measure reaches only as far as its first sentence needed.
+                wider = {**self.writer.measures[name], "high": asked.new_quantity()["high"]}
+                if asked.fits(wider):
+                    self.writer.measures[name] = wider
+                    return name
+        return None
+
+    def _old_measures(self, number: int | None) -> list[str]:
+        """Return the measures of the old rule; of two with one title, that of the same number comes first."""
+        names = questions_of(self.criterion)
+        numbered = names[number - 1 : number] if number else []
+        parts = [name for line in self.old_lines for name in _numerators(line)]
+        return [*numbered, *names, *parts]
+
+    def _with_carried_keys(self, line: dict[str, Any]) -> dict[str, Any]:
+        effect = next(iter(line))
+        for old in self.old_lines:
+            if effect in old and question_of(old) == question_of(line):
+                self.old_lines.remove(old)
+                line |= {key: old[key] for key in CARRIED_KEYS if key in old}
+                break
+        measure = self.measures.get(question_of(line) or "")
+        if line[effect] == "core.levels" and measure is not None:
+            # A name was shown with other quotation marks and spaces than it is stored with.
+            levels: Mapping[str, Fraction] = line["with"]["levels"]
+            line["with"]["levels"] = {name: levels[quotable(name)] for name in measure["names"]}
+        return line
+
+
+def _numerators(line: Body) -> list[str]:
+    try:
+        return list(line["from"]["actual"]["ratio"]["of"]["sum"])
+    except (KeyError, TypeError):
+        return []

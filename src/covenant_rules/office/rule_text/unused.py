@@ -1,0 +1,167 @@
+"""What a rule says, and its lines do not use. Lines that leave any of it are only a guess.
+
+This does not read the words again. It looks for the few things that a right reading cannot leave
+out, whatever the wording: comparisons, per cents, words of choice, and numbers of points.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from fractions import Fraction
+from itertools import pairwise
+
+from covenant_rules.office.rule_text import vocabulary as words
+from covenant_rules.office.rule_text.clauses import without_steps
+from covenant_rules.office.rule_text.sentences import blank, figures_about_points
+from covenant_rules.office.rule_text.statements import Clause, Note, Origin
+from covenant_rules.office.rule_text.thresholds import comparison_in, per_cents_in
+from covenant_rules.office.rule_text.vocabulary import find
+from covenant_rules.office.rule_text.writer import Writer, WrittenLine
+
+_EFFECTS = ("award", "bonus", "penalty")
+_COUNTING = {"core.if_any", "core.per_case"}
+_CHOOSING = {"core.levels", "core.banded", "core.banded_share"}
+_STEPPING = {"core.exceed_points", "core.exceed_relative", "core.stepped"}
+_ALL = Fraction(100)  # `100% hồ sơ` says `all`, and compares nothing
+_BRACKETED = rf"[^\W\d] \({words.NUMBER}\)(?=[,;.]|$)"  # `tốt (10), khá (7)`
+_SENTENCE = r"(?:[^.;\n]|\.(?=\d))+"
+
+
+def unused_words(writer: Writer, text: str) -> list[Note]:
+    """Return a note for each part of *text* that the lines of *writer* should use, and do not.
+
+    >>> from covenant_rules.office.rule_text.composer import compose
+    >>> from covenant_rules.office.rule_text.parser import parse
+    >>> text = "Lỗi nhẹ trừ 2 điểm; lỗi nặng trừ 5 điểm (chỉ trừ mức cao nhất)"
+    >>> writer = Writer("1", "Sự cố", Fraction(10), ())
+    >>> compose(writer, parse(text, writer.points))
+    >>> [note.key for note in unused_words(writer, text)]
+    ['unused_choice']
+    """
+    figures = [
+        Note(clause.origin, "clause" if _may_be_level(clause) else "unused_figure", (clause.text,))
+        for clause in clauses_with_unused_figures(writer)
+    ]
+    choices = [*_unused_choices(writer, text)] or [*_likely_levels(writer)]
+    return [*figures, *choices, *_unasked_requirements(writer, text)]
+
+
+def clauses_with_unused_figures(writer: Writer) -> Iterator[Clause]:
+    """Yield the clauses with a comparison or a per cent that no answer of a unit is held against."""
+    for line in writer.lines:
+        for clause in line.clauses:
+            if not (clause.is_veto or _is_used(clause, line, writer.lines)):
+                yield clause
+
+
+def _is_used(clause: Clause, line: WrittenLine, lines: Sequence[WrittenLine]) -> bool:
+    rules = _rules_of(line)
+    condition = _condition_of(clause)
+    per_cents = per_cents_in(condition)
+    compares = comparison_in(condition) is not None
+    if "core.graded" in rules:
+        return True
+    if _may_be_level(clause):
+        return False
+    if rules & _CHOOSING:  # the figure is compared, or a person chooses by it
+        return True
+    if rules & _STEPPING:
+        return bool(clause.threshold) or comparison_in(without_steps(condition)) is None
+    if clause.rate and clause.rate.is_step:
+        return False  # units would have to count the steps themselves
+    if not compares and per_cents <= {_ALL}:
+        return True
+    if rules & _COUNTING:
+        return False
+    if "core.full" in rules:  # nothing is asked, so the penalties must start from the same figure
+        return any(_compares(other) for other in lines)
+    if "core.yes_no" in rules and clause.sign:
+        # A bare per cent may be a step, and two thresholds may be levels.
+        return compares and not any(_is_rival(other) for other in lines if other is not line)
+    return True
+
+
+def _may_be_level(clause: Clause) -> bool:
+    """Say whether the verb that takes or adds the points may be the end of a level's name."""
+    return bool(clause.sign and find(words.SPLIT_VERB, clause.text))
+
+
+def _condition_of(clause: Clause) -> str:
+    """Return the condition; that of a row with a cell of its own still holds its amount and cap."""
+    condition = clause.condition
+    for cap in re.finditer(words.CAP, condition, re.IGNORECASE):
+        if clause.at_most or not cap["cases"]:  # `không quá 3 ngày` may be a comparison
+            condition = blank(condition, cap)
+    return re.sub(f"{words.AMOUNT}|{words.EXAMPLE}", " ", condition, flags=re.IGNORECASE)
+
+
+def _rules_of(line: WrittenLine) -> set[str]:
+    return {member[effect] for member in line.members for effect in _EFFECTS if effect in member}
+
+
+def _compares(line: WrittenLine) -> bool:
+    is_level = "core.levels" in _rules_of(line) and any(one.threshold for one in line.clauses)
+    return is_level or bool(_rules_of(line) & _STEPPING)
+
+
+def _is_rival(line: WrittenLine) -> bool:
+    return any(one.sign == "bonus" and comparison_in(_condition_of(one)) for one in line.clauses)
+
+
+def _unused_choices(writer: Writer, text: str) -> Iterator[Note]:
+    """Yield a note for each sentence that says which amounts count, where the lines say otherwise."""
+    lines = [line for line in writer.lines if line.clauses]
+    for sentence in re.findall(_SENTENCE, text):
+        chooses = find(words.CHOICE, sentence)
+        match = chooses or find(words.ADDING_UP, sentence)
+        if match is None:
+            continue
+        # `chỉ trừ …` speaks of the penalties, and `chỉ chọn …` of any levels.
+        takes = find(r"\btrừ\b", match[0])
+        meant = [line for line in lines if not takes or line.clauses[0].sign == "penalty"]
+        choices = [line for line in meant if _is_choice(line)]
+        adds_up = len(meant) > 1 or any("core.per_case" in _rules_of(line) for line in meant)
+        breaks_choice = chooses and adds_up and (takes or not choices)
+        breaks_sum = not chooses and choices and not adds_up
+        if breaks_choice or breaks_sum:
+            yield Note(meant[0].clauses[0].origin, "unused_choice", (sentence.strip(" -+"),))
+
+
+def _likely_levels(writer: Writer) -> Iterator[Note]:
+    """Yield a note where the single penalties of one sentence add up; they are mostly levels."""
+    once = [line.clauses[0] for line in writer.lines if line.body.get("penalty") == "core.if_any"]
+    for before, clause in pairwise(once):
+        is_same_line = (before.origin.row, before.line) == (clause.origin.row, clause.line)
+        if is_same_line and not clause.opens:
+            yield Note(clause.origin, "added_up")
+
+
+def _unasked_requirements(writer: Writer, text: str) -> Iterator[Note]:
+    """Yield a note for each explanation that sets a threshold, where all points are given unasked."""
+    if not any("core.full" in _rules_of(line) for line in writer.lines):
+        return
+    for sentence in re.findall(_SENTENCE, text):
+        if find(words.EXPLANATION, sentence.strip(" -+")) and comparison_in(sentence):
+            yield Note(Origin(), "unused_figure", (sentence.strip(" -+"),))
+
+
+def _is_choice(line: WrittenLine) -> bool:
+    return "best_of" in line.body or bool(_rules_of(line) & _CHOOSING)
+
+
+def unused_points(
+    writer: Writer, text: str, origin: Origin, known: set[Fraction]
+) -> Iterator[Note]:
+    """Yield a note for each sentence with a number of points that is neither *known* nor in a line."""
+    clauses = [clause for line in writer.lines for clause in line.clauses]
+    used: set[Fraction | None] = {writer.points, *writer.limits.values(), *known}
+    for clause in clauses:
+        used |= {clause.points, clause.at_most or clause.points}
+        used |= figures_about_points(f"{clause.condition}\n{clause.text}")
+    for sentence in re.findall(_SENTENCE, text):
+        if not figures_about_points(sentence) <= used:
+            yield Note(origin, "requirement", (sentence.strip(" -+"),))
+    for passage in text.splitlines():
+        if len(re.findall(_BRACKETED, passage)) > 1:
+            yield Note(origin, "requirement", (passage,))

@@ -1,0 +1,118 @@
+"""The header of a scoring table: which rows it takes, and what its words suggest."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from enum import StrEnum
+from functools import lru_cache
+from itertools import islice
+
+from covenant_rules.office.scoring_tables.numbering import parse_label
+from covenant_rules.office.scoring_tables.printed import match_points
+from covenant_rules.text.language import unmarked
+
+Cells = Mapping[int, str]  # by column; blank cells are absent
+
+MAX_ROWS_ABOVE = 40
+MAX_HEADER_ROWS = 4
+MAX_HEADER_TEXT = 200
+
+
+class Hint(StrEnum):
+    """What a header suggests that its column holds."""
+
+    NUMBER = "number"
+    TEXT = "text"
+    METHOD = "method"
+    STANDARD = "standard"
+    POINTS = "points"  # without saying whose
+    SCORE = "score"  # points that somebody gave
+    BONUS = "bonus"
+    PENALTY = "penalty"
+    REMARK = "remark"
+    FIGURE = "figure"  # numbers that are no points
+    WEIGHT = "weight"
+    NONE = ""
+
+
+# Without diacritics; the first that matches counts.
+_HINTS = (
+    (r"^(s?tt|so tt|(so )?thu tu|muc|ma( so| tieu chi)?|no)$", Hint.NUMBER),
+    (r"^diem (?!minh|kiem|ghi)[\w ]*((minh|kiem) chung|ghi chu)", Hint.POINTS),  # one column for both
+    (r"(minh|kiem) chung|ghi chu|giai trinh|thuyet minh|ly do|nhan xet|tai lieu|evidence|notes?$", Hint.REMARK),
+    (r"^(noi dung|(ten |cac |nhom )?tieu (chi|chuan)|linh vuc|nhiem vu|criteri\w+)", Hint.TEXT),
+    (r"(?<!cai )cach|phuong phap|huong dan|nguyen tac|muc do|quy dinh (cham|tru|cong)", Hint.METHOD),
+    (r"chenh lech|so sanh|^ty le|xep (loai|hang)|(trung binh|binh quan)|^chi so$", Hint.FIGURE),
+    (r"diem (bi )?(tru|phat)|^tru|tru$|penalty", Hint.PENALTY),
+    (r"diem (thuong|cong)( toi da)?$|^(thuong|cong)( diem)?$|bonus", Hint.BONUS),
+    (r"chuan|toi da|(thang|bieu|khung|muc) diem|diem (quy dinh|giao)|max(imum)?|standard", Hint.STANDARD),
+    (r"^(loai |muc )?(xuat sac|gioi|tot)$", Hint.STANDARD),  # the best of a column for each level
+    (r"cham|danh gia|tham (dinh|tra)|phuc tra|diem (dat|thuc|cua|do)|thong nhat|chinh thuc|hoi dong", Hint.SCORE),
+    (r"self|apprais\w+", Hint.SCORE),
+    (r"(?<!thoi )(?<!dia )diem|points?|score", Hint.POINTS),
+    (r"he so|trong so", Hint.WEIGHT),
+    (r"phu trach|theo doi|chu tri|don vi tinh|dvt|thoi (gian|han)", Hint.REMARK),
+    (r"chi tieu|ke hoach|thuc hien|so lieu|so luong|ket qua|gia tri|^tong( cong)?$", Hint.FIGURE),
+)  # fmt: skip
+ABOUT_POINTS = frozenset({Hint.STANDARD, Hint.POINTS, Hint.SCORE, Hint.WEIGHT})
+
+
+@lru_cache(maxsize=1024)
+def hint_of(header: str) -> Hint:
+    """Return what the words of one header cell suggest."""
+    if len(header) > MAX_HEADER_TEXT:
+        return Hint.NONE
+    words = " ".join(re.findall(r"\w+", unmarked(header)))
+    before_remark = " ".join(re.findall(r"\w+", unmarked(header.partition("(")[0])))
+    for text in (before_remark, words):
+        for pattern, hint in _HINTS:
+            if re.search(rf"\b(?:{pattern})\b", text):
+                return hint
+    return Hint.NONE
+
+
+def find_header(rows: Mapping[int, Cells]) -> list[int]:
+    """Return the numbers of the header rows; none where no row looks like one."""
+    top = dict(islice(rows.items(), MAX_ROWS_ABOVE))
+    first = max(top, key=lambda number: _header_score(top[number]), default=None)
+    if first is None or not _header_score(top[first]):
+        return []
+    # A second header row leaves the columns of number and text empty: they are merged downwards.
+    text_column = next(
+        column for column, text in top[first].items() if hint_of(text) is not Hint.NUMBER
+    )
+    header = [first]
+    above = rows.get(first - 1, {})
+    if len(above) > 1 and min(above) > text_column:
+        header.insert(0, first - 1)
+    for number in range(first + 1, first + MAX_HEADER_ROWS):
+        cells = rows.get(number)
+        if not cells or any(map(match_points, cells.values())):
+            break
+        if any(
+            column <= text_column and text != top[first].get(column)
+            for column, text in cells.items()
+        ):
+            break
+        header.append(number)
+    return header
+
+
+def _header_score(cells: Cells) -> int:
+    """Count which of number, text and points a row names."""
+    texts = [*cells.values()]
+    if len(texts) == 1 or parse_label(texts[0]) or any(map(match_points, texts[:3])):
+        return 0
+    hints = {*map(hint_of, texts)}
+    if hints == {Hint.NUMBER}:
+        return 0
+    return len(hints & {Hint.NUMBER, Hint.TEXT}) + bool(hints & ABOUT_POINTS)
+
+
+def numbers_columns(cells: Cells) -> bool:
+    """Say whether a row only numbers the columns, as in `(1) (2) (3)` or `A B 1`."""
+    start = [text.strip("()-") for text in islice(cells.values(), 2)]
+    return start in (["1", "2"], ["A", "B"], ["a", "b"], ["A", "1"]) and not any(
+        re.search(r"[^\W\d]{2}", text) for text in cells.values()
+    )

@@ -1,0 +1,235 @@
+"""The worksheet Review: each criterion in the office's words, beside its reading and examples."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from textwrap import wrap
+from typing import Any
+
+from attrs import frozen
+from xlsxwriter.format import Format
+
+from covenant_rules.compiled.covenant import Covenant, Criterion
+from covenant_rules.compiled.titles import printed_number, upper_first
+from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.compiler.documents.problems import Problems
+from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
+from covenant_rules.files.loader import read_sheet
+from covenant_rules.office.covenant_xlsx import review as layout
+from covenant_rules.office.rule_review.alone import scorer_of
+from covenant_rules.office.rule_review.examples import example_texts
+from covenant_rules.office.rule_review.states import State, verdict_on
+from covenant_rules.office.rule_text.reading import reading_of
+from covenant_rules.office.rule_text.typed import scored_criteria
+from covenant_rules.office.xlsx.writer import FONT, FORMATS, MAX_HEIGHT, Book, page, text
+from covenant_rules.rules.registry import Registry
+from covenant_rules.text.diagnostics import Severity, SpecError
+from covenant_rules.text.language import Language, number_text, say
+from covenant_rules.wording.methods import Method
+from covenant_rules.wording.slot_rules import slot_rule_texts
+
+_WIDTHS = {
+    layout.NUMBER: 6,
+    layout.POINTS: 6,
+    layout.READING: 41,
+    layout.EXAMPLES: 24,
+    layout.STATE: 27,
+    layout.CORRECTION: 28,
+}
+_WORDS_WIDTH = 50  # of the title and the wording together
+_MIN_WORDS_WIDTH = 16
+# A row cannot be higher than `MAX_HEIGHT`, so long words get a smaller font.
+_FONT_SIZES = (11, 9, 8, 7, 6)
+_HEAD_ROW = 2
+_TAB_COLOUR = "#F4B183"
+_OPEN_COLOUR = "#FCE4D6"
+
+
+@frozen
+class ShownRow:
+    """The cells of one criterion by column."""
+
+    cells: Mapping[str, str]
+    is_open: bool
+    has_proposal: bool
+
+
+def take_review_rows(
+    body: dict[str, Any], registry: Registry, language: Language
+) -> list[ShownRow]:
+    """Return the rows for a covenant's values, and take each key `review` out: the rows store those.
+
+    A covenant with errors gets no rows, and keeps its keys.
+    """
+    try:
+        document = parse_yaml(written(_without_notes(body)), "-", limit=MAX_UNIT_VALUES)
+        problems = Problems(document.places)
+        compiled = read_sheet(document, registry, problems)
+    except SpecError:
+        return []
+    if compiled is None or any(one.severity is Severity.ERROR for one in problems.found):
+        return []
+    covenant, _ = compiled
+    rows = []
+    for criterion, values in zip(covenant.criteria, scored_criteria(body["contents"]), strict=True):
+        rows.append(_row(criterion, values, covenant, body.get("measures") or {}, language))
+        values.pop(layout.REVIEW, None)
+    return rows
+
+
+def _without_notes(value: Any, key: str = "") -> Any:
+    """Return a covenant's values without the remarks that `import` puts beside its rows."""
+    if isinstance(value, list):
+        is_row = key in ("contents", "criteria", "lines")
+        members = (
+            {k: v for k, v in one.items() if k != "note"} if is_row else one for one in value
+        )
+        return [_without_notes(member) for member in members]
+    if isinstance(value, dict):
+        return {name: _without_notes(inner, name) for name, inner in value.items()}
+    return value
+
+
+def _row(
+    criterion: Criterion,
+    values: Mapping[str, Any],
+    covenant: Covenant,
+    measures: Mapping[str, Any],
+    language: Language,
+) -> ShownRow:
+    verdict = verdict_on(criterion, values, covenant)
+    scorer = scorer_of(criterion, covenant)
+    proposed = (values.get(layout.REVIEW) or {}).get("proposed")
+    state = [say(f"rule_review.state_{verdict.state}", language)]
+    if verdict.difference is not None:
+        state.append(say("rule_review.differs", language, verdict.difference))
+    if verdict.doubt is not None:
+        state.append(verdict.doubt.in_(language))
+    if proposed:
+        state.append(say("rule_review.proposal", language))
+    cells = {
+        layout.NUMBER: printed_number(criterion.id),
+        layout.TITLE: criterion.title.vi,
+        layout.POINTS: number_text(criterion.points, language),
+        layout.WORDING: criterion.wording or "",
+        layout.READING: reading_of(values, measures, language)
+        or "\n".join(_as_on_forms(criterion, covenant, language)),
+        layout.EXAMPLES: "" if scorer is None else "\n".join(example_texts(scorer, language)),
+        layout.STATE: "\n".join(map(upper_first, state)),
+        layout.CORRECTION: proposed or "",  # it counts only once it is edited or chosen
+    }
+    cells = {column: text(words) for column, words in cells.items()}
+    cells[layout.ROW_KEY] = layout.row_key(values, cells)
+    return ShownRow(
+        cells, verdict.state is State.OPEN or verdict.difference is not None, bool(proposed)
+    )
+
+
+def _as_on_forms(criterion: Criterion, covenant: Covenant, language: Language) -> Iterator[str]:
+    """Yield a rule that has no fixed sentences in the words of forms, which cannot be typed back."""
+    slot_rule = slot_rule_texts(criterion, language)
+    yield say("rule_review.slot_not_typed" if slot_rule else "rule_review.not_typed", language)
+    if criterion.slot is not None:
+        yield say("rule_review.registered", language)
+        yield from slot_rule
+    method = Method(criterion, covenant, language)
+    yield from method.texts()
+    yield from method.limits()
+    asked = dict.fromkeys(name for line in criterion.lines for name in line.measures)
+    titles = [
+        covenant.measures[name].title.in_(language) for name in asked if name in covenant.measures
+    ]
+    if titles:
+        yield say("rule_review.asked", language, "; ".join(titles))
+
+
+def write_review(book: Book, rows: Sequence[ShownRow], language: Language) -> None:
+    """Add the worksheet to *book*."""
+    name = say("rule_review.worksheet", language)
+    worksheet = book.sheet(name)
+    widths = _widths(rows)
+    styles = _Styles(book, {})
+    for column, key in enumerate(layout.REVIEW_COLUMNS):
+        worksheet.set_column(column, column, widths.get(key), None, {"hidden": key not in widths})
+        worksheet.write_string(0, column, key, book.style("plain"))
+        head = layout.column_head(key).in_(language)
+        worksheet.write_string(_HEAD_ROW, column, head, styles.of("head", _FONT_SIZES[0]))
+    worksheet.set_row(0, None, None, {"hidden": True})
+    book.merged(worksheet, 1, list(widths.values()), say("rule_review.hint", language), "hint")
+    worksheet.set_row(_HEAD_ROW, 2 * _line_height(_FONT_SIZES[0]) + 4)
+    for number, row in enumerate(rows, _HEAD_ROW + 1):
+        size, height = _size_and_height(row, widths)
+        worksheet.set_row(number, height)
+        for column, key in enumerate(layout.REVIEW_COLUMNS):
+            style = styles.of_cell(key, size, is_open=row.is_open)
+            worksheet.write_string(number, column, row.cells.get(key, ""), style)
+        choices = [choice for choice in layout.CHOICES if row.has_proposal or choice != "proposed"]
+        labels = [say(f"rule_review.state_{choice}", language) for choice in choices]
+        column = layout.REVIEW_COLUMNS.index(layout.STATE)
+        worksheet.data_validation(
+            number,
+            column,
+            number,
+            column,
+            {"validate": "list", "source": labels, "show_error": False},
+        )
+    column = layout.REVIEW_COLUMNS.index(layout.CORRECTION)
+    prompt = {"validate": "any", "input_message": say("rule_review.prompt", language)}
+    worksheet.data_validation(_HEAD_ROW + 1, column, _HEAD_ROW + len(rows), column, prompt)
+    worksheet.set_tab_color(_TAB_COLOUR)
+    page(worksheet, footer=name, head_row=_HEAD_ROW)
+
+
+def _widths(rows: Sequence[ShownRow]) -> dict[str, int]:
+    """Return the visible columns' widths. Some tables say everything in their titles, others beside them."""
+    titles, wordings = (
+        sum(len(row.cells[key]) for row in rows) for key in (layout.TITLE, layout.WORDING)
+    )
+    title = _WORDS_WIDTH * titles // (titles + wordings + 1)
+    title = min(max(title, _MIN_WORDS_WIDTH), _WORDS_WIDTH - _MIN_WORDS_WIDTH)
+    return {**_WIDTHS, layout.TITLE: title, layout.WORDING: _WORDS_WIDTH - title}
+
+
+def _size_and_height(row: ShownRow, widths: Mapping[str, int]) -> tuple[int, int]:
+    """Return the largest font in which all of a row is seen, and the height that the row then needs."""
+    for size in _FONT_SIZES:
+        # A column counts digits of the workbook's font, and letters are narrower than those.
+        line_counts = (
+            sum(
+                len(wrap(line, width * 13 // size)) or 1
+                for line in row.cells.get(key, "").split("\n")
+            )
+            for key, width in widths.items()
+        )
+        height = max(line_counts) * _line_height(size) + 4
+        if height <= MAX_HEIGHT:
+            break
+    return size, min(height, MAX_HEIGHT)
+
+
+def _line_height(size: int) -> int:
+    return size * 12 // 10
+
+
+@frozen
+class _Styles:
+    """The formats of the worksheet, which come in several sizes."""
+
+    book: Book
+    made: dict[tuple[str, int, str], Format]
+
+    def of(self, name: str, size: int, colour: str = "") -> Format:
+        if (name, size, colour) not in self.made:
+            fill = {"bg_color": colour} if colour else {}
+            keys = {**FONT, **FORMATS[name], "font_size": size, "num_format": "@", **fill}
+            self.made[name, size, colour] = self.book.workbook.add_format(keys)
+        return self.made[name, size, colour]
+
+    def of_cell(self, column: str, size: int, *, is_open: bool) -> Format:
+        if column == layout.ROW_KEY:
+            return self.book.style("plain")
+        if column == layout.CORRECTION:
+            return self.of("fill_text", size)
+        if column in (layout.NUMBER, layout.POINTS):
+            return self.of("center", size)
+        return self.of("text", size, _OPEN_COLOUR if is_open and column == layout.STATE else "")
