@@ -2,7 +2,6 @@
 
 import json
 import os
-import runpy
 import subprocess
 import sys
 from importlib.util import find_spec
@@ -12,8 +11,6 @@ import pytest
 
 HERE = Path(__file__).parent
 CASES = {path.parent.name: json.loads(path.read_text("utf-8")) for path in sorted(HERE.glob("*/cases.json"))}
-# Its stored answer has ranks that no missing figure can bring about, so it has a test of its own.
-CORRECTED = ("1f958e1", "stored/years/open")
 
 
 def case_names(release, *, server):
@@ -37,21 +34,7 @@ def check(release, names):
 @pytest.mark.slow
 @pytest.mark.parametrize("release", CASES)
 def test_every_case_of_the_library_holds(release):
-    check(release, [name for name in case_names(release, server=False) if (release, name) != CORRECTED])
-
-
-@pytest.mark.slow
-def test_open_years_differ_only_by_ranks_that_nobody_could_get():
-    release, name = CORRECTED
-    expected = json.loads((HERE / release / "answers.json").read_text("utf-8"))[name]
-    year = expected["json"]["07"]
-    # Dense ranks by whole points: the late unit has at least 12, and the other two share 12.
-    for unit, ranks in {"unit-2": " 1 1 ", "unit-3": " 1 2 ", "unit-4": " 1 2 "}.items():
-        year[f"final {unit}"] = year[f"final {unit}"].replace(" 1 3 ", ranks)
-    checker = runpy.run_path(str(HERE / "check.py"))
-
-    with checker["copy_of"](release):
-        assert checker["wrong"](CASES[release][name] | {"env": {}}, expected) is None
+    check(release, case_names(release, server=False))
 
 
 @pytest.mark.slow
