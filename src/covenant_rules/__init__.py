@@ -165,14 +165,14 @@ _HOMES = {
     "papers": "office.papers",
     "prove": "analysis.proofs.proof",
     "questions": "files.reports.form_layout",
-    "rank": "scoring.standing",
+    "rank": "scoring.ranking",
     "read_entries": "files.reports.entries",
     "read_value": "files.reports.entries",
     "record": "records.replay",
     "render": "output.formats",
     "rule_in_words": "criterion_words",
     "score": "engine",
-    "score_unit": "scoring.standing",
+    "score_unit": "scoring.score",
     "steps": "analysis.assumptions",
     "verify": "records.replay",
     "what_if": "analysis.whatif",
@@ -221,8 +221,10 @@ if TYPE_CHECKING:
     from covenant_rules.records.record import RecordError
     from covenant_rules.records.replay import Verification, record, verify
     from covenant_rules.rules.registry import Registry
+    from covenant_rules.scoring.ranking import rank
+    from covenant_rules.scoring.score import score_unit
     from covenant_rules.scoring.scorecard import Scorecard, Status
-    from covenant_rules.scoring.standing import Position, Result, Standings, rank, score_unit
+    from covenant_rules.scoring.standing import Position, Result, Standings
     from covenant_rules.text.diagnostics import (
         CovenantError,
         Diagnostic,

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, overload
 from covenant_rules.columns.progress import Progress, Watch, as_watch
 from covenant_rules.compiled.bloc import Bloc, Registration
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.scoring import standing
+from covenant_rules.scoring.score import score as score_bloc
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.diagnostics import from_extra
 from covenant_rules.text.language import Language
@@ -86,7 +86,7 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
                 "`decimals` rounds the columns of a frame, and standings are exact; "
                 "write `score(bloc, frame, decimals=2)`, or leave it out"
             )
-        return standing.score(covenant, stage=stage, period=period)
+        return score_bloc(covenant, stage=stage, period=period)
     if frame is None or not isinstance(covenant, Bloc | Covenant):
         raise TypeError(
             f"`score` takes a loaded bloc, and this is a {type(covenant).__name__}; "

@@ -48,8 +48,9 @@ from covenant_rules.rules.ready import Kind, Ready
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.compiled import compares_units
 from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.report_checks import choose_stage
+from covenant_rules.scoring.score import score_unit
 from covenant_rules.scoring.scorecard import Scorecard
-from covenant_rules.scoring.standing import choose_stage, score_unit
 from covenant_rules.scoring.total import formattable, printed_decimal
 from covenant_rules.text.added_fields import DeferredField, defer
 from covenant_rules.text.diagnostics import Diagnostic, Findings, UnknownUnitError, diagnostic

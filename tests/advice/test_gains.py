@@ -11,7 +11,7 @@ from covenant_rules.analysis.gains import Stopped, Unproved, Wish, gains
 from covenant_rules.analysis.goals import Goal, seek
 from covenant_rules.analysis.reasons import reasons
 from covenant_rules.output.wording.advice import gains_section
-from covenant_rules.scoring.standing import score
+from covenant_rules.scoring.score import score
 
 UNIT = "units: [{unit: a, title: {vi: A, en: A}}]\n"
 TITLE = "title: {vi: Một, en: One}"

@@ -15,7 +15,8 @@ from covenant_rules.compiler.documents.yaml_parser import parse_yaml
 from covenant_rules.compiler.policy.builder import policy
 from covenant_rules.files.loader import read_sheet
 from covenant_rules.rules.registry import Registry
-from covenant_rules.scoring.standing import Standings, score
+from covenant_rules.scoring.score import score
+from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.diagnostics import render
 from covenant_rules.text.language import Text
 

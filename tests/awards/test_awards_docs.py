@@ -10,7 +10,7 @@ from tests.awards.blocs import bloc, with_policy
 
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.output.wording.awards import lines
-from covenant_rules.scoring.standing import score
+from covenant_rules.scoring.score import score
 
 DOCS = Path(__file__).parents[2] / "docs"
 PAGE = (DOCS / "awards.md").read_text(encoding="utf-8")

@@ -170,7 +170,7 @@ def test_rounding_may_decide_a_class_so_it_is_stated(compare: str, wanted: str) 
     from covenant_rules.compiler.documents.problems import Problems
     from covenant_rules.compiler.documents.yaml_parser import parse_yaml
     from covenant_rules.compiler.policy.builder import policy
-    from covenant_rules.scoring.standing import score
+    from covenant_rules.scoring.score import score
 
     sheet = bloc({"a": ("49.995", 40)})
     document = parse_yaml(f"covenant: vi-du\ncompare: {compare}\n{DECREE}", "awards.yaml")
@@ -185,7 +185,7 @@ def test_a_veto_that_is_not_known_yet_leaves_the_class_open() -> None:
     from tests.awards.blocs import with_policy
 
     from covenant_rules.awards.conclude import conclude
-    from covenant_rules.scoring.standing import score
+    from covenant_rules.scoring.score import score
 
     text = DECREE + """
 awards:

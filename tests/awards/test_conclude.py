@@ -8,7 +8,7 @@ from tests.awards.blocs import SHEET, bloc, concluded, given, scored, states, wi
 
 from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.model.policy import Policy
-from covenant_rules.scoring.standing import score
+from covenant_rules.scoring.score import score
 from covenant_rules.text.language import Text
 
 TITLE = "title: {vi: X, en: X}"

@@ -12,7 +12,7 @@ from tests.awards.blocs import bloc, concluded, given, with_policy
 from covenant_rules.awards import durable
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.cli import run
-from covenant_rules.scoring.standing import score
+from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import InferenceError
 
 MISSING = not durable.installed() and os.environ.get("COVENANT_RULES_DURABLE") != "required"

@@ -11,7 +11,7 @@ from tests.awards.test_classes import DECREE, NGHE_AN
 
 from covenant_rules.analysis.goals import Goal, seek
 from covenant_rules.cli import run
-from covenant_rules.scoring.standing import score
+from covenant_rules.scoring.score import score
 
 SPECS = Path(__file__).parents[2] / "specs"
 

@@ -16,7 +16,7 @@ from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
 from covenant_rules.compiler.policy.builder import policy
 from covenant_rules.output.wording.awards import lines, why_lines
-from covenant_rules.scoring.standing import score
+from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import CovenantError
 
 PAGE = Path(__file__).parents[2] / "docs" / "awards.md"

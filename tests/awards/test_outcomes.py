@@ -12,7 +12,7 @@ from tests.awards.test_classes import DECREE
 
 from covenant_rules.analysis.impact import Impact, outcomes
 from covenant_rules.cli import run
-from covenant_rules.scoring.standing import score
+from covenant_rules.scoring.score import score
 
 SPECS = Path(__file__).parents[2] / "specs"
 FLAG = """

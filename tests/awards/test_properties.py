@@ -16,7 +16,7 @@ from covenant_rules.awards.evaluate import State
 from covenant_rules.awards.selection import Candidate, select
 from covenant_rules.formula.interval import Interval
 from covenant_rules.model.policy import Ties
-from covenant_rules.scoring.standing import score
+from covenant_rules.scoring.score import score
 
 # Every limit is a lower one and rank counts from the top, so nothing in it has an upper bound.
 POLICY = """

@@ -8,7 +8,7 @@ from tests.awards.blocs import bloc, concluded, given, states, with_policy
 from tests.awards.test_quotas import DECREE
 
 from covenant_rules.awards.conclude import conclude
-from covenant_rules.scoring.standing import score
+from covenant_rules.scoring.score import score
 
 CUT = "rounding: down, order: rank, ties: none, unused: lost"
 BY_POINTS = CUT.replace("rank", "points")

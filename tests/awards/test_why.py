@@ -7,7 +7,7 @@ from attrs import evolve
 from tests.awards.blocs import Points, bloc, concluded, with_policy
 
 from covenant_rules.awards.conclude import Conclusions, conclude
-from covenant_rules.scoring.standing import score
+from covenant_rules.scoring.score import score
 from covenant_rules.text.language import Text
 
 

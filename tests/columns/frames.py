@@ -8,8 +8,8 @@ import pyarrow as pa
 from covenant_rules.compiled.bloc import Report
 from covenant_rules.files.loader import load
 from covenant_rules.rules.registry import Registry
-from covenant_rules.scoring.scorecard import score_units
-from covenant_rules.scoring.standing import rank
+from covenant_rules.scoring.cards import score_units
+from covenant_rules.scoring.ranking import rank
 from covenant_rules.text.language import exact_text
 
 SHEET = """\

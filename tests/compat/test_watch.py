@@ -16,7 +16,7 @@ from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.compat.watch import Count
 from covenant_rules.compiled.bloc import Report
 from covenant_rules.model.policy import Gone, Violation
-from covenant_rules.scoring.standing import score
+from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import CovenantError, InferenceError, render
 
 POLICY = """

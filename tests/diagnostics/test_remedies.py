@@ -27,7 +27,7 @@ from covenant_rules.files.loader import Files, check, inspect
 from covenant_rules.formula.interval import Interval, hull
 from covenant_rules.formula.quantity import Measure
 from covenant_rules.rules.registry import Registry
-from covenant_rules.scoring.scorecard import score_units
+from covenant_rules.scoring.cards import score_units
 from covenant_rules.text.diagnostics import Diagnostic
 from covenant_rules.text.language import exact_text
 

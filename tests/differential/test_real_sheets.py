@@ -9,8 +9,8 @@ import pytest
 import covenant_rules as cr
 from covenant_rules.columns.plan import plan
 from covenant_rules.compiled.bloc import fill
+from covenant_rules.scoring.cards import score_units
 from covenant_rules.scoring.evidence import BlocEvidence, known_values
-from covenant_rules.scoring.scorecard import score_units
 
 from .covenants import ends_of, known_of
 

@@ -24,7 +24,7 @@ from covenant_rules.office.drafting.items import Item
 from covenant_rules.office.drafting.outline import outline_by_numbers
 from covenant_rules.office.drafting.words import PATTERNS
 from covenant_rules.office.scoring_tables.numbering import split_label
-from covenant_rules.scoring.standing import score
+from covenant_rules.scoring.score import score
 
 REAL = "tables/tien-giang-bang-diem.docx"  # github.com/synd276/chitieuthidua
 UNIT = "don-vi-1"

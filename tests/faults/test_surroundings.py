@@ -16,7 +16,7 @@ from tests.fuzz.blocs import ILLUSTRATION, ROOT, put_bloc
 
 from covenant_rules.files.loader import load
 from covenant_rules.rules.registry import Registry
-from covenant_rules.scoring.standing import score
+from covenant_rules.scoring.score import score
 
 pytestmark = pytest.mark.slow
 

@@ -13,7 +13,7 @@ from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.cli import run
 from covenant_rules.files.loader import load
 from covenant_rules.output.wording.awards import lines, why_lines
-from covenant_rules.scoring.standing import score
+from covenant_rules.scoring.score import score
 from covenant_rules.text.language import Language
 
 ROOT = Path(__file__).parents[2]

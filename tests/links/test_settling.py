@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 import covenant_rules as cr
 from covenant_rules.files.links import own_results
-from covenant_rules.scoring import scorecard
+from covenant_rules.scoring import cards
 
 from .years import links_to, parts
 
@@ -27,14 +27,14 @@ LINKS = [
 
 def test_staff_are_scored_once_and_their_leaders_twice(tmp_path, monkeypatch):
     scored = Counter()
-    card_of = scorecard._card
+    card_of = cards._card
 
     def counted(evidence):
         scored[evidence.registration.unit] += 1
         return card_of(evidence)
 
     write_agencies(tmp_path / "year", 20)
-    monkeypatch.setattr(scorecard, "_card", counted)
+    monkeypatch.setattr(cards, "_card", counted)
     cr.conclude(cr.score(cr.load(tmp_path / "year")))
 
     assert scored == {f"u{number}": 1 for number in range(20)} | {"u10": 2}

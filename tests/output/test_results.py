@@ -17,7 +17,7 @@ from covenant_rules.files.loader import load
 from covenant_rules.office.docx.minutes import minutes
 from covenant_rules.office.xlsx.standings import workbook
 from covenant_rules.office.xlsx.writer import as_number
-from covenant_rules.scoring.standing import score
+from covenant_rules.scoring.score import score
 from covenant_rules.text.language import Text
 
 SPECS = Path(__file__).parents[2] / "specs"

@@ -13,7 +13,7 @@ from covenant_rules.output.data.standings import awards_json, json_text
 from covenant_rules.output.html.page import page
 from covenant_rules.records.record import Record, RecordError, read, write
 from covenant_rules.records.replay import record, verify
-from covenant_rules.scoring.standing import score
+from covenant_rules.scoring.score import score
 
 SHEET = """
     measures: {m: {title: {vi: m, en: m}, unit: count, low: 0, high: 9}}

@@ -24,7 +24,7 @@ from covenant_rules.files.loader import Files, inspect
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.office.covenant_xlsx.cell_syntax import plain
 from covenant_rules.office.xlsx.covenant import bloc_workbook
-from covenant_rules.scoring.scorecard import reach
+from covenant_rules.scoring.possible_points import reach
 from covenant_rules.testing.years.covenant import nodes_of
 from covenant_rules.testing.years.links import SOURCE_NAME
 from covenant_rules.testing.years.reports import existed

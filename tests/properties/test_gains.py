@@ -15,8 +15,8 @@ from tests.support import strategies
 from covenant_rules.analysis.gains import Gain, gains
 from covenant_rules.analysis.goals import Goal, seek
 from covenant_rules.analysis.reasons import reasons
-from covenant_rules.scoring.scorecard import score_units
-from covenant_rules.scoring.standing import score
+from covenant_rules.scoring.cards import score_units
+from covenant_rules.scoring.score import score
 
 pytestmark = pytest.mark.slow
 

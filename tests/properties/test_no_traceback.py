@@ -19,7 +19,7 @@ from tests.support.patience import SECONDS
 
 from covenant_rules.files.loader import Files, Loaded, inspect
 from covenant_rules.rules.registry import Registry
-from covenant_rules.scoring.standing import score
+from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import CovenantError
 
 pytestmark = pytest.mark.slow

@@ -22,10 +22,11 @@ from covenant_rules.formula.tree import evaluate, symbols
 from covenant_rules.model.caps import CAPS, Limits, Parts
 from covenant_rules.model.terms import Combine, NotApplicable, Stage, Unknown
 from covenant_rules.rules.rule import bind
+from covenant_rules.scoring.cards import score_units
 from covenant_rules.scoring.evaluation import Evaluation, Formulas
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.parts import limited
-from covenant_rules.scoring.scorecard import Status, score_units
+from covenant_rules.scoring.scorecard import Status
 from covenant_rules.scoring.whole import open_symbols, whole
 from covenant_rules.testing.years.strategy import draw_year, seeded_tape
 from covenant_rules.text.language import Text

@@ -17,8 +17,8 @@ from covenant_rules.compiled.covenant import Content, Covenant, Ranking, TieBrea
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.model.terms import Combine, Method, Rounding, Stage
+from covenant_rules.scoring.ranking import LISTED
 from covenant_rules.scoring.scorecard import Earned, Scorecard, Status
-from covenant_rules.scoring.standing import LISTED
 from covenant_rules.text.language import Text
 
 pytestmark = pytest.mark.slow

@@ -15,7 +15,7 @@ from tests.links import years as linked
 import covenant_rules as cr
 from covenant_rules.cli import run
 from covenant_rules.cli.app import COMMANDS
-from covenant_rules.scoring import scorecard
+from covenant_rules.scoring import cards
 
 from .years import COUNT, OF_BEST, PERCENT, TWO_MONTHS, covenant, criterion, parts
 
@@ -276,7 +276,7 @@ def test_one_unit_costs_the_same_in_a_large_bloc():
 def test_a_command_scores_each_unit_once(tmp_path):
     folder = write_year(tmp_path / "year", SMALL)
     counts = calls(lambda: run(["score", str(folder), "--out", str(tmp_path / "results.json")]))
-    assert counts[scorecard._card.__code__] == SMALL
+    assert counts[cards._card.__code__] == SMALL
 
 
 @pytest.mark.slow

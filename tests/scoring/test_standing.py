@@ -13,8 +13,9 @@ from covenant_rules.compiled.covenant import Content, Covenant, Ranking, TieBrea
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.model.terms import Combine, Method, Rounding, Stage
+from covenant_rules.scoring.report_checks import choose_stage
 from covenant_rules.scoring.scorecard import Earned, Scorecard, Status
-from covenant_rules.scoring.standing import Position, choose_stage
+from covenant_rules.scoring.standing import Position
 from covenant_rules.text.diagnostics import ReportError
 from covenant_rules.text.language import Text
 

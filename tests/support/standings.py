@@ -5,7 +5,7 @@ from fractions import Fraction
 from attrs import evolve
 
 from covenant_rules.formula.interval import Interval
-from covenant_rules.scoring import standing
+from covenant_rules.scoring import ranking
 
 ZERO = Interval.point(Fraction(0))
 
@@ -18,4 +18,4 @@ def rank(cards, covenant):
 
     breakers = covenant.ranking.tie_breakers
     full = [evolve(card, ties=tuple(numbers(card)[breaker.what] for breaker in breakers)) for card in cards]
-    return standing.rank(full, covenant)
+    return ranking.rank(full, covenant)

@@ -21,7 +21,9 @@ from covenant_rules.compiled.bloc import Bloc, fill
 from covenant_rules.compiled.covenant import measures_behind
 from covenant_rules.formula.interval import Interval
 from covenant_rules.model.terms import Method
-from covenant_rules.scoring.standing import Position, Result, Standings, rank, ranked, score
+from covenant_rules.scoring.ranking import rank
+from covenant_rules.scoring.score import ranked, score
+from covenant_rules.scoring.standing import Position, Result, Standings
 
 if TYPE_CHECKING:
     from covenant_rules.formula.quantity import Quantity

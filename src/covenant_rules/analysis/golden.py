@@ -23,7 +23,7 @@ from covenant_rules.formula.rounding import HALF
 from covenant_rules.formula.table import Row, Table
 from covenant_rules.formula.tree import ZERO, Apply, Constant, Node, Op, Symbol, evaluate
 from covenant_rules.scoring.evidence import reported_sources
-from covenant_rules.scoring.scorecard import compiled_for
+from covenant_rules.scoring.possible_points import compiled_for
 from covenant_rules.text.diagnostics import NumberError
 from covenant_rules.text.language import Text, word
 

@@ -26,7 +26,9 @@ from covenant_rules.analysis.editions import (
 )
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.compiled.bloc import Bloc, fill
-from covenant_rules.scoring.standing import Standings, choose_stage, score
+from covenant_rules.scoring.report_checks import choose_stage
+from covenant_rules.scoring.score import score
+from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Text, word

@@ -20,8 +20,9 @@ from covenant_rules.compiled.covenant import Covenant, Effect, measures_behind
 from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.formula.interval import Interval, maximum
 from covenant_rules.formula.tree import symbols
-from covenant_rules.scoring.scorecard import Scorecard, Status, score_units
-from covenant_rules.scoring.standing import choose_stage
+from covenant_rules.scoring.cards import score_units
+from covenant_rules.scoring.report_checks import choose_stage
+from covenant_rules.scoring.scorecard import Scorecard, Status
 
 if TYPE_CHECKING:
     from covenant_rules.text.language import Text

@@ -21,9 +21,10 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.open_ranges import point
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Apply, Calculation, Constant, Node, Op, Symbol
+from covenant_rules.scoring.cards import score_units
 from covenant_rules.scoring.evaluation import Evaluation, Formulas, values_of
 from covenant_rules.scoring.evidence import BlocEvidence, UnitEvidence, evidence_of, known_values
-from covenant_rules.scoring.scorecard import Scorecard, Status, score_units
+from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.whole import whole
 
 # The unrounded total, the rounded one, the one that ranks compare, and the tie-breakers: all exact, or all ranges.

@@ -21,8 +21,11 @@ from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.table import Band
 from covenant_rules.formula.tree import Node
-from covenant_rules.scoring.scorecard import Scorecard, with_totals
-from covenant_rules.scoring.standing import Place, Position, choose_stage, decided_places, rank
+from covenant_rules.scoring.lazy_card import with_totals
+from covenant_rules.scoring.ranking import Place, decided_places, rank
+from covenant_rules.scoring.report_checks import choose_stage
+from covenant_rules.scoring.scorecard import Scorecard
+from covenant_rules.scoring.standing import Position
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import SpecError, UnknownUnitError, diagnostic, from_extra
 from covenant_rules.text.language import exact_text
@@ -286,7 +289,7 @@ def _places(
             continue
         scored = [_card(cards[position], totals[position]) for position in members.values()]
         for unit, *place in (astuple(one, recurse=False) for one in rank(scored, covenant)):
-            places[unit] = tuple(place)
+            places[unit] = Place(*place)
     return tuple([places[card.unit] for card in cards])
 
 

@@ -24,11 +24,12 @@ from covenant_rules.model.conditions import OVER_THE_YEAR
 from covenant_rules.model.policy import ALL, Below, Policy
 from covenant_rules.model.terms import Method
 from covenant_rules.scoring.assessment import Assessment, assess_nearest, standards_of
+from covenant_rules.scoring.cards import scorecard_of
 from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.scoring.evaluation import Evaluation
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of, value_of
 from covenant_rules.scoring.participation import Participation
-from covenant_rules.scoring.scorecard import Scorecard, scorecard_of
+from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.standards import TOTAL
 from covenant_rules.scoring.standing import Position, Standings
 from covenant_rules.text.semantics import undone

@@ -23,7 +23,7 @@ from covenant_rules.awards.selection import Candidate, Placed, select
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.rounding import round_exact
 from covenant_rules.model.policy import LOST, Amount, AwardRule, ClassRule, Order, Quota, Ties
-from covenant_rules.scoring.standing import compared_total
+from covenant_rules.scoring.ranking import compared_total
 from covenant_rules.text.semantics import undone
 
 if TYPE_CHECKING:

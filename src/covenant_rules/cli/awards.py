@@ -10,7 +10,7 @@ from covenant_rules.compiled.bloc import called, unknown_unit
 from covenant_rules.files.loader import Files
 from covenant_rules.output.data.standings import awards_json
 from covenant_rules.output.wording.awards import lines, why_lines
-from covenant_rules.scoring.standing import score
+from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import ReportError, diagnostic, did_you_mean
 
 

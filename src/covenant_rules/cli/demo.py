@@ -17,7 +17,8 @@ from covenant_rules.output.atomic_write import check_place, make_folder, write_w
 from covenant_rules.output.formats import FORMATS
 from covenant_rules.output.terminal.standings import StandingsTable
 from covenant_rules.output.wording.awards import proposal_lines
-from covenant_rules.scoring.standing import Standings, score
+from covenant_rules.scoring.score import score
+from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.diagnostics import SpecError, diagnostic
 from covenant_rules.text.language import Language, say
 

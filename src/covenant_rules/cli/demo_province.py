@@ -11,7 +11,8 @@ from covenant_rules.cli.screen import folded, output
 from covenant_rules.files.loader import LINKS, load
 from covenant_rules.output.terminal.standings import StandingsTable
 from covenant_rules.output.wording.awards import lines
-from covenant_rules.scoring.standing import Standings, score
+from covenant_rules.scoring.score import score
+from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Language, say
 
 COUNCIL = "hoi-dong/2017-illustration"

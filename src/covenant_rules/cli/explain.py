@@ -36,7 +36,8 @@ from covenant_rules.output.wording.advice import (
     render,
 )
 from covenant_rules.output.wording.ties import broken_ties
-from covenant_rules.scoring.standing import Standings, score
+from covenant_rules.scoring.score import score
+from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.diagnostics import ReportError, diagnostic, did_you_mean
 from covenant_rules.text.language import Language, word
 

@@ -15,7 +15,7 @@ from covenant_rules.files.loader import Files
 from covenant_rules.output.atomic_write import check_place, write_whole
 from covenant_rules.output.data.reports_csv import spelt
 from covenant_rules.output.data.standings import json_document, plain
-from covenant_rules.scoring.standing import score
+from covenant_rules.scoring.score import score
 from covenant_rules.text.language import say
 
 

@@ -22,7 +22,7 @@ from covenant_rules.files.next_year import next_path, next_year
 from covenant_rules.files.office import office_beside
 from covenant_rules.model.links import Links
 from covenant_rules.output.atomic_write import make_folder, write_whole
-from covenant_rules.scoring.standing import choose_stage
+from covenant_rules.scoring.report_checks import choose_stage
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic
 from covenant_rules.text.language import say
 

@@ -13,8 +13,9 @@ from covenant_rules.files.loader import Files, Seen, inspect
 from covenant_rules.files.office import office_beside
 from covenant_rules.office.backups import write_document
 from covenant_rules.output.atomic_write import make_folder
+from covenant_rules.scoring.score import score
 from covenant_rules.scoring.scorecard import Status
-from covenant_rules.scoring.standing import Standings, score
+from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.diagnostics import ReportError, diagnostic, unknown
 from covenant_rules.text.language import Language
 from covenant_rules.text.progress import tracked

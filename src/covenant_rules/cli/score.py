@@ -17,7 +17,8 @@ from covenant_rules.files.loader import Files, Seen, inspect
 from covenant_rules.office.backups import write_document
 from covenant_rules.output.atomic_write import check_place
 from covenant_rules.output.formats import Format, filed, format_names, format_of
-from covenant_rules.scoring.standing import Standings, score
+from covenant_rules.scoring.score import score
+from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Language, say
 
 SIGNED = ("docx", "xlsx")  # their writers take the office too

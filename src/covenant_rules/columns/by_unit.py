@@ -35,8 +35,9 @@ from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.ends import MOST
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.ranges import EVERY
+from covenant_rules.scoring.cards import scorecard_of
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.scoring.scorecard import Scorecard, Status, scorecard_of
+from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.text.diagnostics import (
     MOST_PROBLEMS,
     Diagnostic,

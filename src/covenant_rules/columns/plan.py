@@ -44,7 +44,7 @@ from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.tree import Apply, Calculation, Node, Op, Symbol, symbols
 from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.scoring.evaluation import values_of
-from covenant_rules.scoring.scorecard import criteria_under
+from covenant_rules.scoring.participation import criteria_under
 from covenant_rules.text.diagnostics import RuleError
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import decimal_places

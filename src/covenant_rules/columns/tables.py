@@ -47,7 +47,7 @@ from covenant_rules.files.tabular.row_facts import BLANK_STAGE
 from covenant_rules.files.tabular.rows import NO_ROWS
 from covenant_rules.files.tabular.values import shown_decimal_mark
 from covenant_rules.formula.quantity import Unit
-from covenant_rules.scoring.standing import choose_among
+from covenant_rules.scoring.report_checks import choose_among
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 from covenant_rules.text.language import normalise
 from covenant_rules.text.stages import corrected_stages, stage_key

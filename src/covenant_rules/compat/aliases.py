@@ -30,7 +30,13 @@ ALIASES: Mapping[str, tuple[str, ...]] = {
     "report": ("compiled.bloc",),
     "rounding": ("formula.rounding",),
     "sector": ("rules.sector",),
-    "standing": ("scoring.standing", "Standing=scoring.standing:Position"),
+    "standing": (
+        "scoring.standing",
+        "scoring.score",
+        "scoring.ranking",
+        "scoring.report_checks",
+        "Standing=scoring.standing:Position",
+    ),
     # Release dc4eef3e
     "files.form_rows": ("files.reports.form_layout",),
     # Release 1f958e12

@@ -18,7 +18,9 @@ from covenant_rules.model import policy as model
 from covenant_rules.model.conditions import ANY, Marked, inside
 from covenant_rules.model.policy import Gone, Policy, Violation, Year
 from covenant_rules.model.terms import Id
-from covenant_rules.scoring.standing import Position, choose_stage, score
+from covenant_rules.scoring.report_checks import choose_stage
+from covenant_rules.scoring.score import score
+from covenant_rules.scoring.standing import Position
 from covenant_rules.text.diagnostics import (
     Diagnostic,
     InferenceError,

@@ -24,7 +24,8 @@ from covenant_rules.office.docx.year import HALF_YEAR, Year
 from covenant_rules.office.xlsx.standings import workbook
 from covenant_rules.output.file_names import file_stems
 from covenant_rules.output.wording.tables import by_bloc
-from covenant_rules.scoring.standing import Standings, score
+from covenant_rules.scoring.score import score
+from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import ReportError, Span, diagnostic, told, unknown
 from covenant_rules.text.language import Language, environment_language

@@ -37,7 +37,8 @@ from covenant_rules.records.results import results_of
 from covenant_rules.records.sectors import applied_rules, needed_registry, store_sectors
 from covenant_rules.records.sources import store_extracts
 from covenant_rules.rules.registry import Registry
-from covenant_rules.scoring.standing import Standings, score
+from covenant_rules.scoring.score import score
+from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import Diagnostic, SpecError, diagnostic

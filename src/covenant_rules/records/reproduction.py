@@ -24,7 +24,8 @@ from covenant_rules.records.sectors import MALFORMED, applied_rules, edition_nam
 from covenant_rules.records.sources import compare_sources, restore_extracts
 from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.rule import Rule
-from covenant_rules.scoring.standing import Standings, score
+from covenant_rules.scoring.score import score
+from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Severity, diagnostic
 from covenant_rules.text.language import Text
 from covenant_rules.text.semantics import SEMANTICS, undoing

@@ -1,5 +1,5 @@
 """A covenant and its evidence become points and ranks, exactly.
 
 It imports `compiled` and the layers below. Only `Result.ledger` and `Scorecard._repr_html_` reach up to `account`.
-Start at `scorecard.py` for points, then read `standing.py` for ranks.
+Start at `score.py`, then read `cards.py` for points and `ranking.py` for ranks.
 """

@@ -5,7 +5,7 @@ A mark such as `not_applicable:2.1` holds for the whole year, `not_applicable:2.
 
 from __future__ import annotations
 
-from collections.abc import Container, Mapping
+from collections.abc import Container, Iterable, Mapping
 from functools import cached_property
 from operator import attrgetter
 
@@ -272,3 +272,14 @@ def participation_of(
     # A merged unit answers for its predecessors, so for the whole year.
     active = covenant.year if registration.merged_from else registration.active
     return _shared(covenant, active, exempt, frozenset(report.stated))
+
+
+def criteria_under(covenant: Covenant, nodes: Iterable[str]) -> dict[str, Criterion]:
+    """Return the criteria among *nodes* and in the contents among them, by id."""
+    named = set(nodes)
+    return {
+        criterion.id: criterion
+        for content in covenant.contents
+        for criterion in content.criteria
+        if {content.id, criterion.id} & named
+    }

@@ -19,7 +19,7 @@ from covenant_rules.compat.audit.figures import Points
 from covenant_rules.compat.audit.printed import Printed, Values
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.formula.interval import Interval, hull
-from covenant_rules.scoring.scorecard import score_units
+from covenant_rules.scoring.cards import score_units
 from covenant_rules.text.language import Text, number_text
 
 _MOST = Text(vi="mức cao nhất của bảng điểm", en="the most that the sheet allows")

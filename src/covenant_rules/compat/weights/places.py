@@ -37,7 +37,7 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.ranges import ranges
 from covenant_rules.formula.tree import Node, symbols
 from covenant_rules.model.terms import Method, rounds_total
-from covenant_rules.scoring.standing import choose_stage
+from covenant_rules.scoring.report_checks import choose_stage
 from covenant_rules.text.diagnostics import SpecError, diagnostic
 
 ZERO = Fraction(0)

@@ -54,9 +54,10 @@ from covenant_rules.model.terms import ALWAYS, Combine, Dates, Stage
 from covenant_rules.rules.ready import day_text
 from covenant_rules.rules.rule import Better
 from covenant_rules.scoring.assessment import assess
+from covenant_rules.scoring.cards import score_units
 from covenant_rules.scoring.evidence import BlocEvidence, evidence_of
 from covenant_rules.scoring.parts import grouped
-from covenant_rules.scoring.scorecard import Scorecard, Status, score_units
+from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.whole import SHEET, Whole, whole
 from covenant_rules.text.language import Text, exact_text, word
 

@@ -49,7 +49,7 @@ from covenant_rules.model.policy import (
     Share,
     To,
 )
-from covenant_rules.scoring.scorecard import reach
+from covenant_rules.scoring.possible_points import reach
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import exact_text, word
 

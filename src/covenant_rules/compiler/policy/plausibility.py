@@ -27,7 +27,7 @@ from covenant_rules.model.conditions import (
     OfUnit,
 )
 from covenant_rules.model.policy import NEXT, ClassRule, Order, Policy, Quota, Ties, To, Violation
-from covenant_rules.scoring.standing import score
+from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import did_you_mean
 from covenant_rules.text.language import id_of, word
 from covenant_rules.text.stages import FINAL

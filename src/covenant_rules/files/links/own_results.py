@@ -30,10 +30,12 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.model import links as shapes
 from covenant_rules.model.policy import Policy
 from covenant_rules.model.terms import Period
+from covenant_rules.scoring.cards import scorecard_of
 from covenant_rules.scoring.compiled import compares_units
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.scoring.scorecard import Scorecard, scorecard_of
-from covenant_rules.scoring.standing import Receipt, Standings, ranked
+from covenant_rules.scoring.score import ranked
+from covenant_rules.scoring.scorecard import Scorecard
+from covenant_rules.scoring.standing import Receipt, Standings
 from covenant_rules.text.diagnostics import Diagnostic, Severity
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.memo import once_per_value

@@ -16,7 +16,8 @@ from covenant_rules.files.links.extraction import extract_results, needs_decisio
 from covenant_rules.files.links.vetoes import barred_units, decides_standing, needs_vetoes
 from covenant_rules.model.links import Links, Source
 from covenant_rules.rules.registry import Registry
-from covenant_rules.scoring.standing import Standings, score
+from covenant_rules.scoring.score import score
+from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.diagnostics import CovenantError, SpecError, diagnostic
 from covenant_rules.text.language import Text
 from covenant_rules.text.semantics import undoing

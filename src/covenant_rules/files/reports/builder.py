@@ -59,7 +59,7 @@ from covenant_rules.files.tabular.values import (
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import GROUP, Quantity, unmistakable_text
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.scoring.scorecard import limits_of_evidence
+from covenant_rules.scoring.possible_points import limits_of_evidence
 from covenant_rules.text.diagnostics import (
     Diagnostic,
     NumberError,

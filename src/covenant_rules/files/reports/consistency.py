@@ -15,7 +15,7 @@ from covenant_rules.files.reports.outliers import find_outliers
 from covenant_rules.files.tabular.cells import AGREED, NOT_APPLICABLE, STATED
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.participation import is_marked
-from covenant_rules.scoring.scorecard import limits_of_evidence, limits_of_node
+from covenant_rules.scoring.possible_points import limits_of_evidence, limits_of_node
 from covenant_rules.text.diagnostics import Diagnostic, Severity, Span, diagnostic
 from covenant_rules.text.language import Text
 from covenant_rules.text.names import name_key

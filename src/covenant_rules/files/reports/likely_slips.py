@@ -19,7 +19,7 @@ from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.rounding import round_exact
 from covenant_rules.model.terms import Rounding
-from covenant_rules.scoring.scorecard import score_units
+from covenant_rules.scoring.cards import score_units
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 from covenant_rules.text.language import Text, number_text, word
 

@@ -29,7 +29,8 @@ from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Apply, Calculation, Constant, Node, Op, Symbol
 from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.scoring.evidence import UnitEvidence
-from covenant_rules.scoring.scorecard import Scorecard, Status, computed_card
+from covenant_rules.scoring.lazy_card import computed_card
+from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.text.diagnostics import Span
 from covenant_rules.text.language import word
 from covenant_rules.text.memo import MAX_RESULTS, once_per_value

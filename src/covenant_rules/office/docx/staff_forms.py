@@ -15,9 +15,9 @@ from covenant_rules.office.docx.tables import Row, table
 from covenant_rules.office.docx.year import Year
 from covenant_rules.output.wording.letterhead import text_or
 from covenant_rules.output.wording.tables import content_table, ranking_table
+from covenant_rules.scoring.cards import scorecard_of
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.periods import for_period
-from covenant_rules.scoring.scorecard import scorecard_of
 from covenant_rules.scoring.standing import Position, Result, Standings
 from covenant_rules.text.language import say
 from covenant_rules.text.memo import once_per_value

@@ -35,7 +35,7 @@ from covenant_rules.office.scoring_tables.columns import TableColumns
 from covenant_rules.office.scoring_tables.header import ABOUT_POINTS
 from covenant_rules.office.scoring_tables.table import NO_CHOICE, ScoringTable, find_scoring_tables
 from covenant_rules.rules.registry import Registry
-from covenant_rules.scoring.scorecard import score_units
+from covenant_rules.scoring.cards import score_units
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import (
     Diagnostic,

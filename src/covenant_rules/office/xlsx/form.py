@@ -41,7 +41,7 @@ from covenant_rules.office.forms.form_reader import KEY, MARK, OF, PASSPORT, Pas
 from covenant_rules.office.xlsx.form_tasks import write_task_sheet
 from covenant_rules.office.xlsx.writer import Book, as_number, fit, page, text
 from covenant_rules.output.wording.letterhead import body_of
-from covenant_rules.scoring.standing import choose_stage
+from covenant_rules.scoring.report_checks import choose_stage
 from covenant_rules.text.diagnostics import column_letters
 from covenant_rules.text.language import Language, exact_text, key_for_count, say
 from covenant_rules.text.names import UnitKey, unit_id

@@ -11,7 +11,8 @@ from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.printed_numbers import format_figure, rounded_beside
 from covenant_rules.formula.quantity import ANY, Quantity
 from covenant_rules.model.caps import OF_MEASURES
-from covenant_rules.scoring.standing import Result, Standings, compared_total
+from covenant_rules.scoring.ranking import compared_total
+from covenant_rules.scoring.standing import Result, Standings
 from covenant_rules.text.language import Text, word
 
 LESS_IS_BETTER = ("penalty", "lowest")  # a card holds these negated

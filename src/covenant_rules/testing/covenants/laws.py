@@ -25,8 +25,8 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.model.terms import Unknown
 from covenant_rules.output.data.reports_csv import reports_csv
 from covenant_rules.rules.rule import Better
+from covenant_rules.scoring.score import score_unit
 from covenant_rules.scoring.scorecard import Scorecard
-from covenant_rules.scoring.standing import score_unit
 from covenant_rules.testing.covenants.trials import Trial, any_of
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import exact_text

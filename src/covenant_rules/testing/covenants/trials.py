@@ -24,8 +24,8 @@ from covenant_rules.evaluation import with_figures
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.output.data.reports_csv import spelt
 from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.score import score_unit
 from covenant_rules.scoring.scorecard import Scorecard
-from covenant_rules.scoring.standing import score_unit
 from covenant_rules.text.diagnostics import CovenantError, SpecError, diagnostic
 
 NO_TARGETS = "E598"

@@ -1,0 +1,107 @@
+"""The scorecard of each unit: its total, tie-breakers, vetoes and status.
+
+The covenant that a unit signed is one formula, which `whole.py` builds. Each line's rule turns figures into points.
+Lines make up criteria, criteria make up contents, and contents make up the total, with the covenant's caps and
+rounding. A card holds the value of that formula for the unit's evidence: its figures, targets and exemptions.
+
+Every number is an `Interval`. Its `exact` is the number, or None while a missing figure leaves a range.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.formula.interval import Interval
+from covenant_rules.scoring.compiled import compile_covenant
+from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
+from covenant_rules.scoring.gaps import required_gaps, slots_that_may_veto, why_unclassified
+from covenant_rules.scoring.lazy_card import CardDetails, lazy_card
+from covenant_rules.scoring.scorecard import Scorecard, Status
+from covenant_rules.text.language import Text
+from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.progress import tracked
+from covenant_rules.text.semantics import undone
+
+
+def score_units(bloc: Bloc, stage: str, /) -> tuple[Scorecard, ...]:
+    """Return the scorecard of every registered unit at *stage*, in the order of registration."""
+    units = evidence_of(bloc, stage).registrations
+    return tuple(scorecard_of(bloc, unit, stage) for unit in tracked(units, "scores"))
+
+
+def scorecard_of(bloc: Bloc, unit: str, stage: str, *, keep: bool = True) -> Scorecard:
+    """Return the scorecard of one registered unit at *stage*; with *keep* the bloc holds it for later calls."""
+    evidence = evidence_of(bloc, stage).of(unit)
+    cards = _cards_so_far(bloc, stage)
+    card = cards.get(unit) or _card(evidence)
+    if keep:
+        cards[unit] = card
+    return card
+
+
+def _card(evidence: UnitEvidence) -> Scorecard:
+    """Evaluate the unit's formula. The points of its contents and criteria are computed when first read."""
+    registration = evidence.registration
+    compiled = compile_covenant(evidence.covenant, evidence.participation.stated)
+    details = CardDetails(compiled, evidence)
+    totals = details.totals()
+    vetoes, open_vetoes = _split_vetoes(totals.vetoes)
+
+    gaps: tuple[str, ...] = ()
+    because = why_unclassified(compiled, evidence)
+    if because is not None:
+        status = Status.NOT_CLASSIFIED
+        gaps = required_gaps(compiled, evidence)
+    elif not registration.ranked:
+        status = Status.EXCLUDED
+        because = Text.same(registration.unranked_because or "")
+    elif totals.total.exact is None:
+        status = Status.PENDING
+    else:
+        status = Status.FINAL
+
+    return lazy_card(
+        details,
+        unit=registration.unit,
+        title=registration.title,
+        stage=evidence.report.stage,
+        bloc=evidence.every.bloc_of(registration),
+        filled=evidence.covenant,
+        status=status,
+        because=because,
+        total=totals.total,
+        unrounded=totals.unrounded,
+        ties=totals.tie_breakers,
+        vetoes=vetoes,
+        open_vetoes=open_vetoes + _open_slots(evidence),
+        _required_gaps=gaps,
+    )
+
+
+def _split_vetoes(values: Mapping[str, Interval]) -> tuple[tuple[str, ...], tuple[str, ...]]:
+    """Return the veto lines that apply, and those that still may.
+
+    A veto applies if its value is above 0. It changes neither total nor rank; `awards/` bars the unit.
+    """
+    applying = []
+    undecided = []
+    for line, value in values.items():
+        if value.low is not None and value.low > 0:
+            applying.append(line)
+        elif value.exact is None:
+            undecided.append(line)
+    return tuple(applying), tuple(undecided)
+
+
+def _open_slots(evidence: UnitEvidence) -> tuple[str, ...]:
+    """Return the criteria for which the unit has yet to register a rule, and whose rule may hold a veto."""
+    if undone("unfilled-slot-is-open"):
+        return ()
+    return tuple(slots_that_may_veto(evidence))
+
+
+@once_per_value
+def _cards_so_far(_bloc: Bloc, _stage: str) -> dict[str, Scorecard]:
+    """Return the cards by unit; links ask for some of them before the bloc is scored."""
+    return {}

@@ -1,0 +1,112 @@
+"""The points that a bloc, a content or a criterion can have, before or beside what is reported."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from attrs import evolve
+
+from covenant_rules.compiled.bloc import Bloc, Registration, Report, fill
+from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.formula.interval import Interval, hull
+from covenant_rules.formula.tree import Calculation, Node
+from covenant_rules.scoring.compiled import Compiled, compile_covenant
+from covenant_rules.scoring.evaluation import Evaluation, Formulas, values_of
+from covenant_rules.scoring.evidence import (
+    OFF,
+    BlocEvidence,
+    UnitEvidence,
+    evidence_of,
+    known_values,
+)
+from covenant_rules.scoring.parts import mean
+from covenant_rules.scoring.whole import step_symbols, whole
+from covenant_rules.text.memo import once_per_value
+
+
+def reach(bloc: Bloc) -> Interval:
+    """Return the range of totals that the units of a bloc can have, whatever is reported."""
+    every = BlocEvidence(evolve(bloc, reports=()), "final")
+    known_by_formula: dict[Compiled, dict[object, dict[str, Interval]]] = {}
+    for evidence in map(every.of, every.registrations):
+        compiled = _with_usual_slots(evidence.covenant)
+        units = known_by_formula.setdefault(compiled, {})
+        signed = evidence.registration
+        alike = (evidence.participation, signed.signed, signed.bloc, *signed.targets.items())
+        if alike not in units:
+            units[alike] = _known_before_reports(compiled, evidence)
+    return hull(
+        _range_of_total(compiled.formula.total, list(units.values()))
+        for compiled, units in known_by_formula.items()
+    )
+
+
+def _known_before_reports(compiled: Compiled, evidence: UnitEvidence) -> dict[str, Interval]:
+    """Return the range of every symbol for a unit that has yet to report, and so has forfeited nothing yet."""
+    known = known_values(compiled.covenant, compiled.symbols, evidence)
+    for name, value in known.items():
+        if role_of(name)[0] is Role.ABSENT:
+            known[name] = hull([OFF, value])
+    return known
+
+
+@once_per_value
+def _with_usual_slots(covenant: Covenant) -> Compiled:
+    if any(criterion.slot and not criterion.items for criterion in covenant.criteria):
+        return Compiled(covenant, whole(covenant, usual_slots=True))
+    return compile_covenant(covenant, frozenset())
+
+
+def _range_of_total(total: Node, units: Sequence[Mapping[str, Interval]]) -> Interval:
+    """Return the range of *total* over all *units*, each given by the ranges of its symbols."""
+    calculation = Calculation.of([total])
+
+    def range_for(known: Mapping[str, Interval]) -> Interval:
+        return values_of((total,), calculation, known)[total]
+
+    first, *others = units
+    if not others:
+        return range_for(first)
+    widest = {name: hull(known[name] for known in units) for name in first}
+    reached = range_for(first)
+    most = range_for(widest)
+    for known in others:
+        if reached == most:  # as wide as if one unit had the best of all
+            break
+        reached = hull([reached, range_for(known)])
+    return reached
+
+
+def compiled_for(
+    bloc: Bloc, registration: Registration, report: Report, stated: frozenset[str]
+) -> tuple[Compiled, dict[str, Interval]]:
+    """Return the formula of one unit's covenant, and what is known of all symbols of its steps."""
+    compiled = compile_covenant(fill(bloc.covenant, registration), stated)
+    evidence = UnitEvidence(evidence_of(bloc, report.stage), registration, report)
+    every = dict.fromkeys((*compiled.symbols, *step_symbols(compiled.formula)))
+    return compiled, known_values(compiled.covenant, tuple(every), evidence)
+
+
+def limits_of_evidence(evidence: UnitEvidence, node_key: str) -> Interval:
+    """Return the points that a unit's evidence allows for a node, `NODE` or `NODE@PERIOD`."""
+    return Evaluation(_derived_points(evidence.covenant, node_key), evidence).values()[0]
+
+
+def limits_of_node(evidence: UnitEvidence, node_key: str) -> Interval:
+    """Return the points that a node can have whatever the unit reports, nothing and its standard among them."""
+    formulas = _derived_points(evidence.covenant, node_key)
+    numbers, _ = formulas.compute(evidence, without_figures=True)
+    (limits,) = formulas.open_ranges.at(formulas.calculation.results, numbers, {})
+    standard = evidence.covenant.nodes[node_key.partition("@")[0]].points
+    return hull([limits, Interval.of(0, 0), Interval.point(standard)])
+
+
+@once_per_value
+def _derived_points(covenant: Covenant, node_key: str) -> Formulas:
+    """Return the points that evidence gives a node, in the year or, as `NODE@PERIOD`, in one period."""
+    node, _, period = node_key.partition("@")
+    formula = _with_usual_slots(covenant).formula
+    periods = [formula.periods[period]] if period else formula.periods.values()
+    points = [part.nodes[node].points for part in periods]
+    return Formulas([mean(points, [part.weight for part in periods])])

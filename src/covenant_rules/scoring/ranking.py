@@ -1,0 +1,247 @@
+"""Ranks: a higher total comes first, and the covenant's tie-breakers decide between equal totals.
+
+Units that are still equal share a rank, unless the covenant ranks them as listed. After two firsts, the next unit is
+third under the method `competition` and second under `dense`. While any unit of a bloc lacks a number that ranks
+need, nobody there has a rank yet, and each gets its best and worst possible one.
+
+`undone(name)` is true only while a record from before that correction is verified.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_left, bisect_right
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from fractions import Fraction
+from itertools import groupby
+from math import inf
+from operator import itemgetter
+from typing import NamedTuple
+
+from covenant_rules.compiled.covenant import Covenant, Ranking
+from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.rationals import Pair
+from covenant_rules.formula.rounding import round_exact
+from covenant_rules.model.terms import Method
+from covenant_rules.scoring.scorecard import Scorecard, Status
+from covenant_rules.scoring.standing import Position
+from covenant_rules.text.semantics import undone
+
+LISTED = "listed"
+
+# A key is the total and then each tie-breaker. Higher is better; a tie-breaker such as the penalty comes negated.
+Key = tuple[int, ...]
+# The worst or best key that a unit may end with. Its only floats are infinities.
+KeyBound = tuple[Fraction | float, ...]
+
+
+class Place(NamedTuple):
+    """A `Position` without its unit, so that tied units can share one."""
+
+    rank: int | None
+    best: int | None
+    worst: int | None
+    tied: tuple[str, ...] = ()
+    broken_by: str | None = None
+
+
+def rank(cards: Sequence[Scorecard], covenant: Covenant) -> tuple[Position, ...]:
+    """Return the position of every card within its bloc, in their order.
+
+    While something that decides a place is missing, only the places still possible are given.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
+    >>> cards = [cr.score_unit(bloc, unit) for unit in ("don-vi-a", "don-vi-b")]
+    >>> [position.rank for position in cr.rank(cards, bloc.covenant)]
+    [2, 1]
+    """
+    blocs: dict[str | None, list[Scorecard]] = {}
+    for card in cards:
+        if card.status in (Status.FINAL, Status.PENDING):
+            blocs.setdefault(card.bloc, []).append(card)
+    positions: dict[str, Position] = {}
+    for members in blocs.values():
+        positions |= _rank_bloc(members, covenant)
+    return tuple(positions.get(card.unit) or Position(card.unit, rank=None) for card in cards)
+
+
+def _rank_bloc(cards: Sequence[Scorecard], covenant: Covenant) -> dict[str, Position]:
+    """Return the positions of the ranked units of one bloc."""
+    totals = [compared_total(card, covenant) for card in cards]
+    rows = []
+    for total, tie_breakers in zip(totals, _needed_tie_breakers(cards, totals), strict=True):
+        row = []
+        for value in (total, *tie_breakers):
+            number = value.exact
+            if number is None:
+                return _possible_positions(cards, totals, covenant.ranking)
+            row.append(number.as_integer_ratio())
+        rows.append(row)
+    units = [card.unit for card in cards]
+    columns = zip(*rows, strict=True)
+    places = decided_places(units, columns, covenant.ranking)
+    return {unit: Position(unit, *place) for unit, place in places.items()}
+
+
+def compared_total(card: Scorecard, covenant: Covenant) -> Interval:
+    """Return the total as ranks compare it: as printed, unrounded, or to the ranking's own decimals."""
+    total = card.total if covenant.ranking.rounded else card.unrounded
+    decimals = covenant.ranking.decimals
+    if decimals is None:
+        return total
+    mode = covenant.rounding.mode
+    low = None if total.low is None else round_exact(total.low, decimals, mode)
+    high = None if total.high is None else round_exact(total.high, decimals, mode)
+    return Interval(low, high)
+
+
+def _needed_tie_breakers(
+    cards: Sequence[Scorecard], totals: Sequence[Interval]
+) -> list[tuple[Interval, ...]]:
+    """Return each unit's tie-breakers, as zeros if nobody shares its total: a missing one then delays no rank."""
+    tie_breakers = [card.ties for card in cards]
+    if not any(tie_breakers) or undone("unknown-tie-breaker-needs-a-tie"):
+        return tie_breakers
+    units_by_total = Counter(total.exact for total in totals)
+    zero = Interval.of(0, 0)
+    for index, total in enumerate(totals):
+        if units_by_total[total.exact] == 1:
+            tie_breakers[index] = (zero,) * len(tie_breakers[index])
+    return tie_breakers
+
+
+def decided_places(
+    units: Sequence[str], columns: Iterable[Sequence[Pair]], ranking: Ranking
+) -> dict[str, Place]:
+    """Return the place of each unit of one bloc.
+
+    The first of *columns* holds the totals, and each further one a tie-breaker, as numerators and denominators.
+    """
+    keys = zip(*map(_ordered_alike, columns), strict=True)
+    units_by_key: dict[Key, list[str]] = {}
+    for unit, key in zip(units, keys, strict=True):
+        units_by_key.setdefault(key, []).append(unit)
+
+    places: dict[str, Place] = {}
+    place = 1
+    for _, group in groupby(sorted(units_by_key, reverse=True), key=itemgetter(0)):
+        same_total = list(group)
+        for key in same_total:
+            equal = units_by_key[key]
+            broken_by = _broken_by(key, same_total, ranking) if len(same_total) > 1 else None
+            if len(equal) == 1:
+                places[equal[0]] = Place(rank=place, best=place, worst=place, broken_by=broken_by)
+            elif ranking.listed_last:
+                for own, unit in enumerate(equal, start=place):
+                    places[unit] = Place(rank=own, best=own, worst=own, broken_by=LISTED)
+            else:
+                shared = Place(
+                    rank=place, best=place, worst=place, tied=tuple(equal), broken_by=broken_by
+                )
+                places.update(dict.fromkeys(equal, shared))
+            if ranking.method is Method.DENSE:
+                place += 1
+            else:
+                place += len(equal)
+    return places
+
+
+def _ordered_alike(numbers: Sequence[Pair]) -> list[int]:
+    """Return integers that compare exactly as *numbers* do, and many times faster than fractions."""
+    # Two different fractions lie at least one over the product of their denominators apart.
+    shift = 2 * max(map(itemgetter(1), numbers)).bit_length()
+    return [(top << shift) // bottom for top, bottom in numbers]
+
+
+def _broken_by(key: Key, same_total: Sequence[Key], ranking: Ranking) -> str | None:
+    """Return the first tie-breaker that parts *key* from another unit with the same total.
+
+    *same_total* is sorted, so its first and last keys are the earliest to differ from *key*.
+    """
+    for number, breaker in enumerate(ranking.tie_breakers, start=1):
+        if not same_total[0][number] == key[number] == same_total[-1][number]:
+            return breaker.name
+    return None
+
+
+def _possible_positions(
+    cards: Sequence[Scorecard], totals: Sequence[Interval], ranking: Ranking
+) -> dict[str, Position]:
+    """Return the ranks that each unit may still take, whatever the missing figures will be."""
+    if undone("late-unit-reopens-no-rank"):
+        return _former_possible_positions(cards, totals, ranking)
+    bounds = []
+    for index, (card, total) in enumerate(zip(cards, totals, strict=True)):
+        tie_breakers: list[Fraction | int | None] = [value.exact for value in card.ties]
+        if ranking.listed_last:
+            tie_breakers.append(-index)
+        bounds.append(_key_bounds(total, tie_breakers))
+    ranks = zip(cards, _best_ranks(bounds, ranking), _worst_ranks(bounds, ranking), strict=True)
+    return {
+        card.unit: Position(card.unit, rank=None, best=best, worst=worst)
+        for card, best, worst in ranks
+    }
+
+
+def _key_bounds(
+    total: Interval, tie_breakers: Sequence[Fraction | int | None]
+) -> tuple[KeyBound, KeyBound]:
+    """Return the worst and the best key of a unit; a tie-breaker that is not known may be anything."""
+    low = tuple(-inf if number is None else number for number in (total.low, *tie_breakers))
+    high = tuple(inf if number is None else number for number in (total.high, *tie_breakers))
+    return low, high
+
+
+def _best_ranks(bounds: Sequence[tuple[KeyBound, KeyBound]], ranking: Ranking) -> list[int]:
+    """Return each unit's rank if it ends at its best and all others at their worst."""
+    lows = sorted(low for low, _ in bounds)
+    surely_ahead = [_count_above(lows, high) for _, high in bounds]
+    if ranking.method is not Method.DENSE:
+        return [1 + units for units in surely_ahead]
+    # The units ahead may all tie and take one dense rank, unless they have finished with different keys.
+    taken = _dense_ranks_taken(bounds)
+    return [1 + max(min(units, 1), ranks) for units, ranks in zip(surely_ahead, taken, strict=True)]
+
+
+def _dense_ranks_taken(bounds: Sequence[tuple[KeyBound, KeyBound]]) -> list[int]:
+    """Return for each unit how many different finished keys, or finished totals, lie above its best key."""
+    if undone("finished-totals-take-places"):
+        return [0] * len(bounds)
+    keys = sorted({low for low, high in bounds if low == high})
+    totals = sorted({low[:1] for low, high in bounds if low[0] == high[0]})
+    return [max(_count_above(keys, high), _count_above(totals, high[:1])) for _, high in bounds]
+
+
+def _worst_ranks(bounds: Sequence[tuple[KeyBound, KeyBound]], ranking: Ranking) -> list[int]:
+    """Return each unit's rank if it ends at its worst and all others at their best."""
+    finished = [high for low, high in bounds if low == high]
+    unfinished = [high for low, high in bounds if low != high]
+    if ranking.method is Method.DENSE:
+        # Finished units with one key take one dense rank, while the unfinished may all differ.
+        finished = list(set(finished))
+    highs = sorted(finished + unfinished)
+    ranks = []
+    for low, high in bounds:
+        ahead = _count_above(highs, low)
+        if low != high:  # The unit's own best key was counted.
+            ahead -= 1
+        ranks.append(1 + ahead)
+    return ranks
+
+
+def _count_above(ordered: Sequence[KeyBound], key: KeyBound) -> int:
+    return len(ordered) - bisect_right(ordered, key)
+
+
+def _former_possible_positions(
+    cards: Sequence[Scorecard], totals: Sequence[Interval], ranking: Ranking
+) -> dict[str, Position]:
+    """Return the possible ranks of old records, in which any equal total might come first."""
+    bounds = [_key_bounds(total, ()) for total in totals]
+    highs = sorted(high for _, high in bounds)
+    positions = {}
+    for card, (low, _), best in zip(cards, bounds, _best_ranks(bounds, ranking), strict=True):
+        worst = len(cards) - bisect_left(highs, low)
+        positions[card.unit] = Position(card.unit, rank=None, best=best, worst=worst)
+    return positions

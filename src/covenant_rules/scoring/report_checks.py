@@ -1,0 +1,102 @@
+"""The checks before scoring: which stage is meant, and whether its values are within their limits."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from math import ceil, floor
+
+from attrs import evolve
+
+from covenant_rules.compiled.bloc import Bloc, is_checked
+from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.compiled.switches import at_period
+from covenant_rules.formula.quantity import Quantity
+from covenant_rules.text.diagnostics import (
+    Diagnostic,
+    NumberError,
+    ReportError,
+    Span,
+    diagnostic,
+    did_you_mean,
+)
+from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.stages import FINAL, stage_key
+
+UNCLEAR_STAGE = "E540"
+UNKNOWN_STAGE = "E541"
+
+
+@once_per_value
+def checked_stage(bloc: Bloc, stage: str | None) -> str:
+    """Return the stage to score, after checking that its values are within their limits."""
+    chosen = choose_stage(bloc, stage)
+    problems = [*_beyond_limits(bloc, chosen)]
+    if problems:
+        raise ReportError(problems)
+    return chosen
+
+
+def choose_stage(bloc: Bloc, stage: str | None) -> str:
+    """Return the stage to score: the named one, else the only one, else `final`.
+
+    Raises:
+        ReportError: no report has the stage, or there are several and none is `final`.
+    """
+    return choose_among(bloc.stages, stage)
+
+
+def choose_among(stages: Sequence[str], stage: str | None) -> str:
+    """Return the one of *stages* to score; see `choose_stage`."""
+    if (stage or FINAL) not in stages:
+        for known in stages:
+            if stage_key(known) == stage_key(stage or FINAL):
+                return known
+    if stage is None:
+        if len(stages) == 1:
+            return stages[0]
+        if FINAL in stages or not stages:
+            return FINAL
+        raise ReportError(diagnostic(UNCLEAR_STAGE, stages=", ".join(stages)))
+    if stages and stage not in stages:
+        near = did_you_mean(stage, stages)
+        raise ReportError(
+            diagnostic(UNKNOWN_STAGE, stage=stage, stages=", ".join(stages), suggestion=near)
+        )
+    return stage
+
+
+def _beyond_limits(bloc: Bloc, stage: str) -> Iterator[Diagnostic]:
+    """Yield an error for each value beyond the limits of its measure.
+
+    Readers refuse such values, but a program can put one into a report. Formulas are proved within the limits only.
+    """
+    limits = _whole_limits(bloc.covenant)
+    for unit, report in bloc.at(stage).items():
+        if is_checked(report, bloc.covenant):
+            continue
+        for name, value in report.values.items():
+            if name not in limits:
+                continue
+            low, high, quantity = limits[name]
+            top, bottom = value.as_integer_ratio()
+            if (low is None or low * bottom <= top) and (high is None or top <= high * bottom):
+                continue
+            if not quantity.range.contains(value):
+                place = Span("reports", 1, 1, path=f"{unit}.{name}")
+                try:
+                    quantity.check(value)
+                except NumberError as error:
+                    yield from (evolve(problem, span=place) for problem in error.diagnostics)
+
+
+@once_per_value
+def _whole_limits(covenant: Covenant) -> dict[str, tuple[int | None, int | None, Quantity]]:
+    """Return whole numbers within the limits of each measure, since they are quick to compare with."""
+    limits = {}
+    for name, measure in covenant.measures.items():
+        allowed = measure.quantity.range
+        low = None if allowed.low is None else ceil(allowed.low)
+        high = None if allowed.high is None else floor(allowed.high)
+        for period in (None, *covenant.period_ids):
+            limits[at_period(name, period)] = (low, high, measure.quantity)
+    return limits

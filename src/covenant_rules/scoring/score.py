@@ -1,0 +1,99 @@
+"""Scoring a bloc: the place to start reading.
+
+A bloc holds a covenant, the registrations of its units, and their reports. A report belongs to a stage, such as the
+half-year or the final appraisal. `cards.py` computes each unit's points, and `ranking.py` its rank.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import partial
+
+from attrs import evolve
+
+from covenant_rules.compiled.bloc import Bloc, digest, unknown_unit
+from covenant_rules.compiled.covenant import rules_of
+from covenant_rules.compiled.roster import roster_of
+from covenant_rules.scoring.cards import score_units, scorecard_of
+from covenant_rules.scoring.periods import for_period
+from covenant_rules.scoring.ranking import rank
+from covenant_rules.scoring.report_checks import checked_stage
+from covenant_rules.scoring.scorecard import Scorecard
+from covenant_rules.scoring.standing import Receipt, Result, Standings
+from covenant_rules.text.added_fields import defer
+from covenant_rules.text.diagnostics import UnknownUnitError
+from covenant_rules.text.names import UnitKey, unit_id
+from covenant_rules.version import engine
+
+
+def score(bloc: Bloc, *, stage: str | None = None, period: str | None = None) -> Standings:
+    """Score every unit of *bloc* and rank them. Exact and pure.
+
+    Args:
+        bloc: the covenant with its registrations and reports.
+        stage: which reports to take; see `choose_stage`.
+        period: a part of the year to score alone; see `for_period`. Classes and awards are of the year only.
+
+    Raises:
+        ReportError: the stage has no reports, or is not clear; or a report that a program changed has a value
+            beyond the limits of its measure.
+    """
+    stage = checked_stage(bloc, stage)
+    if period is not None:
+        bloc = evolve(bloc, covenant=for_period(bloc.covenant, period), awards=None)
+    cards = score_units(bloc, stage)
+    results = ranked(bloc, cards)
+    receipt = _receipt(bloc, stage, cards)
+    return Standings(bloc, stage, results, receipt)
+
+
+def score_unit(bloc: Bloc, unit: UnitKey, *, stage: str | None = None) -> Scorecard:
+    """Score the report of one unit of *bloc* alone: its points, without a rank. `evaluate` takes new figures.
+
+    Args:
+        bloc: the covenant with its registrations and reports; others count where the covenant compares with them.
+        unit: the id of the unit.
+        stage: which reports to take; as in `score`.
+
+    Raises:
+        ReportError: as `score` does.
+        UnknownUnitError: no such unit is registered.
+
+    >>> import covenant_rules as cr
+    >>> bloc = cr.load("specs/kien-giang/khoi-1/2017-illustration")
+    >>> str(cr.score_unit(bloc, "cong-an-tinh").total.exact)
+    '3945/4'
+    """
+    stage = checked_stage(bloc, stage)
+    unit = unit_id(unit)
+    if unit not in roster_of(bloc).registrations:
+        units = {one.unit: one.title for one in bloc.registrations}
+        raise UnknownUnitError(unknown_unit(str(unit), units))
+    # A card refers to its bloc. If the bloc kept the card, only the garbage collector could free the two.
+    return scorecard_of(bloc, unit, stage, keep=False)
+
+
+def ranked(bloc: Bloc, cards: Sequence[Scorecard]) -> tuple[Result, ...]:
+    """Return *cards* with their positions, bloc by bloc and best first."""
+    positions = zip(cards, rank(cards, bloc.covenant), strict=True)
+    results = [Result(card, position, bloc) for card, position in positions]
+    results.sort(key=lambda result: (result.card.bloc or "", result.rank is None, result.rank or 0))
+    return tuple(results)
+
+
+def _receipt(bloc: Bloc, stage: str, cards: Sequence[Scorecard]) -> Receipt:
+    """Return the digests of everything that the results were computed from."""
+    # Most units sign the same covenant, so each one is searched for its rules only once.
+    signed = {id(card.filled): card.filled for card in cards}
+    rules = {
+        rule.id: rule.fingerprint for covenant in signed.values() for rule in rules_of(covenant)
+    }
+    receipt = Receipt(
+        engine=engine(),
+        covenant=bloc.covenant.digest,
+        reports="",
+        rules=dict(sorted(rules.items())),
+    )
+    # Hashing every report is slow, so it waits until somebody reads the field.
+    defer(receipt, "reports", partial(digest, bloc.at(stage).values()))
+    return receipt
