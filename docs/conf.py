@@ -10,7 +10,7 @@ from typing import Any
 from pygments.lexers.special import TextLexer
 
 HERE = Path(__file__).parent
-sys.path.insert(0, str(HERE))
+sys.path[:0] = [str(HERE), str(HERE.parent)]  # The examples of diagnostics come from the tests.
 
 project = "covenant_rules"
 author = "covenant_rules"

@@ -13,9 +13,11 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import groupby
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import key_tables
 import yaml
+from tests.support.diagnostic_cases import CASES
 
 import covenant_rules as cr
 from covenant_rules.cli import run
@@ -26,7 +28,6 @@ from covenant_rules.text.diagnostics import Diagnostic, catalogue, render
 from covenant_rules.text.language import Language
 
 ROOT = Path(__file__).parents[1]
-BROKEN = ROOT / "tests" / "diagnostics"
 FORMS = ROOT / "specs" / "rule-forms"
 LANGUAGES: tuple[Language, ...] = ("vi", "en")
 
@@ -82,10 +83,12 @@ def _diagnostic_section(code: str, registry: cr.Registry) -> str:
         f"{entry.message.en[:1].upper()}{entry.message.en[1:]}.\n",
         f"**Fix:** {entry.help.en}.\n",
     ]
-    examples = sorted(BROKEN.glob(f"{code}-*"))
+    examples = [case for name, case in CASES.items() if name.startswith(f"{code}-")]
     if examples:
-        problems = check(examples[0], registry=registry)
-        parts += [fenced(_rendered(problems, examples[0], language)) for language in LANGUAGES]
+        with TemporaryDirectory() as scratch:
+            folder = examples[0].write(Path(scratch))
+            problems = check(folder, registry=registry)
+        parts += [fenced(_rendered(problems, folder, language)) for language in LANGUAGES]
     return "\n".join(parts)
 
 

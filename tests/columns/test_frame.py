@@ -14,6 +14,7 @@ from attrs import evolve
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from tests.support import strategies as some
+from tests.support.diagnostic_cases import CASES
 
 import covenant_rules as cr
 from covenant_rules.columns.cells import read_cells
@@ -367,8 +368,8 @@ def test_text_of_results_is_exact(pairs, many):
         "E617-waiver-in-an-unknown-period",
     ],
 )
-def test_a_mark_for_a_wrong_period_gets_the_error_of_a_folder(case, pytestconfig):
-    folder = pytestconfig.rootpath / "tests/diagnostics" / case
+def test_a_mark_for_a_wrong_period_gets_the_error_of_a_folder(case, tmp_path):
+    folder = CASES[case].write(tmp_path)
     bloc = cr.load((folder / "covenant.yaml").read_bytes(), registrations=(folder / "registrations.yaml").read_bytes())
 
     scores = cr.score(bloc, pl.read_csv(folder / "reports.csv", infer_schema=False))

@@ -1,6 +1,6 @@
-"""The corpus of broken files: each folder is right but for the faults that its `expected.txt` names.
+"""The corpus of broken files: each case is right but for the faults that its `expected` names.
 
-A line of `expected.txt` is `CODE file:line:column underlined-text`; characters that a reader could
+A line of `expected` is `CODE file:line:column underlined-text`; characters that a reader could
 not see are written as `\\t` or `<U+200B>`.
 """
 
@@ -17,6 +17,7 @@ from pathlib import Path
 
 import pytest
 from tests.fuzz.blocs import put_bloc
+from tests.support.diagnostic_cases import CASES
 
 from covenant_rules.cli import run
 from covenant_rules.compiler.documents.problems import LARGEST_FILE
@@ -29,7 +30,6 @@ from covenant_rules.text.diagnostics import Diagnostic, catalogue, render
 from covenant_rules.text.language import CATALOGUE, Language
 
 HERE = Path(__file__).parent
-FOLDERS = sorted(path.parent for path in HERE.glob("*/expected.txt"))
 LANGUAGES: tuple[Language, ...] = ("vi", "en")
 CORE = Registry.of()
 
@@ -309,25 +309,32 @@ def visible(character: str) -> str:
 
 
 def shown(found: Diagnostic, folder: Path) -> str:
-    """Return a diagnostic as a line of `expected.txt`."""
+    """Return a diagnostic as a line of `expected`."""
     assert found.span is not None
     place = str(found.span).removeprefix(f"{folder}/")
     return f"{found.code} {place} {underlined(found)}".rstrip()
 
 
-def expected(folder: Path) -> list[str]:
-    return (folder / "expected.txt").read_text(encoding="utf-8").splitlines()
+def expected(name: str) -> list[str]:
+    return CASES[name].expected.splitlines()
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("folder", FOLDERS, ids=lambda folder: folder.name)
-def test_a_folder_gives_exactly_its_diagnostics(folder: Path) -> None:
+@pytest.mark.parametrize("name", CASES)
+def test_a_folder_gives_exactly_its_diagnostics(name: str, tmp_path: Path, pytestconfig: pytest.Config) -> None:
     """Each fault is found once, at the very word that is wrong, and nothing else is found.
 
     What an official reads has no open blanks in either language. A folder shows the code in its name and no other, or is called `many`.
     """
+    case = CASES[name]
+    folder = case.write(tmp_path)
     found = check(folder, registry=CORE)
-    assert sorted(shown(one, folder) for one in found) == sorted(expected(folder))
+    assert sorted(shown(one, folder) for one in found) == sorted(expected(name))
+    message = "".join("".join(map(visible, one.message("en"))) + "\n" for one in found).replace(f"{tmp_path}/", "")
+    if pytestconfig.getoption("--update-golden"):
+        case.store_message(message)
+    else:
+        assert message == case.message
     for language in LANGUAGES:
         assert not any(
             re.search(r"\{\w*\}", one.message(language) + one.help(language)) for one in found
@@ -338,15 +345,17 @@ def test_a_folder_gives_exactly_its_diagnostics(folder: Path) -> None:
 
 def test_every_code_has_a_folder_or_a_reason() -> None:
     """No diagnostic that a file can cause is left without an example."""
-    covered = {line.partition(" ")[0] for folder in FOLDERS for line in expected(folder)}
+    covered = {line.partition(" ")[0] for name in CASES for line in expected(name)}
     assert not covered & ELSEWHERE.keys()
     assert covered | ELSEWHERE.keys() == {code for code in catalogue() if code[0] in "EW"}
 
 
 @pytest.mark.slow
-def test_the_command_line_prints_every_place(capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_command_line_prints_every_place(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """`check` of a folder of folders names every error of all of them in one run, and fails."""
-    assert run(["check", str(HERE), "--lang", "vi"]) == 1
+    for case in CASES.values():
+        case.write(tmp_path)
+    assert run(["check", str(tmp_path), "--lang", "vi"]) == 1
     printed = capsys.readouterr().err
     found = re.findall(r"^\S.*\[([EW]\d+)\]: .*\n +--> (.+:\d+:\d+)$", printed, re.MULTILINE)
     for code, file, repeats in re.findall(
@@ -357,10 +366,10 @@ def test_the_command_line_prints_every_place(capsys: pytest.CaptureFixture[str])
             for place in re.findall(r"^    (\d+:\d+):", repeats, re.MULTILINE)
         ]
     wanted = []
-    for folder in FOLDERS:
-        for line in expected(folder):
+    for name in CASES:
+        for line in expected(name):
             code, place = re.match(r"(\S+) (.*?:\d+:\d+)", line).groups()  # type: ignore[union-attr]
-            wanted.append((code, f"{folder}/{place}"))
+            wanted.append((code, f"{tmp_path / name}/{place}"))
     assert sorted(found) == sorted(wanted)
 
 
@@ -393,13 +402,12 @@ def test_every_warning_says_whether_it_affects_results() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "folder", [one for one in FOLDERS if one.name.startswith("W")], ids=lambda one: one.name
-)
+@pytest.mark.parametrize("name", [name for name in CASES if name.startswith("W")])
 def test_a_command_shows_exactly_the_warnings_that_affect_results(
-    folder: Path, capsys: pytest.CaptureFixture[str]
+    name: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     """Whatever `check` finds that can affect a result, `score` shows too; advice it leaves out."""
+    folder = CASES[name].write(tmp_path)
     wanted = {warning.code for warning in check(folder, registry=CORE) if warning.affects_results}
     run(["score", str(folder), "--format", "json", "--lang", "en"])
     assert set(re.findall(r"^warning\[(\w+)\]", capsys.readouterr().err, re.MULTILINE)) == wanted
@@ -432,7 +440,7 @@ def test_every_command_names_what_was_skipped(
 # Faults that no committed folder can hold
 
 
-COVENANT = (FOLDERS[0].parent / "W306-no-registrations" / "covenant.yaml").read_text("utf-8")
+COVENANT = CASES["W306-no-registrations"].files["covenant.yaml"]
 
 
 def told(

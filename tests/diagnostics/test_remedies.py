@@ -1,7 +1,7 @@
 """Every remedy that a diagnostic proposes is carried out on the folder that it speaks of.
 
 Where a diagnostic asks `did you mean …?`, the name is taken. What else is advised stands in the
-`remedy.txt` of the folder, where a blank line parts one way to mend it from the next:
+`remedy` of the case, where a blank line parts one way to mend it from the next:
 
     old => new                text that stands once in the files, and what a reader writes for it
     reports.csv => new.csv    a new name of a file; `reports.csv => text` writes it, `reports.csv =>` removes it
@@ -14,13 +14,13 @@ Nothing else is told afterwards, and where the folder could be scored before, no
 from __future__ import annotations
 
 import re
-import shutil
 from collections.abc import Iterable, Mapping
 from fractions import Fraction
 from pathlib import Path
 
 import pytest
 from attrs import evolve
+from tests.support.diagnostic_cases import CASES
 
 from covenant_rules.compiled.bloc import Bloc, Report
 from covenant_rules.files.loader import Files, check, inspect
@@ -32,7 +32,6 @@ from covenant_rules.text.diagnostics import Diagnostic
 from covenant_rules.text.language import exact_text
 
 CORE = Registry.of()
-FOLDERS = sorted(path.parent for path in Path(__file__).parent.glob("*/expected.txt"))
 
 # Folders whose remedy changes none of their files, with the reason.
 ELSEWHERE = {
@@ -40,26 +39,19 @@ ELSEWHERE = {
     "W870-all-registered": "the units are told",
 }
 
-
-def ways(folder: Path) -> list[str]:
-    """Return every way to mend *folder*; an empty one where nothing is written."""
-    path = folder / "remedy.txt"
-    return path.read_text(encoding="utf-8").split("\n\n") if path.exists() else [""]
-
-
-CASES = [
-    pytest.param(folder, way, id=f"{folder.name}-{number}")
-    for folder in FOLDERS
-    if folder.name not in ELSEWHERE
-    for number, way in enumerate(ways(folder), 1)
+WAYS = [
+    pytest.param(name, way, id=f"{name}-{number}")
+    for name, case in CASES.items()
+    if name not in ELSEWHERE
+    for number, way in enumerate(case.remedy.split("\n\n"), 1)
 ]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("folder", "way"), CASES)
-def test_a_remedy_mends_what_it_was_told_for(folder: Path, way: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize(("name", "way"), WAYS)
+def test_a_remedy_mends_what_it_was_told_for(name: str, way: str, tmp_path: Path) -> None:
     """What was told is gone, nothing new is told, and only those totals change that are meant to."""
-    mended = shutil.copytree(folder, tmp_path / "mended")
+    mended = CASES[name].write(tmp_path)
     found = check(mended, registry=CORE)
     before = load(mended) if all(one.code[0] == "W" for one in found) else None
     for one in reversed(found):  # so that the places before it stay what they are

@@ -20,6 +20,7 @@ from tests.forms import sheet
 from tests.properties import writing
 from tests.properties.effort import examples
 from tests.support import strategies
+from tests.support.diagnostic_cases import CASES
 
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
@@ -33,7 +34,6 @@ from covenant_rules.text.diagnostics import SpecError
 from . import policies
 
 ROOT = Path(__file__).parents[2]
-BROKEN = sorted(path.parent for path in (ROOT / "tests" / "diagnostics").glob("*/expected.txt"))
 NAMES = ("covenant", "registrations", "awards")
 
 # Codes of the loader that an editor tells too: keys, types, words, and what always has to be written.
@@ -97,16 +97,17 @@ def test_every_real_file_is_accepted(path: Path) -> None:
 
 def faults(folder: Path, name: str) -> set[str]:
     """Return the codes of the errors that the loader finds in one file of a folder."""
-    lines = folder.joinpath("expected.txt").read_text(encoding="utf-8").splitlines()
+    lines = CASES[folder.name].expected.splitlines()
     return {code for code, place, *_ in map(str.split, lines) if place.startswith(f"{name}.yaml") and code[0] == "E"}
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
-def test_what_is_wrong_in_shape_is_refused_and_nothing_else(name: str) -> None:
+def test_what_is_wrong_in_shape_is_refused_and_nothing_else(name: str, tmp_path: Path) -> None:
     """Of the corpus of broken files, an editor underlines those whose shape is wrong."""
     held = 0
-    for folder in BROKEN:
+    for case in CASES.values():
+        folder = case.write(tmp_path)
         path, codes = folder / f"{name}.yaml", faults(folder, name)
         try:
             value = file(path)

@@ -1,4 +1,0 @@
-covenant: vi-du
-units:
-  - unit: so-tai-chinh
-    title: {vi: Sê Tài chính, en: Department of Finance}

@@ -1,1 +1,0 @@
-# chưa có đơn vị nào đăng ký

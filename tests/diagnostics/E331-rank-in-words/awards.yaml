@@ -1,8 +1,0 @@
-covenant: vi-du
-compare: rounded
-awards:
-  - id: co
-    title: {vi: Cờ thi đua, en: Emulation flag}
-    when:
-      - rank: một
-    quota: {at_most: 1, order: rank, ties: none, unused: lost}

@@ -1,9 +1,0 @@
-covenant: vi-du
-units:
-  - unit: so-tai-chinh
-    title: {vi: Sở Tài chính, en: Department of Finance}
-    slots:
-      "1.2":
-        rule: core.target_met
-        with: {target: 90, better: higher}
-        from: {actual: ho_so}

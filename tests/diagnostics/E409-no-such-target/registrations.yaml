@@ -1,5 +1,0 @@
-covenant: vi-du
-units:
-  - unit: so-tai-chinh
-    title: {vi: Sở Tài chính, en: Department of Finance}
-    targets: {"1.1": {target: 90, points: 5}}

@@ -1,6 +1,0 @@
-covenant: vi-du
-units:
-  - unit: so-tai-chinh
-    title: {vi: Sở Tài chính, en: Department of Finance}
-    merged_from: [cuc-thue]
-    former_names: {cuc-thu: Cục Thuế}

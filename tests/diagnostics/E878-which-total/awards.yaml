@@ -1,7 +1,0 @@
-covenant: vi-du
-awards:
-  - id: co
-    title: {vi: Cờ thi đua, en: Emulation flag}
-    when:
-      - rank: 1
-    quota: {at_most: 1, order: rank, ties: none, unused: lost}

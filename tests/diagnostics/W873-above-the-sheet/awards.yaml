@@ -1,8 +1,0 @@
-covenant: vi-du
-compare: rounded
-awards:
-  - id: co
-    title: {vi: Cờ thi đua, en: Emulation flag}
-    when:
-      - points: ">= 6"
-    quota: {at_most: 1, order: rank, ties: none, unused: lost}
