@@ -62,6 +62,7 @@ ELSEWHERE = {
     **dict.fromkeys(
         ("W421", "W526", "W527", "W528", "W529"), "made in tests/files/test_silent_misreads.py"
     ),
+    "W778": "made in tests/files/test_lost_units.py",
     "E598": "made in tests/plugins/test_user_invariants.py",
     **dict.fromkeys(
         ("W345", "W346", "W347", "W348", "W349"),

@@ -148,7 +148,7 @@ def test_workbooks_that_libreoffice_saved(name):
 
 def test_one_line_says_what_was_skipped():
     (warning,) = load("BÁO CÁO\nĐơn vị;vu;Địa chỉ\na;3;ấp 1\nCộng;3;").warnings
-    assert warning.message("en") == "skipped: column C “Địa chỉ”; row 4 “Cộng 3”; row 1 “BÁO CÁO”"
+    assert warning.message("en") == "skipped: column C “Địa chỉ”; row 4 “Cộng 3”"
 
 
 @pytest.mark.parametrize(

@@ -157,9 +157,9 @@ def test_cells_that_are_mended_as_advised_are_read(folder):
 
 
 def test_a_worksheet_without_reports_is_named(folder):
-    """A second sheet that is no table of reports is skipped with a warning."""
+    """A second worksheet with figures but no table of reports is skipped with a warning."""
     book = workbook(HEAD, *ROWS)
-    book.create_sheet("Khác").append(["đơn vị", "điểm"])
+    book.create_sheet("Khác").append(["điểm", 7])
     path = written(folder, "a.xlsx", person.saved(book))
     found = inspect(Files.of(folder, reports=path), person.CORE)
     assert found.errors == ()

@@ -23,6 +23,7 @@ from covenant_rules.files.tabular.row_facts import BLANK_STAGE
 from covenant_rules.files.tabular.rows import NO_ROWS, file_cells
 from covenant_rules.files.tabular.stray_money import MONEY_UNIT
 from covenant_rules.files.tabular.tables import Table, find_tables
+from covenant_rules.files.tabular.totals import MAX_COMPARED_ROWS, Label, label_kind
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import Diagnostic, Severity
 from covenant_rules.text.names import clean_text
@@ -95,6 +96,8 @@ def _doubtful_units(source: Source, unit_column: str, vocabulary: Vocabulary) ->
         return []
     names = names.filter(is_doubtful)
     bare = bare.filter(is_doubtful)
+    if source.count < MAX_COMPARED_ROWS and Label.DOUBTFUL in map(label_kind, names.unique()):
+        return [pl.col(ROW).is_not_null()]  # Its figures must be compared with all the others.
     is_signer = bare.str.contains(SIGNER) & ~bare.str.contains(NO_UNIT)
     figures = [name for name in source.header if name == VALUE or vocabulary.measure(name)]
     has_figures = [as_text(name).str.contains("^[0-9][0-9.,]*$") for name in figures]
@@ -139,7 +142,12 @@ def _as_read(
     first_line = source.above + 1
     values = {row + first_line: cells for row, *cells in sample.select(ROW, *header).rows()}
     parted = {row for row, (cell,) in source.bad.items() if cell.found.code == PARTED_NUMBER}
-    grid = Grid(source.file, {source.above: header, **values}, delimiter="," if parted else "")
+    grid = Grid(
+        source.file,
+        {source.above: header, **values},
+        delimiter="," if parted else "",
+        is_excerpt=len(sample) < source.count,
+    )
     tables = find_tables(grid, vocabulary)
     if not tables or tables[0].layout.unknown or tables[0].layout.repeated:
         return source  # `table_of` says what is wrong with the header

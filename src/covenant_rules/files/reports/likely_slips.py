@@ -113,15 +113,27 @@ def check_points_as_rates(
 def _like_points(highest: dict[str, tuple[Fraction, Cell]], covenant: Covenant) -> list[str]:
     """Return the rates of one table whose *highest* values could be points."""
     criteria = rates_titled_as_criteria(covenant)
-    within = [
+    # A rate that the covenant expects to be low is no sign of points.
+    return [
         measure
         for measure, (value, cell) in highest.items()
-        if value <= criteria[measure].points and "%" not in str(cell.value)
+        if value <= criteria[measure].points <= highest_threshold(covenant, measure)
+        and not _says_per_cent(cell)
     ]
-    if len(within) == len(highest):
-        return within
-    # Beside true rates, one that the covenant expects to be low is a rate too.
-    return [name for name in within if highest_threshold(covenant, name) > criteria[name].points]
+
+
+def _says_per_cent(cell: Cell) -> bool:
+    """Say whether a cell, its header, its measure's name or the `ĐVT` of its row has the per cent sign."""
+    origin = cell.origin
+    texts = [str(cell.value)]
+    if origin.header_row is not None:
+        texts.append(origin.grid.merged_text(origin.header_row, cell.column))
+    if origin.measure_column is not None:
+        texts += [
+            origin.grid.text(cell.row, column)
+            for column in range(origin.measure_column, cell.column)
+        ]
+    return any("%" in text for text in texts)
 
 
 def check_percentages(drafts: Collection[Draft], vocabulary: Vocabulary) -> Iterator[Diagnostic]:

@@ -131,6 +131,7 @@ class Grid:
         lines: the lines of a CSV file, whose cells are parted by *delimiter*.
         keys: the keys of rows that were mappings. Frames and mappings have their header in row 0.
         warnings: where the file does not hold just what it displays; whoever reads the table reports them.
+        is_excerpt: whether it has only the odd rows of a large table, whose others are read in bulk.
     """
 
     file: str
@@ -147,6 +148,7 @@ class Grid:
     keys: Sequence[str] = ()
     warnings: tuple[Diagnostic, ...] = ()
     below: str = ""
+    is_excerpt: bool = False
 
     def value(self, row: int, column: int) -> object:
         """Return the value of a cell, None outside the table."""

@@ -25,6 +25,8 @@ from covenant_rules.files.tabular.labels import (
     is_total,
     names_other_figures,
 )
+from covenant_rules.files.tabular.result_headers import plain_labels
+from covenant_rules.files.tabular.totals import Label, label_kind
 from covenant_rules.files.tabular.units_of_measure import is_unit_of_measure, money_unit, split_unit
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import did_you_mean
@@ -111,6 +113,11 @@ def layout_of(header: Header, vocabulary: Vocabulary) -> Layout:
         else:
             others.append(column)
     known = {column: figures for figures, column in columns.items()}
+    for figures, alike in _worded_results(others, columns, header, vocabulary).items():
+        if len(alike) == 1 or not columns:
+            known[alike[0]] = figures
+            repeated += alike[1:]
+            others = [column for column in others if column not in alike]
     unmatched = _unmatched_figures(others, known.values(), header, vocabulary)
     skipped = [column for column in others if column not in unmatched]
     unknown = [column for column in skipped if is_unknown_id(header.labels[column][-1], header)]
@@ -124,6 +131,24 @@ def layout_of(header: Header, vocabulary: Vocabulary) -> Layout:
         tuple(unknown),
         is_recognised=bool(known) or names_new_units or TASK in roles,
     )
+
+
+def _worded_results(
+    others: Sequence[int], plain: Collection[Figures], header: Header, vocabulary: Vocabulary
+) -> dict[Figures, list[int]]:
+    """Return the columns headed like `Ước thực hiện`, by their meaning, unless a *plain* column gives the same."""
+    columns: dict[Figures, list[int]] = {}
+    if TASK in header.names or not others:
+        return columns
+    taken = {(figures.unit, figures.measure) for figures in plain}
+    if plain:
+        taken.add(("", ""))  # Beside the columns of units, a column of nobody holds their sum.
+    for column in others:
+        labels = plain_labels(header.labels[column], vocabulary)
+        figures = _figures(labels, header, vocabulary) if labels != header.labels[column] else None
+        if figures and (figures.unit, figures.measure) not in taken:
+            columns.setdefault(figures, []).append(column)
+    return columns
 
 
 def _role(labels: tuple[str, ...], header: Header, vocabulary: Vocabulary) -> str | None:
@@ -216,15 +241,18 @@ def _unmatched_figures(
     present = {figures.unit for figures in known}
     if "" in present or (vocabulary.unit_titles and present >= vocabulary.unit_titles.keys()):
         return {}
-    units = {column: _new_unit(header.labels[column], vocabulary) for column in columns}
+    units = {column: new_unit(header.labels[column], vocabulary) for column in columns}
     return {
         column: unit for column, unit in units.items() if unit and column > header.names[MEASURE]
     }
 
 
-def _new_unit(labels: tuple[str, ...], vocabulary: Vocabulary) -> Figures | None:
+def new_unit(
+    labels: tuple[str, ...], vocabulary: Vocabulary, kind: Label = Label.NAME
+) -> Figures | None:
+    """Return the meaning of a column that an unknown unit heads, if its name is of this *kind*."""
     figures = Figures()
-    for label in reversed(labels):
+    for label in reversed(plain_labels(labels, vocabulary)):
         if qualified := _qualified(figures, label, vocabulary):
             figures = qualified
         elif names_other_figures(label, vocabulary.covenant.edition):
@@ -232,12 +260,15 @@ def _new_unit(labels: tuple[str, ...], vocabulary: Vocabulary) -> Figures | None
         elif not figures.unit:
             if (
                 column_role(label)
-                or is_total(label)
+                or label_kind(label) is not kind
+                or (vocabulary.unit_titles and is_total(label))
                 or "%" in label
                 or any(map(vocabulary.unit, labels))
             ):
                 return None
             figures = evolve(figures, unit=label)
+    if not figures.unit and plain_labels(labels, vocabulary) != labels:
+        return None
     return figures
 
 

@@ -45,6 +45,7 @@ from covenant_rules.files.tabular.row_facts import RowFacts, read_facts
 from covenant_rules.files.tabular.rows import file_cells
 from covenant_rules.files.tabular.tables import MAX_TITLE_ROWS, Table, find_tables
 from covenant_rules.files.tabular.task_lists import task_cells
+from covenant_rules.files.tabular.totals import MAX_COMPARED_ROWS, Label, label_kind
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import Diagnostic, ReportError, Span, diagnostic
 
@@ -102,7 +103,7 @@ class LongTable:
             if len(self._file) <= MAX_LINES:
                 raise IrregularError
             raise ReportError(diagnostic(TOO_MANY_VALUES, self._start, limit=limit))
-        grid = self._grid(self._odd_lines)
+        grid = evolve(self._grid(self._odd_lines), is_excerpt=True)
         others = file_cells([grid], grid.file, self._vocabulary, problems)
         return merge(bundles, others, key=attrgetter("row"))
 
@@ -158,6 +159,8 @@ class LongTable:
         is_unit = bool(self._vocabulary.units(name))
         if not is_unit:
             self._refuse_header([name])
+            if label_kind(name) is Label.DOUBTFUL and len(self._file) <= MAX_COMPARED_ROWS:
+                raise IrregularError  # Its figures must be compared with all the others.
         if not self._vocabulary.unit_titles and self._table.layout.header.uses_ids:
             is_unit = not may_be_no_unit(name)
         facts = read_facts(self._table, self._table.header_end, written, self._vocabulary, [])

@@ -13,6 +13,10 @@ from covenant_rules.text.language import id_of
 from covenant_rules.text.memo import once_per_value
 
 _POINTS = re.compile(r"\b(diem|points?|scores?)\b")
+# In these words, such as `thời điểm`, the syllable means no points.
+_OTHER_WORDS = re.compile(
+    r"\b((thoi|dia|dac|cao|trong|thi|uu|khuyet|nhuoc|kiem|quan|dut|tu)-diem|diem-(nong|den|truong))\b"
+)
 
 
 @once_per_value
@@ -39,6 +43,6 @@ def mentions_points(texts: Iterable[str], vocabulary: Vocabulary) -> bool:
     for text in texts:
         # The title of a measure may have the word for its own reasons.
         remark = vocabulary.unit_of_measure(text) if vocabulary.keys(text) else text
-        if _POINTS.search(id_of(remark)):
+        if _POINTS.search(_OTHER_WORDS.sub("", id_of(remark))):
             return True
     return False

@@ -13,11 +13,20 @@ from covenant_rules.files.tabular.csv_rows import sound_rows
 from covenant_rules.files.tabular.date_order import refuse_unclear_dates, shows_month_first
 from covenant_rules.files.tabular.figures import figure_cells
 from covenant_rules.files.tabular.grid import Box, Grid, Position, cell_text
-from covenant_rules.files.tabular.labels import LIST, PERIOD, TASK_NUMBERS, column_role, is_ditto
+from covenant_rules.files.tabular.labels import (
+    LIST,
+    PERIOD,
+    TASK_NUMBERS,
+    column_role,
+    is_column_numbering,
+    is_ditto,
+    is_signature,
+)
 from covenant_rules.files.tabular.layout import Figures
 from covenant_rules.files.tabular.stray_money import check_stray_money
 from covenant_rules.files.tabular.tables import Table, continued_tables, find_tables
 from covenant_rules.files.tabular.task_lists import task_cells
+from covenant_rules.files.tabular.unread_figures import holds_figures
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import (
     Diagnostic,
@@ -38,6 +47,7 @@ HEADER_WITHOUT_LETTERS = "E634"
 SKIPPED = "W614"
 NO_ROWS = "W615"
 DITTO_AS_UNIT = "W777"
+TOTAL_AS_UNIT = "W778"
 SKIPPED_WORKSHEET = "W901"
 HIDDEN_CELLS = "W904"
 
@@ -48,7 +58,7 @@ _MAX_QUOTED = 28  # characters
 def file_cells(
     grids: Sequence[Grid], shown: str, vocabulary: Vocabulary, problems: list[Diagnostic]
 ) -> Iterator[Cell]:
-    """Yield the cells of all tables of reports in one file; other worksheets are named."""
+    """Yield the cells of all tables of reports in one file; other worksheets with figures are named."""
     filled = [grid for grid in grids if grid.values]
     visible = [grid for grid in filled if not grid.hidden]
     tables = _tables_by_grid(visible, vocabulary)
@@ -64,7 +74,7 @@ def file_cells(
         if tables.get(grid):
             cells = _cells(tables[grid], vocabulary, problems)
             yield from refuse_unclear_dates(cells, vocabulary) if is_month_first else cells
-        elif grid.sheet is not None:
+        elif grid.sheet and any(holds_figures(row, vocabulary) for row in grid.values.values()):
             problems.append(diagnostic(SKIPPED_WORKSHEET, grid.span(1, 1), sheet=grid.sheet.name))
     problems += check_stray_money(tables, vocabulary)
 
@@ -137,7 +147,9 @@ def _cells(
             table.rows = list(sound_rows(table, vocabulary, problems))
         read = task_cells if TASK in table.layout.roles else figure_cells
         yield from read(table, vocabulary, problems)
-        skipped.update(_skipped(table))
+        skipped.update(_skipped(table, vocabulary))
+        for name, position in table.doubtful_units.items():
+            problems.append(diagnostic(TOTAL_AS_UNIT, grid.span(*position), unit=name))
         if UNIT in table.layout.roles and not vocabulary.unit_titles:
             problems += _warn_of_ditto(table)
     if skipped:
@@ -188,12 +200,14 @@ def _header_errors(table: Table) -> Iterator[Diagnostic]:
         yield diagnostic(NO_UNIT_NAMED, span(row, min(labels)))
 
 
-def _skipped(table: Table) -> Iterator[tuple[Text, Position]]:
-    """Yield what was not read: columns first, since they may hold figures, and titles last."""
+def _skipped(table: Table, vocabulary: Vocabulary) -> Iterator[tuple[Text, Position]]:
+    """Yield the columns that were not read, and then the unread rows that hold figures."""
     grid = table.grid
     header = table.layout.header
     for column in () if table.is_continuation else table.layout.skipped:
         label = _quoted(" ".join(header.labels[column]))
+        if is_signature(label):
+            continue
         yield (
             word("files.skipped_column").filled(column_letters(column), label),
             (header.rows[-1], column),
@@ -209,7 +223,12 @@ def _skipped(table: Table) -> Iterator[tuple[Text, Position]]:
                         (row, column),
                     )
     for row in sorted(table.skipped_rows, key=lambda row: (row < header.rows[0], row)):
-        if columns := grid.filled_columns(row):
+        columns = grid.filled_columns(row)
+        is_numbering = is_column_numbering([grid.text(row, column) for column in columns])
+        # Under the header `unit`, a row `A, 1` may be a report as well.
+        if is_numbering and not header.uses_ids:
+            continue
+        if holds_figures(grid.values[row], vocabulary):
             text = " ".join(grid.text(row, column) for column in columns[:2])
             yield word("files.skipped_row").filled(row, _quoted(text)), (row, columns[0])
 

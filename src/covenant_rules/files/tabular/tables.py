@@ -10,7 +10,8 @@ from attrs import define, evolve, field
 
 from covenant_rules.files.tabular.captions import read_caption
 from covenant_rules.files.tabular.cells import MEASURE, TASK, UNIT
-from covenant_rules.files.tabular.grid import MERGED_CELL, BadCell, Grid, cell_text
+from covenant_rules.files.tabular.doubtful_units import rows_of_units, with_columns_of_units
+from covenant_rules.files.tabular.grid import MERGED_CELL, BadCell, Grid, Position, cell_text
 from covenant_rules.files.tabular.headers import header_at, is_figure
 from covenant_rules.files.tabular.labels import (
     ROW_NUMBER,
@@ -20,6 +21,7 @@ from covenant_rules.files.tabular.labels import (
     is_total,
 )
 from covenant_rules.files.tabular.layout import Figures, Layout, layout_of
+from covenant_rules.files.tabular.totals import Label, label_kind
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.semantics import undone
@@ -44,6 +46,7 @@ class Table:
         skipped_rows: the others under its header, and the titles above it.
         is_continuation: whether its header stands in an earlier grid.
         unit_above: in a continuation, the last unit of the page before.
+        doubtful_units: the place of each unit whose name could also label a total.
     """
 
     grid: Grid
@@ -53,6 +56,7 @@ class Table:
     skipped_rows: list[int] = field(factory=list)
     is_continuation: bool = False
     unit_above: str = ""
+    doubtful_units: dict[str, Position] = field(factory=dict, init=False)
 
     @property
     def header_end(self) -> int:
@@ -169,7 +173,27 @@ def _sort_rows(first: Table, vocabulary: Vocabulary) -> list[Table]:
             table.rows.append(row)
         else:
             table.skipped_rows.append(row)
+    if not vocabulary.unit_titles:
+        for table in tables:
+            _take_doubtful_units(table, vocabulary)
     return tables
+
+
+def _take_doubtful_units(table: Table, vocabulary: Vocabulary) -> None:
+    """Take back the rows and columns that were skipped as totals, but whose figures are a unit's."""
+    if UNIT not in table.layout.roles:
+        table.layout = with_columns_of_units(table.grid, table.layout, table.rows, vocabulary)
+        for column, figures in table.layout.figures.items():
+            if label_kind(figures.unit) is Label.DOUBTFUL:
+                table.doubtful_units[figures.unit] = (table.header_end, column)
+        return
+    skipped = [row for row in table.skipped_rows if row > table.header_end]
+    if rows := rows_of_units(table.grid, table.layout, table.rows, skipped, vocabulary):
+        table.rows = sorted([*table.rows, *rows])
+        table.skipped_rows = [row for row in table.skipped_rows if row not in rows]
+        column = table.layout.roles[UNIT]
+        for row in sorted(rows):
+            table.doubtful_units.setdefault(table.grid.merged_text(row, column), (row, column))
 
 
 def _first_layout(
@@ -284,7 +308,7 @@ class _RowSorter:
         is_rule = not name and not any(
             cell_text(value).strip(_DASHES) for value in self.grid.values[row]
         )
-        if is_rule or is_total(name or first) or self._numbers_columns(row):
+        if is_rule or self._may_be_total(name, first) or self._numbers_columns(row):
             return False
         if self._heads_group(row):
             return False
@@ -298,6 +322,11 @@ class _RowSorter:
         if self.is_under_table:
             return False
         return bool(values) or (bool(name) and self._lists_unit(row))
+
+    def _may_be_total(self, name: str, first_cell: str) -> bool:
+        if name and self.role == UNIT and not self.vocabulary.unit_titles:
+            return label_kind(name) is not Label.NAME
+        return is_total(name or first_cell)
 
     def _values(self, row: int) -> list[str]:
         return list(self._each_value(row))

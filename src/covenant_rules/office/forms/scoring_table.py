@@ -12,9 +12,10 @@ from attrs import evolve
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.covenant import Covenant, Criterion
 from covenant_rules.files.tabular.captions import read_caption
-from covenant_rules.files.tabular.cells import UNIT, Cell
+from covenant_rules.files.tabular.cells import UNIT, VALUE, Cell
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.labels import PERSON, column_role
+from covenant_rules.files.tabular.result_headers import plain_labels
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.office.forms.scoring_columns import Scorer, numeric_columns, score_columns
 from covenant_rules.office.forms.scoring_points import ColumnReader, entered_line
@@ -177,6 +178,7 @@ def _filled_columns(
     """Return the column of each scorer in each table. Two with one header stay two, and are refused later."""
     scored = {row for node, row in matching.rows.items() if node.is_criterion}
     scored.update(*matching.details.values())
+    has_rules = not all(map(entered_line, vocabulary.covenant.criteria))
     sections = {*matching.rows.values()} - scored
     filled: dict[tuple[Scorer, int], dict[ScoringTable, int]] = {}
     for table, rows in copy.items():
@@ -196,11 +198,11 @@ def _filled_columns(
             is_printed = column in (layout.bonus, layout.penalty) and column < min(
                 scorers, default=column + 1
             )
-            if (
-                column > layout.text
-                and not is_printed
-                and table.hint(column) not in (Hint.FIGURE, Hint.REMARK)
-            ):
+            may_be_scores = table.hint(column) not in (Hint.FIGURE, Hint.REMARK)
+            is_results = has_rules and VALUE in map(
+                column_role, plain_labels(tuple(header), vocabulary)
+            )
+            if column > layout.text and not is_printed and (may_be_scores or is_results):
                 location = table.grid.span(rows[0].number, column)
                 problems.append(diagnostic(COLUMN_NOT_READ, location, column=" ".join(header)))
     return filled

@@ -1,0 +1,120 @@
+"""Tell a row or column of totals from an unregistered unit with a similar name, such as the department Tổng hợp."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Sequence
+from enum import Enum, auto
+from fractions import Fraction
+
+from attrs import frozen
+
+from covenant_rules.files.tabular.amounts import readings_of, split_amount
+from covenant_rules.files.tabular.labels import is_total
+from covenant_rules.text.language import unmarked
+from covenant_rules.text.names import clean_name
+from covenant_rules.text.semantics import undone
+
+# Larger tables are read in excerpts, which lack the figures to compare. A doubtful label is a total there.
+MAX_COMPARED_ROWS = 100_000
+_LIKE_A_NAME = re.compile(r"(tong hop|trung binh|binh quan|tong|cong)( \d{1,2}| ?\(\D*\))?")
+_NEVER_NAMES = ("tổng", "cộng")
+_ALSO_NAMES = ("tổng hợp", "trung bình", "bình quân")
+
+
+class Label(Enum):
+    """The meaning of a label, as far as its spelling tells."""
+
+    NAME = auto()
+    TOTAL = auto()
+    DOUBTFUL = auto()
+
+
+@frozen
+class Comparison:
+    """One figure under a doubtful label, and the same figure of the other units, as they are written."""
+
+    own: str
+    others: Sequence[str]
+    is_rate: bool
+
+
+def label_kind(text: str) -> Label:
+    """Return the meaning of a label that stands among the names of unregistered units.
+
+    >>> [label_kind(text).name for text in ("Cộng", "Công", "Cong", "Tổng hợp")]
+    ['TOTAL', 'NAME', 'DOUBTFUL', 'DOUBTFUL']
+    """
+    if not is_total(text):
+        return Label.NAME
+    if undone("name-is-no-total"):
+        return Label.TOTAL
+    written = clean_name(text).casefold()
+    match = _LIKE_A_NAME.fullmatch(unmarked(written))
+    if match is None:
+        return Label.TOTAL
+    words = written[: match.end(1)]
+    if words in _NEVER_NAMES:
+        return Label.TOTAL
+    if words in _ALSO_NAMES or words.isascii():
+        return Label.DOUBTFUL
+    return Label.NAME
+
+
+def summarises(label: str, comparisons: Iterable[Comparison], *, is_outermost: bool) -> bool:
+    """Say whether at least half of the telling figures under a doubtful *label* are the others' sum or mean.
+
+    *is_outermost* says that the label stands before or after all units, as a summary does.
+    """
+    says_mean = "binh" in unmarked(label)
+    # The commune is written `Trung Bình`, and the average `Trung bình`.
+    is_usual_mean = says_mean and not label.istitle()
+    agreeing = 0
+    differing = 0
+    for comparison in comparisons:
+        matches = _match(comparison, ".") | _match(comparison, ",")
+        if not matches:
+            continue
+        is_mean = _Match.MEAN in matches and (says_mean or is_outermost)
+        may_be_weighted_mean = _Match.BETWEEN in matches and is_usual_mean
+        if _Match.SUM in matches or is_mean or may_be_weighted_mean:
+            agreeing += 1
+        elif _Match.SAME in matches or (_Match.BETWEEN in matches and comparison.is_rate):
+            continue  # A summary and a unit could both have this figure.
+        else:
+            differing += 1
+    return agreeing > 0 and agreeing >= differing
+
+
+class _Match(Enum):
+    SUM = auto()
+    MEAN = auto()
+    SAME = auto()
+    BETWEEN = auto()
+    OUTSIDE = auto()
+
+
+def _match(comparison: Comparison, decimal_mark: str) -> set[_Match]:
+    """Return how a figure relates to the others, if `1.200` is read with this *decimal_mark*."""
+    own = _number(comparison.own, decimal_mark)
+    numbers = (_number(text, decimal_mark) for text in comparison.others)
+    others = [number for number in numbers if number is not None]
+    if own is None or not others:
+        return set()
+    if all(number == own for number in others):
+        return {_Match.SAME, _Match.BETWEEN}
+    matches = {_Match.BETWEEN if min(others) <= own <= max(others) else _Match.OUTSIDE}
+    # A summary may be rounded to one or two decimals.
+    rounding = Fraction(1, 20) if (own * 10).denominator == 1 else Fraction(1, 200)
+    total = sum(others, Fraction())
+    if abs(total - own) <= rounding:
+        matches.add(_Match.SUM)
+    if abs(total / len(others) - own) <= rounding:
+        matches.add(_Match.MEAN)
+    return matches
+
+
+def _number(text: str, decimal_mark: str) -> Fraction | None:
+    digits, _ = split_amount(text)
+    readings = readings_of(digits)
+    return readings.get(decimal_mark, next(iter(readings.values()), None))

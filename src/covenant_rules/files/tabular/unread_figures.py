@@ -1,0 +1,56 @@
+"""Tell whether cells that were not read hold figures. Letterheads and signatures do not, and need no warning."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from contextlib import suppress
+
+from covenant_rules.files.tabular.amounts import split_amount
+from covenant_rules.files.tabular.grid import BadCell, cell_text
+from covenant_rules.files.tabular.headers import is_figure
+from covenant_rules.files.tabular.units_of_measure import is_unit_of_measure
+from covenant_rules.files.tabular.values import parse_value
+from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.text.diagnostics import CovenantError
+from covenant_rules.text.language import unmarked
+from covenant_rules.text.memo import once_per_value
+
+_LETTERHEAD_FIELD = re.compile(
+    r"(so|(mau|bieu)( so)?|(nam|ngay|ky)( bao cao| lap)?|(so )?dien thoai|s?dt|fax) ?:?"
+)
+
+
+def holds_figures(row: Sequence[object], vocabulary: Vocabulary) -> bool:
+    """Say whether a row has a number, an answer such as `Đạt`, or the name of a measure."""
+    previous = ""
+    for value in row:
+        text = cell_text(value)
+        if not text:
+            continue
+        if isinstance(value, BadCell):
+            return True
+        if _is_value(text, vocabulary) and not _LETTERHEAD_FIELD.fullmatch(unmarked(previous)):
+            return True
+        previous = text
+    return False
+
+
+def _is_value(text: str, vocabulary: Vocabulary) -> bool:
+    digits, unit_of_measure = split_amount(text)
+    if is_figure(text) or (digits and is_unit_of_measure(unit_of_measure)):
+        return True
+    if vocabulary.keys(text.partition(":")[0]):
+        return True
+    for quantity in _quantities_in_words(vocabulary):
+        with suppress(CovenantError):
+            parse_value(text, quantity)
+            return True
+    return False
+
+
+@once_per_value
+def _quantities_in_words(vocabulary: Vocabulary) -> set[Quantity]:
+    quantities = (measure.quantity for measure in vocabulary.covenant.measures.values())
+    return {quantity for quantity in quantities if quantity.unit in (Unit.LEVEL, Unit.YES_NO)}
