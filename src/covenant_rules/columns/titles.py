@@ -15,8 +15,8 @@ from covenant_rules.files.tabular.cells import BLOC, MEASURE, STAGE, UNIT
 from covenant_rules.files.tabular.headers import Header
 from covenant_rules.files.tabular.labels import PERSON, ROW_NUMBER, column_role
 from covenant_rules.files.tabular.layout import layout_of
-from covenant_rules.files.tabular.units_of_measure import conversion_factor
 from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.formula.units_of_measure import conversion_factor
 from covenant_rules.text.names import clean_name
 
 # How a list number, a heading or the numbering of columns may begin.

@@ -18,8 +18,8 @@ from covenant_rules.files.links.structuring import (
     column_key,
     links_of,
 )
-from covenant_rules.files.tabular.units_of_measure import money_unit, title_scale
 from covenant_rules.formula.quantity import Measure, Unit
+from covenant_rules.formula.units_of_measure import money_unit, title_scale
 from covenant_rules.model.links import Link, Links, Over, Take
 from covenant_rules.text.language import exact_text
 from covenant_rules.text.semantics import undone

@@ -49,7 +49,6 @@ from covenant_rules.files.tabular.task_lists import (
     repeated_tasks,
     total_rows,
 )
-from covenant_rules.files.tabular.units_of_measure import InUnit
 from covenant_rules.files.tabular.values import (
     may_be_thousands,
     parse_value,
@@ -58,6 +57,7 @@ from covenant_rules.files.tabular.values import (
 )
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import GROUP, Quantity, unmistakable_text
+from covenant_rules.formula.units_of_measure import InUnit
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.possible_points import limits_of_evidence
 from covenant_rules.text.diagnostics import (

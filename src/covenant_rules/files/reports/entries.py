@@ -20,9 +20,10 @@ from covenant_rules.files.reports.readers import read_reports, report_files
 from covenant_rules.files.tabular.cells import Cell, unbundled
 from covenant_rules.files.tabular.labels import TASK_NUMBERS
 from covenant_rules.files.tabular.task_lists import SUMS, Task, total_rows
-from covenant_rules.files.tabular.values import TWO_READINGS, may_be_thousands, parse_value
+from covenant_rules.files.tabular.values import may_be_thousands, parse_value
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import Quantity, Unit, day_text, unmistakable_text
+from covenant_rules.formula.typed_numbers import TWO_READINGS
 from covenant_rules.text.diagnostics import (
     Diagnostic,
     Findings,

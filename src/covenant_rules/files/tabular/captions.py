@@ -10,8 +10,8 @@ from covenant_rules.files.tabular.cells import UNIT
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.labels import PERSON, column_role
 from covenant_rules.files.tabular.layout import Figures
-from covenant_rules.files.tabular.units_of_measure import money_unit, stated_unit
 from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.formula.units_of_measure import money_unit, stated_unit
 from covenant_rules.text.names import clean_name
 from covenant_rules.text.stages import usual_stage
 

@@ -32,9 +32,9 @@ from covenant_rules.files.tabular.layout import (
 from covenant_rules.files.tabular.mentioned_points import mentions_points
 from covenant_rules.files.tabular.row_facts import rows_with_facts
 from covenant_rules.files.tabular.tables import Table
-from covenant_rules.files.tabular.units_of_measure import InUnit, bears_on, money_unit, split_unit
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import Unit
+from covenant_rules.formula.units_of_measure import InUnit, bears_on, money_unit, split_unit
 from covenant_rules.text.diagnostics import Diagnostic
 from covenant_rules.text.memo import once_per_value
 

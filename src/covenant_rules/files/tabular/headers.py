@@ -18,8 +18,8 @@ from covenant_rules.files.tabular.labels import (
     column_role,
     names_other_figures,
 )
-from covenant_rules.files.tabular.units_of_measure import is_unit_of_measure
 from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.formula.units_of_measure import is_unit_of_measure
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import clean_name
 from covenant_rules.text.stages import usual_stage

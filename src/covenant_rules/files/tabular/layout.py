@@ -27,8 +27,8 @@ from covenant_rules.files.tabular.labels import (
 )
 from covenant_rules.files.tabular.result_headers import plain_labels
 from covenant_rules.files.tabular.totals import Label, label_kind
-from covenant_rules.files.tabular.units_of_measure import is_unit_of_measure, money_unit, split_unit
 from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.formula.units_of_measure import is_unit_of_measure, money_unit, split_unit
 from covenant_rules.text.diagnostics import did_you_mean
 from covenant_rules.text.language import id_of
 from covenant_rules.text.memo import once_per_value

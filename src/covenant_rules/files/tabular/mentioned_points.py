@@ -6,9 +6,9 @@ import re
 from collections.abc import Iterable, Mapping
 
 from covenant_rules.compiled.covenant import Covenant, Criterion
-from covenant_rules.files.tabular.units_of_measure import split_unit
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import Unit
+from covenant_rules.formula.units_of_measure import split_unit
 from covenant_rules.text.language import id_of
 from covenant_rules.text.memo import once_per_value
 

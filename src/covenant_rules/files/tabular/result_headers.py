@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 
 from covenant_rules.files.tabular.labels import MAX_LABEL_LENGTH, names_other_figures
-from covenant_rules.files.tabular.units_of_measure import split_unit
 from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.formula.units_of_measure import split_unit
 from covenant_rules.text.language import unmarked
 from covenant_rules.text.names import clean_name
 from covenant_rules.text.semantics import undone

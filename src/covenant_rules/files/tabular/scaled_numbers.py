@@ -7,13 +7,8 @@ from fractions import Fraction
 from attrs import field, frozen
 
 from covenant_rules.files.tabular.grid import CellNumber
-from covenant_rules.files.tabular.units_of_measure import (
-    bears_on,
-    money_unit,
-    multiplier_of,
-    title_scale,
-)
 from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.formula.units_of_measure import bears_on, money_unit, multiplier_of, title_scale
 
 
 @frozen

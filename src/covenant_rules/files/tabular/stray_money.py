@@ -11,8 +11,8 @@ from covenant_rules.files.tabular.grid import Grid, Position
 from covenant_rules.files.tabular.headers import is_figure
 from covenant_rules.files.tabular.labels import UNIT_OF_MEASURE
 from covenant_rules.files.tabular.tables import Table
-from covenant_rules.files.tabular.units_of_measure import conversion_factor
 from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.formula.units_of_measure import conversion_factor
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 
 STRAY_MONEY_UNIT = "W625"

@@ -9,8 +9,8 @@ from fractions import Fraction
 
 from attrs import frozen
 
-from covenant_rules.files.tabular.amounts import readings_of, split_amount
 from covenant_rules.files.tabular.labels import is_total
+from covenant_rules.formula.amounts import readings_of, split_amount
 from covenant_rules.text.language import unmarked
 from covenant_rules.text.names import clean_name
 from covenant_rules.text.semantics import undone

@@ -6,13 +6,13 @@ import re
 from collections.abc import Sequence
 from contextlib import suppress
 
-from covenant_rules.files.tabular.amounts import split_amount
 from covenant_rules.files.tabular.grid import BadCell, cell_text
 from covenant_rules.files.tabular.headers import is_figure
-from covenant_rules.files.tabular.units_of_measure import is_unit_of_measure
 from covenant_rules.files.tabular.values import parse_value
 from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.formula.amounts import split_amount
 from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.formula.units_of_measure import is_unit_of_measure
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import unmarked
 from covenant_rules.text.memo import once_per_value

@@ -14,20 +14,11 @@ from numbers import Integral
 
 from attrs import evolve
 
-from covenant_rules.files.tabular.amounts import compound_amount, readings_of, split_amount
 from covenant_rules.files.tabular.grid import BadCell, CellDuration, CellNumber
 from covenant_rules.files.tabular.scaled_numbers import ScaledNumber
-from covenant_rules.files.tabular.units_of_measure import (
-    SECONDS,
-    InUnit,
-    bears_on,
-    conversion_factor,
-    is_currency,
-    is_unit_of_measure,
-)
+from covenant_rules.formula.amounts import readings_of, split_amount
 from covenant_rules.formula.quantity import (
     ANY,
-    GROUP,
     IN_WORDS,
     LONGEST_NUMBER,
     STATED_POINTS,
@@ -36,22 +27,25 @@ from covenant_rules.formula.quantity import (
     shortest_decimal,
     unmistakable_text,
 )
+from covenant_rules.formula.typed_numbers import PERCENT_FOR_NUMBER, fits, read_typed, unit_factor
+from covenant_rules.formula.units_of_measure import (
+    SECONDS,
+    InUnit,
+    bears_on,
+    conversion_factor,
+    is_currency,
+    is_unit_of_measure,
+)
 from covenant_rules.text.diagnostics import Diagnostic, NumberError, diagnostic
 from covenant_rules.text.language import Text
 from covenant_rules.text.memo import Remembered
-from covenant_rules.text.names import clean_text
-from covenant_rules.text.semantics import undone
 
-TWO_READINGS = "E160"
-OTHER_UNIT_OF_MEASURE = "E162"
 READ_AS_DISPLAYED = "W163"
-EXPONENT = "E166"
 DAY_NUMBER = "E167"
 HOURS_OR_MINUTES = "E168"
 UNIT_NOT_APPLIED = "W169"
 DATE_FOR_NUMBER = "E920"
 TIME_OF_DAY = "E921"
-PERCENT_FOR_NUMBER = "E922"
 
 _DIGITS_BEFORE_TRACE = 13
 _REMEMBERED_NUMBERS = 2**14  # of one quantity; a percentage with two decimals has 10,001
@@ -62,7 +56,6 @@ _PLAIN_ANSWERS = {
 _PLAIN = re.compile(r"([0-9]{1,18})(?:[.,]([0-9]{1,2}))?")
 _FLOAT = re.compile(r"-?[0-9]{1,16}\.[0-9]{1,21}")
 _ISO_DATE = re.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}")
-_EXPONENT = re.compile(r"[+-]?[0-9](?:[.,][0-9]+)?[eE][+-]?[0-9]{1,3}")
 _DAY_ZERO_OF_EXCEL = date(1899, 12, 30)
 _DAY_NUMBER = re.compile("[345][0-9]{4}")  # 1982 to 2064
 _MAY_BE_THOUSANDS = re.compile(r"[^0-9]*[1-9][0-9]{0,2}[.,][0-9]{3}[^0-9]*")
@@ -102,7 +95,7 @@ def parse_value(
     if not isinstance(value, str):
         return _parse_typed(value, quantity, _factor(value, unit, quantity, title))
     try:
-        return _parse_text(value, unit, quantity, title, decimal_mark)
+        return quantity.accept(read_typed(value, quantity, title, unit, decimal_mark))
     except NumberError:
         if quantity.unit is Unit.DATE or not is_written_float(value):
             raise
@@ -121,36 +114,6 @@ def is_written_float(text: str) -> bool:
     # Only a run of zeros or nines is the trace of a sum; other digits may have been typed.
     has_trace = meant != Decimal(text) and len(meant.as_tuple().digits) <= _DIGITS_BEFORE_TRACE
     return has_trace or text.endswith(".0")
-
-
-def _parse_text(
-    value: str, unit: str, quantity: Quantity, title: str, decimal_mark: str | None
-) -> Fraction:
-    if quantity.unit in IN_WORDS:
-        return quantity.parse(clean_text(value))
-    digits, own_unit = split_amount(value)
-    readings = readings_of(digits)
-    if not readings or "rưỡi" in own_unit.casefold():
-        return _parse_words(clean_text(value), quantity, title)
-    factor = _factor(digits, own_unit or unit, quantity, title)
-    try:
-        number = _choose(digits, readings, factor, quantity, decimal_mark)
-    except NumberError:
-        is_in_dong = is_currency(own_unit) and quantity.unit is not Unit.POINTS
-        if not is_in_dong:
-            raise
-        number = max(readings.values(), key=abs)  # the đồng has no thousandths
-    return quantity.accept(number * factor)
-
-
-def _parse_words(text: str, quantity: Quantity, title: str) -> Fraction:
-    """Return the value of a text that is more than a number and its unit."""
-    if amount := compound_amount(text):
-        number, unit = amount
-        return quantity.accept(number * _factor(number, unit, quantity, title))
-    if _EXPONENT.fullmatch(text):
-        raise NumberError(diagnostic(EXPONENT, value=text))
-    return quantity.parse(text)  # a ratio, or the reason why it is no number
 
 
 def _parse_duration(value: CellDuration, quantity: Quantity) -> Fraction:
@@ -225,7 +188,7 @@ def plain_number_parser(quantity: Quantity) -> Callable[[str], Fraction | None]:
         number = Fraction(int(whole + decimals), 10 ** len(decimals))
         if len(decimals) <= sure_decimals and int(whole) in sure_wholes:
             return number
-        return number if _fits(number, quantity) else None
+        return number if fits(number, quantity) else None
 
     return Remembered(parse, _REMEMBERED_NUMBERS).__getitem__
 
@@ -289,68 +252,14 @@ def shown_decimal_mark(value: object, quantity: Quantity) -> str | None:
     digits, unit = split_amount(text)
     readings = readings_of(digits)
     if len(readings) > 1 and quantity.decimals == 0 and not unit and text is value:
-        readings = {mark: number for mark, number in readings.items() if _fits(number, quantity)}
+        readings = {mark: number for mark, number in readings.items() if fits(number, quantity)}
     return next(iter(readings)) if len(readings) == 1 else None
 
 
-def _choose(
-    digits: str,
-    readings: dict[str, Fraction],
-    factor: Fraction,
-    quantity: Quantity,
-    decimal_mark: str | None,
-) -> Fraction:
-    """Return the reading that the file and the measure leave."""
-    decimal = min(readings.values(), key=abs)
-    thousands = max(readings.values(), key=abs)
-    if decimal == thousands or undone("dot-may-group-thousands"):
-        return decimal
-    sign = digits[-GROUP - 1]
-    takes_three_decimals = quantity.decimals is None or quantity.decimals >= GROUP or factor > 1
-    if not quantity.range.contains(thousands * factor):
-        # Nobody pads a count with zeros: there `2.000` is rather two thousand, and too much.
-        is_whole = quantity.decimals == 0 and quantity.unit in (Unit.COUNT, Unit.MONEY)
-        if takes_three_decimals or not is_whole:
-            return decimal
-    elif decimal_mark is not None:
-        if sign != decimal_mark:
-            return thousands
-        if takes_three_decimals:
-            return decimal
-    elif not quantity.range.contains(decimal * factor) or (
-        quantity.decimals == 0 and not _fits(decimal * factor, quantity)
-    ):
-        return thousands
-    elif sign == "." and (quantity.decimals or 0) >= GROUP and factor == 1:
-        return decimal  # the documented spelling of a measure with three decimals
-    raise NumberError(
-        diagnostic(
-            TWO_READINGS, value=digits, grouped=thousands, decimal=unmistakable_text(decimal)
-        )
-    )
-
-
-def _fits(number: Fraction, quantity: Quantity) -> bool:
-    if quantity.decimals is not None and 10**quantity.decimals % number.denominator:
-        return False  # the wrong reading of most grouped numbers, and wording the error is slow
-    try:
-        quantity.check(number)
-    except NumberError:
-        return False
-    return True
-
-
 def _factor(number: object, unit: str, quantity: Quantity, title: str) -> Fraction:
-    factor = conversion_factor(unit, quantity, title)
-    if factor is not None:
-        return factor
-    if isinstance(number, CellNumber):
-        number = evolve(number, unit="")
-    if unit == "%":
-        raise NumberError(diagnostic(PERCENT_FOR_NUMBER, value=f"{number}%", unit=quantity.name))
-    raise NumberError(
-        diagnostic(OTHER_UNIT_OF_MEASURE, value=number, written=unit, unit=quantity.name)
-    )
+    if isinstance(number, CellNumber) and number.unit:
+        number = evolve(number, unit="")  # An error names the unit beside the number.
+    return unit_factor(number, unit, quantity, title)
 
 
 def _parse_typed(value: object, quantity: Quantity, factor: Fraction) -> Fraction:

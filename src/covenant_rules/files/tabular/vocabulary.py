@@ -14,9 +14,9 @@ from covenant_rules.compiled.bloc import FACTS, Bloc, Registration
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.files.tabular.cells import MARKS
-from covenant_rules.files.tabular.units_of_measure import split_unit
 from covenant_rules.files.tabular.values import plain_number_parser
 from covenant_rules.formula.quantity import Measure, Unit
+from covenant_rules.formula.units_of_measure import split_unit
 from covenant_rules.text.language import Text
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import NameIndex, clean_name

@@ -26,9 +26,9 @@ from covenant_rules.files.tabular.grid import Box, CellNumber, Grid
 from covenant_rules.files.tabular.labels import is_signature, is_total
 from covenant_rules.files.tabular.rows import HIDDEN_CELLS, skipped_rows
 from covenant_rules.files.tabular.tables import MAX_TITLE_ROWS
-from covenant_rules.files.tabular.units_of_measure import multiplier_of
 from covenant_rules.files.tabular.values import canonical_number
 from covenant_rules.formula.quantity import parse_date, unmistakable_text
+from covenant_rules.formula.units_of_measure import multiplier_of
 from covenant_rules.model.terms import Combine
 from covenant_rules.office.covenant_xlsx import slots
 from covenant_rules.office.covenant_xlsx.cell_syntax import (

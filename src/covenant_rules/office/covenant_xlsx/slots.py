@@ -8,9 +8,9 @@ from typing import Any
 from attrs import evolve, frozen
 
 from covenant_rules.compiler.documents.problems import PathKey
-from covenant_rules.files.tabular.amounts import compound_amount, split_amount
 from covenant_rules.files.tabular.grid import Box
 from covenant_rules.files.tabular.values import parse_value
+from covenant_rules.formula.amounts import compound_amount, split_amount
 from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit, unmistakable_text
 from covenant_rules.office.covenant_xlsx.review import criteria_with_paths
 from covenant_rules.office.covenant_xlsx.typed_rules import replaced_lines

@@ -11,7 +11,7 @@ from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effec
 from covenant_rules.compiled.printed_numbers import format_points
 from covenant_rules.compiled.switches import Role
 from covenant_rules.compiled.titles import content_number, printed_number, upper_first, wording_text
-from covenant_rules.files.tabular.units_of_measure import states_denomination
+from covenant_rules.formula.units_of_measure import states_denomination
 from covenant_rules.model.terms import Combine, NotApplicable
 from covenant_rules.office.docx.general_terms import lacks_target
 from covenant_rules.office.docx.tables import Row, number_width, table

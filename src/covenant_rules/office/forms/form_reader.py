@@ -36,8 +36,8 @@ from covenant_rules.files.tabular.labels import is_total
 from covenant_rules.files.tabular.layout import Figures
 from covenant_rules.files.tabular.marks import is_clear_answer
 from covenant_rules.files.tabular.rows import form_task_cells, skipped_rows
-from covenant_rules.files.tabular.units_of_measure import title_scale
 from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.formula.units_of_measure import title_scale
 from covenant_rules.office.forms import form_v1
 from covenant_rules.text.diagnostics import (
     Diagnostic,

@@ -5,12 +5,8 @@ from __future__ import annotations
 import re
 from fractions import Fraction
 
-from covenant_rules.files.tabular.units_of_measure import (
-    multiplier_of,
-    seconds_in,
-    split_multiplier,
-)
 from covenant_rules.formula.quantity import LONGEST_NUMBER
+from covenant_rules.formula.units_of_measure import multiplier_of, seconds_in, split_multiplier
 from covenant_rules.text.names import clean_name
 
 _NUMBER = r"[0-9](?:[0-9., ]*[0-9])?"

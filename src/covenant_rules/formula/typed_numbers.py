@@ -1,0 +1,126 @@
+"""Read a number as a person typed it, for a figure or for a target: `1.200`, `4,5 tỷ`, `0%`."""
+
+from __future__ import annotations
+
+import re
+from fractions import Fraction
+
+from covenant_rules.formula.amounts import compound_amount, readings_of, split_amount
+from covenant_rules.formula.quantity import GROUP, IN_WORDS, Quantity, Unit, unmistakable_text
+from covenant_rules.formula.units_of_measure import conversion_factor, is_currency
+from covenant_rules.text.diagnostics import NumberError, diagnostic
+from covenant_rules.text.names import clean_text
+from covenant_rules.text.semantics import undone
+
+TWO_READINGS = "E160"
+OTHER_UNIT_OF_MEASURE = "E162"
+EXPONENT = "E166"
+PERCENT_FOR_NUMBER = "E922"
+_EXPONENT = re.compile(r"[+-]?[0-9](?:[.,][0-9]+)?[eE][+-]?[0-9]{1,3}")
+
+
+def read_typed(
+    text: str, quantity: Quantity, title: str = "", unit: str = "", decimal_mark: str | None = None
+) -> Fraction:
+    """Return the number that *text* writes for the measure with this *title*, allowed or not.
+
+    *unit* and *decimal_mark* are those that the table around the text states.
+
+    >>> read_typed("4,5 tỷ", Quantity("money"), "Thu (triệu đồng)")
+    Fraction(4500, 1)
+    """
+    if quantity.unit in IN_WORDS:
+        return quantity.read(clean_text(text))
+    digits, own_unit = split_amount(text)
+    readings = readings_of(digits)
+    if not readings or "rưỡi" in own_unit.casefold():
+        return _read_words(clean_text(text), quantity, title)
+    factor = unit_factor(digits, own_unit or unit, quantity, title)
+    try:
+        number = _choose(digits, readings, factor, quantity, decimal_mark)
+    except NumberError:
+        is_in_dong = is_currency(own_unit) and quantity.unit is not Unit.POINTS
+        if not is_in_dong:
+            raise
+        number = max(readings.values(), key=abs)  # the đồng has no thousandths
+    return number * factor
+
+
+def has_percent_sign(text: str) -> bool:
+    """Say whether a number is written as a per cent, by the sign or in words.
+
+    >>> has_percent_sign("0,5 %"), has_percent_sign("1 phần trăm"), has_percent_sign("0.5")
+    (True, True, False)
+    """
+    _, unit = split_amount(text)
+    return bool(unit) and conversion_factor(unit, Quantity(Unit.PERCENT), "") is not None
+
+
+def _read_words(text: str, quantity: Quantity, title: str) -> Fraction:
+    """Return the value of a text that is more than a number and its unit."""
+    if amount := compound_amount(text):
+        number, unit = amount
+        return number * unit_factor(number, unit, quantity, title)
+    if _EXPONENT.fullmatch(text):
+        raise NumberError(diagnostic(EXPONENT, value=text))
+    return quantity.read(text)  # a ratio, or the reason why it is no number
+
+
+def _choose(
+    digits: str,
+    readings: dict[str, Fraction],
+    factor: Fraction,
+    quantity: Quantity,
+    decimal_mark: str | None,
+) -> Fraction:
+    """Return the reading that the file and the measure leave."""
+    decimal = min(readings.values(), key=abs)
+    thousands = max(readings.values(), key=abs)
+    if decimal == thousands or undone("dot-may-group-thousands"):
+        return decimal
+    sign = digits[-GROUP - 1]
+    takes_three_decimals = quantity.decimals is None or quantity.decimals >= GROUP or factor > 1
+    if not quantity.range.contains(thousands * factor):
+        # Nobody pads a count with zeros: there `2.000` is rather two thousand, and too much.
+        is_whole = quantity.decimals == 0 and quantity.unit in (Unit.COUNT, Unit.MONEY)
+        if takes_three_decimals or not is_whole:
+            return decimal
+    elif decimal_mark is not None:
+        if sign != decimal_mark:
+            return thousands
+        if takes_three_decimals:
+            return decimal
+    elif not quantity.range.contains(decimal * factor) or (
+        quantity.decimals == 0 and not fits(decimal * factor, quantity)
+    ):
+        return thousands
+    elif sign == "." and (quantity.decimals or 0) >= GROUP and factor == 1:
+        return decimal  # the documented spelling of a measure with three decimals
+    raise NumberError(
+        diagnostic(
+            TWO_READINGS, value=digits, grouped=thousands, decimal=unmistakable_text(decimal)
+        )
+    )
+
+
+def fits(number: Fraction, quantity: Quantity) -> bool:
+    """Say whether *number* is a value of *quantity*."""
+    if quantity.decimals is not None and 10**quantity.decimals % number.denominator:
+        return False  # the wrong reading of most grouped numbers, and wording the error is slow
+    try:
+        quantity.check(number)
+    except NumberError:
+        return False
+    return True
+
+
+def unit_factor(number: object, unit: str, quantity: Quantity, title: str) -> Fraction:
+    """Return the factor from *unit* to that of the measure, or raise NumberError if there is none."""
+    factor = conversion_factor(unit, quantity, title)
+    if factor is not None:
+        return factor
+    if unit == "%":
+        raise NumberError(diagnostic(PERCENT_FOR_NUMBER, value=f"{number}%", unit=quantity.name))
+    raise NumberError(
+        diagnostic(OTHER_UNIT_OF_MEASURE, value=number, written=unit, unit=quantity.name)
+    )
