@@ -1,10 +1,12 @@
 """The scorecard of each unit: its total, tie-breakers, vetoes and status.
 
 The covenant that a unit signed is one formula, which `whole.py` builds. Each line's rule turns figures into points.
-Lines make up criteria, criteria make up contents, and contents make up the total, with the covenant's caps and
-rounding. A card holds the value of that formula for the unit's evidence: its figures, targets and exemptions.
+Lines add up to criteria, criteria to contents (the covenant's sections), and contents to the total, unless the
+covenant asks for a mean or the best. Penalties are subtracted, and the covenant's caps and rounding apply.
+A card holds the value of that formula for the unit's evidence: its figures, targets and exemptions.
 
 Every number is an `Interval`. Its `exact` is the number, or None while a missing figure leaves a range.
+Such a unit is pending; it is not classified only if the covenant says so of that very figure.
 """
 
 from __future__ import annotations
@@ -82,7 +84,7 @@ def _card(evidence: UnitEvidence) -> Scorecard:
 def _split_vetoes(values: Mapping[str, Interval]) -> tuple[tuple[str, ...], tuple[str, ...]]:
     """Return the veto lines that apply, and those that still may.
 
-    A veto applies if its value is above 0. It changes neither total nor rank; `awards/` bars the unit.
+    A veto applies if its value is above 0. It changes neither total nor rank; `awards/` decides what it bars.
     """
     applying = []
     undecided = []
@@ -103,5 +105,5 @@ def _open_slots(evidence: UnitEvidence) -> tuple[str, ...]:
 
 @once_per_value
 def _cards_so_far(_bloc: Bloc, _stage: str) -> dict[str, Scorecard]:
-    """Return the cards by unit; links ask for some of them before the bloc is scored."""
+    """Return the cards by unit; a figure taken from another unit's points needs its card early."""
     return {}

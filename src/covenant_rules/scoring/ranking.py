@@ -1,10 +1,10 @@
 """Ranks: a higher total comes first, and the covenant's tie-breakers decide between equal totals.
 
-Units that are still equal share a rank, unless the covenant ranks them as listed. After two firsts, the next unit is
-third under the method `competition` and second under `dense`. While any unit of a bloc lacks a number that ranks
-need, nobody there has a rank yet, and each gets its best and worst possible one.
+Totals of 90, 90 and 80 rank 1, 1, 3 by the method `competition`, and 1, 1, 2 by `dense`. By `ordinal` they rank
+1, 2, 3: that method alone has `listed_last`, which makes the order of registration the last tie-breaker.
 
-`undone(name)` is true only while a record from before that correction is verified.
+While any unit of a bloc lacks a number that ranks need, nobody there has a rank yet, not even a sure leader.
+Each gets its best and worst possible one.
 """
 
 from __future__ import annotations
@@ -150,6 +150,7 @@ def decided_places(
 def _ordered_alike(numbers: Sequence[Pair]) -> list[int]:
     """Return integers that compare exactly as *numbers* do, and many times faster than fractions."""
     # Two different fractions lie at least one over the product of their denominators apart.
+    # Multiplied by a power of two above that product, they differ in their whole parts.
     shift = 2 * max(map(itemgetter(1), numbers)).bit_length()
     return [(top << shift) // bottom for top, bottom in numbers]
 
@@ -200,8 +201,13 @@ def _best_ranks(bounds: Sequence[tuple[KeyBound, KeyBound]], ranking: Ranking) -
     if ranking.method is not Method.DENSE:
         return [1 + units for units in surely_ahead]
     # The units ahead may all tie and take one dense rank, unless they have finished with different keys.
-    taken = _dense_ranks_taken(bounds)
-    return [1 + max(min(units, 1), ranks) for units, ranks in zip(surely_ahead, taken, strict=True)]
+    ranks = []
+    for units, taken in zip(surely_ahead, _dense_ranks_taken(bounds), strict=True):
+        if units:
+            ranks.append(1 + max(taken, 1))
+        else:
+            ranks.append(1)
+    return ranks
 
 
 def _dense_ranks_taken(bounds: Sequence[tuple[KeyBound, KeyBound]]) -> list[int]:
