@@ -10,6 +10,7 @@ from covenant_rules_police import sources
 from covenant_rules_police.base import police
 from covenant_rules_police.crime import CHANGE, fall
 
+# A new criterion needs only `indicator`. Here `lines` and `optional` keep the results of earlier releases.
 clearance = police.criterion(
     "clearance",
     vi="Tỷ lệ điều tra, khám phá án",
