@@ -2,6 +2,8 @@
 
 import re
 import runpy
+import tomllib
+from importlib import import_module
 from io import BytesIO
 from pkgutil import resolve_name
 
@@ -70,9 +72,21 @@ def test_the_key_tables_have_every_field_of_the_model(language):
     assert keys <= set(re.findall(r"^\| `(\w+)` \|", page, re.MULTILINE))
 
 
-def test_the_api_page_has_every_public_name():
-    text = (DOCS / "api.md").read_text(encoding="utf-8")
-    assert ".. automodule:: covenant_rules\n   :members:\n" in text
+@pytest.mark.parametrize("suffix", ["", ".model", ".types", ".plugin", ".testing", pytest.param(".spark", marks=pytest.mark.external)])
+def test_the_reference_has_every_public_name(suffix):
+    """A name that two modules offer stands once, and a constant is explained in the text."""
+    text = "".join(page.read_text(encoding="utf-8") for page in DOCS.glob("api/*.md"))
+    module = import_module(f"covenant_rules{suffix}")
+    blocks = re.findall(r"^```\{names\} (\S+)\n([^`]*)", text, re.MULTILINE)
+
+    def is_listed(name):
+        homes = (home for home, names in blocks if name in names.split())
+        return any(getattr(import_module(home), name) is getattr(module, name) for home in homes)
+
+    assert [name for name in module.__all__ if not is_listed(name) and f"`{suffix[1:]}.{name}`" not in text] == []
+
+
+def test_every_name_of_the_package_has_a_docstring():
     assert [name for name in cr.__all__ if not getattr(cr, name).__doc__] == []
 
 
@@ -127,3 +141,11 @@ def test_every_cited_tag_is_a_listed_source():
     listed = {row[0] for row in table("../specs/README.md", "Scoring tables and regulations")}
 
     assert set(re.findall(r"\[(S\d+)\]", specs)) == listed
+
+
+def test_the_architecture_gives_the_layers_of_the_contract():
+    contract = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["tool"]["importlinter"]["contracts"][0]
+    layers = {name: number for number, layer in enumerate(reversed(contract["layers"]), 1) for name in layer.split(" | ")}
+    rows = re.findall(r"^\| (`.*`) \| (\d+) \|", (DOCS / "architecture.md").read_text("utf-8"), re.MULTILINE)
+
+    assert {name.strip("`"): int(number) for names, number in rows for name in names.split(", ")} == layers

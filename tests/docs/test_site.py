@@ -95,3 +95,12 @@ def test_both_languages_begin_at_the_front(site):
     text = (site / "index.html").read_text(encoding="utf-8")
     assert 'href="vi/index.html"' in text
     assert 'href="install.html"' in text
+
+
+@pytest.mark.external
+def test_no_field_of_the_reference_is_garbled(site):
+    """Words before a colon or a comma are not taken for a type, and no markup is printed."""
+    text = " ".join(map(text_of, (site / "api").glob("*.html")))
+
+    assert "best/worst – the places that are still possible" in text
+    assert re.findall(r".{30}(?:Type:|:ivar|:param|PYTEST_|\w,\) –).{30}", text) == []
