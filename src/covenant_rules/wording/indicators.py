@@ -5,29 +5,24 @@ These are the parameters with the documented names. What a rule does with them i
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator
 from enum import StrEnum
 from fractions import Fraction
 
 from attrs import evolve, field, frozen
 
 from covenant_rules.compiled.covenant import Effect, Line, Source
+from covenant_rules.compiled.targets import QUOTIENTS, TARGET_NAMES, directions_in, targets_of
 from covenant_rules.formula import tree
-from covenant_rules.formula.direction import direction
-from covenant_rules.formula.quantity import ANY, Quantity, Unit
-from covenant_rules.formula.ranges import range_of
-from covenant_rules.formula.tree import ZERO, Apply, Constant, Node, Op, Symbol, arrange, symbols
-from covenant_rules.rules.indicators import LEADER_RULE, TOWARDS_TARGET
+from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol, arrange, symbols
+from covenant_rules.rules.indicators import LEADER_RULE
 from covenant_rules.wording.conditions import HUNDRED, PERCENT
 
-TARGET_NAMES = ("target", "goal", "plan", "ceiling")
 PLAN_NAMES = ("plan", "planned")
 BEFORE = "before"
 INDEX_BASES = (100, 1000, 10_000)
 MIN_PACE = Fraction(1, 12)
-_COMPARISONS = (Op.AT_LEAST, Op.MORE)
-_QUOTIENTS = (Op.DIVIDE, Op.RATIO)
-_OPPOSING = (*_COMPARISONS, *_QUOTIENTS, Op.SUBTRACT, Op.STEPS)
 
 
 class Basis(StrEnum):
@@ -67,7 +62,7 @@ class Indicator:
         """The part and the whole, where the result is one figure in per cent of another."""
         match self.result:
             case Apply(Op.MULTIPLY, (factor, Apply(op, (Symbol() as part, Symbol() as whole, *_)))):
-                if factor == HUNDRED and op in _QUOTIENTS:
+                if factor == HUNDRED and op in QUOTIENTS:
                     return part, whole
         return None
 
@@ -142,13 +137,10 @@ class _Reader:
         choices = {name: value for name, value in line.bound.items() if isinstance(value, str)}
         formula = line.rule.reading.formula(choices)
         self.line = line
-        self.formula = formula
         self.evidence = {name: source.node for name, source in line.sources.items()}
-        self.counted = {name: source.clamped for name, source in line.sources.items()}
         self.operations = [node for node in arrange([formula]) if isinstance(node, Apply)]
         gains = line.effect in (Effect.AWARD, Effect.BONUS)
-        self.sign = 1 if gains else -1
-        self.directions = _directions(formula, self.sign)
+        self.directions = directions_in(formula, 1 if gains else -1)
         self.symbols = {symbol.name: symbol for symbol in symbols(formula)}
         self.covered: set[str] = set()
 
@@ -172,68 +164,24 @@ class _Reader:
 
     def targets(self) -> Iterator[Indicator]:
         """Yield results that the formula holds against a target."""
-        for parameter in self.line.rule.settings:
-            reference = self.line.bound.get(parameter.name)
-            setting = self.symbols.get(parameter.name)
-            if (
-                parameter.name not in TARGET_NAMES
-                or setting is None
-                or not isinstance(reference, Node)
-            ):
+        for target in targets_of(self.line):
+            if target.setting not in TARGET_NAMES or target.use.operation is None:
                 continue
-            for result, operation in self._held_against(setting).items():
-                plain = _unclamped(result)
-                if _is_weighted(plain) and not _divides(plain):
-                    continue  # twice a mark is no result that anybody has
-                better = self._direction(result)
-                quantity = parameter.quantity
-                if isinstance(plain, Symbol):
-                    quantity = self.line.sources[plain.name].quantity
-                # `result > limit` is missed at the limit if more is better, and kept there if less is.
-                is_wanted = (operation.args[0] == result) == (better > 0)
-                divides = any(n.op in _QUOTIENTS and n.args[1] == setting for n in self.operations)
-                yield Indicator(
-                    self._over_measures(plain),
-                    quantity,
-                    Basis.TARGET,
-                    reference,
-                    better,
-                    strict=operation.op is (Op.MORE if is_wanted else Op.AT_LEAST),
-                    relative=divides and self.line.effect is Effect.BONUS,
-                    counted=tree.substitute(result, self.counted),
-                )
-
-    def _direction(self, result: Node) -> int:
-        """Return whether more of *result* is better, by the form of the rule or else by the numbers of the line."""
-        if self.directions[result]:
-            return self.directions[result]
-        if self.line.rule.id == TOWARDS_TARGET:
-            return 1 if self.line.bound["better"] == "higher" else -1
-        over_measures = tree.substitute(result, self.evidence)
-        limits = range_of(over_measures)
-        symbol = Symbol("#result", ANY.within(limits.low, limits.high))
-        formula = tree.rewrite(
-            self.line.formula, lambda node: symbol if node == over_measures else node
-        )
-        return self.sign * (direction(formula, symbol.name).value or 0)
-
-    def _held_against(self, setting: Symbol) -> dict[Node, Apply]:
-        # `(2 * target - actual) / target` is the usual form of "the lower the better".
-        references = [setting, Apply(Op.MULTIPLY, (tree.constant(2), setting))]
-        results: dict[Node, Apply] = {}
-        for operation in self.operations:
-            if operation.op not in _OPPOSING:
-                continue
-            for result, other in (operation.args[:2], operation.args[1::-1]):
-                if other in references and self._is_evidence(result):
-                    results.setdefault(result, operation)
-        # In `points * actual / target` the evidence stands in a product.
-        for operation in self.operations if not results else ():
-            match operation:
-                case Apply(Op.DIVIDE, (Apply(Op.MULTIPLY, (Symbol("points"), result)), divisor)):
-                    if divisor == setting and self._is_evidence(result):
-                        results[result] = operation
-        return results
+            plain = target.use.plain_result
+            if plain is None or (_is_weighted(plain) and not _divides(plain)):
+                continue  # twice a mark is no result that anybody has
+            setting = self.symbols[target.setting]
+            divides = any(n.op in QUOTIENTS and n.args[1] == setting for n in self.operations)
+            yield Indicator(
+                self._over_measures(plain),
+                target.quantity,
+                Basis.TARGET,
+                target.node,
+                target.direction,
+                strict=target.is_strict,
+                relative=divides and self.line.effect is Effect.BONUS,
+                counted=target.counted,
+            )
 
     def sums(self) -> Iterator[Indicator]:
         """Yield the sums of like figures that nothing else covers, the outermost first."""
@@ -266,40 +214,4 @@ def _is_weighted(part: Node) -> bool:
 
 
 def _divides(root: Node) -> bool:
-    return any(isinstance(node, Apply) and node.op in _QUOTIENTS for node in arrange([root]))
-
-
-def _unclamped(node: Node) -> Node:
-    match node:
-        case Apply(Op.MINIMUM | Op.MAXIMUM, (inner, Constant())) | Apply(Op.LABEL, (inner,)):
-            return _unclamped(inner)
-    return node
-
-
-def _directions(formula: Node, sign: int) -> Mapping[Node, int]:
-    """Return for each node whether more of it is better (1), worse (-1), or may be either (0)."""
-    directions = {formula: sign}
-    for node in reversed(arrange([formula])):
-        if not isinstance(node, Apply):
-            continue
-        for position, argument in enumerate(node.args):
-            inherited = directions[node] * _direction_in(node, position)
-            if directions.setdefault(argument, inherited) != inherited:
-                directions[argument] = 0
-    return directions
-
-
-def _direction_in(node: Apply, position: int) -> int:
-    if node.op in (Op.EQUAL, Op.TABLE):
-        return 0
-    if node.op in (Op.MULTIPLY, Op.WHEN, *_QUOTIENTS) and any(map(_is_negative, node.args)):
-        return 0
-    if node.op is Op.WHEN and position == 0:
-        return (node.args[2] == ZERO) - (node.args[1] == ZERO)
-    return -1 if node.op is Op.NOT or (node.op in _OPPOSING and position == 1) else 1
-
-
-def _is_negative(node: Node) -> bool:
-    if isinstance(node, Apply):
-        return node.op is Op.SUBTRACT and node.args[0] == ZERO
-    return isinstance(node, Constant) and node.value < 0
+    return any(isinstance(node, Apply) and node.op in QUOTIENTS for node in arrange([root]))

@@ -9,6 +9,7 @@ from attrs import evolve, frozen
 
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Item, Line, lines_of
 from covenant_rules.compiled.printed_numbers import format_band, format_figure, format_number
+from covenant_rules.compiled.targets import TARGET_NAMES
 from covenant_rules.compiled.titles import bare_title, line_title
 from covenant_rules.formula.quantity import POINTS, Quantity, Unit
 from covenant_rules.formula.ranges import range_of
@@ -27,7 +28,6 @@ from covenant_rules.wording.clauses import (
 )
 from covenant_rules.wording.figure_methods import figure_texts, open_settings, terms_text, words_for
 from covenant_rules.wording.figure_names import FigureNames, may_lack_cases
-from covenant_rules.wording.indicators import TARGET_NAMES
 from covenant_rules.wording.line_clauses import (
     GRADED,
     NO_TARGETS,

@@ -1,0 +1,261 @@
+"""The targets of a line: the figure that each binds, its unit and its direction.
+
+They are read from the formula of the rule, so a plugin declares nothing for them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from fractions import Fraction
+from functools import cached_property, lru_cache
+
+from attrs import frozen
+
+from covenant_rules.compiled.covenant import Effect, Line, Source
+from covenant_rules.formula import tree
+from covenant_rules.formula.direction import direction
+from covenant_rules.formula.quantity import ANY, Quantity, Unit
+from covenant_rules.formula.ranges import range_of
+from covenant_rules.formula.tree import ZERO, Apply, Constant, Node, Op, Symbol, arrange, symbols
+
+TARGET_NAMES = ("target", "goal", "plan", "ceiling")
+QUOTIENTS = (Op.DIVIDE, Op.RATIO)
+_COMPARISONS = (Op.AT_LEAST, Op.MORE)
+_OPPOSING = (*_COMPARISONS, *QUOTIENTS, Op.SUBTRACT, Op.STEPS)
+_DIRECTIONS: Mapping[object, int] = {"higher": 1, "lower": -1}
+
+
+@frozen
+class Use:
+    """The use that a rule makes of a target, over the parameters of that rule.
+
+    Attributes:
+        result: the evidence that *operation* holds against it, or None if the formula does not show that.
+        direction: 1 where more of the result gives more, -1 where less does, 0 where the form leaves it open.
+        step: the setting by which the difference between the two is counted.
+    """
+
+    result: Node | None
+    operation: Apply | None
+    direction: int
+    step: str | None = None
+
+    @property
+    def plain_result(self) -> Node | None:
+        """The result before the rule holds it to limits."""
+        return None if self.result is None else _unclamped(self.result)
+
+
+@frozen(eq=False)
+class Target:
+    """A *setting* of a *line* that a figure is held against, whether the covenant fixes it or a unit signs it."""
+
+    line: Line
+    setting: str
+    use: Use
+
+    def value(self, registered: Mapping[tuple[str, str], Fraction]) -> Fraction | None:
+        """Return the number for a unit with these *registered* targets; None if it is open, or a figure."""
+        return setting_value(self.line, self.setting, registered)
+
+    @property
+    def node(self) -> Node:
+        """The target in the formula of the line: a number, a symbol to register, or a figure."""
+        bound = self.line.bound[self.setting]
+        assert isinstance(bound, Node)
+        return bound
+
+    @cached_property
+    def source(self) -> Source | None:
+        """The evidence that it binds; None where the rule itself computes the figure."""
+        plain = self.use.plain_result
+        return self.line.sources[plain.name] if isinstance(plain, Symbol) else None
+
+    @cached_property
+    def figure(self) -> Node | None:
+        """The figure that it binds, over measures."""
+        plain = self.use.plain_result
+        return None if plain is None else self._over_measures(plain)
+
+    @cached_property
+    def share(self) -> tuple[Source, Source] | None:
+        """The part and the whole, where the figure is one in per cent of the other."""
+        making = self.source.making if self.source else None
+        if making is not None and making.kind == "ratio":
+            return making.parts[0], making.parts[1]
+        match self.use.plain_result:
+            case Apply(Op.MULTIPLY, (Constant(100), Apply(op, (Symbol(part), Symbol(whole), *_)))):
+                pass
+            case Apply(op, (Apply(Op.MULTIPLY, (Constant(100), Symbol(part))), Symbol(whole), *_)):
+                pass
+            case _:
+                return None
+        return (self.line.sources[part], self.line.sources[whole]) if op in QUOTIENTS else None
+
+    @property
+    def counted(self) -> Node | None:
+        """The figure as the rule counts it, held to its limits."""
+        if self.use.result is None:
+            return None
+        evidence = {name: source.clamped for name, source in self.line.sources.items()}
+        return tree.substitute(self.use.result, evidence)
+
+    @cached_property
+    def quantity(self) -> Quantity:
+        """The unit and the limits of the figure. A scale, such as millions, is in the figure's title."""
+        if self.source is not None:
+            return self.source.quantity
+        return next(one.quantity for one in self.line.rule.settings if one.name == self.setting)
+
+    @cached_property
+    def direction(self) -> int:
+        """1 for a target to reach, -1 for a ceiling, and 0 where the line does not show which it is."""
+        sign = 1 if self.line.effect in (Effect.AWARD, Effect.BONUS) else -1
+        known = self.use.direction or _DIRECTIONS.get(self.line.bound.get("better"), 0)
+        if known or self.counted is None:
+            return sign * known
+        counted = self.counted
+        limits = range_of(counted)
+        symbol = Symbol("#result", ANY.within(limits.low, limits.high))
+        formula = tree.rewrite(self.line.formula, lambda node: symbol if node == counted else node)
+        return sign * (direction(formula, symbol.name).value or 0)
+
+    @property
+    def is_strict(self) -> bool:
+        """Whether a result equal to the target misses it."""
+        operation = self.use.operation
+        if operation is None:
+            return False
+        # `result > limit` is missed at the limit if more is better, and kept there if less is.
+        is_wanted = (operation.args[0] == self.use.result) == (self.direction > 0)
+        return operation.op is (Op.MORE if is_wanted else Op.AT_LEAST)
+
+    def _over_measures(self, node: Node) -> Node:
+        evidence = {name: source.node for name, source in self.line.sources.items()}
+        return tree.substitute(node, evidence)
+
+
+def targets_of(line: Line) -> Iterator[Target]:
+    """Yield the targets of *line*; a setting that binds two figures is yielded for each."""
+    choices = {name: value for name, value in line.bound.items() if isinstance(value, str)}
+    formula = line.rule.reading.formula(choices)
+    for parameter in line.rule.settings:
+        is_declared = parameter.name in TARGET_NAMES or parameter.like is not None
+        if parameter.quantity.unit is Unit.POINTS and not is_declared:
+            continue
+        if isinstance(line.bound.get(parameter.name), Node):
+            for use in _uses(formula, frozenset(line.sources), parameter.name, parameter.like):
+                yield Target(line, parameter.name, use)
+
+
+def setting_value(
+    line: Line, setting: str, registered: Mapping[tuple[str, str], Fraction]
+) -> Fraction | None:
+    """Return the number that a unit *registered* for a setting, or else the one that *line* fixes."""
+    return registered.get((line.id, setting), line.settings.get(setting))
+
+
+@lru_cache(maxsize=1024)  # thousands of lines apply the same few rules
+def _uses(formula: Node, evidence: frozenset[str], name: str, like: str | None) -> tuple[Use, ...]:
+    """Return the uses of the setting *name* as a target; none if it is something else, such as a step."""
+    by_name = {symbol.name: symbol for symbol in symbols(formula)}
+    if name not in by_name:
+        return ()
+    setting = by_name[name]
+    is_declared = name in TARGET_NAMES or like is not None
+    operations = [node for node in arrange([formula]) if isinstance(node, Apply)]
+    comparisons = [node for node in operations if node.op in _COMPARISONS]
+    directions = directions_in(formula, 1)
+    results = _held_against(setting, operations if is_declared else comparisons, evidence)
+    if results:
+        return tuple(
+            Use(result, operation, directions[result], _step(result, setting, operations))
+            for result, operation in results.items()
+        )
+    if like in by_name:
+        return (Use(by_name[like], None, directions[by_name[like]]),)
+    if is_declared or setting in symbols(*comparisons):
+        return (Use(None, None, -directions[setting]),)
+    return ()
+
+
+def _held_against(
+    setting: Symbol, operations: Sequence[Apply], evidence: frozenset[str]
+) -> dict[Node, Apply]:
+    def is_evidence(node: Node) -> bool:
+        names = {symbol.name for symbol in symbols(node)}
+        return bool(names) and names <= evidence
+
+    # `(2 * target - actual) / target` is the usual form of "the lower the better".
+    references = [setting, Apply(Op.MULTIPLY, (tree.constant(2), setting))]
+    results: dict[Node, Apply] = {}
+    for operation in operations:
+        if operation.op not in _OPPOSING:
+            continue
+        for result, other in (operation.args[:2], operation.args[1::-1]):
+            if other in references and is_evidence(result):
+                results.setdefault(result, operation)
+    if results:
+        return results
+    # In `points * actual / target` the evidence stands in a product.
+    for operation in operations:
+        match operation:
+            case Apply(Op.DIVIDE, (Apply(Op.MULTIPLY, (Symbol("points"), result)), divisor)):
+                if divisor == setting and is_evidence(result):
+                    results[result] = operation
+    return results
+
+
+def _step(result: Node, setting: Symbol, operations: Sequence[Apply]) -> str | None:
+    """Return the setting that divides the difference between *result* and the target."""
+    differences = (Apply(Op.SUBTRACT, (result, setting)), Apply(Op.SUBTRACT, (setting, result)))
+    for operation in operations:
+        if operation.op not in (Op.DIVIDE, Op.STEPS):
+            continue
+        *counted, step = operation.args
+        factors = counted[:1]
+        match counted[0]:
+            case Apply(Op.MULTIPLY, product):  # `each * excess / per`
+                factors = list(product)
+        is_excess = counted == [result, setting] or any(
+            _unclamped(factor) in differences for factor in factors
+        )
+        if is_excess and isinstance(step, Symbol) and step != setting:
+            return step.name
+    return None
+
+
+def _unclamped(node: Node) -> Node:
+    match node:
+        case Apply(Op.MINIMUM | Op.MAXIMUM, (inner, Constant())) | Apply(Op.LABEL, (inner,)):
+            return _unclamped(inner)
+    return node
+
+
+def directions_in(formula: Node, sign: int) -> Mapping[Node, int]:
+    """Return for each node whether more of it is better (1), worse (-1), or may be either (0)."""
+    directions = {formula: sign}
+    for node in reversed(arrange([formula])):
+        if not isinstance(node, Apply):
+            continue
+        for position, argument in enumerate(node.args):
+            inherited = directions[node] * _direction_in(node, position)
+            if directions.setdefault(argument, inherited) != inherited:
+                directions[argument] = 0
+    return directions
+
+
+def _direction_in(node: Apply, position: int) -> int:
+    if node.op in (Op.EQUAL, Op.TABLE):
+        return 0
+    if node.op in (Op.MULTIPLY, Op.WHEN, *QUOTIENTS) and any(map(_is_negative, node.args)):
+        return 0
+    if node.op is Op.WHEN and position == 0:
+        return (node.args[2] == ZERO) - (node.args[1] == ZERO)
+    return -1 if node.op is Op.NOT or (node.op in _OPPOSING and position == 1) else 1
+
+
+def _is_negative(node: Node) -> bool:
+    if isinstance(node, Apply):
+        return node.op is Op.SUBTRACT and node.args[0] == ZERO
+    return isinstance(node, Constant) and node.value < 0
