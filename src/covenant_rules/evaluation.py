@@ -26,7 +26,7 @@ from covenant_rules.files.recent import load_covenant, load_criterion
 from covenant_rules.files.reports.absent_zeros import ABSENT_ZERO, absent_zeros, without_other_units
 from covenant_rules.files.reports.by_id import FIGURES, FigureNames, cells_of_figures
 from covenant_rules.files.reports.readers import frame_cells
-from covenant_rules.files.reports.repeated_figures import shortcuts_of
+from covenant_rules.files.reports.repeated_figures import Shortcuts, shortcuts_of
 from covenant_rules.files.reports.reserved_names import RESERVED_NAME
 from covenant_rules.files.tabular.cells import (
     INVALID,
@@ -55,7 +55,7 @@ from covenant_rules.scoring.total import formattable, printed_decimal
 from covenant_rules.text.added_fields import DeferredField, defer
 from covenant_rules.text.diagnostics import Diagnostic, Findings, UnknownUnitError, diagnostic
 from covenant_rules.text.language import Language, exact_text, word
-from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.memo import MAX_RESULTS, once_per_value
 from covenant_rules.text.names import UnitKey, unit_id
 
 COMPARED_WITH_NOBODY = "W528"
@@ -193,25 +193,62 @@ def evaluate(  # noqa: PLR0913  (keywords for each thing that is scored)
     else:
         bloc = load_covenant(what, registry)
 
+    given = {key: value for key, value in _by_name(figures).items() if value is not None}
+    return _evaluation(_prepared(bloc, unit, stage), given, is_criterion=is_criterion)
+
+
+@frozen(eq=False)
+class _Prepared:
+    """All that the calls for one unit at one stage have in common."""
+
+    bloc: Bloc
+    unit: str
+    stage: str
+    shortcuts: Shortcuts | None
+    warnings: tuple[Diagnostic, ...]
+
+
+def _prepared(bloc: Bloc, unit: UnitKey | None, stage: str | None) -> _Prepared:
+    """Return the preparations for *unit*, which a later call finds by one lookup."""
+    if unit is not None and type(unit) is not str:
+        unit = unit_id(unit)  # 1 and 1.0 are one key, but two ids
+    units = _prepared_units(bloc, stage)
+    prepared = units.get(unit)
+    if prepared is None:
+        # A program may go through all registered units in turn, or bring ever new names.
+        if len(units) >= MAX_RESULTS + len(bloc.registrations):
+            units.clear()
+        prepared = _prepare(bloc, unit, stage)
+        units[unit] = prepared
+    return prepared
+
+
+@once_per_value
+def _prepared_units(_bloc: Bloc, _stage: str | None) -> dict[str | None, _Prepared]:
+    return {}
+
+
+def _prepare(bloc: Bloc, unit: str | None, stage: str | None) -> _Prepared:
     name = ANY_UNIT if unit is None else unit_id(unit)
     if unit is None or not bloc.registrations:
-        bloc = _with_only_unit(bloc, name)
+        alone = (Registration(name, word("standings.unit")),)
+        bloc = evolve(bloc, registrations=alone, reports=(), awards=None, links=Links())
     bloc, stage = _at_stage(bloc, stage)
     if (bloc.reports or bloc.links.own is not None) and not _rests_on_others(bloc, name):
         bloc = _without_reports(bloc)
-    given = {key: value for key, value in _by_name(figures).items() if value is not None}
-    return _evaluation(bloc, name, stage, given, is_criterion=is_criterion)
+    return _Prepared(bloc, name, stage, shortcuts_of(bloc, name, stage), _bearing_on_points(bloc))
 
 
 def _evaluation(
-    bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object], *, is_criterion: bool
+    prepared: _Prepared, figures: Mapping[str, object], *, is_criterion: bool
 ) -> Evaluation:
     """Score *figures* by the shortcut for their names, or else in the ordinary way, which may open one."""
-    report = _Report(bloc, unit, stage, figures)
-    shortcuts = shortcuts_of(bloc, unit, stage)
+    bloc = prepared.bloc
+    shortcuts = prepared.shortcuts
+    report = _Report(bloc, prepared.unit, prepared.stage, figures)
     card = None if shortcuts is None else shortcuts.card(figures, report.score)
     if card is not None:
-        evaluation = Evaluation(card, _bearing_on_points(bloc), bloc, is_criterion)
+        evaluation = Evaluation(card, prepared.warnings, bloc, is_criterion)
         defer(evaluation, "_bloc", report.read)
         return evaluation
 
@@ -221,7 +258,8 @@ def _evaluation(
     if shortcuts is not None and has_total and reported.warnings == bloc.warnings:
         short_names = _short_names(bloc.covenant)
         keys = [short_names.get(key, key) for key in figures]
-        shortcuts.count(tuple(figures), keys, evidence_of(reported, stage).of(unit), card.status)
+        evidence = evidence_of(reported, report.stage).of(report.unit)
+        shortcuts.count(tuple(figures), keys, evidence, card.status)
     return Evaluation(card, _bearing_on_points(reported), reported, is_criterion)
 
 
@@ -255,13 +293,6 @@ def _without_units(covenant: Covenant) -> Bloc:
 
 
 @once_per_value
-def _with_only_unit(bloc: Bloc, unit: str) -> Bloc:
-    """Return the same bloc for each call, so that what is indexed for it is kept."""
-    alone = (Registration(unit, word("standings.unit")),)
-    return evolve(bloc, registrations=alone, reports=(), awards=None, links=Links())
-
-
-@once_per_value
 def _at_stage(bloc: Bloc, stage: str | None) -> tuple[Bloc, str]:
     """Return *bloc* with the reports of the stage to score alone, and that stage."""
     stage = choose_stage(bloc, stage)
@@ -277,7 +308,6 @@ def _without_reports(bloc: Bloc) -> Bloc:
     return evolve(bloc, reports=(), links=evolve(bloc.links, own=None))
 
 
-@once_per_value
 def _rests_on_others(bloc: Bloc, unit: str) -> bool:
     """Say whether a unit's card may rest on another's report: by merger, link, comparison or the name of its bloc."""
     registration = roster_of(bloc).registrations.get(unit)

@@ -210,6 +210,46 @@ def test_units_that_registered_alike_share_the_shortcut():
     )
 
 
+def signed(targets, **more):
+    """Return a bloc where a target below 70 costs 5 points, and so does each day of signing late."""
+    written = m.to_dict(covenant()) | {"registration_due": "2026-01-10"}
+    slot = {"id": "1.1", "title": "Own", "points": 60, "registered": {"unfilled": "pending", "floors": {"target": 70}}}
+    faults = [
+        {"id": fact, "title": fact, "points": 20, "rule": "core.declining", "with": {"each": 5}, "from": {"count": f"registration.{fact}"}}
+        for fact in ("below_floor", "days_late")
+    ]
+    written["contents"] = [{"id": "1", "title": "Tasks", "points": 100, "criteria": [slot, *faults]}]
+    filling = {"rule": "core.achievement", "with": {"target": "registered"}, "from": {"actual": "share"}}
+    units = [
+        {"unit": unit, "title": unit, "bloc": unit, "signed": "2026-01-10", "slots": {"1.1": filling}, "targets": {"1.1": {"target": target}}} | more.get(unit, {})
+        for unit, target in targets.items()
+    ]
+    return cr.load(written, registrations={"covenant": "own", "units": units})
+
+
+def test_units_with_other_targets_and_blocs_share_the_shortcut():
+    targets = {f"xa-{number}": 70 + Fraction(number, 4) for number in range(OFTEN)}
+    bloc = signed(targets)
+
+    with patch.object(evaluation, "with_figures", wraps=evaluation.with_figures) as ordinary:
+        points = [cr.evaluate(bloc, {"share": 50}, unit=unit).card.unrounded.exact for unit in targets]
+
+    assert points == [40 + 60 * 50 / target for target in targets.values()]
+    assert ordinary.call_count == MANY_CALLS
+
+
+def test_a_shared_shortcut_leaves_each_unit_its_own_registration():
+    targets = {"usual": 75, "low": 60, "late": 75, "guest": 75, "silent": 75}
+    bloc = signed(targets, late={"signed": "2026-01-12"}, guest={"ranked": False, "because": "new"}, silent={"targets": {}})
+    for _ in range(OFTEN):
+        cr.evaluate(bloc, {"share": 50}, unit="usual")
+
+    results = [cr.evaluate(bloc, {"share": 50}, unit=unit) for unit in targets]
+
+    assert [result.points for result in results] == [40 + 40, 50 + 35, 40 + 30, 40 + 40, None]
+    assert results[3].card.status == "excluded"
+
+
 @pytest.mark.parametrize(
     ("what", "name"),
     [
@@ -218,11 +258,12 @@ def test_units_that_registered_alike_share_the_shortcut():
         (covenant(share=m.Measure("Share", "percent", low=0, high=100, decimals=9)), "share"),
         (covenant(share=m.Measure("Share", "percent", low=0, high=100, decimals=0)), "share"),
         (cr.Criterion("1", "Meetings", 100, graded="0.5"), "1"),
+        (cr.Criterion("1", "Meetings", 100, graded="2.5"), "1"),
         (on_time(), "share"),
     ],
 )
 def test_every_kind_of_value_is_read_alike(what, name):
-    numbers = [50, 0, -0.0, 0.4, 0.5, 0.95, 1, 1.005, 1.5, 33.3, 57.99999999999999, 0.1 + 0.2, 12.3456789, 99.5, 99.75, 100, 101, -1]
+    numbers = [50, 0, -0.0, 0.4, 0.5, 0.95, 1, 1.005, 1.5, 5, 7.5, 33.3, 50.0, 57.99999999999999, 0.1 + 0.2, 12.3456789, 99.5, 99.75, 100, 101, -1]
     others = [10**400, 1e300, float("nan"), float("inf"), True, "50", "50,5", "50 %", "", Decimal("7.50"), Decimal("NaN"), Fraction(1, 3)]
     arrays = [np.float64(2.5), np.float32(90.5), np.int64(7), np.bool_(1), [50], {}]
     series = [{name: value} for value in (*numbers, *others, *arrays)]

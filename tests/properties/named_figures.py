@@ -16,10 +16,14 @@ from covenant_rules.output.data.reports_csv import spelt
 VARIATIONS = 6
 
 
+def without_shortcuts():
+    return patch.multiple(evaluation, shortcuts_of=lambda *_: None, _prepared_units=lambda *_: {})
+
+
 @contextmanager
 def as_a_table():
     with (
-        patch.object(evaluation, "shortcuts_of", lambda *_: None),
+        without_shortcuts(),
         patch.object(evaluation, "cells_of_figures", lambda *_: None),
     ):
         yield
@@ -44,7 +48,7 @@ def compare_ways(bloc, unit, series):
     """Hold all ways against the reader of tables, and return how often the shortcut answered."""
     with as_a_table():
         expected = [outcome(bloc, figures, unit) for figures in series]
-    with patch.object(evaluation, "shortcuts_of", lambda *_: None):
+    with without_shortcuts():
         assert [outcome(bloc, figures, unit) for figures in series] == expected, (
             "direct cells differ"
         )

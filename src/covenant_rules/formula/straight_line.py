@@ -6,20 +6,21 @@ Its source holds only numbers and names made of them: no text of a covenant ente
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from math import ceil, floor, gcd
-from typing import Any
+from typing import Any, Protocol
 
 from covenant_rules.formula.lowering import COUNT, Shape, lower
 from covenant_rules.formula.program import BeyondError, Code, Program, Step
-from covenant_rules.formula.quantity import Quantity
+from covenant_rules.formula.quantity import IN_WORDS, SURE_DIGITS, Quantity, Unit
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Node, Symbol
 
-# From the numbers of symbols to those of formulas; None where one is no value of its quantity.
-Function = Callable[[Sequence[Pair]], list[Pair] | None]
+# From a value as a program has it to its exact number; None where it is invalid or doubtful.
+Reader = Callable[[object], Pair | None]
 
+MAX_DECIMALS = 6  # a float with more is read from its digits
 LARGEST = 2**256  # of a numerator or denominator whose quantity sets no limit
 MAX_EXPRESSION = 200  # characters; Python refuses deep nesting
 _EXPRESSIONS = {
@@ -40,10 +41,22 @@ _OF_CONDITIONS = {
 }
 
 
+class Function(Protocol):
+    """Compiled formulas."""
+
+    def __call__(self, pairs: Iterable[Pair], cells: Iterable[object] = (), /) -> list[Pair] | None:
+        """Return their numbers, or None where an input is no value of its quantity."""
+
+
 def compile_formulas(
-    roots: Sequence[Node], inputs: Sequence[Symbol], constants: Mapping[str, Fraction]
+    roots: Sequence[Node],
+    inputs: Sequence[Symbol],
+    constants: Mapping[str, Fraction],
+    readers: Sequence[Reader] = (),
 ) -> Function:
     """Return the function of *roots*, each of whose symbols is among *inputs* or *constants*.
+
+    The first inputs, one for each of the *readers*, are its `cells`. The others are its `pairs`.
 
     Raises:
         BeyondError: only the exact fold can compute them.
@@ -62,17 +75,20 @@ def compile_formulas(
     program = lower({str(number): root for number, root in enumerate(roots)}, shapes)
     if program.beyond:
         raise BeyondError
-    unpacked = "".join(f"(n{number}, d{number}), " for number in range(len(inputs)))
-    lines = [f"[{unpacked}] = pairs"]
-    for number, symbol in enumerate(inputs):
-        lines += _input_lines(f"n{number}", f"d{number}", symbol.quantity)
+    cells = "".join(f"c{number}, " for number in range(len(readers)))
+    pairs = "".join(f"(n{number}, d{number}), " for number in range(len(readers), len(inputs)))
+    lines = [f"[{cells}] = cells", f"[{pairs}] = pairs"]
     names = {}
     for number, symbol in enumerate(inputs):
+        if number < len(readers):
+            lines += _cell_lines(number, symbol.quantity)
+        else:
+            lines += _input_lines(f"n{number}", f"d{number}", symbol.quantity)
         names[symbol.name] = f"n{number}"
         names[symbol.name + COUNT] = f"d{number}"
     lines += _step_lines(program, names)
-    namespace: dict[str, Any] = {"lowest_terms": _lowest_terms}
-    exec("\n ".join(["def function(pairs):", *lines]), namespace)  # noqa: S102
+    namespace: dict[str, Any] = {"floor": floor, "reduced": _reduced, "readers": readers}
+    exec("\n ".join(["def function(pairs, cells=()):", *lines]), namespace)  # noqa: S102
     function: Function = namespace["function"]
     return function
 
@@ -90,6 +106,50 @@ def _shape(quantity: Quantity) -> Shape:
     if least > most:
         raise BeyondError
     return Shape((least, most), scale)
+
+
+def _cell_lines(number: int, quantity: Quantity) -> Iterator[str]:
+    """Yield the lines that bring a cell to its shape: a plain number at once, any other by its reader."""
+    cell = f"c{number}"
+    top = f"n{number}"
+    bottom = f"d{number}"
+    keyword = "if"
+    if quantity.unit not in IN_WORDS:
+        yield from _plain_number_lines(cell, top, bottom, quantity)
+        keyword = "elif"
+    yield f"{keyword} pair := readers[{number}]({cell}):"
+    yield f" {top}, {bottom} = pair"
+    yield from (f" {line}" for line in _input_lines(top, bottom, quantity))
+    yield "else: return None"
+
+
+def _plain_number_lines(cell: str, top: str, bottom: str, quantity: Quantity) -> Iterator[str]:
+    """Yield an `if` that takes an int, and an `elif` that takes a float, where they are surely valid."""
+    decimals = MAX_DECIMALS if quantity.decimals is None else min(quantity.decimals, MAX_DECIMALS)
+    power = 10**decimals
+    sure = 10**SURE_DIGITS // power - 1
+    least = -sure if quantity.low is None else max(-sure, ceil(quantity.low))
+    most = sure if quantity.high is None else min(sure, floor(quantity.high))
+    is_int = f"type({cell}) is int and {least} <= {cell} <= {most}"
+    is_float = f"type({cell}) is float and {least}.0 <= {cell} <= {most}.0"
+    if quantity.unit is Unit.PERCENT:
+        # Somebody may have written 0.95 for 95 %, which the reader judges.
+        is_float += f" and ({cell} >= 1.0 or {cell} <= 0.0)"
+    # Writing a number out and parsing it takes ten times as long. Within the sure digits, a float
+    # that equals a whole number over a power of ten stands for just that decimal.
+    is_float += f" and ({top} := floor({cell} * {power}.0 + 0.5)) / {power} == {cell}"
+    if quantity.step is not None:
+        is_int += f" and not {cell} % {quantity.step.numerator}"
+        is_float += f" and not {top} % {(quantity.step * power).numerator}"
+
+    if quantity.grain is None:
+        yield f"if {is_int}: {top}, {bottom} = {cell}, 1"
+        yield f"elif {is_float}: {top}, {bottom} = reduced({top}, {power})"
+    else:
+        scale = quantity.grain.denominator
+        rescale = "pass" if scale == power else f"{top} = {top} * {scale} // {power}"
+        yield f"if {is_int}: {top} = {cell} * {scale}"
+        yield f"elif {is_float}: {rescale}"
 
 
 def _input_lines(top: str, bottom: str, quantity: Quantity) -> Iterator[str]:
@@ -138,8 +198,13 @@ def _step_lines(program: Program, inputs: Mapping[str, str]) -> Iterator[str]:
                 texts[number] = f"v{number}"
     for number in program.required:
         yield f"if not {texts[number]}: return None"
-    pairs = [f"({texts[top]}, {texts[bottom]})" for top, bottom in program.results.values()]
-    yield f"return lowest_terms([{', '.join(pairs)}])"
+    pairs = []
+    for top, bottom in program.results.values():
+        if program.bounds[bottom] == (1, 1):
+            pairs.append(f"(+{texts[top]}, 1)")  # the sign makes a number of a condition
+        else:
+            pairs.append(f"reduced({texts[top]}, {texts[bottom]})")
+    yield f"return [{', '.join(pairs)}]"
 
 
 def _expression(step: Step, program: Program) -> str:
@@ -149,9 +214,6 @@ def _expression(step: Step, program: Program) -> str:
     return _EXPRESSIONS.get(step.code, "")
 
 
-def _lowest_terms(pairs: Sequence[Pair]) -> list[Pair]:
-    reduced = []
-    for top, bottom in pairs:
-        common = gcd(top, bottom)
-        reduced.append((top // common, bottom // common))
-    return reduced
+def _reduced(top: int, bottom: int) -> Pair:
+    common = gcd(top, bottom)
+    return top // common, bottom // common

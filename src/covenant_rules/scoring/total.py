@@ -35,7 +35,9 @@ def formattable(total: Fraction | None) -> Fraction | None:
     >>> f"{formattable(Fraction(1785, 2)):.2f}"
     '892.50'
     """
-    return total if total is None or sys.version_info >= (3, 12) else _Total(total)
+    if total is None or sys.version_info >= (3, 12):
+        return total
+    return _Total(*total.as_integer_ratio())
 
 
 def printed_decimal(points: Interval, rounding: Rounding) -> Decimal | None:

@@ -9,13 +9,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Container, Hashable, Iterable, Mapping, Sequence
 from contextlib import suppress
-from math import ceil, floor, gcd
-from operator import call
-from typing import Any
+from functools import partial
 
-from attrs import define, evolve, field, frozen
+from attrs import evolve, field, frozen
 
-from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.bloc import Bloc, facts
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import Role, role_of
@@ -24,7 +22,7 @@ from covenant_rules.files.reports.by_id import FIGURES, exact_figure
 from covenant_rules.files.reports.failed_checks import failure_conditions
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula import rationals, tree
-from covenant_rules.formula.quantity import IN_WORDS, SURE_DIGITS, Unit
+from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Apply, Calculation, Constant, Node, Op, Symbol
 from covenant_rules.scoring.compiled import compile_covenant
@@ -36,29 +34,28 @@ from covenant_rules.text.language import word
 from covenant_rules.text.memo import MAX_RESULTS, once_per_value
 
 MANY_CALLS = 40  # compiling costs about as much as so many ordinary calls; measured
-MAX_DECIMALS = 6  # a float with more is read from its digits
 
-Reader = Callable[[object], Pair | None]
-# From the figures to the numbers of `computed_card` and the conditions of failure; None for what is open.
-Function = Callable[[Sequence[Pair]], Sequence[Pair | None] | None]
+# From the targets and the figures to the numbers of `computed_card`, and last whether a check fails.
+# An open number is None.
+Function = Callable[[Iterable[Pair], Iterable[object]], Sequence[Pair | None] | None]
 
 
 @frozen(eq=False)
 class _Compiled:
-    readers: Sequence[Reader]
     function: Function
-    card_numbers: int  # how many of its results come before the conditions of failure
+    targets: Sequence[tuple[str, ...]]
     status: Status
     applies: Mapping[str, bool]
 
 
-@define(eq=False)
+@frozen(eq=False)
 class Shortcuts:
-    """The shortcuts of the units that registered alike, by the names of their figures.
+    """The shortcuts of one unit, by the names of its figures. Units that differ only in their targets share them.
 
     Threads may lose a count or compile twice, which changes no result.
     """
 
+    _targets: Mapping[tuple[str, ...], Pair]
     _counts: dict[tuple[str, ...], int] = field(factory=dict)
     _compiled: dict[tuple[str, ...], _Compiled | None] = field(factory=dict)
 
@@ -69,16 +66,11 @@ class Shortcuts:
         compiled = self._compiled.get(tuple(figures))
         if compiled is None:
             return None
-        pairs: list[Any] = list(map(call, compiled.readers, figures.values()))
-        if None in pairs:
+        targets = map(self._targets.__getitem__, compiled.targets)
+        results = compiled.function(targets, figures.values())
+        if results is None or results[-1] != rationals.ZERO:
             return None
-        results = compiled.function(pairs)
-        if results is None:
-            return None
-        if None in results[:2] or rationals.ONE in results[compiled.card_numbers :]:
-            return None
-        numbers = results[: compiled.card_numbers]
-        return computed_card(numbers, compiled.status, compiled.applies, score)
+        return computed_card(results[:-1], compiled.status, compiled.applies, score)
 
     def count(
         self, names: tuple[str, ...], keys: Sequence[str], evidence: UnitEvidence, status: Status
@@ -95,53 +87,70 @@ class Shortcuts:
             self._compiled[names] = _compile(keys, evidence, status)
 
 
-@once_per_value
 def shortcuts_of(bloc: Bloc, unit: str, stage: str) -> Shortcuts | None:
     """Return the shortcuts of a unit; None if it is not registered, or other reports may count."""
     registration = roster_of(bloc).registrations.get(unit)
     if registration is None or bloc.reports or bloc.links.own is not None:
         return None
+    targets: Mapping[tuple[str, ...], Pair] = {
+        key: target.as_integer_ratio() for key, target in registration.targets.items()
+    }
     if unit in bloc.links.figures or unit in bloc.covenant.jurors.values():
-        return Shortcuts()  # no other unit is like it
-    nameless = evolve(registration, unit="", title=word("standings.unit"))
-    # The hash of a registration leaves these out.
-    signed = (*registration.slots.values(), *registration.targets.values())
-    return _shared_shortcuts(bloc.covenant, (nameless, signed, stage))
+        return Shortcuts(targets)  # no other unit is like it
+    title = word("standings.unit")
+    nameless = evolve(registration, unit="", title=title, bloc=None, signed=None, targets={})
+    kind = (
+        nameless,
+        # The hash of a registration leaves its slots out.
+        tuple(registration.slots.values()),
+        frozenset(targets),
+        # A late day of signing and a target below its floor count through these.
+        tuple(facts(bloc.covenant, registration).items()),
+        stage,
+    )
+    return evolve(_shared_shortcuts(bloc.covenant, kind), targets=targets)
 
 
 @once_per_value
 def _shared_shortcuts(_covenant: Covenant, _kind_of_unit: Hashable) -> Shortcuts:
-    return Shortcuts()
+    return Shortcuts({})
 
 
 def _compile(keys: Sequence[str], example: UnitEvidence, status: Status) -> _Compiled | None:
     """Return the shortcut for reports with the figures *keys*; None for a title, a mark or a linked figure."""
     vocabulary = Vocabulary.of(example.bloc)
-    given = set(keys)
-    if not given <= vocabulary.measures.keys() - example.linked.keys():
+    if not set(keys) <= vocabulary.measures.keys() - example.linked.keys():
         return None
     compiled = compile_covenant(example.covenant, frozenset())
     formulas, sections = compiled.points
     formula = compiled.formula
     numbers = [formula.total, formula.sheet.points, *formulas.roots[sections["contents"]]]
     conditions = failure_conditions(example.covenant).values()
-    roots = _of_figures_alone([*numbers, *conditions], example)
+    roots = _of_arguments_alone([*numbers, *conditions], example)
     if roots is None:
         return None
     failures = roots[len(numbers) :]
-    # What needs a missing figure is never checked, and what no given figure moves is as in the example.
+    figures = [Symbol(key, vocabulary.measures[key].quantity) for key in keys]
+    targets = [symbol for symbol in tree.symbols(*roots) if _is_signed(symbol, example)]
+    given = _names([*figures, *targets])
+    # What needs a missing figure is never checked, and what no argument moves is as in the example.
     unchecked = _always_open(failures, given)
     failures = [node for node in failures if node not in unchecked and _names([node]) & given]
-    inputs = [Symbol(key, vocabulary.measures[key].quantity) for key in keys]
-    readers = [_reader(key, vocabulary) for key in keys]
-    function = _function(roots[: len(numbers)], failures, inputs)
+    readers = [partial(_read, key, vocabulary) for key in keys]
+    function = _function(roots[: len(numbers)], failures, [*figures, *targets], readers)
     exempt = example.participation.exempt_throughout
     applies = {content: content not in exempt for content in compiled.node_ids["contents"]}
-    return _Compiled(readers, function, len(numbers), status, applies)
+    return _Compiled(function, [role_of(target.name)[1] for target in targets], status, applies)
 
 
-def _of_figures_alone(roots: Sequence[Node], example: UnitEvidence) -> list[Node] | None:
-    """Return *roots* with targets, facts, linked figures and switches in place; None if they compare with the bloc."""
+def _is_signed(symbol: Symbol, example: UnitEvidence) -> bool:
+    """Say whether *symbol* is a target that the unit has registered."""
+    role, key = role_of(symbol.name)
+    return role is Role.TARGET and example.of_symbol(role, key) is not None
+
+
+def _of_arguments_alone(roots: Sequence[Node], example: UnitEvidence) -> list[Node] | None:
+    """Return *roots* with facts, linked figures and switches in place; None if they compare with the bloc."""
     nodes = tree.arrange(roots)
     known = {}
     for node in nodes:
@@ -150,7 +159,7 @@ def _of_figures_alone(roots: Sequence[Node], example: UnitEvidence) -> list[Node
             if role is Role.BLOC:
                 return None
             value = example.of_symbol(role, key) or node.quantity.range
-            if value.exact is not None:
+            if value.exact is not None and not _is_signed(node, example):
                 known[node.name] = value.exact
     done: dict[Node, Node] = {}
     try:
@@ -184,7 +193,10 @@ def _names(roots: Iterable[Node]) -> set[str]:
 
 
 def _function(
-    points: Sequence[Node], failures: Sequence[Node], inputs: Sequence[Symbol]
+    points: Sequence[Node],
+    failures: Sequence[Node],
+    inputs: Sequence[Symbol],
+    readers: Sequence[Callable[[object], Pair | None]],
 ) -> Function:
     """Return straight-line code or, where a figure is missing or a root is taken, a walk of the formulas."""
     from covenant_rules.formula.program import BeyondError  # noqa: PLC0415  (a few calls never need these)
@@ -193,58 +205,40 @@ def _function(
     positions = {symbol.name: position for position, symbol in enumerate(inputs)}
     if _names([*points, *failures]) <= positions.keys():
         with suppress(BeyondError):
-            return compile_formulas([*points, tree.any_of(*failures)], inputs, {})
+            return compile_formulas([*points, tree.any_of(*failures)], inputs, {}, readers)
 
     calculation = Calculation.of([*points, *failures])
     given = [(place, positions[name]) for place, name in calculation.symbols if name in positions]
+    read = compile_formulas(inputs, inputs, {}, readers)
 
-    def walk(pairs: Sequence[Pair]) -> list[Pair | None]:
+    def walk(targets: Iterable[Pair], cells: Iterable[object]) -> list[Pair | None] | None:
+        pairs = read(targets, cells)
+        if pairs is None:
+            return None
         numbers = list(calculation.start)
         for place, position in given:
             numbers[place] = pairs[position]
         calculation.run(numbers, has_gaps=len(given) < len(calculation.symbols))
-        return [numbers[place] for place in calculation.results]
+        results = [numbers[place] for place in calculation.results]
+        is_total_open = None in results[:2]
+        if is_total_open or rationals.ONE in results[len(points) :]:
+            return None
+        return [*results[: len(points)], rationals.ZERO]
 
     return walk
 
 
-def _reader(key: str, vocabulary: Vocabulary) -> Reader:
-    """Return a function that gives the exact value of a figure, or None where it is invalid or doubtful."""
-    quantity = vocabulary.measures[key].quantity
-    is_percent = quantity.unit is Unit.PERCENT
-
-    def read_any(value: object) -> Pair | None:
-        number = exact_figure(key, value, vocabulary)
-        if number is None:
+def _read(key: str, vocabulary: Vocabulary, value: object) -> Pair | None:
+    """Return the exact value of a figure, or None where it is invalid or doubtful."""
+    number = exact_figure(key, value, vocabulary)
+    if number is None:
+        return None
+    top, bottom = number.as_integer_ratio()
+    if 0 < top < bottom:
+        quantity = vocabulary.measures[key].quantity
+        share = (number, "", Span(FIGURES, 1, 1))
+        if quantity.unit is Unit.PERCENT and any(
+            held_as_fractions(key, quantity.high, [share], ())
+        ):
             return None
-        top, bottom = number.as_integer_ratio()
-        if is_percent and 0 < top < bottom:
-            share = (number, "", Span(FIGURES, 1, 1))
-            if any(held_as_fractions(key, quantity.high, [share], ())):
-                return None
-        return top, bottom
-
-    decimals = MAX_DECIMALS if quantity.decimals is None else min(quantity.decimals, MAX_DECIMALS)
-    scale = 10**decimals
-    step = 1 if quantity.step is None else (quantity.step * scale).numerator
-    if quantity.unit in IN_WORDS:
-        return read_any
-    sure = 10**SURE_DIGITS // scale - 1
-    least = -sure if quantity.low is None else max(-sure, ceil(quantity.low))
-    most = sure if quantity.high is None else min(sure, floor(quantity.high))
-    if is_percent:
-        least = max(least, 1)
-
-    def read_number(value: Any) -> Pair | None:
-        # Writing a new number out and parsing it takes ten times as long. Within the sure digits, a float
-        # that equals a whole number over the scale stands for just that decimal.
-        if type(value) is int and least <= value <= most and not value * scale % step:
-            return value, 1
-        if type(value) is float and least <= value <= most:
-            top = round(value * scale)
-            if top / scale == value and not top % step:
-                common = gcd(top, scale)
-                return top // common, scale // common
-        return read_any(value)
-
-    return read_number
+    return top, bottom
