@@ -69,7 +69,7 @@ def vetoes_text(bloc: Bloc, card: Scorecard, lines: Iterable[str]) -> Text:
 def _veto_text(name: str, evidence: UnitEvidence, language: Language) -> str:
     """Return a veto that strikes: its own title, or else the unit's figures and the case that they fall in."""
     covenant = evidence.covenant
-    line = evidence.participation.lines.get(name)
+    line = {line.id: line for line in covenant.lines}.get(name)
     texts = []
     if line is not None and any(line.title == criterion.title for criterion in covenant.criteria):
         rule = clause_in(covenant, line)

@@ -136,7 +136,7 @@ class Sentences:
             if participation.derives(criterion, period):
                 text = Phrases(evidence, period, self.language).of(criterion, brief=True)
                 return ". ".join([text, *self.workings(criterion, entries, period)])
-            if criterion in participation.applying[period]:
+            if any(other.id == criterion.id for other in participation.applying[period]):
                 return say("ledger.step_stated", self.language)
             return say("ledger.step_not_applicable", self.language)
 

@@ -151,7 +151,7 @@ class Numbers:
         if card.bonus.exact == 0 or undone("bonus-costs-no-award"):
             return self._total(card) - card.bonus
         evidence = self._evidence(card.unit)
-        compiled = compile_covenant(evidence.covenant, evidence.participation.stated)
+        compiled = compile_covenant(evidence.shared, evidence.participation.stated)
         total, unrounded = Evaluation(compiled.without_bonus, evidence).values()
         without = total if self.policy.rounded else unrounded
         signed = scorecard_of(self.standings.bloc, card.unit, self.standings.stage)

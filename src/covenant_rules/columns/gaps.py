@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from itertools import compress
+from functools import partial
+from itertools import compress, islice
 
 import numpy as np
 import polars as pl
@@ -11,11 +12,12 @@ import polars as pl
 from covenant_rules.columns.cells import Wrong
 from covenant_rules.columns.evidence import AT, Evidence
 from covenant_rules.columns.names import Kind, Word
-from covenant_rules.columns.roll import ID
+from covenant_rules.columns.roll import ID, MEMBER, Roll
+from covenant_rules.compiled.bloc import fill
 from covenant_rules.files.reports.absent_zeros import (
     ABSENT_ZERO,
     MAX_WARNINGS,
-    best_at_zero,
+    is_best_at_zero,
     keys_at_stake,
 )
 from covenant_rules.files.reports.likely_slips import SIMILAR_UNITS
@@ -26,16 +28,19 @@ from covenant_rules.text.diagnostics import diagnostic
 MAX_EXAMINED_ROWS = 5_000  # more than the country has communes; each is examined in Python
 
 
-def absent_zero_rows(part: Evidence) -> Iterator[Wrong]:
+def absent_zero_rows(part: Evidence, roll: Roll) -> Iterator[Wrong]:
     """Yield the first rows that get nothing for an empty cell where less is better."""
-    if not best_at_zero(part.covenant):
-        return
     at_stake = [keys_at_stake(situation.evidence) for situation in part.situations]
+
+    def loses(key: str, row: int) -> bool:
+        signed = fill(roll.bloc.covenant, roll.members[part.table[MEMBER][row]])
+        return is_best_at_zero(key, at_stake[part.situation_of[row]][key], signed)
+
     found = []
     for key in sorted({key for keys in at_stake for key in keys}):
         counts = np.array([key in keys for keys in at_stake])[part.situation_of]
-        rows = np.flatnonzero(counts & part.is_empty(key))[:MAX_WARNINGS]
-        found += [(row, key) for row in rows.tolist()]
+        empty = map(int, np.flatnonzero(counts & part.is_empty(key)))
+        found += [(row, key) for row in islice(filter(partial(loses, key), empty), MAX_WARNINGS)]
     for row, key in sorted(found)[:MAX_WARNINGS]:
         yield (
             part.table[AT][row],

@@ -10,6 +10,7 @@ import polars as pl
 from attrs import frozen
 
 from covenant_rules.columns.cells import FINEST
+from covenant_rules.columns.denominators import denominators_of
 from covenant_rules.columns.names import Kind, Word
 from covenant_rules.columns.plan import Roundings, places_of, plan
 from covenant_rules.columns.ranking import HIGH, LOW, RANKED, RANKS, TIE
@@ -148,9 +149,8 @@ def layout_of(
     }
     places: dict[str, int | None] = dict.fromkeys(names, 0)
     wide = set()
-    for own in plans:
-        wanted = [name for name in names if name in own.results]
-        for name, denominators in own.denominators(wanted, same, {**roll.scales, **free}).items():
+    for of_form in denominators_of(roll, names, same, {**roll.scales, **free}):
+        for name, denominators in of_form.items():
             before = places[name]
             needed = places_of(denominators)
             places[name] = None if needed is None or before is None else max(needed, before)

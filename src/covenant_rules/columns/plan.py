@@ -91,14 +91,20 @@ class Plan:
         return made
 
     def denominators(
-        self, names: Collection[str], same: Mapping[str, Fraction], scales: Mapping[str, int]
+        self,
+        names: Collection[str],
+        same: Mapping[str, Shape | Fraction],
+        scales: Mapping[str, int],
     ) -> dict[str, tuple[int, int]]:
         """Return the least and the greatest denominator that each of some results is computed with."""
         key = ("denominators", tuple(names), tuple(same.items()), tuple(scales.items()))
         return self._once(key, lambda: self._denominators(names, same, scales))
 
     def _denominators(
-        self, names: Collection[str], same: Mapping[str, Fraction], scales: Mapping[str, int]
+        self,
+        names: Collection[str],
+        same: Mapping[str, Shape | Fraction],
+        scales: Mapping[str, int],
     ) -> dict[str, tuple[int, int]]:
         shapes: dict[str, Shape | Fraction] = {}
         for symbol in self.symbols(names):

@@ -11,8 +11,16 @@ import polars as pl
 from attrs import field, frozen
 
 from covenant_rules.columns.names import Vocabulary, vocabulary
+from covenant_rules.columns.results import LARGEST
 from covenant_rules.columns.situations import Situation
-from covenant_rules.compiled.bloc import Bloc, Registration, fill
+from covenant_rules.compiled.bloc import (
+    Bloc,
+    Registration,
+    all_targets,
+    facts,
+    fill,
+    shared_covenant,
+)
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.switches import Role
 from covenant_rules.files.tabular.vocabulary import Vocabulary as ReportVocabulary
@@ -36,7 +44,7 @@ class Roll:
     """The registrations of *bloc*; without any, every unit is `ANYONE`.
 
     Attributes:
-        forms: the covenant with its slots filled in each of the ways in which somebody filled them.
+        forms: the shared covenant of each choice of indicators.
         known: the names that a table may use.
         own: those that the units of each form may use.
         same: the targets that all registered alike, by symbol.
@@ -120,13 +128,17 @@ def _build(bloc: Bloc) -> Roll:
     has_floors = any(criterion.slot and criterion.slot.floors for criterion in covenant.criteria)
     jurors = set(covenant.jurors.values())
     forms: list[Covenant] = []
+    examples: list[Covenant] = []
     form_numbers: dict[Hashable, int] = {}
     peers: dict[Hashable, int] = {}
     rows = []
     for number, member in enumerate(members):
-        form = form_numbers.setdefault(frozenset(member.slots.items()), len(forms))
+        # A table may give the targets that a unit left open, but not the arguments of its fillings.
+        slots = [(slot, own.shared, *own.arguments) for slot, own in member.slots.items()]
+        form = form_numbers.setdefault(frozenset(slots), len(forms))
         if form == len(forms):
-            forms.append(fill(covenant, member))
+            forms.append(shared_covenant(covenant, member))
+            examples.append(fill(covenant, member))
         likeness = (
             form,
             member.active,
@@ -134,23 +146,25 @@ def _build(bloc: Bloc) -> Roll:
             bool(member.merged_from),
             tuple(member.posts.items()),
             member.unit in jurors and member.unit,
-            has_floors and tuple(member.targets.items()),
+            has_floors and (*member.targets, *facts(covenant, member).values()),
         )
         rows.append((member.unit, number, peers.setdefault(likeness, number), form, member.ranked))
     table = pl.DataFrame(rows, [ID, MEMBER, PEER, FORM, SIGNED], orient="row")
     same = {}
     scales = {}
-    for key in dict.fromkeys(key for member in members for key in member.targets):
+    signed = [all_targets(member) for member in members]
+    for key in dict.fromkeys(key for numbers in signed for key in numbers):
         name = ":".join((Role.TARGET, *key))
-        targets = [member.targets.get(key) for member in members]
+        targets = [numbers.get(key) for numbers in signed]
         if all(target == targets[0] for target in targets):
-            same[name] = members[0].targets[key]
+            same[name] = signed[0][key]
             continue
         scale = lcm(*(target.denominator for target in targets if target is not None))
         tops = [None if t is None else t.numerator * scale // t.denominator for t in targets]
         scales[name] = scale
-        table = table.hstack([pl.Series(name, tops)])
+        is_wide = max(map(abs, filter(None, tops)), default=0) > LARGEST
+        table = table.hstack([pl.Series(name, tops, pl.Int128 if is_wide else pl.Int64)])
     is_registered = bool(bloc.registrations)
-    own = [vocabulary([form], registered=is_registered) for form in forms]
-    known = own[0] if len(forms) == 1 else vocabulary(forms, registered=is_registered)
+    own = [vocabulary([form], registered=is_registered) for form in examples]
+    known = own[0] if len(forms) == 1 else vocabulary(examples, registered=is_registered)
     return Roll(bloc, forms, known, own, same, table, scales)

@@ -92,7 +92,7 @@ class Scorer:
             for part in parts_of_year:
                 findings += self._foreign_cells(part)
                 findings += self._inconsistent(part)
-                gaps += absent_zero_rows(part)
+                gaps += absent_zero_rows(part, self._year)
             is_refused = self._note(chunk, findings)
             self._warn_of_gaps(chunk, gaps, is_refused)
             is_whole_year = self.roll is self._year

@@ -102,5 +102,5 @@ class Situation:
     @cached_property
     def is_unclassified(self) -> bool:
         """Whether the unit has no rank even with all its figures."""
-        compiled = compile_covenant(self.evidence.covenant, frozenset())
+        compiled = compile_covenant(self.evidence.shared, frozenset())
         return why_unclassified(compiled, self.evidence) is not None

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from fractions import Fraction
-from functools import cached_property
+from functools import cached_property, partial
 from hashlib import sha256
 from typing import TYPE_CHECKING
 
@@ -21,12 +21,13 @@ from covenant_rules.compiled.covenant import (
     measures_behind,
 )
 from covenant_rules.compiled.links import Links, SourceStandings
+from covenant_rules.compiled.own_lines import own_items
 from covenant_rules.compiled.switches import Role, at_period
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Exact, Measure, Quantity, exact
 from covenant_rules.model.conditions import OVER_THE_YEAR
 from covenant_rules.model.terms import Combine, Dates
-from covenant_rules.text.added_fields import AddedFields, DeferredField
+from covenant_rules.text.added_fields import AddedFields, DeferredField, defer
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic, did_you_mean
 from covenant_rules.text.former import also_accepts, compiled_registration
@@ -136,18 +137,35 @@ Targets = Mapping[tuple[str, str], Fraction]
 
 
 @frozen(cache_hash=True)
-class Filling(AddedFields):
+class Filling(DeferredField):
     """What a unit registered for one slot; its limits may only narrow those of the slot."""
 
     items: tuple[Item, ...]
     title: Text | None = None
     combine: Combine = Combine.SUM
     ready: Ready | None = None
+    # A changed copy shares nothing, since `evolve` leaves these out.
+    _shared: Filling | None = field(default=None, init=False, eq=False, repr=False)
+    arguments: Targets = field(default=FrozenDict(), init=False, eq=False, repr=False)
+
+    @property
+    def shared(self) -> Filling:
+        """The filling that scoring uses: that of all who signed alike, with open targets in place of `arguments`."""
+        return self._shared or self
 
     @property
     def lines(self) -> Iterator[Line]:
         """All lines, those of groups included."""
         return lines_of(self.items)
+
+
+def with_arguments(shared: Filling, arguments: Targets, title: Text | None) -> Filling:
+    """Return one unit's filling. Its own lines are made when they are first read, which scoring never does."""
+    filling = Filling((), title, shared.combine, shared.ready)
+    object.__setattr__(filling, "_shared", shared)
+    object.__setattr__(filling, "arguments", FrozenDict(arguments))
+    defer(filling, "items", partial(own_items, shared.items, filling.arguments, title))
+    return filling
 
 
 @also_accepts(compiled_registration)
@@ -197,11 +215,35 @@ def fill(covenant: Covenant, registration: Registration) -> Covenant:
     """Return the sheet as one unit signed it: its slots filled with what it registered."""
     if not registration.slots:
         return covenant
-    return _filled(covenant, tuple(registration.slots.items()))
+    return _filled(covenant, frozenset(registration.slots.items()))
+
+
+def shared_covenant(covenant: Covenant, registration: Registration) -> Covenant:
+    """Return the covenant of all who chose the unit's indicators; with `all_targets` it scores as `fill` does."""
+    if not registration.slots:
+        return covenant
+    slots = [(slot, filling.shared) for slot, filling in registration.slots.items()]
+    return _shared_filled(covenant, frozenset(slots))
+
+
+def all_targets(registration: Registration) -> Targets:
+    """Return a unit's numbers for the open targets of its `shared_covenant`, however it wrote them."""
+    if not registration.slots:
+        return registration.targets
+    targets = dict(registration.targets)
+    for filling in registration.slots.values():
+        targets.update(filling.arguments)
+    return targets
 
 
 @once_per_value
-def _filled(covenant: Covenant, slots: tuple[tuple[str, Filling], ...]) -> Covenant:
+def _shared_filled(covenant: Covenant, slots: frozenset[tuple[str, Filling]]) -> Covenant:
+    """Keep the few shared covenants apart, or the accounts of many units would push them out."""
+    return _filled(covenant, slots)
+
+
+@once_per_value
+def _filled(covenant: Covenant, slots: frozenset[tuple[str, Filling]]) -> Covenant:
     """Return the sheet with *slots* filled; units that filled them alike share it, and so its formula."""
     fillings = dict(slots)
 
@@ -290,7 +332,7 @@ def compared_in_slots(bloc: Bloc) -> tuple[str, ...]:
     measures: dict[str, None] = {}
     for registration in bloc.registrations:
         for filling in registration.slots.values():
-            for line in filling.lines:
+            for line in filling.shared.lines:
                 measures.update((key[1], None) for role, key in line.roles if role is Role.BLOC)
     periods = bloc.covenant.period_ids
     return tuple(at_period(measure, period) for measure in measures for period in periods)
@@ -325,9 +367,10 @@ def _below_floor(registration: Registration, criterion: Criterion) -> int:
     if filling is None or criterion.slot is None:
         return 0
     floors = criterion.slot.floors
+    targets = {**filling.arguments, **registration.targets}
     signed = [
-        (setting, registration.targets.get((line.id, setting), line.settings.get(setting)))
-        for line in filling.lines
+        (setting, targets.get((line.id, setting), line.settings.get(setting)))
+        for line in filling.shared.lines
         for setting in floors
     ]
     return sum(1 for setting, value in set(signed) if value is not None and value < floors[setting])

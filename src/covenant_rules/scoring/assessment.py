@@ -93,7 +93,7 @@ def assess_nearest(card: Scorecard, evidence: UnitEvidence, part: str) -> Assess
 
 def standards_of(evidence: UnitEvidence) -> Mapping[str, Standard]:
     """Return the standard of every part for one unit; units that take part alike share the result."""
-    known = _standards_by_participation(evidence.covenant)
+    known = _standards_by_participation(evidence.shared)
     standards = known.get(evidence.participation)
     if standards is None:
         if len(known) >= MAX_KINDS:
@@ -121,7 +121,7 @@ def _formulas(covenant: Covenant, stated: frozenset[str]) -> tuple[Standards, li
 
 def _evaluate(evidence: UnitEvidence) -> dict[str, Standard]:
     participation = evidence.participation
-    formula, parts, formulas = _formulas(evidence.covenant, participation.stated)
+    formula, parts, formulas = _formulas(evidence.shared, participation.stated)
     # Exemptions and dates are never open, so each of these is one number.
     numbers = [value.exact or Fraction(0) for value in Evaluation(formulas, evidence).values()]
     standards = {}

@@ -20,8 +20,10 @@ from covenant_rules.compiled.bloc import (
     Bloc,
     Registration,
     Report,
+    all_targets,
     facts,
     fill,
+    shared_covenant,
 )
 from covenant_rules.compiled.covenant import Covenant, Line, PartOf, Source, measures_behind
 from covenant_rules.compiled.roster import roster_of
@@ -120,7 +122,7 @@ class UnitEvidence:
     """Everything from which the symbols of one unit take their values.
 
     Attributes:
-        covenant: the covenant as the unit signed it.
+        shared: the covenant of all units that chose its indicators; *targets* are its own numbers for that.
         participation: the periods and criteria that count for it.
         figures: its values by measure: what it reported and nobody rejected, or else what its predecessors did.
         linked: what it takes from other years; those that are settled there are among its figures.
@@ -131,8 +133,9 @@ class UnitEvidence:
         self.bloc = every.bloc
         self.registration = registration
         self.report = report
-        self.covenant = fill(every.bloc.covenant, registration)
-        self.participation = participation_of(self.covenant, registration, report)
+        self.shared = shared_covenant(every.bloc.covenant, registration)
+        self.targets = all_targets(registration)
+        self.participation = participation_of(self.shared, registration, report)
         self.figures = _accepted(report)
         self.linked = every.bloc.links.figures_of(registration.unit, every.stage)
         own = every.bloc.links.own
@@ -153,14 +156,19 @@ class UnitEvidence:
             self.figures = {**self.merged_figures, **self.figures}
 
     @cached_property
+    def covenant(self) -> Covenant:
+        """The covenant as the unit signed it, for words and advice; it is made anew for a unit's own numbers."""
+        return fill(self.bloc.covenant, self.registration)
+
+    @cached_property
     def facts(self) -> Mapping[str, Interval]:
         """What the engine itself knows of the unit; a range where a registration that is awaited can change it."""
-        worked = len(self.participation.worked) if self.covenant.periods else 0
+        worked = len(self.participation.worked) if self.shared.periods else 0
         values = {**facts(self.bloc.covenant, self.registration), PERIODS_WORKED: Fraction(worked)}
         ranges = {name: Interval.point(value) for name, value in values.items()}
         if undone("unfilled-slot-is-open"):
             return ranges
-        for criterion in self.covenant.criteria:
+        for criterion in self.shared.criteria:
             if criterion.slot is None:
                 continue
             is_awaited = (
@@ -172,7 +180,7 @@ class UnitEvidence:
             targets = {
                 key for line in criterion.lines for role, key in line.roles if role is Role.TARGET
             }
-            if criterion.slot.floors and (is_awaited or targets - self.registration.targets.keys()):
+            if criterion.slot.floors and (is_awaited or targets - self.targets.keys()):
                 ranges[BELOW_FLOOR] = Interval(values[BELOW_FLOOR], FACT_LIMITS.high)
         return ranges
 
@@ -189,7 +197,7 @@ class UnitEvidence:
         shares = [self.registration.shares.get(former, WHOLE_SHARE) for former in formers]
         merged = {}
         for name in dict.fromkeys(name for part in parts for name in part):
-            measure = self.covenant.measures.get(name.partition("@")[0])
+            measure = self.shared.measures.get(name.partition("@")[0])
             if measure and measure.merge and all(name in part for part in parts):
                 merged[name] = merged_value(measure.merge, [part[name] for part in parts], shares)
         return {name: value for name, value in merged.items() if name not in self.linked}
@@ -206,7 +214,7 @@ class UnitEvidence:
 
     def is_excused(self, measure: str, period: str | None) -> bool:
         """Say whether *measure* is the mark of a juror who is absent, or is the unit itself."""
-        juror = self.covenant.jurors.get(measure)
+        juror = self.shared.jurors.get(measure)
         if juror is None:
             return False
         return juror == self.registration.unit or is_marked(
@@ -235,7 +243,7 @@ class UnitEvidence:
         lines = self.participation.lines_using(name, period or None)
         if lines is None:
             return True
-        rejected = self.report.invalid.keys() & measures_behind(measure, self.covenant)
+        rejected = self.report.invalid.keys() & measures_behind(measure, self.shared)
         if rejected - self.figures.keys():
             # Where the rejection is final, no other figure will come.
             return any(
@@ -268,7 +276,7 @@ class UnitEvidence:
         if role is None:
             return self.of_measure(key[0])
         if role is Role.TARGET:
-            target = self.registration.targets.get((key[0], key[1]))
+            target = self.targets.get((key[0], key[1]))
             return None if target is None else Interval.point(target)
         if role is Role.STATED:
             return Interval.point(self.report.stated[key[0]])
@@ -286,7 +294,7 @@ def _in_force(evidence: UnitEvidence, line: str, period: str | None) -> bool:
 
 
 def _absent(evidence: UnitEvidence, line: str, period: str | None) -> bool:
-    periods = evidence.covenant.period_ids if undone("gap-stays-in-its-period") else (period,)
+    periods = evidence.shared.period_ids if undone("gap-stays-in-its-period") else (period,)
     scored_line = evidence.participation.lines[line]
     return any(Unknown.ZERO in evidence.treatments(scored_line, each) for each in periods)
 

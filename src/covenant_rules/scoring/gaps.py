@@ -95,7 +95,7 @@ def _further_gaps(evidence: UnitEvidence, missing: Sequence[str]) -> Iterator[st
     figures: list[str] = []
     for name in (*compared, *compared_in_slots(evidence.bloc)):
         if evidence.is_compared(name):
-            figures += measures_behind(name, evidence.covenant)
+            figures += measures_behind(name, evidence.shared)
     for figure in (*figures, *deciding_figures(evidence.bloc)):
         measure, _, period = figure.partition("@")
         if figure.endswith(evidence.idle) or evidence.is_excused(measure, period or None):

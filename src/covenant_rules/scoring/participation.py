@@ -47,7 +47,7 @@ class Participation:
     """What follows from the dates, posts and marks of a unit; units that are alike in them share it.
 
     Attributes:
-        covenant: the covenant as the unit signed it.
+        covenant: the shared covenant, whose lines lack the numbers and titles in which units differ.
         active: the days on which it existed.
         exempt: the marks of what does not apply, by a report or by a post.
         stated: the marks of what has stated or agreed points.
@@ -265,7 +265,7 @@ def _shared(
 def participation_of(
     covenant: Covenant, registration: Registration, report: Report
 ) -> Participation:
-    """Return what a unit takes part in; *covenant* is as the unit signed it."""
+    """Return what a unit takes part in; *covenant* is its `shared_covenant`."""
     exempt = frozenset(report.not_applicable)
     if registration.posts:
         exempt |= post_exemptions(covenant, registration)

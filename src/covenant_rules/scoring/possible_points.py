@@ -30,10 +30,10 @@ def reach(bloc: Bloc) -> Interval:
     every = BlocEvidence(evolve(bloc, reports=()), "final")
     known_by_formula: dict[Compiled, dict[object, dict[str, Interval]]] = {}
     for evidence in map(every.of, every.registrations):
-        compiled = _with_usual_slots(evidence.covenant)
+        compiled = _with_usual_slots(evidence.shared)
         units = known_by_formula.setdefault(compiled, {})
         signed = evidence.registration
-        alike = (evidence.participation, signed.signed, signed.bloc, *signed.targets.items())
+        alike = (evidence.participation, signed.signed, signed.bloc, *evidence.targets.items())
         if alike not in units:
             units[alike] = _known_before_reports(compiled, evidence)
     return hull(
@@ -90,15 +90,15 @@ def compiled_for(
 
 def limits_of_evidence(evidence: UnitEvidence, node_key: str) -> Interval:
     """Return the points that a unit's evidence allows for a node, `NODE` or `NODE@PERIOD`."""
-    return Evaluation(_derived_points(evidence.covenant, node_key), evidence).values()[0]
+    return Evaluation(_derived_points(evidence.shared, node_key), evidence).values()[0]
 
 
 def limits_of_node(evidence: UnitEvidence, node_key: str) -> Interval:
     """Return the points that a node can have whatever the unit reports, nothing and its standard among them."""
-    formulas = _derived_points(evidence.covenant, node_key)
+    formulas = _derived_points(evidence.shared, node_key)
     numbers, _ = formulas.compute(evidence, without_figures=True)
     (limits,) = formulas.open_ranges.at(formulas.calculation.results, numbers, {})
-    standard = evidence.covenant.nodes[node_key.partition("@")[0]].points
+    standard = evidence.shared.nodes[node_key.partition("@")[0]].points
     return hull([limits, Interval.of(0, 0), Interval.point(standard)])
 
 

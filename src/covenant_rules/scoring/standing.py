@@ -132,7 +132,7 @@ class Result:
         """
         if not self.card.is_classified:
             return None
-        return printed_decimal(self.card.total, self.card.filled.rounding)
+        return printed_decimal(self.card.total, self.bloc.covenant.rounding)
 
     @property
     def status(self) -> Status:

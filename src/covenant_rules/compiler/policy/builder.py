@@ -377,7 +377,8 @@ class _Checks:
     @property
     def struck(self) -> Mapping[str, None]:
         """The vetoes of the sheet, and of what fills its slots."""
-        slots = (one for unit in self.bloc.registrations for one in unit.slots.values())
+        units = self.bloc.registrations
+        slots = dict.fromkeys(one.shared for unit in units for one in unit.slots.values())
         lines = [*self.bloc.covenant.lines, *(line for filling in slots for line in filling.lines)]
         return dict.fromkeys(line.id for line in lines if line.effect is Effect.VETO)
 

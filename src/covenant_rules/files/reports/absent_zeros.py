@@ -40,40 +40,60 @@ def check_absent_zeros(
 
 
 def absent_zeros(evidence: UnitEvidence) -> list[str]:
-    """Return the figures of `keys_at_stake` that a unit lacks."""
-    return [key for key in keys_at_stake(evidence) if evidence.of_measure(key) is None]
-
-
-def keys_at_stake(evidence: UnitEvidence) -> list[str]:
-    """Return the figures of `best_at_zero` that count for a unit, and that nobody rejected."""
-    by_line = best_at_zero(evidence.covenant)
-    keys = [
-        at_period(measure, period)
-        for line, period in live_lines(evidence)
-        for measure in by_line.get(line.id, ())
+    """Return the figures of `best_at_zero` that count for a unit, and that it lacks."""
+    return [
+        key
+        for key, lines in keys_at_stake(evidence).items()
+        if evidence.of_measure(key) is None and is_best_at_zero(key, lines, evidence.covenant)
     ]
-    return [key for key in dict.fromkeys(keys) if key not in evidence.report.invalid]
+
+
+def keys_at_stake(evidence: UnitEvidence) -> dict[str, list[str]]:
+    """Return the figures that count for a unit and may be best at zero, each with its lines; none was rejected."""
+    fillings = evidence.registration.slots.values()
+    with_arguments = [line for filling in fillings for line, _ in filling.arguments]
+    by_line = best_at_zero(evidence.shared, *with_arguments)
+    keys: dict[str, list[str]] = {}
+    if by_line:
+        for line, period in live_lines(evidence):
+            for measure in by_line.get(line.id, ()):
+                keys.setdefault(at_period(measure, period), []).append(line.id)
+    return {key: lines for key, lines in keys.items() if key not in evidence.report.invalid}
+
+
+def is_best_at_zero(key: str, lines: Iterable[str], signed: Covenant) -> bool:
+    """Say whether less of a figure is better in one of *lines*, with the numbers that a unit has *signed*."""
+    by_line = best_at_zero(signed)
+    return any(key.partition("@")[0] in by_line.get(line, ()) for line in lines)
 
 
 @once_per_value
-def best_at_zero(covenant: Covenant) -> Mapping[str, list[str]]:
-    """Return by line the measures of which less is better, and without which the line gives nothing."""
+def best_at_zero(covenant: Covenant, *with_arguments: str) -> Mapping[str, list[str]]:
+    """Return by line the measures of which less is better, and without which the line gives nothing.
+
+    For the lines *with_arguments* it is enough that a unit's own numbers may make less better.
+    """
     by_line: dict[str, list[str]] = {}
     for line in covenant.lines:
         if line.when_missing is Unknown.ZERO and line.effect in (Effect.AWARD, Effect.BONUS):
-            for measure in line.measures:
-                if _is_best_at_zero(measure, line, covenant):
-                    by_line.setdefault(line.id, []).append(measure)
+            wanted = [Direction.FALLING]
+            if line.id in with_arguments:
+                wanted.append(Direction.UNKNOWN)
+            for name in line.measures:
+                if (
+                    _counts_from_zero(name, line, covenant)
+                    and direction(line.formula, name) in wanted
+                ):
+                    by_line.setdefault(line.id, []).append(name)
     return by_line
 
 
-def _is_best_at_zero(name: str, line: Line, covenant: Covenant) -> bool:
+def _counts_from_zero(name: str, line: Line, covenant: Covenant) -> bool:
     measure = covenant.measures.get(name)
     if measure is None or measure.quantity.unit in IN_WORDS or measure.quantity.low != 0:
         return False
-    if line.rule.better is Better.HIGHER and len(line.measures) > 1:
-        return False  # what lowers such a result is the whole of a share, or a plan
-    return direction(line.formula, name) is Direction.FALLING
+    # What lowers such a result is the whole of a share, or a plan.
+    return not (line.rule.better is Better.HIGHER and len(line.measures) > 1)
 
 
 def without_other_units(

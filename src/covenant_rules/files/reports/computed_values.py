@@ -25,7 +25,7 @@ from covenant_rules.text.diagnostics import Diagnostic, diagnostic
 
 def check_computed_values(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
     """Yield a diagnostic for each value that the figures of one unit make impossible."""
-    checks, formulas = checks_of(evidence.covenant)
+    checks, formulas = checks_of(evidence.shared)
     if not checks:
         return
     numbers, _ = formulas.compute(evidence)

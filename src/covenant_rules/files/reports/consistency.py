@@ -107,7 +107,7 @@ def _check_stated(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic
 def _check_participation(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
     """Name what a unit reports for periods and jurors that do not count, and a post that is not stated."""
     report = evidence.report
-    covenant = evidence.covenant
+    covenant = evidence.shared
     if idle := evidence.idle:
         unused = [key for key in keys_of(report) if key.endswith(idle)]
         unused = [key for key in unused if not key.startswith(f"{NOT_APPLICABLE}:")]

@@ -39,7 +39,7 @@ def failure_conditions(covenant: Covenant) -> Mapping[str, Node]:
 
 def may_fail(evidence: UnitEvidence) -> bool:
     """Say whether the computed values of a unit must be checked one by one, as those of a small bloc all are."""
-    shortcut = _any_failure(evidence.covenant)
+    shortcut = _any_failure(evidence.shared)
     numbers = shortcut.numbers(evidence)
     if numbers is None:
         shortcut.count(evidence)

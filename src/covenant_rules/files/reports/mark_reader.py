@@ -14,7 +14,7 @@ from collections.abc import Iterable
 
 from attrs import frozen
 
-from covenant_rules.compiled.bloc import Waiver, fill
+from covenant_rules.compiled.bloc import Waiver, shared_covenant
 from covenant_rules.compiled.covenant import Content, Criterion, Effect, Line
 from covenant_rules.files.reports.drafts import Draft
 from covenant_rules.files.tabular.cells import (
@@ -211,4 +211,6 @@ class MarkReader:
     def _lines(self, draft: Draft) -> Iterable[Line]:
         covenant = self.vocabulary.covenant
         registration = self.vocabulary.reporters.get(draft.unit)
-        return covenant.lines if registration is None else fill(covenant, registration).lines
+        if registration is None:
+            return covenant.lines
+        return shared_covenant(covenant, registration).lines

@@ -34,7 +34,7 @@ def check_merged_values(evidence: UnitEvidence, locate: Locate) -> Iterator[Diag
         if name in report.values and name not in report.invalid:
             continue
         measure, _, period = name.partition("@")
-        quantity = evidence.covenant.measures[measure].quantity
+        quantity = evidence.shared.measures[measure].quantity
         in_range = quantity.range.contains(value)
         if in_range and not (quantity.grain and value % quantity.grain):
             continue

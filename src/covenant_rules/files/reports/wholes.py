@@ -19,7 +19,7 @@ def explain_excess(
     """Yield the diagnostic of a part above its whole, unless that of a nearer pair says it."""
     part = at_period(pair.part, period)
     whole = at_period(pair.whole, period)
-    covenant = evidence.covenant
+    covenant = evidence.shared
     for name in pair.between:
         is_known = name in covenant.measures or name in covenant.computed
         if is_known and value_of(at_period(name, period), evidence).exact is not None:

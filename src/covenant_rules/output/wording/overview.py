@@ -192,12 +192,12 @@ class Overview:
 
     def _periods(self, card: Scorecard, criterion: Criterion) -> dict[str | None, Criterion]:
         """Return the criterion as the unit signed it, for each period in which evidence decides it."""
-        derived = self._evidence(card.unit).participation.derived
+        participation = self._evidence(card.unit).participation
         return {
             period: signed
-            for period in derived
-            for signed in derived[period]
-            if signed.id == criterion.id
+            for period in participation.derived
+            for signed in card.filled.criteria
+            if signed.id == criterion.id and participation.derives(signed, period)
         }
 
     def _outcomes(self, card: Scorecard, criterion: Criterion) -> list[Outcome]:

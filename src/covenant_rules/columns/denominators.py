@@ -1,0 +1,94 @@
+"""The denominators of the results of units that share a plan, which decide the types of the columns.
+
+A quotient by a column is a fraction. But if every unit has signed a divisor such as 2 or 2.5, it is a decimal.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from fractions import Fraction
+from math import lcm
+
+from covenant_rules.columns.plan import Plan, places_of, plan
+from covenant_rules.columns.roll import FORM, Roll
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.switches import Role, switch
+from covenant_rules.formula.lowering import Shape
+from covenant_rules.formula.tree import Apply, Op, arrange, symbols
+from covenant_rules.text.memo import once_per_value
+
+Denominators = dict[str, tuple[int, int]]  # the least and the greatest of each result
+
+
+def denominators_of(
+    roll: Roll, names: Sequence[str], same: Mapping[str, Fraction], scales: Mapping[str, int]
+) -> list[Denominators]:
+    """Return the denominators of the results *names* under each form of *roll*."""
+    known = _known(roll.bloc, tuple(names), tuple(same.items()), tuple(scales.items()))
+    if not known:
+        known[:] = [_of_form(roll, form, names, same, scales) for form in range(len(roll.forms))]
+    return known
+
+
+@once_per_value
+def _known(_bloc: Bloc, *_key: object) -> list[Denominators]:
+    return []
+
+
+def _of_form(
+    roll: Roll,
+    form: int,
+    names: Sequence[str],
+    same: Mapping[str, Fraction],
+    scales: Mapping[str, int],
+) -> Denominators:
+    shared = plan(roll.forms[form], frozenset())
+    arguments = _arguments(roll, form)
+    shapes = {**same, **{name: _shape(numbers) for name, numbers in arguments.items()}}
+    names = [name for name in names if name in shared.results]
+    bounds = shared.denominators(names, shapes, scales)
+    if not arguments:
+        return bounds
+    common = {name: 1 for name in names if places_of(bounds[name]) is None}
+    divisors = sorted(_divisors(shared, list(common)) & arguments.keys())
+    if not divisors:
+        return bounds
+    for numbers in dict.fromkeys(zip(*map(arguments.__getitem__, divisors), strict=True)):
+        signed = dict(zip(divisors, numbers, strict=True))
+        for name, own in shared.denominators(list(common), shapes | signed, scales).items():
+            if places_of(own) is None:
+                del common[name]
+            else:
+                common[name] = lcm(common[name], *own)
+        if not common:
+            break
+    return bounds | {name: (bottom, bottom) for name, bottom in common.items()}
+
+
+def _arguments(roll: Roll, form: int) -> dict[str, list[Fraction]]:
+    """Return the arguments of the units of one form, by symbol."""
+    arguments: dict[tuple[str, str], list[Fraction]] = {}
+    for member in (roll.table[FORM] == form).arg_true():
+        for filling in roll.members[member].slots.values():
+            for key, number in filling.arguments.items():
+                arguments.setdefault(key, []).append(number)
+    return {switch(Role.TARGET, *key).name: numbers for key, numbers in arguments.items()}
+
+
+def _shape(numbers: Sequence[Fraction]) -> Shape | Fraction:
+    pairs = {number.as_integer_ratio() for number in numbers}
+    if len(pairs) == 1:
+        return numbers[0]
+    scale = lcm(*(bottom for _, bottom in pairs))
+    tops = [top * scale // bottom for top, bottom in pairs]
+    return Shape((min(tops), max(tops)), scale)
+
+
+def _divisors(shared: Plan, names: Sequence[str]) -> set[str]:
+    """Return the symbols within the divisors of some results."""
+    divisors = [
+        node.args[1]
+        for node in arrange(shared.results[name] for name in names)
+        if isinstance(node, Apply) and node.op in (Op.DIVIDE, Op.RATIO)
+    ]
+    return {symbol.name for symbol in symbols(*divisors)}
