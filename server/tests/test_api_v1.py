@@ -54,7 +54,7 @@ def test_plain_json_scores_and_records_like_text():
     assert post("verify", post("record", year).json()).json()["units"] == units
 
 
-@pytest.mark.parametrize("value", ["50.00000000000000000001", "1e-999999999", "1e999999999", "NaN", "[1]", '{"a": 1}', "-1"])
+@pytest.mark.parametrize("value", ["50.0000000001", "1e-999999999", "1e999999999", "NaN", "[1]", '{"a": 1}', "-1"])
 def test_a_wrong_figure_is_named_by_row_and_key(value):
     body = json.dumps(OBJECTS | {"rows": [ROWS[0], {"unit": "xa-b", "rate": "VALUE"}]})
 

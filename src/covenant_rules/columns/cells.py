@@ -29,7 +29,13 @@ from covenant_rules.files.tabular.cells import LARGEST_CELL
 from covenant_rules.files.tabular.grid import cell_text
 from covenant_rules.files.tabular.marks import is_clear_answer, parse_mark
 from covenant_rules.files.tabular.values import may_be_thousands, parse_points, parse_value
-from covenant_rules.formula.quantity import GROUP, Unit, unmistakable_text
+from covenant_rules.formula.quantity import (
+    GROUP,
+    SURE_DIGITS,
+    TYPED_DECIMALS,
+    Unit,
+    unmistakable_text,
+)
 from covenant_rules.text import language
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import Diagnostic, NumberError, diagnostic
@@ -334,10 +340,11 @@ def _numbers(cells: pl.Series, unit: Unit, decimals: int) -> pl.Series | None:
         return _from_floats(cells, decimals)
     if isinstance(kind, pl.Decimal):
         digits = cells.to_physical()
-        if kind.scale > decimals:
-            finer = pl.Series([10 ** (kind.scale - decimals)], dtype=pl.Int128)
+        plain_decimals = min(kind.scale, decimals, TYPED_DECIMALS)
+        if kind.scale > plain_decimals:
+            finer = pl.Series([10 ** (kind.scale - plain_decimals)], dtype=pl.Int128)
             digits = only(digits // finer, (digits % finer).cast(pl.Boolean).not_())
-        return _shifted(digits.cast(pl.Int64, strict=False), max(0, decimals - kind.scale))
+        return _shifted(digits.cast(pl.Int64, strict=False), decimals - plain_decimals)
     if kind == pl.Boolean and unit is Unit.YES_NO:
         return cells.cast(pl.Int64)
     if kind == pl.Date and unit is Unit.DATE and not decimals:
@@ -370,6 +377,8 @@ def _decimals_from_text(cells: pl.Series, decimals: int) -> pl.Series:
     if decimals < GROUP:  # floats are parsed twice as fast, and have room for so few decimals
         return _nearest(only(cells, is_plain).cast(pl.Float64), 10**decimals)
     is_plain &= ~cells.str.contains(MAY_BE_THOUSANDS)
+    if decimals > TYPED_DECIMALS:  # A longer text may be a printed float.
+        is_plain &= cells.str.len_bytes() <= SURE_DIGITS + 1
     exact = only(cells, is_plain).cast(pl.Decimal(scale=decimals), strict=False)
     return exact.to_physical().cast(pl.Int64, strict=False)
 

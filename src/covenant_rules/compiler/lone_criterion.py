@@ -12,14 +12,13 @@ from covenant_rules import model
 from covenant_rules.compiled.bloc import FACTS
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.printed_numbers import ENDLESS_FIGURE
-from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit
+from covenant_rules.formula.quantity import IN_WORDS, SURE_DIGITS, Quantity, Unit
 from covenant_rules.model.values import python_values
 from covenant_rules.rules.registry import Registry, registry_for
 from covenant_rules.rules.rule import Rule
 from covenant_rules.text.diagnostics import UnknownRuleError
 from covenant_rules.text.language import Text
 
-DECIMALS = 15  # all that a float is read to
 GROUPS = ("best_of", "mean", "sum")
 Leaf = TypeVar("Leaf", model.Criterion, model.Line)
 
@@ -163,7 +162,7 @@ def _quantity(rule: Rule, parameter: str, leaf: model.Criterion | model.Line) ->
     quantity = quantities.get(parameter) or Quantity(Unit.ANY, decimals=None)
     if quantity.unit is Unit.LEVEL and not quantity.names:
         tables = [value for value in (leaf.with_ or {}).values() if isinstance(value, Mapping)]
-        names = [name for table in tables for name in table if name != "otherwise"]
+        names = [str(name) for table in tables for name in table if name != "otherwise"]
         return evolve(quantity, names=tuple(names))
     return quantity
 
@@ -183,5 +182,5 @@ def _measure(name: str, quantity: Quantity) -> model.Measure:
         unit,
         low=-ENDLESS_FIGURE if low is None else low,
         high=ENDLESS_FIGURE if quantity.high is None else quantity.high,
-        decimals=DECIMALS if quantity.decimals is None else quantity.decimals,
+        decimals=SURE_DIGITS if quantity.decimals is None else quantity.decimals,
     )

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 from datetime import date
-from decimal import Decimal
+from decimal import Context, Decimal
 from enum import StrEnum
 from fractions import Fraction
 from functools import lru_cache
@@ -76,6 +76,9 @@ _GROUPED = re.compile(r"[+-]?[1-9][0-9]{0,2}[.,][0-9]{3}", re.ASCII)
 GROUP = 3  # digits between two separators of thousands
 LONGEST_NUMBER = 40
 SURE_DIGITS = 15  # of a decimal number that every float keeps
+# A number with more decimals than this was computed, and not typed.
+TYPED_DECIMALS = 6
+_LONG_DECIMAL = re.compile(rf"-?[0-9]{{1,16}}\.[0-9]{{{TYPED_DECIMALS + 1},21}}(e-[0-9]{{2}})?")
 
 Exact = int | str | Decimal | Fraction
 
@@ -142,6 +145,35 @@ def shortest_decimal(value: float) -> Decimal:
     return Decimal(repr(value) if abs(value) >= 10**SURE_DIGITS else f"{value:.{SURE_DIGITS}g}")
 
 
+def without_float_noise(text: str) -> str:
+    """Return the digits that a program printed for a float as that float is read; other text is unchanged.
+
+    >>> without_float_noise(str(29 / 50 * 100)), without_float_noise("57.9999999")
+    ('58', '57.9999999')
+    """
+    if len(text) <= SURE_DIGITS:
+        return text
+    digits = text.replace(",", ".")
+    if not _LONG_DECIMAL.fullmatch(digits) or undone("printed-float-is-a-float"):
+        return text
+    number = float(digits)
+    # Most languages print the fewest digits that tell floats apart; C and older PHP print 17.
+    if digits not in (repr(number), f"{number:.17g}", f"{Decimal(repr(number)):f}"):
+        return text
+    meant = shortest_decimal(number)
+    if f"{meant:f}" == digits:
+        return text
+    return unmistakable_text(Fraction(meant))
+
+
+def meant_decimal(value: Decimal) -> Decimal:
+    """Return `without_float_noise` of a decimal, which its column may have padded with zeros."""
+    text = str(value)
+    if "." not in text or "E" in text:
+        return value
+    return Decimal(without_float_noise(text.rstrip("0")))
+
+
 def number_from_text(text: str, decimals: int | None = None) -> Fraction:
     """Return the exact value of a decimal number such as `12` or `-3.50`.
 
@@ -151,7 +183,7 @@ def number_from_text(text: str, decimals: int | None = None) -> Fraction:
     Raises:
         NumberError: *text* is too long, has a decimal comma, may mean thousands, or is no decimal number.
     """
-    written = text.strip()
+    written = without_float_noise(text.strip())
     if len(written) > LONGEST_NUMBER:
         raise NumberError(diagnostic("E152", value=written[:LONGEST_NUMBER] + "…"))
     comma = "," in written
@@ -194,7 +226,11 @@ def unmistakable_text(value: Fraction) -> str:
     places = decimal_places(value)
     if places is None and abs(value) < 1:
         return f"{exact_text(value)}.0"
-    return exact_text(value) + ("0" if places == GROUP else "")
+    text = exact_text(value)
+    # Neither thousands nor a printed float would have a further zero.
+    if places == GROUP or without_float_noise(text) != text:
+        return f"{text}0"
+    return text
 
 
 def _ratio(written: str) -> Fraction:
@@ -266,7 +302,7 @@ class Quantity:
         Raises:
             NumberError: the text is no value of this quantity; the message says why.
         """
-        value = self.read(text)
+        value = fitted(self.read(text), self)
         self.check(value)
         return value
 
@@ -316,8 +352,8 @@ class Quantity:
     def accept(self, value: object) -> Fraction:
         """Return the value of a cell of a spreadsheet or a data frame.
 
-        A float is taken as `shortest_decimal` reads it, and only when that has no more decimals
-        than the quantity allows.
+        A computed number is read to 15 significant digits, and must then fit the decimals of the
+        quantity. A quantity of 15 or more decimals rounds it to those.
 
         Raises:
             NumberError: the cell holds no value of this quantity.
@@ -330,7 +366,9 @@ class Quantity:
             value = int(value)
         elif isinstance(value, float):
             value = shortest_decimal(value)
-        number = exact(value)
+        elif isinstance(value, Decimal):
+            value = meant_decimal(value)
+        number = fitted(exact(value), self)
         self.check(number)
         return number
 
@@ -393,6 +431,30 @@ class Quantity:
         least = min(found) if self.low is None else ceil(self.low / grain)
         most = max(found) if self.high is None else floor(self.high / grain)
         return [n * grain for n in sorted(found) if least <= n <= most]
+
+
+def fitted(number: Fraction, quantity: Quantity) -> Fraction:
+    """Return the value of *quantity* that a computed *number* stands for, or *number* if there is none.
+
+    Floats, databases and `Decimal` each end a quotient at another digit. All of them are cut to the
+    digits that a float keeps, so that a rate does not depend on who divided.
+
+    >>> fine, coarse = Quantity("percent", decimals=15), Quantity("percent", decimals=1)
+    >>> float(fitted(Fraction(200, 3), fine)), fitted(Fraction(200, 3), coarse)
+    (66.6666666666667, Fraction(200, 3))
+    """
+    decimals = quantity.decimals
+    if decimals is None or 10 ** max(decimals, TYPED_DECIMALS) % number.denominator == 0:
+        return number
+    if undone("computed-rate-fits-its-measure"):
+        return number
+    if abs(number) >= 10**SURE_DIGITS:
+        return number
+    sure = Fraction(Context(prec=SURE_DIGITS).divide(number.numerator, number.denominator))
+    rounded = round(sure, decimals)
+    if rounded == sure or decimals >= SURE_DIGITS:
+        return rounded
+    return number
 
 
 def _integer_ends(quantity: Quantity) -> tuple[tuple[int, int] | None, tuple[int, int] | None]:

@@ -6,7 +6,14 @@ import re
 from fractions import Fraction
 
 from covenant_rules.formula.amounts import compound_amount, readings_of, split_amount
-from covenant_rules.formula.quantity import GROUP, IN_WORDS, Quantity, Unit, unmistakable_text
+from covenant_rules.formula.quantity import (
+    GROUP,
+    IN_WORDS,
+    Quantity,
+    Unit,
+    unmistakable_text,
+    without_float_noise,
+)
 from covenant_rules.formula.units_of_measure import conversion_factor, is_currency
 from covenant_rules.text.diagnostics import NumberError, diagnostic
 from covenant_rules.text.names import clean_text
@@ -31,7 +38,9 @@ def read_typed(
     """
     if quantity.unit in IN_WORDS:
         return quantity.read(clean_text(text))
-    digits, own_unit = split_amount(text)
+    # A float may be printed with an exponent, or with a unit behind it.
+    digits, own_unit = split_amount(without_float_noise(text))
+    digits = without_float_noise(digits)
     readings = readings_of(digits)
     if not readings or "rưỡi" in own_unit.casefold():
         return _read_words(clean_text(text), quantity, title)

@@ -11,7 +11,12 @@ from typing import Any
 
 from attrs import frozen
 
-from covenant_rules.formula.quantity import exact, shortest_decimal, unmistakable_text
+from covenant_rules.formula.quantity import (
+    exact,
+    meant_decimal,
+    shortest_decimal,
+    unmistakable_text,
+)
 from covenant_rules.text.language import normalise
 from covenant_rules.text.names import clean_text
 
@@ -62,4 +67,6 @@ def scalar_text(value: str | Integral | float | Decimal | Fraction | date | None
             return str(value)  # refused as no number
         case float():
             return unmistakable_text(Fraction(shortest_decimal(value)))
+        case Decimal():
+            value = meant_decimal(value)
     return unmistakable_text(exact(value))

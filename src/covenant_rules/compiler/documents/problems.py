@@ -14,7 +14,14 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, field, frozen
 
-from covenant_rules.formula.quantity import ANY, GROUP, Quantity, as_decimal, number_from_text
+from covenant_rules.formula.quantity import (
+    ANY,
+    GROUP,
+    Quantity,
+    as_decimal,
+    fitted,
+    number_from_text,
+)
 from covenant_rules.model.terms import ALWAYS, Combine
 from covenant_rules.text.diagnostics import (
     CovenantError,
@@ -270,7 +277,7 @@ class Problems:
         if (known := self._amounts.get((decimal, quantity))) is not None:
             return known
         with self.taking(path):
-            found = quantity.read(decimal)
+            found = fitted(quantity.read(decimal), quantity)
             if not quantity.range.contains(found):
                 quantity.check(found)  # says what the limits are
             self._amounts[decimal, quantity] = found

@@ -92,12 +92,14 @@ def parse_value(
         unit = _unit_of(value, unit, quantity, title)
     elif isinstance(value, CellDuration):
         return _parse_duration(value, quantity)
-    if not isinstance(value, str):
-        return _parse_typed(value, quantity, _factor(value, unit, quantity, title))
     try:
+        if not isinstance(value, str):
+            return _parse_typed(value, quantity, _factor(value, unit, quantity, title))
         return quantity.accept(read_typed(value, quantity, title, unit, decimal_mark))
     except NumberError:
-        if quantity.unit is Unit.DATE or not is_written_float(value):
+        if quantity.unit is Unit.DATE or not isinstance(value, str | Decimal):
+            raise
+        if not is_written_float(str(value)):
             raise
         return _parse_typed(float(value), quantity, _factor(value, unit, quantity, title))
 

@@ -22,7 +22,13 @@ from covenant_rules.files.tabular.cells import (
     WAIVER,
 )
 from covenant_rules.files.tabular.csv_reader import DIGITS
-from covenant_rules.formula.quantity import Quantity, Unit, day_text, unmistakable_text
+from covenant_rules.formula.quantity import (
+    TYPED_DECIMALS,
+    Quantity,
+    Unit,
+    day_text,
+    unmistakable_text,
+)
 from covenant_rules.text.language import exact_text
 from covenant_rules.text.stages import corrected_stages, stage_key
 
@@ -74,4 +80,6 @@ def spelt(value: Fraction | str | None, quantity: Quantity | None) -> str:
             return quantity.names[int(value)]
         case Unit.YES_NO:
             return YES if value else "không"
-    return unmistakable_text(value) if quantity.decimals is None else exact_text(value)
+    if quantity.decimals is None or 10**TYPED_DECIMALS % value.denominator:
+        return unmistakable_text(value)
+    return exact_text(value)

@@ -1,0 +1,103 @@
+"""A rate earns the same points whoever divided, and whichever way it came."""
+
+from decimal import Decimal
+from fractions import Fraction
+
+import polars as pl
+import pytest
+from hypothesis import example, given, settings
+from hypothesis import strategies as st
+
+import covenant_rules as cr
+
+QUOTIENTS = st.integers(2, 5000).flatmap(lambda whole: st.tuples(st.integers(1, whole), st.just(whole)))
+
+
+def forms(part, whole, scale=100):
+    """Return one quotient as programs and databases give it."""
+    number = part / whole * scale
+    decimal = Decimal(part) / whole * scale
+    of_postgresql = decimal.quantize(Decimal("1e-16"))
+    texts = [repr(number), f"{number:.17g}", repr(number).replace(".", ","), f"{of_postgresql:f}"]
+    # A person may mean thousands by three decimals.
+    texts = [text for text in texts if text[-4:-3] not in (".", ",")]
+    return [number, decimal, of_postgresql, Decimal(repr(number)), Fraction(part * scale, whole), *texts]
+
+
+def totals(covenant, figure):
+    """Return the total of *figure* by each route."""
+    bloc = cr.load(covenant, reports=[{"unit": "a", "x": figure}])
+    routes = {
+        "rows": cr.score(bloc)["a"].total,
+        "evaluate": cr.evaluate(covenant, {"x": figure}).points,
+        "record": cr.verify(cr.record(bloc)).standings["a"].total,
+    }
+    if not isinstance(figure, Fraction):
+        frame = pl.DataFrame({"unit": ["a"], "x": [figure]})
+        routes["frame"] = cr.score(cr.load(covenant, reports=frame))["a"].total
+        routes["columns"] = cr.score(bloc.covenant, frame).table["total"][0]
+    if isinstance(figure, str):
+        routes["csv"] = cr.score(cr.load(covenant, reports=f"unit;x\na;{figure}\n".encode()))["a"].total
+    return routes
+
+
+def assert_earns(covenant, figures, points):
+    for figure in figures:
+        routes = totals(covenant, figure)
+        assert routes == dict.fromkeys(routes, points), repr(figure)
+
+
+def with_target(target, better="higher", decimals=None):
+    criterion = cr.Criterion("x", "Rate", 10, rule="core.target_met", with_={"target": target, "better": better})
+    measures = {} if decimals is None else {"x": cr.Measure("Rate", "percent", low=0, high=100, decimals=decimals)}
+    return cr.covenant_of("Covenant", [criterion], measures=measures)
+
+
+@pytest.mark.slow
+@settings(max_examples=8, deadline=None)
+@given(QUOTIENTS, st.sampled_from([1, 100]))
+@example((1, 30), 1)
+@example((1, 30000), 1)
+@example((2, 3), 100)
+def test_a_quotient_earns_its_points_on_every_route(quotient, scale):
+    part, whole = quotient
+    covenant = cr.covenant_of("Covenant", [cr.Criterion("x", "Rate", 100, rule="core.achievement", with_={"target": scale})])
+    hundredths = (20000 * part + whole) // (2 * whole)
+
+    assert_earns(covenant, forms(part, whole, scale), Fraction(hundredths, 100))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("decimals", [None, 1])
+@pytest.mark.parametrize(("part", "better"), [(29, "higher"), (7, "lower")])
+def test_a_rate_on_its_target_meets_it(part, better, decimals):
+    assert part / 50 * 100 != 2 * part
+
+    assert_earns(with_target(2 * part, better, decimals), forms(part, 50), 10)
+
+
+@pytest.mark.parametrize("better", ["higher", "lower"])
+@pytest.mark.parametrize("target", [100 / 3, Decimal(100) / 3, Decimal(repr(100 / 3)), "33.3333333333333333"], ids=repr)
+def test_a_computed_target_is_met_by_the_same_rate(target, better):
+    covenant = with_target(target, better)
+
+    assert {cr.evaluate(covenant, {"x": figure}).points for figure in forms(1, 3)} == {10}
+
+
+@pytest.mark.parametrize("figure", [*forms(1991, 2000), *forms(2, 3)], ids=repr)
+def test_declared_decimals_hold(figure):
+    problems = cr.check(with_target(58, decimals=1), reports=[{"unit": "a", "x": figure}])
+
+    assert "E157" in [problem.code for problem in problems]
+
+
+def test_an_exact_figure_that_resembles_a_float_stays_exact_in_a_record():
+    assert_earns(with_target(58), [Fraction("57.99999999999999")], 0)
+
+
+def test_a_large_sum_of_floats_is_forgiven_on_every_route():
+    money = cr.Measure("Revenue", "money", low=0, high=10**12)
+    criterion = cr.Criterion("x", "Revenue", 10, rule="core.target_met", with_={"target": 12 * 10**9, "better": "higher"})
+    digits = "11999999999.999998"
+
+    assert_earns(cr.covenant_of("Covenant", [criterion], measures={"x": money}), [float(digits), Decimal(digits), digits], 10)
