@@ -42,7 +42,7 @@ ELSEWHERE = {
     **dict.fromkeys(
         [
             *(f"E{n}" for n in range(450, 485) if n not in (468, 470)),
-            *(f"W{n}" for n in (*range(450, 458), *range(484, 498), 680, 681)),
+            *(f"W{n}" for n in (*range(450, 458), *range(484, 500), 680, 681)),
         ],
         "needs several years: made in tests/links",
     ),

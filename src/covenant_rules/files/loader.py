@@ -628,6 +628,14 @@ def _read_reports(bloc: Bloc, loading: _Loading) -> Bloc:
     return _with_reports(bloc, loading) if loading.has_registrations else bloc
 
 
+def _lint_links(bloc: Bloc, loading: _Loading) -> Bloc:
+    if loading.links is not None:
+        from covenant_rules.files.links.meaning import check_stages  # noqa: PLC0415
+
+        check_stages(bloc, *loading.links)
+    return bloc
+
+
 def _lint_covenant(bloc: Bloc, loading: _Loading) -> Bloc:
     if not bloc.registrations:
         loading.covenant_problems.add(NO_UNITS, ("covenant",))
@@ -653,6 +661,7 @@ _STAGES = (
     _link_awards,
     _lint_measures,
     _read_reports,
+    _lint_links,
     _lint_covenant,
 )
 

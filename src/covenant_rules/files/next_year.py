@@ -9,11 +9,13 @@ from datetime import date
 from functools import partial
 from typing import Any
 
-from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.baselines import BASELINE_SUFFIX, measures_of_unit
+from covenant_rules.compiled.bloc import Bloc, deciding_figures
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.compiler.structuring import IDENTIFIER, keys
 from covenant_rules.files.definition import definition
-from covenant_rules.files.links.structuring import BASELINE_SUFFIX, LAST_YEAR, THIS_YEAR, YEAR
+from covenant_rules.files.links.meaning import whole_year_links
+from covenant_rules.files.links.structuring import LAST_YEAR, THIS_YEAR, YEAR
 from covenant_rules.formula.quantity import parse_date
 from covenant_rules.model.converters import to_names
 from covenant_rules.model.covenant import Registration
@@ -25,7 +27,13 @@ from covenant_rules.rules.indicators import TARGET
 from covenant_rules.rules.ready import Ready, placeholders, shared_name
 from covenant_rules.text.diagnostics import NumberError, SpecError, diagnostic
 from covenant_rules.text.names import distinct_ids
-from covenant_rules.text.stages import FINAL, corrected_stages, stage_key
+from covenant_rules.text.stages import (
+    FINAL,
+    HALF_YEAR,
+    corrected_stages,
+    stage_key,
+    year_end_stages,
+)
 from covenant_rules.text.unit_names import UnitNames
 
 NO_YEAR_IN_EDITION = "E476"
@@ -44,7 +52,8 @@ def next_year(bloc: Bloc, edition: str | None = None) -> dict[str, Any]:
     Dates move by a year. Targets, those in slots too, ballots, violations and units that have ended are left behind.
     A target in a slot becomes `registered`, unless a ready criterion needs its number, such as for a limit.
     The part `links` takes from the source `last-year` its awards, and for each measure `x_before`
-    its figure `x`. Other sources lose their paths, since those are of the old year.
+    its figure `x`, at every stage but the mid-year review.
+    Other sources lose their paths, since those are of the old year.
 
     Raises:
         SpecError: no *edition* is given, and the old one names no year.
@@ -232,13 +241,13 @@ def _next_awards(old: Values | None, old_years: list[int], ended: set[str]) -> V
     return awards | {"facts": facts}
 
 
-def _next_links(parts: Values, bloc: Bloc, ended: set[str]) -> Values | None:
+def _next_figures(figures: Values, bloc: Bloc) -> Values:
+    """Return the written links of *figures*, and one for each baseline that has none."""
     covenant = bloc.covenant
-    links: Values = parts.get("links") or {"sources": {}}
-    if parts["registrations"] is None and "units" not in links:
-        return None  # only registered units can be linked
-    figures = links.pop("figures", {})
-    year_end = [stage for stage in bloc.stages if stage_key(stage) != "half_year"]
+    year_end = year_end_stages([*bloc.stages, *covenant.corrects, *covenant.corrects.values()])
+    if bloc.links.shape is not None:
+        for name in whole_year_links(bloc, bloc.links.shape):
+            figures[name]["stages"] = list(year_end)
     for name, baseline in covenant.measures.items():
         figure = name.removesuffix(BASELINE_SUFFIX)
         measure = covenant.measures.get(figure)
@@ -251,11 +260,34 @@ def _next_links(parts: Values, bloc: Bloc, ended: set[str]) -> Values | None:
             continue
         for period in covenant.period_ids:
             link: Values = {"from": LAST_YEAR, "take": "figure", "of": at_period(figure, period)}
-            if 0 < len(year_end) < len(bloc.stages):  # half a year is not held against a whole one
+            if period is None:  # a period is compared with the same period at every stage
                 link["stages"] = list(year_end)
             if baseline.merge:  # a mean or a share of the predecessors' figures has more decimals
                 link["rounding"] = str(covenant.rounding.mode)
             figures.setdefault(at_period(name, period), link)
+    return figures
+
+
+def _measures_of_ended(bloc: Bloc, ended: set[str]) -> set[str]:
+    """Return the measures that only the indicators of *ended* units read; next year may lack them."""
+    if not ended:
+        return set()
+    gone: set[str] = set()
+    kept = set(deciding_figures(bloc))
+    for registration in bloc.registrations:
+        measures = gone if registration.unit in ended else kept
+        measures.update(measures_of_unit(bloc.covenant, registration))
+    return gone - kept
+
+
+def _next_links(parts: Values, bloc: Bloc, ended: set[str]) -> Values | None:
+    covenant = bloc.covenant
+    links: Values = parts.get("links") or {"sources": {}}
+    if parts["registrations"] is None and "units" not in links:
+        return None  # only registered units can be linked
+    figures = _next_figures(links.pop("figures", {}), bloc)
+    gone = _measures_of_ended(bloc, ended)
+    figures = {name: link for name, link in figures.items() if name.partition("@")[0] not in gone}
     if figures:
         links["figures"] = figures
     links.pop("earlier", None)  # the old year hands on what it knew
@@ -275,7 +307,7 @@ def _deciding_stage(bloc: Bloc) -> str | None:
     """Return the stage that a link must name, if only one of several can have decided the year."""
     if len(bloc.stages) == 1 or FINAL in map(stage_key, bloc.stages):
         return None
-    preliminary = {"self", "half_year"}
+    preliminary = {"self", HALF_YEAR}
     for stage in bloc.stages:
         preliminary.update(corrected_stages(stage, bloc.covenant.corrects))
     others = [stage for stage in bloc.stages if stage_key(stage) not in preliminary]

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from functools import cache
 
 from covenant_rules.text.language import Text, id_of, words
 from covenant_rules.text.names import NameIndex, name_key
 
 FINAL = "final"
+HALF_YEAR = "half_year"
 # Stored reports hold these titles, and so do the names of stored forms.
 _STORED_TITLES = {"head": "Khối trưởng, Khối phó thẩm định"}
 
@@ -27,6 +28,24 @@ def stage_key(name: str) -> str:
     return usual_stage(name) or name_key(name)
 
 
+def is_half_year(stage: str) -> bool:
+    """Say whether *stage* is the mid-year review, by any of its names.
+
+    >>> is_half_year("Sơ kết"), is_half_year("half-year"), is_half_year("self")
+    (True, True, False)
+    """
+    return usual_stage(stage) == HALF_YEAR
+
+
+def year_end_stages(own: Iterable[str] = ()) -> list[str]:
+    """Return the stages that cover a whole year, and so take last year's final figures.
+
+    These are the usual ones and a bloc's *own*, except the mid-year review.
+    """
+    stages = [*_usual_titles(), *(usual_stage(stage) or stage for stage in own)]
+    return [stage for stage in dict.fromkeys(stages) if stage != HALF_YEAR]
+
+
 def corrected_stages(stage: str, corrects: Mapping[str, str]) -> list[str]:
     """Return the keys of the stages on which *stage* builds, the nearest first; in a cycle, its own too.
 
@@ -42,6 +61,10 @@ def corrected_stages(stage: str, corrects: Mapping[str, str]) -> list[str]:
 
 @cache
 def _usual_stages() -> NameIndex:
+    return NameIndex(_usual_titles())
+
+
+def _usual_titles() -> dict[str, list[str]]:
     titles = {
         key.removeprefix("stage_"): [title.vi, title.en]
         for key, title in words("standings").items()
@@ -49,7 +72,7 @@ def _usual_stages() -> NameIndex:
     }
     for stage, stored in _STORED_TITLES.items():
         titles[stage].append(stored)
-    return NameIndex(titles)
+    return titles
 
 
 def stage_name(stage: str) -> Text:

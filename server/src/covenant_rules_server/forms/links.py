@@ -13,7 +13,7 @@ from covenant_rules_server.forms.drafts import DraftForm
 from covenant_rules_server.models import Publication, Year
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.facts import group_title
-from covenant_rules_server.state.rules import as_list, load_rules
+from covenant_rules_server.state.rules import as_list, load_rules, used_sources
 from covenant_rules_server.state.sources import newer_publications, publication_title, record_text
 from covenant_rules_server.state.unranked import follow_blocs
 from covenant_rules_server.wording import spoken
@@ -42,8 +42,8 @@ class LinkingForm(DraftForm):
     def with_links(self, **parts: Any) -> Draft:
         """Return the draft with the edited links and other *parts*, without the sources that nothing uses."""
         rules = self.draft.rules
-        used = set(_used_sources(self.links))
-        self.links["sources"] = {name: entry for name, entry in self.links["sources"].items() if name in used}
+        used = used_sources(self.links)
+        self.links["sources"] = used
         parts["links"] = {section: content for section, content in self.links.items() if content}
         registrations = parts.get("registrations", rules.definition("registrations"))
         parts["registrations"] = follow_blocs(rules, registrations, self.links, self.records)
@@ -103,10 +103,3 @@ def all_links(links: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
     """Yield the links of figures and of groups."""
     for section in LINK_SECTIONS:
         yield from (links.get(section) or {}).values()
-
-
-def _used_sources(links: Mapping[str, Any]) -> Iterator[str]:
-    yield from as_list(links.get("units"))
-    yield from as_list(links.get("earlier"))
-    for link in all_links(links):
-        yield from as_list(link["from"])

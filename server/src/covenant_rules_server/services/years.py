@@ -12,27 +12,15 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.errors import RefusedError
-from covenant_rules_server.models import (
-    Event,
-    Figure,
-    Invitation,
-    Membership,
-    Proposal,
-    Role,
-    Round,
-    Sheet,
-    Token,
-    Year,
-)
+from covenant_rules_server.models import Event, Invitation, Membership, Proposal, Role, Round, Sheet, Token, Year
 from covenant_rules_server.services import accounts, publishing
 from covenant_rules_server.services.acts import Actor, writing
 from covenant_rules_server.services.editions import Draft, seems_to_rate_persons, text_fields
 from covenant_rules_server.services.rounds import add_rounds, possible_rounds
 from covenant_rules_server.state import results
 from covenant_rules_server.state.rules import Rules, as_list, load_rules
-from covenant_rules_server.state.snapshots import FINAL, SELF, Snapshot
+from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import LAST_YEAR
-from covenant_rules_server.state.targets import RESULT, slot_key, typed_measure
 
 
 @transaction.atomic
@@ -122,22 +110,8 @@ def _next_rules(year: Year) -> Rules:
     record = bytes(publication.record) if publication else cr.record(bloc, stage=stage)
     if bloc.links.member_blocs:  # its units came from blocs that it is no longer linked to
         parts["registrations"] = rules.registrations_with(registration.unit for registration in bloc.registrations)
-    _drop_typed_targets(parts["registrations"] or {}, rules, year)
     parts["links"] = _lasting_links(parts["links"] or {}, {LAST_YEAR, *rules.own_sources})
     return load_rules(parts, {LAST_YEAR: record.decode()} if LAST_YEAR in parts["links"].get("sources", {}) else {})
-
-
-def _drop_typed_targets(registrations: dict[str, Any], rules: Rules, year: Year) -> None:
-    """Leave behind what units registered in the browser: it holds the numbers of the old year."""
-    figures = Figure.objects.filter(round__year=year, round__kind=Round.Kind.TARGETS)
-    typed = set(figures.values_list("unit", "measure"))
-    for entry in registrations.get("units", []):
-        for slot, filling in rules.registrations[entry["unit"]].slots.items():
-            if typed_measure(filling) or (entry["unit"], slot_key(slot, "target")) in typed:
-                entry.get("slots", {}).pop(slot, None)
-    for measure in list(registrations.get("measures", {})):
-        if measure.startswith(RESULT):
-            del registrations["measures"][measure]
 
 
 def _lasting_links(links: dict[str, Any], lasting: set[str]) -> dict[str, Any]:
@@ -148,9 +122,6 @@ def _lasting_links(links: dict[str, Any], lasting: set[str]) -> dict[str, Any]:
         kept[section] = {
             name: link for name, link in links.get(section, {}).items() if lasting.issuperset(as_list(link["from"]))
         }
-    for link in kept["figures"].values():
-        if link["from"] == LAST_YEAR:
-            link["stages"] = [SELF, FINAL]  # half a year is not compared with a whole one
     return {section: content for section, content in kept.items() if content}
 
 

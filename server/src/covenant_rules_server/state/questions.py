@@ -18,7 +18,7 @@ from covenant_rules_server.state.caching import MAX_YEARS, cached
 from covenant_rules_server.state.fillings import fixed_target
 from covenant_rules_server.state.keys import Key, Mark, in_period, period_of, split_period
 from covenant_rules_server.state.ready_indicators import DIRECTIONS, ready_indicators
-from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.state.rules import HALF_YEAR, Rules
 from covenant_rules_server.state.snapshots import FINAL, Snapshot
 from covenant_rules_server.state.tasks import task_key
 from covenant_rules_server.wording import POINTS, Language, language, points, readable_id, spoken
@@ -99,7 +99,8 @@ def questionnaire(snapshot: Snapshot, unit: str) -> Questionnaire:
     """Return the form of a unit, in the language of this request."""
     if snapshot.round.kind == Round.Kind.TARGETS:
         return Questionnaire(tuple(_target_sections(snapshot.rules, unit)))
-    return _questionnaire(snapshot.rules, unit, snapshot.round.period, language())
+    stage = HALF_YEAR if snapshot.round.kind == Round.Kind.MIDYEAR else FINAL
+    return _questionnaire(snapshot.rules, unit, snapshot.round.period, stage, language())
 
 
 def marks_of(snapshot: Snapshot, unit: str, juror: str) -> dict[str, Question]:
@@ -183,11 +184,13 @@ def key_title(rules: Rules, key: str) -> str:
 
 
 @cached(1_024)
-def _questionnaire(rules: Rules, unit: str, period: str, in_language: Language) -> Questionnaire:
+def _questionnaire(rules: Rules, unit: str, period: str, stage: str, in_language: Language) -> Questionnaire:
     covenant = rules.bloc.covenant
-    *contents, others = cr.questions(rules.bloc, unit, language=in_language, complete=True)
-
+    # Last year's figures keep their rows, so that their values are shown beside this year's.
     linked = rules.bloc.links.figures_of(unit, FINAL)
+    lasting = {key: figure for key, figure in linked.items() if not figure.stages}
+    bloc = evolve(rules.bloc, links=evolve(rules.bloc.links, figures={unit: lasting}))
+    *contents, others = cr.questions(bloc, unit, language=in_language, complete=True, stage=stage)
     unused = _of_other_posts(rules, unit, period)
 
     def questions_of(page: Any) -> Iterator[Question]:
@@ -360,7 +363,9 @@ def _target_sections(rules: Rules, unit: str) -> Iterator[Section]:
     for target in targets.open_targets(covenant, registration):
         value = registration.targets.get((target.line, target.setting))
         signed = "" if value is None else target.quantity.format(value, language())
-        title = f"{spoken(target.title)} ({spoken(target.quantity.name)})"
+        title = spoken(target.title)
+        if target.quantity.unit != "count":
+            title = f"{title} ({spoken(target.quantity.name)})"
         if target.setting != "target":
             title = f"{title}: {target.setting}"
         question = Question(target.key, "measure", title, target.line, target=signed, quantity=target.quantity)

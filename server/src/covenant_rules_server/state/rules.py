@@ -16,6 +16,7 @@ from covenant_rules_server.wording import MEASURE, both_languages, printed_numbe
 
 PARTS = ("covenant", "registrations", "awards", "links")
 THIS_YEAR = (".", "./", ".\\")
+UNKNOWN_LINKED_MEASURE = "E461"
 HALF_YEAR = "half-year"  # the library's name for the stage of a mid-year review
 
 
@@ -140,8 +141,24 @@ class Rules:
         return (registration.unit, *registration.merged_from)
 
     def replace(self, **parts: str | Mapping[str, Any]) -> Rules:
-        """Return the rules with other parts, each a text or its values."""
-        return load_rules({**self.texts, **parts}, self.sources)
+        """Return the rules with other parts, each a text or its values.
+
+        Where the last unit gives up an indicator, the link to last year's figure goes with it.
+        """
+        texts: dict[str, Any] = {**self.texts, **parts}
+        try:
+            return load_rules(texts, self.sources)
+        except cr.CovenantError as error:
+            has_stale_link = any(problem.code == UNKNOWN_LINKED_MEASURE for problem in error.diagnostics)
+            written = parts.get("links", self.definition("links"))
+            if not has_stale_link or "registrations" not in parts or isinstance(written, str):
+                raise
+        links = {**written, "figures": {}}
+        measures = load_rules({**texts, "links": links}, self.sources).bloc.covenant.measures
+        gone = self.bloc.covenant.measures.keys() - measures.keys()
+        links["figures"] = {key: link for key, link in written["figures"].items() if key.partition("@")[0] not in gone}
+        links["sources"] = used_sources(links)
+        return load_rules({**texts, "links": links if links["sources"] else ""}, self.sources)
 
     def with_facts(self, sections: Mapping[str, Any]) -> Rules:
         """Return the rules with these sections of facts in place of their own."""
@@ -153,6 +170,15 @@ class Rules:
 def as_list(value: Any) -> list[Any]:
     """Return what the texts may write as one name or as a list."""
     return [value] if isinstance(value, str) else list(value or [])
+
+
+def used_sources(links: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the sources from which *links* take something."""
+    used = {*as_list(links.get("units")), *as_list(links.get("earlier"))}
+    for section in ("figures", "groups"):
+        for link in (links.get(section) or {}).values():
+            used.update(as_list(link["from"]))
+    return {name: source for name, source in links["sources"].items() if name in used}
 
 
 def load_rules(parts: Mapping[str, Any], sources: Mapping[str, str]) -> Rules:

@@ -149,11 +149,16 @@ def _replaced_lines(registration: cr.Registration, given: Container[str]) -> set
     return replaced
 
 
+def _has_one_target(slot: Any, filling: Any) -> bool:
+    """Say whether one number serves all lines of a filling: under a slot's rule, or where it was typed in a row."""
+    return slot.with_ is not None or bool(typed_measure(filling))
+
+
 def row_key(covenant: cr.Covenant, registration: cr.Registration, target: Target) -> str:
-    """Return the key that asks for an open target. Under a slot's rule, one number serves all its lines."""
+    """Return the key that asks for an open target."""
     for criterion in covenant.criteria:
         filling = registration.slots.get(criterion.id)
-        if not filling or not criterion.slot or criterion.slot.with_ is None:
+        if not filling or not criterion.slot or not _has_one_target(criterion.slot, filling):
             continue
         if target.setting == "target" and any(line.id == target.line for line in filling.lines):
             return slot_key(criterion.id, "target")
@@ -180,7 +185,7 @@ def _row_problem(slot: Any, filling: Any, given: set[str]) -> str:
         return str(_("{}, tiêu chí {}: khối đã quy định cách tính điểm; xóa điểm thưởng hoặc mức tự ghi trái với nó."))
     if "use" in given and not given.isdisjoint(OWN_PARTS):
         return str(_("{}, tiêu chí {}: đã chọn chỉ tiêu có sẵn thì để trống tên, đơn vị tính và chiều."))
-    if given == {"target"} and filling and (slot.with_ is not None or fixed_target(filling)):
+    if given == {"target"} and filling and (_has_one_target(slot, filling) or fixed_target(filling)):
         return ""
     if not given.issuperset(_needed_parts(slot, is_ready="use" in given)):
         return str(_("{}, tiêu chí {}: ghi đủ tên chỉ tiêu, mức đăng ký và cách tính điểm."))
@@ -224,7 +229,7 @@ def _row_filling(
         return {"use": parts["use"], "with": settings}
     present = rules.registrations[entry["unit"]].slots.get(criterion.id)
     fixed = fixed_target(present)
-    if present and (fixed or has_rule) and not parts["title"]:
+    if present and (fixed or _has_one_target(criterion.slot, present)) and not parts["title"]:
         if has_rule and present.ready and criterion.id not in (entry.get("slots") or {}):  # it is a profile's
             return {"use": present.ready.id, "with": settings}
         filling = written_filling(rules.bloc.covenant, entry, criterion.id)

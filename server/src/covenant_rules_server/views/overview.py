@@ -67,7 +67,8 @@ def home(request: Request) -> HttpResponse:
     progress = {unit: state for unit, state in progress_of_all(snapshot).items() if access.lists(unit)}
     has_points = round_.kind != Round.Kind.TARGETS
     positions = results.positions(snapshot) if has_points and access.oversees else {}
-    ranks = {unit: position.rank for unit, position in positions.items() if position.rank}
+    # While a unit is late, the worst rank that each can still get keeps the others in order.
+    ranks = {unit: rank for unit, position in positions.items() if (rank := position.rank or position.worst)}
     units = [unit for unit, state in progress.items() if request.GET.get("status", "") in ("", state.status)]
     debts = _debts(request, snapshot, request.GET.getlist(QUESTION)) if access.is_head else {}
     units = list(debts) or units

@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from fractions import Fraction
 
-from covenant_rules.compiled.bloc import every_measure
+from covenant_rules.compiled.baselines import BASELINE_SUFFIX, names_own_time
+from covenant_rules.compiled.bloc import Bloc, every_measure
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.links import Extract, ResultColumn
 from covenant_rules.compiler.documents.problems import PathKey, Problems
 from covenant_rules.files.links.structuring import (
-    BASELINE_SUFFIX,
     EACH_PERIOD,
     LAST_YEAR,
     YEAR,
@@ -23,10 +23,12 @@ from covenant_rules.formula.units_of_measure import money_unit, title_scale
 from covenant_rules.model.links import Link, Links, Over, Take
 from covenant_rules.text.language import exact_text
 from covenant_rules.text.semantics import undone
+from covenant_rules.text.stages import is_half_year, year_end_stages
 
 OTHER_YEAR = "W491"
 UNCLEAR_UNIT = "W492"
 OTHER_SCALES = "W493"
+WHOLE_YEAR_AT_MID_YEAR = "W498"
 
 MAY_HAVE_MULTIPLIER = (Unit.MONEY, Unit.COUNT, Unit.NUMBER, Unit.ANY)
 # Units of measure that only a title can state, and that are never converted.
@@ -81,6 +83,38 @@ def _is_baseline(name: str, link: Link) -> bool:
     """Say whether *link* gives a measure `x_before` the figure `x`."""
     taken = [figure.partition("@")[0] + BASELINE_SUFFIX for figure in link.of]
     return link.take is Take.FIGURE and taken == [name.partition("@")[0]]
+
+
+def whole_year_links(bloc: Bloc, shape: Links) -> Iterator[str]:
+    """Yield the measures that take an earlier year's final figure at every stage, and so at mid-year too."""
+    covenant = bloc.covenant
+    for name, link in shape.figures.items():
+        if link.take is not Take.FIGURE or link.stages or link.period or link.is_ is not None:
+            continue
+        # Unless this year reports the same figure, the old one is no baseline.
+        is_reported_again = link.of[0] != name and link.of[0] in covenant.measures
+        if not is_reported_again or names_own_time(covenant, name):
+            continue
+        for source in bloc.links.extracts.keys() & link.from_:
+            extract = bloc.links.extracts[source]
+            is_earlier = source == LAST_YEAR or is_earlier_year(extract, covenant)
+            if is_earlier and not is_half_year(extract.stage):
+                yield name
+                break
+
+
+def check_stages(bloc: Bloc, shape: Links, problems: Problems) -> None:
+    """Report links that hold six months against twelve, unless all reports are of the year's end."""
+    if bloc.stages and not any(map(is_half_year, bloc.stages)):
+        return
+    for name in whole_year_links(bloc, shape):
+        problems.add(
+            WHOLE_YEAR_AT_MID_YEAR,
+            ("figures", name),
+            key=True,
+            measure=name,
+            stages=", ".join(year_end_stages(bloc.stages)),
+        )
 
 
 def conversion_factor(source_title: str, measure: Measure) -> Fraction:

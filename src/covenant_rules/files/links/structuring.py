@@ -17,7 +17,6 @@ from covenant_rules.model.values import Plain
 ALL_UNITS = ("all",)
 EACH_PERIOD = "each"
 LAST_YEAR = "last-year"  # the source that `next-year` writes
-BASELINE_SUFFIX = "_before"
 YEAR = r"(?<![\d/])(?:19|20)\d\d(?![\d/])"  # not that in the number of a decree, 335/2025
 THIS_YEAR = (".", "./", ".\\")
 

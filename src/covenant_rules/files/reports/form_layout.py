@@ -13,6 +13,7 @@ from itertools import product
 
 from attrs import evolve, field, frozen
 
+from covenant_rules.compiled.baselines import same_months_figures
 from covenant_rules.compiled.bloc import (
     Bloc,
     Registration,
@@ -32,8 +33,9 @@ from covenant_rules.compiled.covenant import (
     figures_behind,
     measures_behind,
 )
+from covenant_rules.compiled.links import LinkedValue
 from covenant_rules.compiled.switches import at_period, role_of
-from covenant_rules.compiled.titles import wording_text
+from covenant_rules.compiled.titles import states_points, wording_text
 from covenant_rules.files.tabular.cells import AGREED, SELF_SCORE
 from covenant_rules.files.tabular.task_lists import SUMS
 from covenant_rules.files.tabular.vocabulary import Vocabulary
@@ -45,6 +47,7 @@ from covenant_rules.text.diagnostics import ReportError
 from covenant_rules.text.language import Language, Text, number_text, say, word
 from covenant_rules.text.names import UnitKey, unit_id
 from covenant_rules.text.reprs import brief_repr
+from covenant_rules.text.stages import FINAL, is_half_year
 from covenant_rules.wording.methods import Method, stands_alone
 from covenant_rules.wording.slot_rules import slot_rule_texts
 
@@ -160,7 +163,12 @@ class Page:
 
 
 def questions(
-    bloc: Bloc, unit: UnitKey, *, language: Language = "vi", complete: bool = False
+    bloc: Bloc,
+    unit: UnitKey,
+    *,
+    language: Language = "vi",
+    complete: bool = False,
+    stage: str = FINAL,
 ) -> tuple[Page, ...]:
     """Return a unit's form as data: a page for each content, and one for special cases.
 
@@ -172,6 +180,7 @@ def questions(
         language: the language of the rows.
         complete: whether the last page has an `extra` row for all else that a report can say: a period away, an
             absent juror, marks for one period, agreed points, and measures that nothing asks this unit for.
+        stage: the stage of the reports. At `half_year` the form asks for the same months of last year.
 
     Raises:
         ReportError: no such unit is registered.
@@ -180,14 +189,14 @@ def questions(
     >>> bloc = cr.load("specs/kien-giang/khoi-1/2017-illustration")
     >>> row = cr.questions(bloc, "cong-an-tinh", language="en")[0].rows[3]
     >>> row.key, row.title
-    ('police.solved_cases', 'Offences cleared up (cases)')
+    ('police.solved_cases', 'Offences cleared up')
     """
     expect(bloc, Bloc, "bloc")
     unit = unit_id(unit)
     if not bloc.registrations:
         bloc = evolve(bloc, registrations=(Registration(unit, Text.same(unit)),))
     more = {unit: tuple(_further_keys(bloc.covenant))} if complete else {}
-    return pages(bloc, (known_reporter(bloc, unit),), language, more)
+    return pages(bloc, (known_reporter(bloc, unit),), language, more, stage)
 
 
 def _further_keys(covenant: Covenant) -> Iterator[str]:
@@ -199,7 +208,11 @@ def _further_keys(covenant: Covenant) -> Iterator[str]:
 
 
 def pages(
-    bloc: Bloc, units: Iterable[str], language: Language, more: Mapping[str, Sequence[str]]
+    bloc: Bloc,
+    units: Iterable[str],
+    language: Language,
+    more: Mapping[str, Sequence[str]],
+    stage: str = FINAL,
 ) -> tuple[Page, ...]:
     """Return the pages of a form for *units*: one for each content, and one for the seldom cases.
 
@@ -208,10 +221,12 @@ def pages(
         units: registered units, or units that were merged into one of them.
         language: in which the rows speak.
         more: by unit, further keys that have to find a row, such as those that a report already has.
+        stage: the stage of the reports, which decides the figures that links give.
     """
     known = Vocabulary.of(bloc).reporters
     deciding = _deciding(bloc)
     rule_texts: dict[object, RuleTexts] = {}
+    same_months = same_months_figures(bloc.covenant) if is_half_year(stage) else set()
     forms = [
         _Unit(
             fill(bloc.covenant, known[one]),
@@ -220,7 +235,8 @@ def pages(
             language,
             more.get(one, ()),
             deciding,
-            _linked(bloc, one),
+            bloc.links.figures_of(one, stage),
+            same_months,
             rule_texts,
         )
         for one in units
@@ -317,7 +333,8 @@ class _Unit:
     language: Language
     more: Sequence[str]
     deciding: Sequence[str]
-    linked: Mapping[str, Text]
+    linked: Mapping[str, LinkedValue]
+    same_months: set[str]
     rule_texts: dict[object, RuleTexts]  # shared by the units of one form
     asked: dict[str, str] = field(factory=dict)  # measure, with its period: who asks for it
 
@@ -340,10 +357,12 @@ class _Unit:
         """Return a row with *texts* from the left on, and the unit of its *quantity*."""
         said = [one.in_(self.language) if isinstance(one, Text) else one for one in texts]
         said += [""] * (len(COLUMNS) - len(said))
-        if kind is Kind.MEASURE and quantity and quantity.unit not in (Unit.ANY, Unit.NUMBER):
+        if kind is Kind.MEASURE and quantity and _needs_unit(quantity, said[1]):
             asked, unit = said[1], quantity.name.in_(self.language)
             # Money may be told in millions, and then its title says so.
             said[1] = asked if asked.endswith(f"{unit})") else f"{asked} ({unit})"
+        if key in self.same_months:
+            said[1] += say("links.same_months", self.language)
         return Row(self.unit, key, kind, tuple(said), quantity)
 
     def _node(
@@ -394,7 +413,7 @@ class _Unit:
     def _measure(self, key: str, criterion: str, target: str, how: str) -> Row:
         title, quantity = self._title(key), self.sheet.measures[key.partition("@")[0]].quantity
         if key in self.linked:
-            said = word("links.not_asked").filled(title, self.linked[key]).in_(self.language)
+            said = word("links.not_asked").filled(title, self.linked[key].origin).in_(self.language)
             return self._row(f"{SAYS}{criterion}:{key}", Kind.REMARK, "", said, "", "", how)
         if key in self.asked:
             said = say("papers.once", self.language, title, self.asked[key])
@@ -424,7 +443,8 @@ class _Unit:
                 if value is not None:
                     like = line.sources.get(parameter.like or "")
                     quantity = parameter.quantity if like is None else like.quantity
-                    unit = "" if quantity.unit in BARE else f" {quantity.name.in_(self.language)}"
+                    is_bare = quantity.unit in (*BARE, Unit.COUNT)
+                    unit = "" if is_bare else f" {quantity.name.in_(self.language)}"
                     found[quantity.format(value, self.language) + unit] = None
         return "; ".join(found)
 
@@ -495,10 +515,18 @@ class _Unit:
         return self._row(key, kind, "", self._title(name), quantity=quantity)
 
 
-def _linked(bloc: Bloc, unit: str) -> dict[str, Text]:
-    """Return the origin of each figure that other years give a unit at every stage."""
-    figures = bloc.links.figures.get(unit, {})
-    return {key: figure.origin for key, figure in figures.items() if not figure.stages}
+def _needs_unit(quantity: Quantity, title: str) -> bool:
+    """Say whether a question names its unit. The title of a count says what is counted, unless it is a rule."""
+    if quantity.unit is Unit.COUNT:
+        return states_points(title)
+    return quantity.unit not in (Unit.ANY, Unit.NUMBER)
+
+
+def without_hints(text: str, language: Language) -> str:
+    """Return a title or a target without the words that the forms of some releases add to it."""
+    cases = Quantity(Unit.COUNT).name.in_(language)
+    text = text.removesuffix(say("links.same_months", language)).removesuffix(f" ({cases})")
+    return "; ".join(part.removesuffix(f" {cases}") for part in text.split("; "))
 
 
 def figures_without_points(bloc: Bloc) -> set[str]:

@@ -14,7 +14,7 @@ from covenant_rules.formula.quantity import ANY
 from covenant_rules.model import links as shapes
 from covenant_rules.office.docx.year import Year
 from covenant_rules.text.language import Text, say, word
-from covenant_rules.text.stages import stage_name
+from covenant_rules.text.stages import stage_name, year_end_stages
 
 
 def linked_terms(year: Year) -> Iterator[str]:
@@ -69,7 +69,9 @@ class _LinkedTerms:
             yield self.say("rounding", word(f"choices.rounding.mode.{link.rounding}"))
         if link.default is not None:
             yield self.say("default", format_number(link.default, language))
-        if link.stages:
+        if set(link.stages) == set(year_end_stages()):
+            yield self.say("year_end")
+        elif link.stages:
             yield self.say("stages", Text.joined(", ", map(stage_name, link.stages)))
 
     def _result(self, link: shapes.Link) -> Text:

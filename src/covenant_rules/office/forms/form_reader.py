@@ -28,6 +28,7 @@ from covenant_rules.files.reports.form_layout import (
     kind_of,
     pages,
     task_sums,
+    without_hints,
 )
 from covenant_rules.files.tabular.cells import CITED, SELF_SCORE, Cell, Origin, noted
 from covenant_rules.files.tabular.grid import Box, Grid
@@ -311,7 +312,7 @@ class _Reader:
         for unit, key in self.filled:
             if unit in known:
                 more[unit] += [] if key.startswith(SAYS) else [key]
-        every = pages(self.bloc, list(more), self.passport.language, more)
+        every = pages(self.bloc, list(more), self.passport.language, more, self.passport.stage)
         rows = {(row.unit, row.key): (page.name, row) for page in every for row in page.rows}
         if self.passport.version == VERSION:
             return rows
@@ -320,7 +321,8 @@ class _Reader:
 
     def _compare(self, hidden: Grid) -> Iterator[tuple[Diagnostic, Text]]:
         printed = self._printed(hidden)
-        titles = {name_key(row.title) for _, row in printed.values()}
+        language = self.passport.language
+        titles = {_text_key(row.title, language) for _, row in printed.values()}
         vocabulary = Vocabulary.of(self.bloc)
         worksheets: dict[str, Sheet | None] = {}
         for (unit, key), filled in self.filled.items():
@@ -350,7 +352,7 @@ class _Reader:
         self, row: Row, filled: _FilledRow, titles: set[str]
     ) -> Iterator[tuple[Diagnostic, Text]]:
         texts = filled.texts
-        for index in _changed(row, texts):
+        for index in _changed(row, texts, self.passport.language):
             box = filled[COLUMNS[index]]
             expected = row.texts[index]
             if index == TITLE and self._is_rewording(row, box.text, titles):
@@ -372,10 +374,12 @@ class _Reader:
             return vocabulary.unit(title) == row.unit or (
                 was_renamed and not vocabulary.units(title)
             )
-        if not title or name_key(title) in titles:
+        if not title or _text_key(title, self.passport.language) in titles:
             return False
-        same_unit = vocabulary.unit_of_measure(title) == vocabulary.unit_of_measure(row.title)
-        return same_unit and title_scale(title) == title_scale(row.title)
+        title = without_hints(title, self.passport.language)
+        expected = without_hints(row.title, self.passport.language)
+        same_unit = vocabulary.unit_of_measure(title) == vocabulary.unit_of_measure(expected)
+        return same_unit and title_scale(title) == title_scale(expected)
 
     def _missing_rows(
         self,
@@ -398,6 +402,8 @@ class _Reader:
             and row.kind is Kind.MEASURE
             and row.key not in sums
             and (page, row.key) not in optional
+            # The form may have gone out while the link still gave this figure at every stage.
+            and row.key not in self.bloc.links.figures.get(row.unit, ())
         ]
         for page in dict.fromkeys(page for page, _ in gone if page not in worksheets):
             yield (
@@ -449,7 +455,11 @@ class _Reader:
             self._add_cell(unit, key, boxes, VALUE, note)
 
 
-def _changed(row: Row, texts: Sequence[str]) -> list[int]:
+def _text_key(text: str, language: Language) -> str:
+    return name_key(without_hints(text, language))
+
+
+def _changed(row: Row, texts: Sequence[str], language: Language) -> list[int]:
     """Return the numbers of the columns in which *texts* are not what is printed on *row*.
 
     How it is scored is told in words that may be other ones tomorrow: what they say has an id of its own.
@@ -464,5 +474,7 @@ def _changed(row: Row, texts: Sequence[str]) -> list[int]:
     return [
         index
         for index, (text, expected) in enumerate(zip(texts, row.texts, strict=True))
-        if index not in ignored and text != expected and name_key(text) != name_key(expected)
+        if index not in ignored
+        and text != expected
+        and _text_key(text, language) != _text_key(expected, language)
     ]

@@ -145,7 +145,7 @@ class _Writer:
         for unit in self.units:
             marks = period_marks(fill(self.bloc.covenant, registrations[unit]))
             more[unit] = tuple(dict.fromkeys([*marks, *self.known.get(unit, ())]))
-        for one in pages(self.bloc, self.units, self.language, more):
+        for one in pages(self.bloc, self.units, self.language, more, self.stage):
             self.page(evolve(one, rows=tuple(self.without_task_sums(one.rows))))
         if self.bloc.covenant.tasks:
             write_task_sheet(self.book, self.bloc, self.units, self.language)

@@ -1,0 +1,45 @@
+"""The measures that hold a figure of last year, with which this year's is compared."""
+
+from __future__ import annotations
+
+import re
+
+from covenant_rules.compiled.bloc import Registration, fill
+from covenant_rules.compiled.covenant import Covenant, measures_behind
+from covenant_rules.formula.tree import Symbol
+
+BASELINE_SUFFIX = "_before"
+# A title such as "Số hộ nghèo đầu năm" names its own time, and so means the same at every stage.
+_OWN_TIME = re.compile(
+    r"(?i)(?<!từ )(đầu|cuối) (năm|kỳ)|cả năm|31/12|at the (start|end)|whole year"
+)
+_LAST_YEAR = re.compile(r"(?i)năm (trước|ngoái)|last year|year before|previous year")
+
+
+def names_own_time(covenant: Covenant, name: str) -> bool:
+    """Say whether the figure *name* is of a period, or of a time that its title states."""
+    return bool(covenant.periods or _OWN_TIME.search(covenant.measures[name].title.vi))
+
+
+def same_months_figures(covenant: Covenant) -> set[str]:
+    """Return the measures that hold last year's figure for the months that a stage covers."""
+    measures = covenant.measures
+    names = {name + BASELINE_SUFFIX for name in measures} & measures.keys()
+    for line in covenant.lines:
+        source = line.sources.get("before")
+        if source is None or not isinstance(source.node, Symbol):
+            continue
+        measure = measures.get(source.node.name)
+        if measure is not None and _LAST_YEAR.search(measure.title.vi):
+            names.add(measure.id)
+    return {name for name in names if not names_own_time(covenant, name)}
+
+
+def measures_of_unit(covenant: Covenant, registration: Registration) -> set[str]:
+    """Return the reported measures on which the points of a unit rest."""
+    return {
+        measure
+        for line in fill(covenant, registration).lines
+        for name in line.measures
+        for measure in measures_behind(name, covenant)
+    }
