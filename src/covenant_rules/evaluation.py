@@ -16,7 +16,7 @@ from attrs import define, evolve, field, frozen
 from covenant_rules import model
 from covenant_rules.account.ledger import explain
 from covenant_rules.account.sums import RowKind
-from covenant_rules.compiled.bloc import Bloc, Registration, fill, unknown_unit
+from covenant_rules.compiled.bloc import Bloc, Registration, shared_covenant, unknown_unit
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.links import Links
 from covenant_rules.compiled.roster import roster_of
@@ -120,7 +120,7 @@ class Evaluation(DeferredField):
         """
         if not self.card.is_classified:
             return None
-        return printed_decimal(self.range, self.card.filled.rounding)
+        return printed_decimal(self.range, self._bloc.covenant.rounding)
 
     def text(self, language: Language = "vi") -> str:
         """Return the sentence of a criterion, or the account of a unit, followed by any warnings."""
@@ -298,7 +298,9 @@ def _at_stage(bloc: Bloc, stage: str | None) -> tuple[Bloc, str]:
     stage = choose_stage(bloc, stage)
     outdated = (NO_UNITS, ABSENT_ZERO, RESERVED_NAME)
     warnings = tuple(warning for warning in bloc.warnings if warning.code not in outdated)
-    if len(bloc.registrations) == 1 and compares_units(fill(bloc.covenant, bloc.registrations[0])):
+    if len(bloc.registrations) == 1 and compares_units(
+        shared_covenant(bloc.covenant, bloc.registrations[0])
+    ):
         warnings += (diagnostic(COMPARED_WITH_NOBODY),)
     return evolve(bloc, reports=tuple(bloc.at(stage).values()), warnings=warnings), stage
 
@@ -315,7 +317,7 @@ def _rests_on_others(bloc: Bloc, unit: str) -> bool:
         return True
     if bloc.links.own is not None and unit in bloc.links.figures:
         return True
-    return _reports_name_blocs(bloc) or compares_units(fill(bloc.covenant, registration))
+    return _reports_name_blocs(bloc) or compares_units(shared_covenant(bloc.covenant, registration))
 
 
 @once_per_value

@@ -45,7 +45,7 @@ def scorecard_of(bloc: Bloc, unit: str, stage: str, *, keep: bool = True) -> Sco
 def _card(evidence: UnitEvidence) -> Scorecard:
     """Evaluate the unit's formula. The points of its contents and criteria are computed when first read."""
     registration = evidence.registration
-    compiled = compile_covenant(evidence.covenant, evidence.participation.stated)
+    compiled = compile_covenant(evidence.shared, evidence.participation.stated)
     details = CardDetails(compiled, evidence)
     totals = details.totals()
     vetoes, open_vetoes = _split_vetoes(totals.vetoes)
@@ -69,7 +69,6 @@ def _card(evidence: UnitEvidence) -> Scorecard:
         title=registration.title,
         stage=evidence.report.stage,
         bloc=evidence.every.bloc_of(registration),
-        filled=evidence.covenant,
         status=status,
         because=because,
         total=totals.total,

@@ -86,7 +86,7 @@ class CardDetails:
     def _standing(self) -> list[Interval]:
         # Links often ask for each period's total, which lies on the way to the year's.
         last_section = "standing" if self.evidence.bloc.links.shape is None else "terms"
-        shortcut = _standing_shortcut(self.evidence.covenant, self.compiled, last_section)
+        shortcut = _standing_shortcut(self.evidence.shared, self.compiled, last_section)
         numbers = shortcut.numbers(self.evidence)
         if numbers is not None:
             self._terms = numbers[self.sections["terms"]]
@@ -149,6 +149,7 @@ _DETAILS: Mapping[str, Callable[[CardDetails], object]] = {
     "penalty": lambda details: details.values("penalty")[0],
     "contents": lambda details: details.earned("contents"),
     "criteria": lambda details: details.earned("criteria"),
+    "filled": lambda details: details.evidence.covenant,
     "lines": CardDetails.lines,
     "periods": CardDetails.periods,
     "missing": lambda details: missing_evidence(details.compiled, details.evidence),

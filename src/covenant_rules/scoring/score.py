@@ -14,7 +14,7 @@ from functools import partial
 
 from attrs import evolve
 
-from covenant_rules.compiled.bloc import Bloc, digest, unknown_unit
+from covenant_rules.compiled.bloc import Bloc, digest, shared_covenant, unknown_unit
 from covenant_rules.compiled.covenant import rules_of
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.scoring.cards import score_units, scorecard_of
@@ -46,7 +46,7 @@ def score(bloc: Bloc, *, stage: str | None = None, period: str | None = None) ->
         bloc = evolve(bloc, covenant=for_period(bloc.covenant, period), awards=None)
     cards = score_units(bloc, stage)
     results = ranked(bloc, cards)
-    receipt = _receipt(bloc, stage, cards)
+    receipt = _receipt(bloc, stage)
     return Standings(bloc, stage, results, receipt)
 
 
@@ -84,10 +84,11 @@ def ranked(bloc: Bloc, cards: Sequence[Scorecard]) -> tuple[Result, ...]:
     return tuple(results)
 
 
-def _receipt(bloc: Bloc, stage: str, cards: Sequence[Scorecard]) -> Receipt:
+def _receipt(bloc: Bloc, stage: str) -> Receipt:
     """Return the digests of everything that the results were computed from."""
     # Most units sign the same covenant, so each one is searched for its rules only once.
-    signed = {id(card.filled): card.filled for card in cards}
+    covenants = (shared_covenant(bloc.covenant, unit) for unit in bloc.registrations)
+    signed = {id(covenant): covenant for covenant in covenants}
     rules = {
         rule.id: rule.fingerprint for covenant in signed.values() for rule in rules_of(covenant)
     }

@@ -55,7 +55,7 @@ class StraightLine:
             return None
         if not all(map(evidence.of_measure, self._awaited)):
             return None
-        targets: Mapping[tuple[str, ...], Fraction] = evidence.registration.targets  # type: ignore[assignment]
+        targets: Mapping[tuple[str, ...], Fraction] = evidence.targets  # type: ignore[assignment]
         try:
             values = list(map(evidence.figures.__getitem__, self._measures))
             values += map(targets.__getitem__, self._targets)

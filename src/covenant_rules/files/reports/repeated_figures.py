@@ -13,7 +13,7 @@ from functools import partial
 
 from attrs import evolve, field, frozen
 
-from covenant_rules.compiled.bloc import Bloc, facts
+from covenant_rules.compiled.bloc import Bloc, all_targets, facts
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import Role, role_of
@@ -93,16 +93,17 @@ def shortcuts_of(bloc: Bloc, unit: str, stage: str) -> Shortcuts | None:
     if registration is None or bloc.reports or bloc.links.own is not None:
         return None
     targets: Mapping[tuple[str, ...], Pair] = {
-        key: target.as_integer_ratio() for key, target in registration.targets.items()
+        key: target.as_integer_ratio() for key, target in all_targets(registration).items()
     }
     if unit in bloc.links.figures or unit in bloc.covenant.jurors.values():
         return Shortcuts(targets)  # no other unit is like it
     title = word("standings.unit")
-    nameless = evolve(registration, unit="", title=title, bloc=None, signed=None, targets={})
+    nameless = evolve(
+        registration, unit="", title=title, bloc=None, signed=None, slots={}, targets={}
+    )
     kind = (
         nameless,
-        # The hash of a registration leaves its slots out.
-        tuple(registration.slots.values()),
+        frozenset((slot, filling.shared) for slot, filling in registration.slots.items()),
         frozenset(targets),
         # A late day of signing and a target below its floor count through these.
         tuple(facts(bloc.covenant, registration).items()),
@@ -121,11 +122,11 @@ def _compile(keys: Sequence[str], example: UnitEvidence, status: Status) -> _Com
     vocabulary = Vocabulary.of(example.bloc)
     if not set(keys) <= vocabulary.measures.keys() - example.linked.keys():
         return None
-    compiled = compile_covenant(example.covenant, frozenset())
+    compiled = compile_covenant(example.shared, frozenset())
     formulas, sections = compiled.points
     formula = compiled.formula
     numbers = [formula.total, formula.sheet.points, *formulas.roots[sections["contents"]]]
-    conditions = failure_conditions(example.covenant).values()
+    conditions = failure_conditions(example.shared).values()
     roots = _of_arguments_alone([*numbers, *conditions], example)
     if roots is None:
         return None
