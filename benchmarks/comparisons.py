@@ -17,6 +17,7 @@ from benchmarks import workloads
 from benchmarks.agencies import agencies
 from benchmarks.officials import officials
 from benchmarks.on_spark import spark
+from benchmarks.own_targets import own_targets
 from benchmarks.peers import queries, script
 from benchmarks.proofs import proofs
 from benchmarks.shipped import COMMUNES, criterion, families
@@ -197,6 +198,7 @@ def province(folder: Path, scale: float) -> Iterator[Comparison]:
 GROUPS = {
     group.__name__: group
     for group in (
+        own_targets,
         families,
         criterion,
         agencies,
@@ -210,4 +212,4 @@ GROUPS = {
         proofs,
     )
 }
-ON_THE_PAGE = ("families", "criterion", "agencies", "officials", "spark")
+ON_THE_PAGE = ("own_targets", "families", "criterion", "agencies", "officials", "spark")

@@ -12,6 +12,7 @@ from operator import attrgetter
 from pathlib import Path
 from statistics import median
 
+from benchmarks.own_targets import SCRIPT
 from benchmarks.timing import EQUAL, Comparison, Timing
 
 Measurement = Comparison | Timing
@@ -29,9 +30,17 @@ PACKAGES = ("covenant-rules", "polars", "duckdb", "zen-engine", "pyspark")
 ANSWERS_HEADER = "| How long does it take to score… | time | beside a peer |\n|---|---:|---|"
 # The rows that open the page, each with the call and the peer of its measurement.
 QUESTIONS = {
-    "one unit, in a running program": ("`evaluate` of one unit, later calls", "zen-engine, compiled expression"),
+    "510 blocs of different bodies with their own targets, from rows to awards": (
+        "510 blocs of four different bodies with their own targets, from rows to awards",
+        SCRIPT,
+    ),
+    "the country's 3,321 communes with their own targets, from rows to awards": (
+        "3,321 communes with their own targets, from rows to awards",
+        SCRIPT,
+    ),
+    "new figures of one unit, in a running program": ("`evaluate` of one unit, later calls", "zen-engine, compiled expression"),
     "a bloc of 30 units under a new covenant": ("`score(load(…))` of 30 units, a new covenant", ""),
-    "the country's 3,321 communes, as a data frame": ("`score`, frame of 3,321, first call", "polars, in memory"),
+    "a data frame of 3,321 loaded units that sign alike": ("`score`, frame of 3,321, first call", "polars, in memory"),
     "30,000 units, from file to file": ("`batch`, CSV of 30,000", "polars, in memory"),
     "3,000 officials with leaders and leave, to their classes": (
         "3,000 officials with leaders and leave to classes, as one year",
@@ -52,10 +61,11 @@ def answers(measurements: Sequence[Measurement]) -> str:
         chosen = [own for own in measurements if (own.call, getattr(own, "peer", "")) == (call, peer)]
         if not chosen:
             continue
+        time = _duration(median(own.seconds for own in chosen)) + _memory(chosen[0])
         beside = ""
         if peer:
             beside = f"{median(own.ratio for own in chosen):.1f} times as long as {peer}"
-        rows.append(f"| {question} | {_duration(median(own.seconds for own in chosen))} | {beside} |")
+        rows.append(f"| {question} | {time} | {beside} |")
     return "\n".join(rows)
 
 
@@ -111,13 +121,18 @@ def table_row(comparison: Measurement) -> str:
         return _timings_row([comparison])
     cells = (
         f"{comparison.family}: {comparison.call}".removeprefix(": "),
-        _duration(comparison.seconds),
+        _duration(comparison.seconds) + _memory(comparison),
         comparison.peer,
         _duration(comparison.peer_seconds),
         f"{comparison.ratio:.2f}",
         comparison.results,
     )
     return f"| {' | '.join(cells)} |"
+
+
+def _memory(measurement: Measurement) -> str:
+    megabytes = getattr(measurement, "megabytes", None)
+    return "" if megabytes is None else f", {megabytes:,.0f} MB"
 
 
 def _duration(seconds: float) -> str:

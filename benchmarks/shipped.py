@@ -52,18 +52,26 @@ def criterion(_: Path, scale: float) -> Iterator[Comparison]:
 
     rule = cr.Registry.discover().ready("police.clearance")
     count = scaled(10 * CALLS, scale)
-    rows = [{"solved_cases": 500 + row % 367, "offences": 867} for row in range(count)]
+    rounds = [
+        [{"solved_cases": 500 + row % 367, "offences": 867 + row // 367} for row in range(first, first + count)]
+        for first in range(0, count * rounds_for(scale), count)
+    ]
 
-    def evaluate() -> list[dict]:
+    def evaluate(rows: Sequence[dict]) -> list[dict]:
         settings = {"target": 75}
         return [
             {"total": cr.evaluate(rule, row, points=30, settings=settings).points} for row in rows
         ]
 
     zen = scorers({}, {"total": "100 * solved_cases / offences >= 75 ? 30 : 0"})
-    peers = {name: partial(scorer, rows) for name, scorer in zen.items()}
+    peers = {name: _in_turn(scorer, rounds) for name, scorer in zen.items()}
     call = "`evaluate` of one criterion"
-    yield from _beside(call, "", evaluate, peers, _compare_rows, rounds_for(scale), count)
+    yield from _beside(call, "", _in_turn(evaluate, rounds), peers, _compare_rows, len(rounds), count)
+
+
+def _in_turn(score: Callable[[Sequence[dict]], object], rounds: Sequence[Sequence[dict]]) -> Work:
+    """Return work that takes the rows of the next round each time, since caches hold the results of earlier rows."""
+    return partial(next, map(score, rounds))
 
 
 def _single_units(family: Family, scale: float) -> Iterator[Comparison]:
@@ -76,19 +84,17 @@ def _single_units(family: Family, scale: float) -> Iterator[Comparison]:
     zen = scorers(steps, results)
 
     count = scaled(CALLS, scale)
-    figures = family.figures(2 * count)
+    figures = family.figures((1 + rounds_for(scale)) * count)
     unit = figures["unit"][0]
     rules = family.rules([unit])
-    first, later = figures.drop("unit").iter_slices(count)
-    for frame, kind, rounds in (
-        (first, f"first {count} calls", 1),
-        (later, "later calls", rounds_for(scale)),
-    ):
-        ours = partial(_evaluate, rules, unit, frame.to_dicts(), list(results))
-        rows = frame.rename(keys).to_dicts()
-        peers = {name: partial(scorer, rows) for name, scorer in zen.items()}
+    first, *later = figures.drop("unit").iter_slices(count)
+    evaluate = partial(_evaluate, rules, unit, names=list(results))
+    for frames, kind in (([first], f"first {count} calls"), (later, "later calls")):
+        ours = _in_turn(evaluate, [frame.to_dicts() for frame in frames])
+        rounds = [frame.rename(keys).to_dicts() for frame in frames]
+        peers = {name: _in_turn(scorer, rounds) for name, scorer in zen.items()}
         call = f"`evaluate` of one unit, {kind}"
-        yield from _beside(call, family.name, ours, peers, _compare_rows, rounds, count)
+        yield from _beside(call, family.name, ours, peers, _compare_rows, len(rounds), count)
 
 
 def _evaluate(rules: cr.Bloc, unit: str, rows: Sequence[dict], names: Sequence[str]) -> list[dict]:

@@ -39,6 +39,7 @@ class Comparison:
     peer_seconds: float
     results: str
     family: str = ""
+    megabytes: float | None = None  # at the peak of our process, where the call had one of its own
 
     @property
     def ratio(self) -> float:
