@@ -38,7 +38,7 @@ QUESTIONS = {
         "3,321 communes with their own targets, from rows to awards",
         SCRIPT,
     ),
-    "new figures of one unit, in a running program": ("`evaluate` of one unit, later calls", "zen-engine, compiled expression"),
+    "one unit, in a running program": ("`evaluate` of one unit, later calls", "zen-engine, compiled expression"),
     "a bloc of 30 units under a new covenant": ("`score(load(…))` of 30 units, a new covenant", ""),
     "a data frame of 3,321 loaded units that sign alike": ("`score`, frame of 3,321, first call", "polars, in memory"),
     "30,000 units, from file to file": ("`batch`, CSV of 30,000", "polars, in memory"),

@@ -70,7 +70,8 @@ class Places:
     heads: Mapping[str, Text] = field(factory=dict, repr=False)
     aliases: dict[PathKey, PathKey] = field(factory=dict, repr=False)
 
-    def _without_alias(self, path: PathKey) -> PathKey:
+    def without_alias(self, path: PathKey) -> PathKey:
+        """Return the path at which the file has written what stands at *path*."""
         if not self.aliases:
             return path
         for end in range(len(path), 0, -1):
@@ -80,7 +81,7 @@ class Places:
 
     def of(self, path: PathKey, *, key: bool = False) -> Span:
         """Return the place of the value at *path*, or of the nearest one around it; with *key* of its key."""
-        path = self._without_alias(path)
+        path = self.without_alias(path)
         if key and path in self.keys:
             return self.span(self.keys[path], path)
         while path and path not in self.values:
