@@ -56,7 +56,7 @@ from covenant_rules.text.added_fields import DeferredField, defer
 from covenant_rules.text.diagnostics import Diagnostic, Findings, UnknownUnitError, diagnostic
 from covenant_rules.text.language import Language, exact_text, word
 from covenant_rules.text.memo import MAX_RESULTS, once_per_value
-from covenant_rules.text.names import UnitKey, unit_id
+from covenant_rules.text.names import UnitKey, key_text, unit_id
 
 COMPARED_WITH_NOBODY = "W528"
 ANY_UNIT = "don-vi"
@@ -257,7 +257,7 @@ def _evaluation(
     has_total = card.is_classified and card.unrounded.exact is not None
     if shortcuts is not None and has_total and reported.warnings == bloc.warnings:
         short_names = _short_names(bloc.covenant)
-        keys = [short_names.get(key, key) for key in figures]
+        keys = [short_names.get(key, key) for key in map(key_text, figures)]
         evidence = evidence_of(reported, report.stage).of(report.unit)
         shortcuts.count(tuple(figures), keys, evidence, card.status)
     return Evaluation(card, _bearing_on_points(reported), reported, is_criterion)
@@ -336,7 +336,7 @@ def with_figures(bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object
         titles = {registration.unit: registration.title for registration in bloc.registrations}
         raise UnknownUnitError(unknown_unit(unit, titles))
     others = [report for report in bloc.at(stage).values() if report.unit != unit]
-    given = {name: value for name, value in figures.items() if value is not None}
+    given = {key_text(name): value for name, value in figures.items() if value is not None}
     if not given:
         bloc = evolve(bloc, reports=tuple(others))
         absent = absent_zeros(evidence_of(bloc, stage).of(unit))

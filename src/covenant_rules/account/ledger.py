@@ -23,11 +23,12 @@ from covenant_rules.rules.ready import Ready
 from covenant_rules.scoring.evaluation import values_of
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of, known_values
 from covenant_rules.scoring.scorecard import Scorecard
-from covenant_rules.scoring.subtotals import subtotals
+from covenant_rules.scoring.subtotals import criteria_of, subtotals
 from covenant_rules.scoring.whole import SHEET, Step, whole
 from covenant_rules.text.added_fields import AddedFields, DeferredField, defer
 from covenant_rules.text.language import Language, Text, environment_language, word
 from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.names import UnitKey, key_text
 from covenant_rules.text.reprs import brief_repr
 
 
@@ -123,8 +124,13 @@ class Ledger(AddedFields):
         """The entries of the whole covenant, such as its rounding."""
         return tuple(entry for entry in self.entries if not entry.of)
 
-    def chapters(self, named: str | None = None) -> Iterator[Chapter]:
-        """Yield the contents with their criteria, or only the content or criterion that is *named*."""
+    def chapters(self, named: UnitKey | None = None) -> Iterator[Chapter]:
+        """Yield the contents with their criteria, or only the content, heading or criterion that is *named*."""
+        shown = list(self.card.filled.criteria)
+        if named is not None:
+            named = key_text(named)
+            shown = criteria_of(self.card.filled, named)
+        shown_ids = {criterion.id for criterion in shown}
         inside = defaultdict[tuple[str, ...], list[Entry]](list)
         for entry in self.entries:
             inside[entry.of[:2]].append(entry)
@@ -135,7 +141,7 @@ class Ledger(AddedFields):
                     node, tuple(inside[content.id, node.id]), headings=headings.get(node.id, ())
                 )
                 for node in self.nodes
-                if named in (None, content.id, node.id) and (content.id, node.id) in inside
+                if node.id in shown_ids and (content.id, node.id) in inside
             )
             if named in (None, content.id):
                 yield Chapter(content, tuple(inside[(content.id,)]), parts)
@@ -170,9 +176,14 @@ class Ledger(AddedFields):
         """The decimals to which the covenant rounds."""
         return self.card.filled.rounding.decimals
 
-    def within(self, *of: str) -> tuple[Entry, ...]:
-        """Return the entries of a content, or of a criterion in it, with all that is inside."""
-        return tuple(entry for entry in self.entries if entry.of[: len(of)] == of)
+    def within(self, *of: UnitKey) -> tuple[Entry, ...]:
+        """Return the entries of a content, or of a heading or criterion in it, with all that is inside."""
+        path = tuple(map(key_text, of))
+        paths = {path}
+        match path:
+            case (content, part) if part not in self.card.criteria and part != content:
+                paths = {(content, one.id) for one in criteria_of(self.card.filled, part)}
+        return tuple(entry for entry in self.entries if entry.of[: len(path)] in paths)
 
 
 def explain(bloc: Bloc, card: Scorecard) -> Ledger:

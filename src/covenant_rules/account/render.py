@@ -14,17 +14,20 @@ from covenant_rules.compiled.printed_numbers import points_number, points_text
 from covenant_rules.formula.interval import Interval
 from covenant_rules.scoring.subtotals import subtotals
 from covenant_rules.text.language import Language, exact_text, say
+from covenant_rules.text.names import UnitKey, key_text
 
 if TYPE_CHECKING:
     from covenant_rules.account.ledger import Account, Entry, Figure, Ledger
 
 
 def _rows(
-    ledger: Ledger, language: Language, named: str | None, *, arithmetic: bool, notes: bool
+    ledger: Ledger, language: Language, named: UnitKey | None, *, arithmetic: bool, notes: bool
 ) -> Iterator[AccountRow]:
     """Yield a sentence for each criterion, or else the arithmetic of every line."""
     from covenant_rules.account.rows import statement  # noqa: PLC0415  (ranks need no words)
 
+    if named is not None:
+        named = key_text(named)
     noted = list(figure_notes(ledger)) if notes else []
     if arithmetic:
         yield from _arithmetic_rows(ledger, language, named, noted)
@@ -112,7 +115,7 @@ WIDTH = 80
 def text(
     ledger: Ledger,
     language: Language,
-    criterion: str | None = None,
+    criterion: UnitKey | None = None,
     *,
     arithmetic: bool = False,
     notes: bool = False,
@@ -141,7 +144,7 @@ def text(
 def markdown(
     ledger: Ledger,
     language: Language,
-    criterion: str | None = None,
+    criterion: UnitKey | None = None,
     *,
     arithmetic: bool = False,
     notes: bool = False,
@@ -163,7 +166,7 @@ def _plain(words: str) -> str:
 def html(
     ledger: Ledger,
     language: Language,
-    criterion: str | None = None,
+    criterion: UnitKey | None = None,
     *,
     arithmetic: bool = False,
     notes: bool = False,

@@ -19,6 +19,7 @@ from covenant_rules.formula.quantity import ANY
 from covenant_rules.formula.tree import Apply, Constant, Op, Symbol
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.periods import terms_of
+from covenant_rules.scoring.subtotals import criteria_of
 from covenant_rules.text.language import Language, say
 from covenant_rules.wording.equations import worked_out
 
@@ -58,7 +59,9 @@ def requirements_in(ledger: Ledger, named: str | None = None) -> dict[str, Requi
         return {}
     card = ledger.card
     evidence = evidence_of(ledger.bloc, card.stage).of(card.unit)
-    shown = {entry.of[1] for entry in ledger.entries if entry.of[1:] and named in (None, *entry.of)}
+    shown = {entry.of[1] for entry in ledger.entries if entry.of[1:]}
+    if named is not None:
+        shown &= {criterion.id for criterion in criteria_of(card.filled, named)}
     requirements = {}
     for criterion in card.filled.criteria:
         points = card.criteria[criterion.id].points.exact if criterion.id in shown else None

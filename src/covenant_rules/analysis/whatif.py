@@ -300,8 +300,8 @@ class _ByUnit(Mapping[str, _Found]):
         self._positions = positions
         self._make = cache(make)
 
-    def __getitem__(self, unit: str) -> _Found:
-        return self._make(self._positions[unit])
+    def __getitem__(self, unit: UnitKey) -> _Found:
+        return self._make(self._positions[unit_id(unit)])
 
     def __iter__(self) -> Iterator[str]:
         return iter(self._positions)

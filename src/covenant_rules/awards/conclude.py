@@ -35,9 +35,10 @@ from covenant_rules.model.policy import ALL, NEXT, AwardRule, ClassRule, Policy
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.arguments import expect
+from covenant_rules.text.by_id import ById
 from covenant_rules.text.diagnostics import Diagnostic
 from covenant_rules.text.language import environment_language
-from covenant_rules.text.names import UnitKey, unit_id
+from covenant_rules.text.names import UnitKey, key_text, unit_id
 from covenant_rules.text.semantics import undone
 
 
@@ -107,9 +108,9 @@ class Conclusions(AddedFields):
         )  # fmt: skip
 
     @property
-    def classes(self) -> Mapping[str, str | None]:
+    def classes(self) -> Mapping[Any, str | None]:
         """The class of every unit; None where it has none, or where it is not decided."""
-        return self._classes.copy()  # callers have always had their own dict
+        return ById(self._classes)  # callers have always had their own dict
 
     @cached_property
     def _classes(self) -> dict[str, str | None]:
@@ -147,13 +148,14 @@ class Conclusions(AddedFields):
             if verdict.sort == sort and verdict.state is State.GIVEN
         )
 
-    def verdict(self, name: str, who: UnitKey) -> Verdict:
+    def verdict(self, name: UnitKey, who: UnitKey) -> Verdict:
         """Return what was decided on the award or class *name* for *who*.
 
         Raises:
             KeyError: nothing was decided of that kind.
         """
         who = unit_id(who)
+        name = key_text(name)
         return {(one.name, one.who): one for one in self._by_subject.get(who, ())}[name, who]
 
 

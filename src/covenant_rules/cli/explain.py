@@ -38,6 +38,7 @@ from covenant_rules.output.wording.advice import (
 from covenant_rules.output.wording.ties import broken_ties
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
+from covenant_rules.scoring.subtotals import criteria_of
 from covenant_rules.text.diagnostics import ReportError, diagnostic, did_you_mean
 from covenant_rules.text.language import Language, word
 
@@ -168,7 +169,7 @@ def _check_notes(*, notes: bool, is_paper: bool) -> None:
 def _check_node(bloc: Bloc, name: str | None) -> None:
     """Refuse the id of a content or criterion that the sheet does not have (E515)."""
     nodes = bloc.covenant.nodes
-    if name is not None and name not in nodes:
+    if name is not None and name not in nodes and not criteria_of(bloc.covenant, name):
         near = did_you_mean(name, nodes)
         raise ReportError(diagnostic("E515", node=name, nodes=", ".join(nodes), suggestion=near))
 

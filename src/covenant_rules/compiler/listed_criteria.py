@@ -11,6 +11,7 @@ from covenant_rules.compiler.lone_criterion import Declarer, on_usual_terms
 from covenant_rules.rules.registry import Registry, registry_for
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.language import Text, word
+from covenant_rules.text.names import key_text
 
 
 def covenant_of(
@@ -54,7 +55,8 @@ def covenant_of(
     for criterion in listed:
         expect(criterion, model.Criterion, "criteria[…]")
 
-    declarer = Declarer(registry_for(*listed, given=registry), dict(measures or {}))
+    declared = {key_text(name): measure for name, measure in (measures or {}).items()}
+    declarer = Declarer(registry_for(*listed, given=registry), declared)
     listed = [declarer.with_own_figures(criterion) for criterion in listed]
     points = _standard_points(listed, combine)
     content = model.Content(

@@ -18,6 +18,7 @@ from covenant_rules.rules.registry import Registry, registry_for
 from covenant_rules.rules.rule import Rule
 from covenant_rules.text.diagnostics import UnknownRuleError
 from covenant_rules.text.language import Text
+from covenant_rules.text.names import key_text
 
 GROUPS = ("best_of", "mean", "sum")
 Leaf = TypeVar("Leaf", model.Criterion, model.Line)
@@ -72,10 +73,11 @@ class Declarer:
             return self._like_with_own_figures(criterion)
         trial = Declarer(self.registry, {})
         trial.criterion(criterion)
-        names = {parameter: f"{criterion.id}_{parameter}" for parameter in trial.default_names}
+        own_id = key_text(criterion.id)
+        names = {parameter: f"{own_id}_{parameter}" for parameter in trial.default_names}
         if len(names) == 1:
-            names = dict.fromkeys(names, str(criterion.id))
-        self.own_figures[str(criterion.id)] = list(names.values())
+            names = dict.fromkeys(names, own_id)
+        self.own_figures[own_id] = list(names.values())
 
         earlier = set(self.measures)
         criterion = evolve(self, default_names=names).criterion(criterion)
@@ -99,17 +101,18 @@ class Declarer:
 
     def _like_with_own_figures(self, criterion: model.Criterion) -> model.Criterion:
         """Give *criterion* a copy of each figure that is named after the one that it is like."""
-        other = str(criterion.like)
+        own_id = key_text(criterion.id)
+        other = key_text(criterion.like)
         sources = dict(criterion.from_ or {})
         for name in self.own_figures.get(other, ()):
             if name in sources:
                 continue
             suffix = name.removeprefix(other)
-            own_name = f"{criterion.id}{suffix}"
+            own_name = f"{own_id}{suffix}"
             sources[name] = own_name
             title = _title_among_several(criterion, own_name)
             self.measures.setdefault(own_name, evolve(self.measures[name], title=title))
-            self.own_figures.setdefault(str(criterion.id), []).append(own_name)
+            self.own_figures.setdefault(own_id, []).append(own_name)
         return evolve(criterion, from_=sources or None)
 
     def _line(self, line: model.Line) -> model.Line:
@@ -151,9 +154,10 @@ class Declarer:
 
 
 def _title_among_several(criterion: model.Criterion, figure: str) -> Text:
-    if figure == str(criterion.id):
+    own_id = key_text(criterion.id)
+    if figure == own_id:
         return criterion.title
-    return Text.same("{} ({})").filled(criterion.title, figure.removeprefix(f"{criterion.id}_"))
+    return Text.same("{} ({})").filled(criterion.title, figure.removeprefix(f"{own_id}_"))
 
 
 def _quantity(rule: Rule, parameter: str, leaf: model.Criterion | model.Line) -> Quantity:
@@ -162,7 +166,7 @@ def _quantity(rule: Rule, parameter: str, leaf: model.Criterion | model.Line) ->
     quantity = quantities.get(parameter) or Quantity(Unit.ANY, decimals=None)
     if quantity.unit is Unit.LEVEL and not quantity.names:
         tables = [value for value in (leaf.with_ or {}).values() if isinstance(value, Mapping)]
-        names = [str(name) for table in tables for name in table if name != "otherwise"]
+        names = [key_text(name) for table in tables for name in table if name != "otherwise"]
         return evolve(quantity, names=tuple(names))
     return quantity
 

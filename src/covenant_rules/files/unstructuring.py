@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from enum import Enum
 from typing import Any
 from uuid import UUID
 
@@ -19,6 +20,7 @@ from covenant_rules.model.values import Scalar, python_values
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.rule import Rule
 from covenant_rules.text.language import Text
+from covenant_rules.text.names import key_text
 
 COMPILED = (Bloc, Covenant, Content, Criterion, Registration, policy.Policy)
 
@@ -34,8 +36,8 @@ def unstructure(value: object) -> object:
             return python_values(value)
         case Text():
             return value.vi if value.vi == value.en else {"vi": value.vi, "en": value.en}
-        case UUID():
-            return str(value)
+        case UUID() | Enum():
+            return key_text(value)
         case Ready():
             return value.id
         case Band():

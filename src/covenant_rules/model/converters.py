@@ -18,10 +18,11 @@ from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.table import Band
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text
+from covenant_rules.text.names import key_text
 
 T = TypeVar("T")
 Choice = TypeVar("Choice", bound=StrEnum)
-ExactNumber: TypeAlias = int | Decimal | Fraction
+ExactNumber: TypeAlias = int | float | Decimal | Fraction
 
 if TYPE_CHECKING:  # a list may be given, and a tuple is kept
     Items: TypeAlias = Sequence[T]
@@ -31,7 +32,10 @@ else:
 
 def to_text(value: str | Text) -> Text:
     """Return a title in both languages."""
-    return Text.same(value) if isinstance(value, str) else value
+    # A lazy translation, as of Django, is no `str` but has its methods.
+    if hasattr(value, "casefold"):
+        return Text.same(key_text(value))
+    return value
 
 
 def to_optional_text(value: str | Text | None) -> Text | None:

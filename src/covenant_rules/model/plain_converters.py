@@ -8,6 +8,7 @@ from decimal import Decimal
 from fractions import Fraction
 from numbers import Integral
 from typing import Any, cast
+from uuid import UUID
 
 from covenant_rules.formula.quantity import Measure
 from covenant_rules.model.converters import ExactNumber, to_tuple
@@ -16,6 +17,7 @@ from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.rule import Rule
 from covenant_rules.rules.sector import declared_name, name_of_rule
 from covenant_rules.text.frozen import FrozenDict, FrozenList
+from covenant_rules.text.names import key_text
 
 
 def to_plain(value: object) -> Plain:
@@ -24,6 +26,8 @@ def to_plain(value: object) -> Plain:
         return value
     if isinstance(value, Measure):
         return Scalar(value.id)
+    if isinstance(value, UUID):
+        return Scalar(str(value))
     if isinstance(value, Mapping):
         return {_key_text(key): to_plain(inner) for key, inner in value.items()}
     if isinstance(value, list | tuple):
@@ -37,7 +41,7 @@ def to_plain(value: object) -> Plain:
 def _key_text(key: object) -> str:
     if isinstance(key, Measure):
         return key.id
-    return ("no", "yes")[key] if isinstance(key, bool) else str(key)
+    return ("no", "yes")[key] if isinstance(key, bool) else key_text(key)
 
 
 def to_optional_plain(value: object) -> Plain | None:

@@ -35,6 +35,7 @@ from covenant_rules.model.terms import Id, Stated, Whole
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import SpecError, diagnostic
 from covenant_rules.text.language import Text, word
+from covenant_rules.text.names import UnitKey, key_text
 from covenant_rules.text.reprs import brief_repr
 
 # Ids that mean something else of the file; the mark says what, and the loader looks whether it is there.
@@ -629,8 +630,9 @@ class Policy(AddedFields):
         """Everything that is decided: classes, then awards."""
         return (*self.classes, *self.awards)
 
-    def title(self, name: str) -> Text:
+    def title(self, name: UnitKey) -> Text:
         """Return the title of a class, an award, a veto, a condition, a ballot or a report; else its id."""
+        name = key_text(name)
         titled = (self.conditions, self.vetoes, self.decisions, self.ballots, self.due)
         named = (one.title for several in titled for one in several if one.id == name)
         return next(named, Text.same(name))

@@ -22,7 +22,7 @@ from covenant_rules.scoring.gaps import missing_evidence
 from covenant_rules.scoring.participation import criteria_under
 from covenant_rules.scoring.periods import terms_of
 from covenant_rules.scoring.scorecard import Earned, Scorecard, Status
-from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.by_id import FrozenById
 from covenant_rules.text.memo import once_per_value
 
 
@@ -106,12 +106,12 @@ class CardDetails:
         numbers = self.evaluation.numbers(self.sections[section])
         if all(numbers) and not stated and not exempt:
             earned = map(_plainly_earned, numbers[::3], numbers[1::3], numbers[2::3])
-            return FrozenDict(zip(self.compiled.node_ids[section], earned, strict=True))
+            return FrozenById(zip(self.compiled.node_ids[section], earned, strict=True))
         values = self.values(section)
         rows = zip(
             self.compiled.node_ids[section], values[::3], values[1::3], values[2::3], strict=True
         )
-        return FrozenDict(
+        return FrozenById(
             {
                 node: Earned(points, bonus, penalty, node in stated, node not in exempt)
                 for node, points, bonus, penalty in rows
@@ -124,7 +124,7 @@ class CardDetails:
         silent = {line.id for criterion in stated.values() for line in criterion.lines}
         values = Evaluation(self.compiled.lines, self.evidence).values()
         lines = zip(self.compiled.formula.lines, values, strict=True)
-        return FrozenDict({line: points for line, points in lines if line not in silent})
+        return FrozenById({line: points for line, points in lines if line not in silent})
 
     def periods(self) -> Mapping[str, Interval | None]:
         """Return the total of each period, or None where the unit is not assessed."""
@@ -141,7 +141,7 @@ class CardDetails:
             else:
                 ranges = ranges or self.values("terms")
                 totals[name] = ranges[place]
-        return FrozenDict(totals)
+        return FrozenById(totals)
 
 
 _DETAILS: Mapping[str, Callable[[CardDetails], object]] = {
@@ -180,7 +180,7 @@ class _ComputedDetails:
         earned = map(
             _plainly_earned, numbers[::3], numbers[1::3], numbers[2::3], self.applies.values()
         )
-        return FrozenDict(zip(self.applies, earned, strict=True))
+        return FrozenById(zip(self.applies, earned, strict=True))
 
 
 def computed_card(

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from enum import StrEnum
+from functools import reduce
+from operator import add
 from typing import TYPE_CHECKING
 
 from attrs import field, fields_dict, frozen
@@ -11,10 +13,12 @@ from attrs import field, fields_dict, frozen
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.titles import numbered
 from covenant_rules.formula.interval import Interval
+from covenant_rules.scoring.subtotals import criteria_of
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.former import also_accepts, former_scorecard, was_called
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text, environment_language, word
+from covenant_rules.text.names import UnitKey, key_text
 
 
 class Status(StrEnum):
@@ -137,13 +141,27 @@ class Scorecard(_LazyDetails):
         scores = {**self.contents, **self.criteria}
         return tuple(node for node, score in scores.items() if score.stated)
 
-    def score(self, node: str) -> Earned:
-        """Return the score of a content or criterion.
+    def score(self, node: UnitKey) -> Earned:
+        """Return the score of a content or criterion; that of a heading is the sum of its criteria.
 
         Raises:
             KeyError: the covenant has no such node.
         """
-        return self.contents[node] if node in self.contents else self.criteria[node]
+        node = key_text(node)
+        if node in self.contents:
+            return self.contents[node]
+        if node in self.criteria:
+            return self.criteria[node]
+        parts = [self.criteria[criterion.id] for criterion in criteria_of(self.filled, node)]
+        if not parts:
+            raise KeyError(node)
+        return Earned(
+            points=reduce(add, (part.points for part in parts)),
+            bonus=reduce(add, (part.bonus for part in parts)),
+            penalty=reduce(add, (part.penalty for part in parts)),
+            stated=all(part.stated for part in parts),
+            applies=any(part.applies for part in parts),
+        )
 
     @property
     def status_reason(self) -> Text | None:

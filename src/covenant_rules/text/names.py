@@ -5,13 +5,14 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Collection, Iterable, Mapping
+from enum import Enum
 from functools import lru_cache
 from uuid import UUID
 from zlib import crc32
 
 from covenant_rules.text.language import Text, id_of, unmarked
 
-UnitKey = str | int | UUID
+UnitKey = str | int | UUID | Enum
 
 _INVISIBLE = frozenset({"Cc", "Cf", "Cs", "Co", "Zl", "Zp"})
 # Word stores characters of the Symbol font in the private use area.
@@ -137,6 +138,11 @@ class NameIndex:
                 for table, entry in zip(tables, (name, key, unmarked(key)), strict=True):
                     table.setdefault(entry, {})[identifier] = None
         return tables
+
+
+def key_text(key: object) -> str:
+    """Return a program's key as text. A member of an enum that is a `str` gives its value, which it equals."""
+    return str.__str__(key) if isinstance(key, str) else str(key)
 
 
 def unit_id(key: UnitKey) -> str:

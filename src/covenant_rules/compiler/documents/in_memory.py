@@ -19,6 +19,7 @@ from attrs import frozen
 from covenant_rules.compiler.documents.yaml_parser import DEEPEST, MAX_UNIT_VALUES, MOST_VALUES
 from covenant_rules.model.values import Scalar, scalar_text
 from covenant_rules.text.diagnostics import Span, SpecError, diagnostic
+from covenant_rules.text.names import key_text
 
 
 class Readable(Protocol):
@@ -134,7 +135,7 @@ def _events(value: object, depth: int, *, flow: bool, default: Default) -> Itera
         yield yaml.MappingStartEvent(None, None, implicit=True, flow_style=flow)
         for key, inner in value.items():
             # Other readers of YAML make true of the setting `yes`, which the files write as a word.
-            name = ("no", "yes")[key] if isinstance(key, bool) else str(key)
+            name = ("no", "yes")[key] if isinstance(key, bool) else key_text(key)
             yield from _events(name, depth, flow=flow, default=default)
             yield from _events(inner, depth + 1, flow=flow, default=default)
         yield yaml.MappingEndEvent()

@@ -30,6 +30,7 @@ from covenant_rules.files.tabular.row_objects import (
     named_rows,
 )
 from covenant_rules.text.diagnostics import Diagnostic, ReportError, Span, diagnostic, extra_advice
+from covenant_rules.text.names import key_text
 
 if TYPE_CHECKING:
     from covenant_rules.files.tabular.vocabulary import Vocabulary
@@ -55,7 +56,7 @@ def read_frame(frame: object, shown: str = "frame") -> Grid:
         if not isinstance(row, dict | Mapping):
             raise TypeError(NAMELESS_ROW.format(shown=shown, kind=type(row).__name__))
     keys, values = _aligned(rows, shown)
-    header = keys if {str}.issuperset(map(type, keys)) else tuple(map(str, keys))
+    header = keys if {str}.issuperset(map(type, keys)) else tuple(map(key_text, keys))
     numbered = dict(enumerate([header, *map(_plain_row, values)])) if keys else {}
     return Grid(shown, numbered, keys=header)
 
@@ -136,6 +137,8 @@ def plain(value: Any) -> Any:
     """
     if type(value) in (str, int, float):
         return value
+    if isinstance(value, str):
+        return key_text(value)
     if type(value).__name__ in ("NAType", "NaTType"):
         return None
     if getattr(value, "ndim", None) != 0:

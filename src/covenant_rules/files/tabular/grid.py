@@ -19,7 +19,7 @@ from covenant_rules.text.diagnostics import (
     column_letters,
     diagnostic,
 )
-from covenant_rules.text.names import clean_text
+from covenant_rules.text.names import clean_text, key_text
 
 TOO_MANY_CELLS = "E904"
 MERGED_CELL = "E919"
@@ -93,7 +93,7 @@ class CellDuration(BadCell):
 
 def cell_text(value: object) -> str:
     """Return the value of a cell as clean text; empty for a blank cell."""
-    return "" if value is None else clean_text(str(value))
+    return "" if value is None else clean_text(key_text(value))
 
 
 @frozen

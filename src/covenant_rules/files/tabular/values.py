@@ -7,10 +7,12 @@ import sys
 from collections.abc import Callable, Iterable
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
+from enum import Enum
 from fractions import Fraction
 from functools import partial
 from math import ceil, floor
 from numbers import Integral
+from uuid import UUID
 
 from attrs import evolve
 
@@ -280,6 +282,8 @@ def _parse_typed(value: object, quantity: Quantity, factor: Fraction) -> Fractio
     is_level = quantity.unit is Unit.LEVEL and not isinstance(value, bool)
     if is_level and isinstance(value, Integral | float | Decimal):
         value = f"{Decimal(str(value)).normalize():f}"  # the level called 1, not the second one
+    elif is_level and isinstance(value, UUID | Enum):
+        value = str(value)
     return quantity.accept(value if factor == 1 else ANY.accept(value) * factor)
 
 

@@ -31,6 +31,7 @@ from covenant_rules.office.rule_text.writer import Writer
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import Diagnostic, Span, SpecError, diagnostic
 from covenant_rules.text.language import say
+from covenant_rules.text.names import UnitKey, key_text
 
 RULE_NOT_READ = "E963"
 NO_SUCH_CRITERION = "E964"
@@ -57,7 +58,7 @@ Document = dict[str, Any]
 
 def apply_wording(
     covenant: Mapping[str, Any],
-    criterion: str,
+    criterion: UnitKey,
     text: str,
     *,
     warnings: list[Diagnostic] | None = None,
@@ -87,9 +88,10 @@ def apply_wording(
     """
     expect(covenant, Mapping, "covenant")
     expect(text, str, "text")
+    criterion = key_text(criterion)
     changed = deepcopy(dict(covenant))
     for body in scored_criteria(changed.get("contents")):
-        if str(body.get("id")) == criterion:
+        if key_text(body.get("id")) == criterion:
             assumed = replace_rule(changed, body, text)
             body.pop("review", None)  # it was about other words and another rule
             if warnings is not None:

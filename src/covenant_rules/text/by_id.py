@@ -1,0 +1,39 @@
+"""Dicts of ids in which a program's own keys, such as integers and UUIDs, find their text."""
+
+from __future__ import annotations
+
+from typing import Any, TypeVar
+
+from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.names import unit_id
+
+V = TypeVar("V")
+
+
+class ById(dict[str, V]):
+    """A dict whose keys are text, and which looks any other key up by its text.
+
+    >>> classes = ById({"7": "good"})
+    >>> classes[7], classes.get(8), 7 in classes
+    ('good', None, True)
+    """
+
+    __slots__ = ()
+
+    def __missing__(self, key: Any) -> V:
+        if key not in self:
+            raise KeyError(key)
+        return self[unit_id(key)]
+
+    def __contains__(self, key: Any) -> bool:
+        return super().__contains__(key) or super().__contains__(unit_id(key))
+
+    def get(self, key: Any, default: Any = None) -> Any:
+        """Return the value of *key*, or *default*."""
+        return self[key] if key in self else default  # noqa: SIM401  (this is `get`)
+
+
+class FrozenById(ById[V], FrozenDict[str, V]):
+    """A `ById` that refuses to be changed."""
+
+    __slots__ = ()
