@@ -14,6 +14,7 @@ from sphinx.util.docutils import SphinxDirective
 
 BEFORE_NAPOLEON = 400
 AFTER_NAPOLEON = 600
+HIDDEN_COLON = "\N{FULLWIDTH COLON}"
 
 
 class Names(SphinxDirective):
@@ -38,20 +39,21 @@ class Names(SphinxDirective):
         return self.parse_text_to_nodes("\n".join([*lines, "```"]))
 
 
-def keep_summary_whole(
+def hide_colons(
     _app: Any, kind: str, _name: str, _value: Any, _options: Any, lines: list[str]
 ) -> None:
-    """Give a property an empty type, since napoleon takes all before the first colon for one."""
-    if kind in ("property", "attribute") and lines and lines[0]:
-        lines[0] = f": {lines[0]}"
+    """Hide the colons of a property's summary, since napoleon takes all before the first for a type."""
+    if kind in ("property", "attribute") and lines:
+        lines[0] = lines[0].replace(":", HIDDEN_COLON)
 
 
-def keep_names_together(
+def mend_fields(
     _app: Any, _kind: str, _name: str, _value: Any, _options: Any, lines: list[str]
 ) -> None:
-    """Join the names of a field such as `best, worst`, since Sphinx takes all before a space for a type."""
+    """Show the colons again, and join names such as `best, worst`, of which Sphinx takes the first for a type."""
     for index, line in enumerate(lines):
-        lines[index] = re.sub(r"^:ivar [\w, ]+:", lambda field: field[0].replace(", ", "/"), line)
+        joined = re.sub(r"^:ivar [\w, ]+:", lambda field: field[0].replace(", ", "/"), line)
+        lines[index] = joined.replace(HIDDEN_COLON, ":")
 
 
 def link_loaded_classes(_app: Any, page: Node) -> None:
@@ -66,5 +68,5 @@ def setup(app: Any) -> None:
     """Register the directive and the mends."""
     app.add_directive("names", Names)
     app.connect("doctree-read", link_loaded_classes)
-    app.connect("autodoc-process-docstring", keep_summary_whole, priority=BEFORE_NAPOLEON)
-    app.connect("autodoc-process-docstring", keep_names_together, priority=AFTER_NAPOLEON)
+    app.connect("autodoc-process-docstring", hide_colons, priority=BEFORE_NAPOLEON)
+    app.connect("autodoc-process-docstring", mend_fields, priority=AFTER_NAPOLEON)
