@@ -74,6 +74,7 @@ __all__ = [
     "conclude",
     "covenant_of",
     "definition",
+    "describe_targets",
     "evaluate",
     "import_table",
     "label",
@@ -170,6 +171,7 @@ _HOMES = {
     "read_value": "files.reports.entries",
     "record": "records.replay",
     "render": "output.formats",
+    "describe_targets": "criterion_words",
     "rule_in_words": "criterion_words",
     "score": "engine",
     "score_unit": "scoring.score",
@@ -197,7 +199,7 @@ if TYPE_CHECKING:
     from covenant_rules.compiled.bloc import Bloc, Registration, Report
     from covenant_rules.compiled.covenant import Covenant
     from covenant_rules.compiler.listed_criteria import covenant_of
-    from covenant_rules.criterion_words import rule_in_words
+    from covenant_rules.criterion_words import describe_targets, rule_in_words
     from covenant_rules.engine import batch, score
     from covenant_rules.evaluation import evaluate
     from covenant_rules.files.definition import definition

@@ -1,10 +1,14 @@
-"""The rule of one criterion in words, for a program to show."""
+"""The rule of one criterion, and the meaning of targets, in words, for a program to show."""
 
 from __future__ import annotations
 
 from covenant_rules import model
 from covenant_rules.compiled.bloc import Bloc, Registration, fill, unknown_unit
+from covenant_rules.compiled.targets import targets_of
+from covenant_rules.compiler.ready_targets import describe_indicator
 from covenant_rules.files.recent import load_covenant
+from covenant_rules.rules.ready import Ready
+from covenant_rules.rules.registry import registry_for
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import ReportError, UnknownUnitError, diagnostic, did_you_mean
 from covenant_rules.text.language import Language, say
@@ -12,6 +16,7 @@ from covenant_rules.text.names import UnitKey, unit_id
 from covenant_rules.wording.line_clauses import NO_TARGETS
 from covenant_rules.wording.methods import Method
 from covenant_rules.wording.slot_rules import slot_rule_texts
+from covenant_rules.wording.targets import TargetDescription, describe_target
 
 
 def rule_in_words(
@@ -60,6 +65,37 @@ def rule_in_words(
         state = "ledger.as_each_unit_registers" if unit is None else "papers.unfilled"
         texts = [say(state, language), *slot_rule_texts(method.criterion, language)]
     return "\n".join([*texts, *method.limits()])
+
+
+def describe_targets(
+    subject: Bloc | model.Covenant | Ready, *, unit: UnitKey | None = None
+) -> tuple[TargetDescription, ...]:
+    """Return the figure, unit, direction and period of each target, to show where somebody types it.
+
+    With *unit*, the targets in that unit's slots are among them. A ready criterion has one if it is an indicator.
+
+    Raises:
+        UnknownUnitError: no such unit is registered.
+
+    >>> import covenant_rules as cr
+    >>> from covenant_rules_military.criteria import drills
+    >>> print(cr.describe_targets(drills)[0].text.en)
+    Drills held, in % of “Drills planned”, at least
+    """
+    if isinstance(subject, Ready):
+        if unit is not None:
+            raise TypeError("a ready criterion has no units; pass a bloc, or leave out `unit`")
+        criterion = model.Criterion("1", subject.title, 1, use=subject)
+        description = describe_indicator(subject, registry_for(criterion, given=None))
+        return () if description is None else (description,)
+    if isinstance(subject, model.Covenant):
+        subject = load_covenant(subject, None)
+    expect(subject, Bloc, "subject")
+    covenant = subject.covenant
+    if unit is not None:
+        covenant = fill(covenant, _registration(subject, unit_id(unit)))
+    targets = (target for line in covenant.lines for target in targets_of(line))
+    return tuple(describe_target(target, covenant) for target in targets)
 
 
 def _registration(bloc: Bloc, unit: str) -> Registration:

@@ -26,6 +26,7 @@ from covenant_rules.text.diagnostics import (
     UnknownRuleError,
 )
 from covenant_rules.text.language import Language
+from covenant_rules.wording.targets import TargetDescription
 
 __all__ = [
     "Award",
@@ -45,6 +46,7 @@ __all__ = [
     "RuleError",
     "SigningError",
     "State",
+    "TargetDescription",
     "UnknownRuleError",
     "Update",
     "Verdict",

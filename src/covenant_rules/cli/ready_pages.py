@@ -10,6 +10,7 @@ from covenant_rules import model
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiler.documents.in_memory import written
 from covenant_rules.compiler.lone_criterion import covenant_around
+from covenant_rules.compiler.ready_targets import describe_indicator
 from covenant_rules.files.loader import load
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.rules import indicators
@@ -39,6 +40,13 @@ def ready_heading(ready: Ready, language: Language, until: date | None = None) -
         remarks.append(word("ready.successor").filled(str(ready.source.successor)))
     standing = Text.joined("; ", remarks).in_(language)
     return f"{NAMED_AS[ready.kind]}{ready.id}  {ready.title.in_(language)} ({standing})"
+
+
+def target_lines(ready: Ready, registry: Registry, language: Language) -> Iterator[str]:
+    """Yield the description of the target of *ready*, if it is an indicator."""
+    target = describe_indicator(ready, registry)
+    if target is not None:
+        yield "  " + say("targets.of_ready", language, target.text.in_(language))
 
 
 def form_lines(ready: Ready, registry: Registry, language: Language) -> Iterator[str]:
@@ -84,6 +92,8 @@ def ready_lines(
     if ready.kind is Kind.SCORECARD:
         yield f"  covenant-rules sheet {ready.id} --out covenant.xlsx"
         return
+    if registry is not None:
+        yield from target_lines(ready, registry, language)
     in_words = [] if registry is None else list(form_lines(ready, registry, language))
     yield from in_words
     if ready.points is not None:

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 
 from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.options import Lang
-from covenant_rules.cli.ready_pages import form_lines, ready_heading, ready_lines
+from covenant_rules.cli.ready_pages import form_lines, ready_heading, ready_lines, target_lines
 from covenant_rules.cli.screen import CLEAN, fitted, language_of, show, write
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.formula.quantity import ANY, Quantity
@@ -129,7 +129,9 @@ def _search(
     is_brief = len(found) > MOST_IN_FULL
     for one in found:
         heading = ready_heading(one, language, last_day(one, registry))
-        lines = [heading] if is_brief else [heading, *form_lines(one, registry, language), ""]
+        lines = [heading, *target_lines(one, registry, language)]
+        if not is_brief:
+            lines += [*form_lines(one, registry, language), ""]
         write(fitted("\n".join(lines) + "\n"))
     if rules:
         write(say("ready.rules_found", language) + "\n")

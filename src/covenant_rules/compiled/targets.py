@@ -93,6 +93,14 @@ class Target:
         return (self.line.sources[part], self.line.sources[whole]) if op in QUOTIENTS else None
 
     @property
+    def is_difference(self) -> bool:
+        """Whether the figure is one figure less another, such as the fall of a rate."""
+        making = self.source.making if self.source else None
+        if making is not None:
+            return making.kind == "sum" and min(making.numbers) < 0
+        return isinstance(self.figure, Apply) and self.figure.op is Op.SUBTRACT
+
+    @property
     def counted(self) -> Node | None:
         """The figure as the rule counts it, held to its limits."""
         if self.use.result is None:

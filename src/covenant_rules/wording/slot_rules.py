@@ -6,6 +6,7 @@ from covenant_rules.compiled.covenant import Criterion
 from covenant_rules.model.terms import REGISTERED
 from covenant_rules.rules.indicators import CHOICES, EACH, TARGET, with_usual
 from covenant_rules.text.language import Language, number_text, say
+from covenant_rules.wording.figure_methods import figure_texts
 from covenant_rules.wording.methods import Method
 
 
@@ -51,6 +52,8 @@ def indicator_text(method: Method) -> str:
     measured, _ = method.without_subject()
     direction = say(f"choices.slot.better.{award.bound['better']}", language)
     texts = ["; ".join(filter(None, (measured, direction))) + "."]
+    makings = figure_texts(award.sources.values(), method.covenant, language)
+    texts += [making.removesuffix(".") + "." for making in makings]
     if award.sources != bonus.sources:
         texts.append(say("slots.no_work", language))
     for name in own:

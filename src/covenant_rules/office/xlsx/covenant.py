@@ -10,7 +10,10 @@ from datetime import date
 from textwrap import shorten
 from typing import TYPE_CHECKING, Any
 
+from covenant_rules.compiled.targets import targets_of
 from covenant_rules.compiler.policy.structuring import KINDS
+from covenant_rules.compiler.ready_targets import describe_indicator
+from covenant_rules.files.loader import load
 from covenant_rules.office.covenant_xlsx import reader as layout
 from covenant_rules.office.covenant_xlsx import slots
 from covenant_rules.office.covenant_xlsx.cell_syntax import (
@@ -43,8 +46,9 @@ from covenant_rules.office.xlsx.review import take_review_rows, write_review
 from covenant_rules.office.xlsx.writer import DIGITS, LONGEST_TEXT, Book, fit, page
 from covenant_rules.rules.ready import all_settings, day_text, indicator_of
 from covenant_rules.rules.standing import is_dated, last_day
-from covenant_rules.text.diagnostics import ReportError, diagnostic
+from covenant_rules.text.diagnostics import CovenantError, ReportError, diagnostic
 from covenant_rules.text.language import Language, Text, id_of, say, word, words
+from covenant_rules.wording.targets import describe_target
 
 if TYPE_CHECKING:
     from covenant_rules.formula.reading import Parameter
@@ -69,10 +73,11 @@ WIDTHS = {
     SORT: 16, "when": 34, "otherwise": 16, "quota.of": 20, "quota.order": 14, "quota.ties": 18, "quota.unused": 16,
     "quota.rounding": 18, RESULT: 30, "link.kind": 22, "link.from": 14, "link.path": 28, "link.name": 26,
     "link.take": 16, "link.of": 28, "not_applicable": 22, "post": 18, "wording": 50, MEMBER_OF: 22,
-    **dict.fromkeys((*slots.RULE_COLUMNS, slots.BETTER, slots.NUMBER), 22), slots.BODY: 34, slots.INDICATOR: 60,
+    **dict.fromkeys((*slots.RULE_COLUMNS, slots.BETTER, slots.NUMBER), 22), slots.BODY: 34, slots.INDICATOR: 90,
 }  # fmt: skip
 TARGET_WIDTH = 22
 MAX_HEADER_TITLE = 60
+MAX_CHOICE = 255  # Excel cuts a longer entry of a list, which would lose its id
 SPARE = 300  # rows below the last in which there is a list to choose from
 _NUMBER = re.compile(r"-?(0|[1-9][0-9]*)(\.[0-9]*[1-9])?")
 _STYLES = (
@@ -107,13 +112,15 @@ def bloc_workbook(
     contents, declared = body.pop("contents"), body.pop("measures", None) or {}
     measures = [*declared.items()]
     measures += [one for one in (signed.get("measures") or {}).items() if one not in measures]
-    book = _Book(say("worksheets.criteria", language), registry, language)
+    has_periods = bool(body.get("periods"))
+    book = _Book(say("worksheets.criteria", language), registry, language, has_periods=has_periods)
     titles = {name: one.title.in_(language) for name, one in registry.measures.items()}
     for name, one in measures:
         _titled(one)
         titles[name] = one["title"].get(language) or next(iter(one["title"].values()))
     targets = {f"target_{number}": column for number, column in enumerate(target_columns(contents))}
-    headers = {key: _target_header(column, language) for key, column in targets.items()}
+    described = _described_targets(parts["covenant.yaml"], registry) if targets else {}
+    headers = {key: _target_header(column, described, language) for key, column in targets.items()}
     slot_rules, slot_targets = slots.take_slot_rows(
         contents, signed.get("units", ()), dict(measures)
     )
@@ -163,8 +170,31 @@ def _title(title: str | Mapping[str, str], language: Language) -> str:
     return title if isinstance(title, str) else title.get(language) or next(iter(title.values()))
 
 
-def _target_header(column: TargetColumn, language: Language) -> str:
-    title = shorten(_title(column.title, language), MAX_HEADER_TITLE, placeholder="…")
+def _described_targets(body: Mapping[str, Any], registry: Registry) -> dict[tuple[str, str], Text]:
+    """Return the description of each target, by its line or its criterion and by its setting."""
+    try:
+        covenant = load(body, registry=registry).covenant
+    except CovenantError:  # a draft may not load yet; its columns keep the titles of their criteria
+        return {}
+    described = {}
+    for criterion in covenant.criteria:
+        for line in criterion.lines:
+            for target in targets_of(line):
+                if target.setting not in line.settings:
+                    text = describe_target(target, covenant).text
+                    described[line.id, target.setting] = text
+                    described.setdefault((criterion.id, target.setting), text)
+    return described
+
+
+def _target_header(
+    column: TargetColumn, described: Mapping[tuple[str, str], Text], language: Language
+) -> str:
+    description = described.get((column.lines[0], column.setting))
+    if description is None:
+        title = shorten(_title(column.title, language), MAX_HEADER_TITLE, placeholder="…")
+    else:
+        title = description.in_(language)
     return f"{column.header.in_(language)}: {title}"
 
 
@@ -284,8 +314,11 @@ def _leaves(body: Mapping[str, Any], around: str) -> Iterator[tuple[str, Any]]:
 class _Book(Book):
     """The workbook while it is written."""
 
-    def __init__(self, title: str, registry: Registry, language: Language) -> None:
+    def __init__(
+        self, title: str, registry: Registry, language: Language, *, has_periods: bool
+    ) -> None:
         super().__init__(title)
+        self.has_periods = has_periods
         self.registry, self.language = registry, language
         current_first = sorted(registry.ready_criteria, key=lambda one: is_dated(one, registry))
         self.ready = {f"{layout.READY} {one.id}": one for one in current_first}
@@ -310,6 +343,22 @@ class _Book(Book):
         if until is not None:
             title = word("commands.until").filled(title, day_text(until))
         return f"{title.in_(self.language)} — {rule}"
+
+    def indicator_label(self, name: str) -> str:
+        """Return a ready indicator as it is chosen, with the description of its target before the id."""
+        label = self.label(name)
+        target = describe_indicator(self.ready[name], self.registry) if name in self.ready else None
+        if target is None:
+            return label
+        ending = f" — {name}"
+        title = label.removesuffix(ending)
+        text = target.text.in_(self.language)
+        if self.has_periods:
+            text = say("targets.in_each_period", self.language, text)
+        room = MAX_CHOICE - len(ending)
+        if not text.startswith(title) and len(f"{title}: {text}") <= room:
+            text = f"{title}: {text}"
+        return shorten(text, room, placeholder="…") + ending
 
     def table(
         self,
@@ -378,11 +427,12 @@ class _Book(Book):
         if value == []:
             return say("worksheets.nothing", self.language)
         key = key.removeprefix(f"{AWARDS}.")
-        found = (
-            self.label(value)
-            if key in ("rule", slots.INDICATOR)
-            else told(value, key, self.language, awards=awards)
-        )
+        if key == slots.INDICATOR:
+            found = self.indicator_label(value)
+        elif key == "rule":
+            found = self.label(value)
+        else:
+            found = told(value, key, self.language, awards=awards)
         if not isinstance(found, str) or key in STRUCTURED:
             found = cell_text(found, key)
         if len(found) > LONGEST_TEXT:
@@ -450,7 +500,7 @@ class _Book(Book):
         # Column G only feeds the list on the worksheet of targets.
         sheet.set_column(len(heads), len(heads), None, None, {"hidden": True})
         for row, name in enumerate(self.indicators, 1):
-            sheet.write_string(row, len(heads), self.label(name))
+            sheet.write_string(row, len(heads), self.indicator_label(name))
         for row, asked_for in enumerate(KINDS, 1):
             said = choices(AWARDS)[asked_for], word(f"keys.condition_{asked_for}")
             for column, one in enumerate(said, 4):

@@ -1,0 +1,41 @@
+"""The target of a ready indicator, described before any covenant uses it."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+
+from covenant_rules import model
+from covenant_rules.compiled.targets import targets_of
+from covenant_rules.compiler.covenant.builder import sheet
+from covenant_rules.compiler.covenant.lines import LineScope
+from covenant_rules.compiler.documents.problems import Places, Problems
+from covenant_rules.compiler.lone_criterion import on_usual_terms
+from covenant_rules.model.plain_converters import to_plain
+from covenant_rules.model.terms import REGISTERED
+from covenant_rules.rules.indicators import MET, TARGET
+from covenant_rules.rules.ready import Ready, indicator_of
+from covenant_rules.rules.registry import Registry
+from covenant_rules.wording.targets import TargetDescription, describe_target
+
+
+@lru_cache(maxsize=256)  # every workbook lists all indicators
+def describe_indicator(ready: Ready, registry: Registry) -> TargetDescription | None:
+    """Return the description of the target of *ready*; None if it is no indicator, or does not compile."""
+    indicator = indicator_of(ready)
+    if indicator is None:
+        return None
+    criterion = model.Criterion(
+        "1",
+        ready.title,
+        1,
+        rule=MET,
+        with_={TARGET: to_plain(REGISTERED), "better": to_plain(indicator.better)},
+        from_={"actual": to_plain(indicator.figure)},
+    )
+    shape = on_usual_terms(ready.title, model.Content("_", ready.title, 1, [criterion]), {}, {})
+    scope = LineScope(registry, Problems(Places(ready.id, ())), when_missing=shape.when_missing)
+    covenant = sheet(shape, scope)
+    if covenant is None:
+        return None
+    targets = (target for line in covenant.lines for target in targets_of(line))
+    return next((describe_target(target, covenant) for target in targets), None)

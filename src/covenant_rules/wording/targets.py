@@ -1,0 +1,98 @@
+"""A target in words, for whoever types one: its figure, unit, direction and period."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from attrs import frozen
+
+from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.compiled.targets import Target
+from covenant_rules.compiled.titles import bare_title, measure_title, upper_first
+from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.formula.units_of_measure import split_unit, states_denomination
+from covenant_rules.formula.words import describe
+from covenant_rules.text.language import Language, Text, say
+from covenant_rules.wording.figure_names import FigureNames
+
+_BETTER = {1: "higher", -1: "lower"}
+# The keys are the direction, and whether the target itself is a miss.
+_BOUNDS = {(1, False): "at_least", (-1, False): "at_most", (1, True): "above", (-1, True): "below"}
+
+
+@frozen
+class TargetDescription:
+    """The meaning of the number that is given for a *setting* of a *line*.
+
+    Attributes:
+        figure: the name of the figure that it binds, which also states a scale such as millions.
+        better: `higher`, `lower`, or None where the rule does not show it.
+        text: all of this as a label.
+
+    >>> import covenant_rules as cr
+    >>> from covenant_rules_police.criteria import clearance
+    >>> cr.describe_targets(clearance)[0].better
+    'higher'
+    """
+
+    line: str
+    setting: str
+    figure: Text
+    quantity: Quantity
+    better: str | None
+    text: Text
+
+
+def describe_target(target: Target, covenant: Covenant) -> TargetDescription:
+    """Return the description of a target of *covenant*, or of one of its slots."""
+    return TargetDescription(
+        target.line.id,
+        target.setting,
+        figure=Text.each(partial(_figure_name, target, covenant)),
+        quantity=target.quantity,
+        better=_BETTER.get(target.direction),
+        text=Text.each(partial(_label, target, covenant)),
+    )
+
+
+def _label(target: Target, covenant: Covenant, language: Language) -> str:
+    text = _figure_with_unit(target, covenant, language)
+    if target.direction:
+        text = say(f"targets.{_BOUNDS[target.direction, target.is_strict]}", language, text)
+    if covenant.periods:
+        text = say("targets.in_each_period", language, text)
+    return upper_first(text)
+
+
+def _figure_name(target: Target, covenant: Covenant, language: Language) -> str:
+    names = FigureNames(covenant, language, in_full=False)
+    if target.source is not None:
+        return names.title(target.source) or names.name(target.source)
+    if target.share is not None:
+        return say("clauses.ratio", language, *map(names.name, target.share))
+    if target.figure is not None:
+        return describe(target.figure, language, partial(measure_title, covenant))
+    return bare_title(target.line.title.in_(language))
+
+
+def _figure_with_unit(target: Target, covenant: Covenant, language: Language) -> str:
+    if target.share is not None:
+        names = FigureNames(covenant, language, in_full=False)
+        # A scale such as "(million VND)" would invite an amount where a per cent is wanted.
+        titles = [split_unit(names.title(source))[0] for source in target.share]
+        part = titles[0] or names.name(target.share[0])
+        whole = f"“{titles[1]}”" if titles[1] else names.name(target.share[1])
+        return say("targets.share", language, part, whole)
+    name = _figure_name(target, covenant, language)
+    quantity = target.quantity
+    if quantity.unit is Unit.PERCENT and target.is_difference:
+        quantity = Quantity(Unit.PERCENTAGE_POINT)
+    if quantity.names:
+        return say("targets.level", language, name, ", ".join(quantity.names))
+    has_scale = quantity.unit is Unit.MONEY and states_denomination(name)
+    is_bare = quantity.unit in (Unit.ANY, Unit.NUMBER, Unit.DATE, Unit.YES_NO)
+    if has_scale or is_bare or split_unit(name)[1]:
+        return name
+    if quantity.unit is Unit.COUNT:
+        return say("targets.count", language, name)
+    return say("targets.in_unit", language, name, quantity.name.in_(language))
