@@ -19,6 +19,7 @@ from attrs.converters import optional
 from covenant_rules.analysis.thresholds import as_choices, first_bad_move, limits_of
 from covenant_rules.compiled.bloc import Bloc, fill, unknown_unit
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect, Group, Line
+from covenant_rules.compiled.no_work import line_formula
 from covenant_rules.compiled.switches import Role, at_period, role_of
 from covenant_rules.formula import tree
 from covenant_rules.formula.interval import Interval
@@ -28,7 +29,7 @@ from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Constant, Node, Symbol, arrange, rewrite, symbols
 from covenant_rules.model.caps import CAPS
 from covenant_rules.model.terms import Combine
-from covenant_rules.rules.rule import POINTS_SETTING, bind, keeps
+from covenant_rules.rules.rule import POINTS_SETTING, keeps
 from covenant_rules.text.diagnostics import (
     CovenantError,
     Diagnostic,
@@ -226,8 +227,7 @@ def _line(line: Line, given: Named, standard_points: Symbol | None = None) -> Li
             found = tree.when(chosen, points, found)
         return found
 
-    sources = {name: source.clamped for name, source in line.sources.items()}
-    formula = bind(line.rule, sources, bound)
+    formula = line_formula(line.rule, line.sources, bound, line.work)
     if rows:
         formula = rewrite(formula, banded)
     return evolve(line, formula=_with_thresholds(formula, own), **changed)

@@ -23,6 +23,7 @@ from covenant_rules.compiled.covenant import (
 from covenant_rules.compiled.links import Links, SourceStandings
 from covenant_rules.compiled.own_lines import own_items
 from covenant_rules.compiled.switches import Role, at_period
+from covenant_rules.compiled.targets import targets_of
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Exact, Measure, Quantity, exact
 from covenant_rules.model.conditions import OVER_THE_YEAR
@@ -34,6 +35,7 @@ from covenant_rules.text.former import also_accepts, compiled_registration
 from covenant_rules.text.frozen import FrozenDict, frozen_dict
 from covenant_rules.text.language import Text, exact_text, unmarked
 from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.semantics import undone
 
 if TYPE_CHECKING:
     from covenant_rules.model.policy import Policy
@@ -372,8 +374,16 @@ def _below_floor(registration: Registration, criterion: Criterion) -> int:
         (setting, targets.get((line.id, setting), line.settings.get(setting)))
         for line in filling.shared.lines
         for setting in floors
+        if not _is_ceiling(line, setting)
     ]
     return sum(1 for setting, value in set(signed) if value is not None and value < floors[setting])
+
+
+def _is_ceiling(line: Line, setting: str) -> bool:
+    """Say whether a lower number is the harder promise, so that no floor applies to it."""
+    if undone("ceiling-has-no-floor"):
+        return False
+    return any(target.setting == setting and target.direction < 0 for target in targets_of(line))
 
 
 def _reports(given: Iterable[Report]) -> tuple[Report, ...]:

@@ -142,7 +142,7 @@ def _check_made(name: str, made_of: tuple[object, ...], *now: object) -> None:
 
 
 @frozen
-class Line:
+class Line(AddedFields):
     """A rule applied: the leaf of the tree.
 
     Attributes:
@@ -155,6 +155,7 @@ class Line:
         settings: the numbers that the sheet or the registration fixed, by parameter.
         bound: all that its rule was bound with, by parameter: numbers, words, tables, its points.
         made_of: what the formula was made of when the sheet was loaded.
+        work: where these amounts are all 0, the line counts no excess over its target.
     """
 
     id: str
@@ -174,6 +175,7 @@ class Line:
     settings: Mapping[str, Fraction] = field(factory=dict, hash=False)
     bound: Mapping[str, Node | Table | str] = field(factory=dict, eq=False, repr=False)
     made_of: tuple[object, ...] = field(default=(), eq=False, repr=False)
+    work: tuple[Source, ...] = field(default=(), eq=False, repr=False, kw_only=True)
 
     __repr__ = brief_repr
 

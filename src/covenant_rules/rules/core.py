@@ -47,6 +47,7 @@ LEAST = Quantity("any", low="0.000001", decimals=None)
 Divisor = Annotated[Number, LEAST]
 LikeActual = Annotated[Number, Like("actual")]
 LikeValue = Annotated[Number, Like("value")]
+UnsignedLikeActual = Annotated[Number, Quantity("any", low=0, decimals=None), Like("actual")]
 PositiveLikeActual = Annotated[Number, LEAST, Like("actual")]
 
 
@@ -261,6 +262,28 @@ def exceed_relative(
 ) -> Amount:
     """Give *each* for every *per* per cent of the target by which it is passed (`vượt 5 %` of a plan)."""
     excess = maximum(actual - target if better == "higher" else target - actual, 0) / target * 100
+    return each * (steps(excess, 0, per) if steps_of == "whole" else excess / per)
+
+
+@core.rule(
+    vi="Vượt chỉ tiêu tính theo phần trăm tương đối", en="Excess relative to the target", edition=2
+)
+def exceed_relative_(
+    actual: Whatever,
+    /,
+    *,
+    target: UnsignedLikeActual,
+    per: Divisor,
+    each: Value,
+    better: Literal["higher", "lower"],
+    steps_of: Literal["whole", "part"],
+) -> Amount:
+    """Give *each* for every *per* per cent of the target by which it is passed (`vượt 5 %` of a plan).
+
+    A target of zero can be met, but not passed by any per cent.
+    """
+    beyond = maximum(actual - target if better == "higher" else target - actual, 0)
+    excess = when(target > 0, beyond / maximum(target, Number("0.000001")) * 100, 0)
     return each * (steps(excess, 0, per) if steps_of == "whole" else excess / per)
 
 

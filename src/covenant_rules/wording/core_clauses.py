@@ -136,6 +136,25 @@ def _against_leader(
     return first_of(cases, Limit(Amount(Apply(Op.ADD, (half, excess))), most=points))
 
 
+def without_work(
+    clause: Clause, work: list[Node], actual: Node, leader: Mapping[str, Node] | None
+) -> Clause:
+    """Return *clause* after the case of a unit whose *work* is all 0.
+
+    *leader* holds the settings of `against_leader`; it is None for a bonus.
+    """
+    has_none = [compared(amount, Side.EQUAL, ZERO) for amount in work]
+    if leader is None:
+        return first_of([Case(joined(has_none, is_all=True), NOTHING)], clause)
+    target = leader["target"]
+    half = Amount(tree.apply(Op.DIVIDE, leader["points"], TWO))
+    cases = [
+        Case(joined([*has_none, compared(target, Side.TO, ZERO)], is_all=True), NOTHING),
+        Case(joined([*has_none, _meets(actual, target, "higher")], is_all=True), half),
+    ]
+    return first_of(cases, clause)
+
+
 def _banded(value: Node, table: Table) -> Clause:
     return table_cases(table, [value])
 
@@ -211,7 +230,14 @@ def _exceed_points(
 def _exceed_relative(
     actual: Node, target: Node, per: Node, each: Node, better: str, steps_of: str
 ) -> Clause:
-    return evolve(_exceed_points(actual, target, per, each, better, steps_of), is_relative=True)
+    steps = evolve(_exceed_points(actual, target, per, each, better, steps_of), is_relative=True)
+    if (
+        better == "lower"
+        and not isinstance(target, Constant)
+        and not _can_be(actual, Side.BELOW, ZERO)
+    ):
+        return steps  # No result stays under a ceiling of 0.
+    return first_of([Case(compared(target, Side.EQUAL, ZERO), NOTHING)], steps)
 
 
 def _grid(row: Node, column: Node, table: Table) -> Clause:

@@ -9,6 +9,7 @@ from functools import partial
 from attrs import evolve, frozen
 
 from covenant_rules.compiled.covenant import Computed, Covenant, Making, Source
+from covenant_rules.compiled.no_work import WITH_WORK
 from covenant_rules.compiled.printed_numbers import MINUS, format_figure, format_number
 from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.compiled.titles import bare_title, measure_title
@@ -62,6 +63,8 @@ class FigureNames:
             return describe(source.node, self.language, partial(measure_title, self.covenant))
         making = source.making
         names = [self._inner_name(part, making) for part in making.parts]
+        if making.kind == WITH_WORK:
+            return self._say(WITH_WORK, names[0], " + ".join(names[1:]))
         if making.kind == "ratio":
             return self._ratio(making, names)
         if making.kind == "days" and sorted(making.numbers) == [-1, 1]:
@@ -119,6 +122,8 @@ class FigureNames:
 
     def _is_told_with_cases(self, share: Source, statistic: str) -> bool:
         """Say whether *share* is the told one, but that a unit without cases cannot be the best in it."""
+        if share.making is not None and share.making.kind == WITH_WORK:
+            return share.making.parts[0] == self.told
         told = self.told.making if self.told else None
         if told is None or told.kind != "ratio" or share.making == told:
             return False

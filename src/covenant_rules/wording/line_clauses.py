@@ -16,13 +16,14 @@ from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import ONE, ZERO, Apply, Constant, Node, Op, Symbol, symbols
 from covenant_rules.model.terms import NO_MAXIMUM
+from covenant_rules.rules.indicators import LEADER_RULE
 from covenant_rules.rules.rule import POINTS_SETTING, bind
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.wording.branches import clause_of_rule, plain
 from covenant_rules.wording.clauses import Cases, Clause, Each, Limit, clauses_in, points_of
 from covenant_rules.wording.conditions import Compared, InBand, simple_parts
-from covenant_rules.wording.core_clauses import CORE_CLAUSES
+from covenant_rules.wording.core_clauses import CORE_CLAUSES, without_work
 from covenant_rules.wording.indicators import Indicator, indicators_of
 from covenant_rules.wording.shares import with_shares_named
 
@@ -118,6 +119,11 @@ def line_clause(line: Line, targets: Targets = NO_TARGETS) -> LineClause:
         clause = state(*settings.values(), **evidence)
     else:
         clause = state(**evidence, **settings)
+    if line.work:
+        work = [_symbol(f"work{n}", amount, figures) for n, amount in enumerate(line.work)]
+        numbers = {name: node for name, node in settings.items() if isinstance(node, Node)}
+        leader = numbers if line.rule.id == LEADER_RULE else None
+        clause = without_work(clause, work, results[0], leader)
     if line.rule.id == GRADED and line.points == NO_MAXIMUM and isinstance(clause, Limit):
         clause = clause.clause  # it stands where an office's table has no maximum
     if line.at_most is not None:

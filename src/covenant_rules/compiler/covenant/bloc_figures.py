@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from attrs import evolve
 
 from covenant_rules.compiled.covenant import Computed, Making, Source
+from covenant_rules.compiled.no_work import achieved
 from covenant_rules.compiled.switches import Role, role_of, switch
 from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import Quantity, Unit
@@ -87,6 +88,8 @@ def of_the_leader(
     # Without its target, or in a slot, the line has its problem already.
     if not isinstance(target, Node) or (scope.is_in_slot and setting != OF_THE_LEADER[0]):
         return None
+    if scope.indicator is not None:
+        actual = achieved(actual, scope.indicator.better)
     has_target = tree.apply(Op.MORE, target, tree.ZERO)
     if setting == "best_rate":
         rate = tree.multiply(tree.constant(100), tree.ratio(actual.clamped, target, tree.ZERO))

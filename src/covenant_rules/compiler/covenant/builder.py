@@ -225,8 +225,10 @@ def _as(
     taken = evolve(
         known, lines=lines, from_=sources(known.from_), with_=settings(known.with_), wording=None
     )
+    indicator = known.indicator and evolve(known.indicator, figure=source(known.indicator.figure))
+    taken = evolve(taken, indicator=indicator)
     if shape.rule or shape.lines:  # its own rule does not rest on the other's source
-        taken = evolve(taken, use=None)
+        taken = evolve(taken, use=None, indicator=None)
     for old in others.keys() - found:
         problems.add("E230", (*path, "from", old), key=True, measure=old)
     written = {

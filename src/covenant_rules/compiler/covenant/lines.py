@@ -20,11 +20,14 @@ from covenant_rules.compiled.covenant import (
     Source,
     lines_of,
 )
+from covenant_rules.compiled.no_work import line_formula, work_behind
+from covenant_rules.compiled.setting_units import setting_unit
 from covenant_rules.compiled.switches import Role, switch
 from covenant_rules.compiler.covenant.band_tables import table
 from covenant_rules.compiler.covenant.bloc_figures import is_left_to_the_bloc, of_the_leader
 from covenant_rules.compiler.covenant.figures import declare_of_sector
 from covenant_rules.compiler.covenant.measures import source
+from covenant_rules.compiler.covenant.setting_numbers import read_setting
 from covenant_rules.compiler.structuring import made
 from covenant_rules.formula import tree
 from covenant_rules.formula.interval import NOTHING
@@ -36,7 +39,8 @@ from covenant_rules.formula.tree import Constant, Node, Symbol
 from covenant_rules.model import covenant as shapes
 from covenant_rules.model.terms import ALWAYS, REGISTERED, Combine, NotApplicable, Unknown
 from covenant_rules.model.values import Scalar
-from covenant_rules.rules.rule import POINTS_SETTING, Rule, bind, keeps
+from covenant_rules.rules.indicators import LEADER_RULE
+from covenant_rules.rules.rule import POINTS_SETTING, Rule, keeps
 from covenant_rules.text.diagnostics import CovenantError, did_you_mean
 from covenant_rules.text.language import Text, word
 
@@ -84,6 +88,7 @@ class LineScope:
         made_from: the ready criterion of each criterion, as the covenant's settings made it.
         line_title: the title of the line that is being read.
         is_in_slot: whether that line is one that a unit registered.
+        indicator: the indicator of that line's criterion, if its lines were made of one.
         when_missing: the default of the node around, or None where none is declared.
     """
 
@@ -106,6 +111,7 @@ class LineScope:
     made_from: dict[str, Ready] = field(factory=dict)
     line_title: Text | None = None
     is_in_slot: bool = False
+    indicator: shapes.Indicator | None = None
     when_missing: Unknown | None = None
     when_invalid: Unknown | None = None
 
@@ -160,6 +166,21 @@ class LineScope:
         bound = settings_of(rule, settings, sources, "", path, evolve(self, table_gives=gives))
         return None if sources is None or bound is None else (sources, bound)
 
+    def number(
+        self,
+        text: str,
+        quantity: Quantity,
+        path: PathKey,
+        setting: tuple[Rule, str],
+        sources: Mapping[str, Source],
+    ) -> Fraction | None:
+        """Return the number of a rule's *setting*, read as a figure is, or None with the problem added."""
+
+        def read_typed(typed: str) -> Fraction:
+            return setting_unit(*setting, quantity, sources, self).read(typed)
+
+        return read_setting(text, quantity, path, self.problems, read_typed)
+
     def measure(self, name: str, path: PathKey) -> Measure | None:
         """Return the measure called *name*, or None with the problem added."""
         found = self.measures.get(name) or self.registry.measure(name) or FACTS.get(name)
@@ -191,6 +212,8 @@ class LineScope:
         scope, found = self.inside(shape.when_missing, shape.when_invalid), tuple[Item, ...]()
         if isinstance(shape, shapes.Filling):
             scope = evolve(scope, is_in_slot=True)
+        if shape.indicator is not None:
+            scope = evolve(scope, indicator=shape.indicator)
         reader = _Lines(scope, of.id, shape.title or of.title, max(of.points, NOTHING))
         if shape.rule is not None and shape.lines is not None:
             self.problems.add("E250", (*path, "lines"), key=True)
@@ -335,7 +358,8 @@ class _Lines:
         standard = self.points if shape.points is None else shape.points
         fixed = {n: node.value for n, node in settings.items() if isinstance(node, Constant)}
         settings[POINTS_SETTING] = tree.constant(standard)
-        formula = bind(rule, {p: one.clamped for p, one in sources.items()}, settings)
+        work = _work(shape, rule, sources, scope.indicator)
+        formula = line_formula(rule, sources, settings, work)
         _prove(rule, formula, effect, standard, path, problems)
         if any(one.code.startswith("E") for one in problems.found[before:]):
             return None
@@ -343,7 +367,7 @@ class _Lines:
             Line, shape, id=name, title=shape.title or self.title, rule=rule, effect=effect,
             formula=formula, points=standard, when_missing=missing, sources=sources, settings=fixed,
             when_invalid=shape.when_invalid or scope.when_invalid, bound=settings,
-            made_of=(rule, sources, fixed, settings, standard),
+            made_of=(rule, sources, fixed, settings, standard), work=work,
         )  # fmt: skip
 
     def step(self, shape: shapes.Line, effect: Effect, path: PathKey) -> None:
@@ -358,6 +382,21 @@ class _Lines:
         for limit in (standard if effect is Effect.AWARD else None, shape.at_most):
             if limit is not None and limit % step:
                 self.scope.problems.add("E258", at, step=step, limit=limit)
+
+
+def _work(
+    shape: shapes.Line,
+    rule: Rule,
+    sources: Mapping[str, Source],
+    indicator: shapes.Indicator | None,
+) -> tuple[Source, ...]:
+    """Return the work without which a line gives nothing for the excess of its criterion's *indicator*."""
+    if indicator is None or (shape.bonus is None and rule.id != LEADER_RULE):
+        return ()
+    for name, written in (shape.from_ or {}).items():
+        if written == indicator.figure:
+            return work_behind(sources[name], indicator.better)
+    return ()
 
 
 def sources_of(
@@ -422,7 +461,8 @@ def settings_of(
             at = (*path, "with", name)
             setting = _figure_as_setting(parameter, given[name], sources, at, scope)
         elif name in given:
-            setting = _setting(parameter, given[name], sources, line, (*path, "with", name), scope)
+            at = (*path, "with", name)
+            setting = _setting(parameter, given[name], sources, line, at, scope, rule=rule)
         elif is_left_to_the_bloc(rule.id, name):
             setting = of_the_leader(name, sources["actual"], found.get("target"), path, scope)
         else:
@@ -477,6 +517,8 @@ def _setting(
     line: str,
     path: PathKey,
     scope: LineScope,
+    *,
+    rule: Rule,
 ) -> Node | Table | str | None:
     problems = scope.problems
     if parameter.table is not None:
@@ -500,7 +542,7 @@ def _setting(
         return None
     if value.text == REGISTERED:
         return switch(Role.TARGET, line, parameter.name, quantity=quantity)
-    number = problems.amount(value.text, quantity, path)
+    number = scope.number(value.text, quantity, path, (rule, parameter.name), sources)
     return None if number is None else Constant(number, quantity)
 
 

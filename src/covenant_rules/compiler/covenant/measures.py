@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any
 from attrs import evolve
 
 from covenant_rules.compiled.covenant import Computed, Making, Source
+from covenant_rules.compiled.no_work import achieved
 from covenant_rules.compiler.covenant.bloc_figures import of_measure, of_unnamed
 from covenant_rules.compiler.covenant.figures import by_rule, in_working_order
 from covenant_rules.compiler.covenant.juries import VERDICTS, jury_source
@@ -39,6 +40,7 @@ if TYPE_CHECKING:
 MEASURE_ID = r"[A-Za-z0-9._-]*[A-Za-z0-9][A-Za-z0-9._-]*"
 LIMITS = ("low", "high", "decimals")
 REPORTED = ("unit", *LIMITS, "names", "merge", "juror")
+BEST = {"higher": "maximum", "lower": "minimum"}
 LONE_JUROR = "E437"
 SUM_OF_TASKS = Quantity(Unit.NUMBER, low=0, high=1_000_000_000, decimals=None)
 DEEPEST = 300  # operators of a source, one on the other
@@ -385,6 +387,14 @@ def _bloc(aggregate: str, figure: Plain, path: PathKey, scope: LineScope) -> Sou
         scope.problems.unknown("E216", (*path, "bloc"), word=aggregate, words=AGGREGATES)
         return None
     path = (*path, "of")
+    indicator = scope.indicator
+    if indicator is not None and figure == indicator.figure and aggregate == BEST[indicator.better]:
+        result = source(figure, path, evolve(scope, ratios=[]))
+        if result is None:
+            return None
+        with_work = achieved(result, indicator.better)
+        if with_work != result:
+            return of_unnamed(aggregate, with_work, path, scope)
     if not isinstance(figure, Scalar):
         unnamed = source(figure, path, evolve(scope, ratios=[]))
         return None if unnamed is None else of_unnamed(aggregate, unnamed, path, scope)

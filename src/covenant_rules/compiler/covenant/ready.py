@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from attrs import evolve, frozen
 
-from covenant_rules.compiler.covenant import slot_rules
+from covenant_rules.compiler.covenant import indicator_lines, slot_rules
 from covenant_rules.compiler.covenant.measures import source
 from covenant_rules.compiler.documents.problems import Document, Problems
 from covenant_rules.compiler.structuring import structure
@@ -23,7 +23,7 @@ from covenant_rules.rules.indicators import (
     LEADER,
     OF_THE_BONUS,
     SETTINGS,
-    TARGET,
+    Indicator,
 )
 from covenant_rules.rules.ready import (
     PLACEHOLDER,
@@ -87,10 +87,11 @@ def expand(
     path: PathKey,
     scope: LineScope,
     rule: slot_rules.SlotRule | None = None,
+    slot: str = "",
 ) -> tuple[Shape, Ready | None] | None:
     """Return *shape* with the lines of the ready criterion that it uses, and that criterion as the settings make it.
 
-    An own indicator has no ready criterion. *rule* is that of the slot. None means that problems were added.
+    An own indicator has no ready criterion. *rule* is that of the *slot*. None means that problems were added.
     """
     problems = scope.problems
     problems.idle(shape, ITS_OWN, path, "idle_ready")
@@ -107,6 +108,10 @@ def expand(
     if chosen is None:
         return None
     ready, given = chosen
+    indicator = indicator_of(declared)
+    signed = None
+    if indicator is not None:
+        ready, signed = _fitted(ready, indicator, given, shape, path, scope)
     if ready.points not in (None, points):
         at = problems.places.part(path, "points", "use")
         problems.add(POINTS_FIXED, at, name=ready.id, points=ready.points)
@@ -125,6 +130,8 @@ def expand(
     filling = _as_filling(definition, (*path, "use"), problems)
     if filling is None:
         return None
+    if rule is not None and indicator is not None:
+        filling = indicator_lines.with_one_award(filling, indicator, slot, path, scope)
     if filling.combine is not None or not shape.lines:
         problems.idle(shape, ("combine",), path, "idle_ready")
     # Where a file gives no title, the name stands in for it.
@@ -138,11 +145,28 @@ def expand(
         with_=None,
         from_=None,
         round_to=None,
-        indicator=None,
+        indicator=signed,
     )
-    if shape.use is None:
-        return expanded, None
-    return expanded, ready
+    return expanded, None if shape.use is None else ready
+
+
+def _fitted(
+    ready: Ready,
+    indicator: Indicator,
+    given: Mapping[str, _Setting],
+    shape: Shape,
+    path: PathKey,
+    scope: LineScope,
+) -> tuple[Ready, shapes.Indicator | None]:
+    """Return *ready* with the lines that fit its figure, and its indicator with the measures of *shape*."""
+    writer = _Writer(ready, {}, shape.from_ or {}, path, scope.problems)
+    figure = writer.write(to_plain(indicator.figure), (*path, "indicator", "from"))
+    settings = {name: setting.value for name, setting in given.items()}
+    ready = indicator_lines.with_bonus_rule(ready, figure, settings, scope)
+    if undone("no-work-only-meets"):
+        return ready, None
+    ready = indicator_lines.with_plain_leader(ready, indicator)
+    return ready, shapes.Indicator(figure, indicator.better)
 
 
 def _declared(shape: Shape, path: PathKey, scope: LineScope) -> Ready | None:
@@ -224,12 +248,7 @@ def _way_of_slot(
     if len(problems.found) > before:
         return None
     without_own_bonus = evolve(ready, optional=FrozenDict())
-    scored = scored_by(without_own_bonus, words)
-    target = words.get(TARGET, str(scored.defaults.get(TARGET)))
-    if target == "0" and indicator.better == "lower" and words.get("counted") == "relative":
-        # "None at all" can be met, but not bettered by any per cent.
-        scored = evolve(scored, optional=FrozenDict())
-    return scored, given
+    return scored_by(without_own_bonus, words), given
 
 
 def _by_shared_names(

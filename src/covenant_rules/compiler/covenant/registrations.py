@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
+from itertools import chain
 from typing import TYPE_CHECKING, Any
 
 from attrs import evolve
@@ -146,7 +147,8 @@ def _registration(
     if shape.targets and (scope.ready or shape.targets.keys() - asked.keys()):
         lines = _lines_of_ready(covenant, slots, asked)
         shape = evolve(shape, targets=spread_targets(shape.targets, lines, path, problems))
-    targets = _targets(shape, path, asked, problems)
+    signed = chain(covenant.lines, *(filling.lines for filling in slots.values()))
+    targets = _targets(shape, path, asked, signed, scope)
     missing = [
         (line, name) for line in asked for name in asked[line] if (line, name) not in targets
     ]
@@ -264,7 +266,7 @@ def _filling(
         return None
     ready = None
     if is_named:
-        expanded = expand(shape, slot.points, path, scope, rule)
+        expanded = expand(shape, slot.points, path, scope, rule, slot.id)
         if expanded is None:
             return None
         shape, ready = expanded
@@ -379,10 +381,18 @@ LOST_LINES = (
 
 
 def _targets(
-    shape: shapes.Registration, path: PathKey, asked: Targets, problems: Problems
+    shape: shapes.Registration,
+    path: PathKey,
+    asked: Targets,
+    signed: Iterable[Line],
+    scope: LineScope,
 ) -> dict[tuple[str, str], Fraction]:
+    if not shape.targets:
+        return {}
+    problems = scope.problems
+    by_id = {line.id: line for line in signed}
     found: dict[tuple[str, str], Fraction] = {}
-    for line, settings in (shape.targets or {}).items():
+    for line, settings in shape.targets.items():
         here, opened = (*path, "targets", line), asked.get(line)
         if not opened and any(problem.code in LOST_LINES for problem in problems.found):
             continue  # the line may be one of those
@@ -397,7 +407,10 @@ def _targets(
             elif not isinstance(value, Scalar):
                 problems.add("E151", place, value="…")
             else:
-                number = problems.amount(value.text, opened[setting], place)
+                own = by_id[line]
+                number = scope.number(
+                    value.text, opened[setting], place, (own.rule, setting), own.sources
+                )
                 if number is not None:
                     found[line, setting] = number
     return found

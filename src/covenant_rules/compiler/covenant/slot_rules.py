@@ -3,9 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from functools import partial
 from typing import TYPE_CHECKING
 
-from covenant_rules.formula.quantity import ANY
+from covenant_rules.compiler.covenant.setting_numbers import read_setting
+from covenant_rules.formula.amounts import compound_amount, readings_of, split_amount
+from covenant_rules.formula.quantity import ANY, STATED_POINTS, unmistakable_text
+from covenant_rules.formula.typed_numbers import has_percent_sign, read_typed
+from covenant_rules.formula.units_of_measure import is_unit_of_measure
 from covenant_rules.model.terms import REGISTERED
 from covenant_rules.model.values import Plain, Scalar
 from covenant_rules.rules.indicators import (
@@ -20,6 +25,7 @@ from covenant_rules.rules.indicators import (
 )
 from covenant_rules.rules.ready import Ready, scored_by, shared_name
 from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.semantics import undone
 
 if TYPE_CHECKING:
     from covenant_rules.compiled.bloc import Filling, Registration
@@ -44,28 +50,40 @@ def checked_rule(rule: SlotRule | None, path: PathKey, problems: Problems) -> Sl
     sound = {}
     for name, text in rule.items():
         here = (*path, name)
-        before = len(problems.found)
         if name == AGAINST:
             problems.add("E382", here, key=True)
         elif name not in known:
             problems.unknown(UNKNOWN_SETTING, here, key=True, setting=name, settings=known)
         elif name in OF_THE_BONUS and EACH not in rule:
             problems.add(MISSING_SETTING, here, key=True, setting=EACH)
-        elif text != REGISTERED:
-            _check_value(name, text, here, problems)
-        if len(problems.found) == before:
+        elif text == REGISTERED or text in CHOICES.get(name, ()):
             sound[name] = text
+        elif name in CHOICES:
+            problems.unknown("E216", here, word=text, words=CHOICES[name])
+        elif (number := _checked_number(name, text, here, problems)) is not None:
+            sound[name] = number
     return FrozenDict(sound)
 
 
-def _check_value(name: str, text: str, path: PathKey, problems: Problems) -> None:
-    if name in CHOICES:
-        if text not in CHOICES[name]:
-            problems.unknown("E216", path, word=text, words=CHOICES[name])
-        return
-    number = problems.amount(text.removesuffix("%").strip(), ANY, path)
-    if name != TARGET and number is not None and number <= 0:
+def _checked_number(name: str, text: str, path: PathKey, problems: Problems) -> str | None:
+    """Return a number of the rule, spelt so that it is the same number for every unit's figure."""
+    quantity = ANY if name in (TARGET, "per") else STATED_POINTS
+    digits, unit = split_amount(text)
+    if quantity is not ANY or not is_unit_of_measure(unit):
+        digits = text
+        unit = ""
+    if quantity is ANY and compound_amount(text):
+        return text
+    before = len(problems.found)
+    number = read_setting(digits, quantity, path, problems, partial(read_typed, quantity=quantity))
+    if number is not None and name != TARGET and number <= 0:
         problems.add(NOT_ABOVE_ZERO, path, setting=name)
+        return None
+    if number is None or (len(problems.found) > before and undone("slot-keeps-doubted-number")):
+        return None
+    if has_percent_sign(text):
+        return f"{unmistakable_text(number)}%"
+    return f"{unmistakable_text(number)} {unit}".strip()
 
 
 def rule_text(rule: SlotRule) -> str:
@@ -89,7 +107,7 @@ def settings_under(
     settings = dict(written)
     for key, value in written.items():
         name = shared_name(ready, key)
-        is_repeated = isinstance(value, Scalar) and value.text == fixed.get(name)
+        is_repeated = isinstance(value, Scalar) and _is_same(value.text, fixed.get(name, ""))
         if name not in allowed and not is_repeated:
             problems.add(
                 OWN_SETTING, (*path, "with", key), key=True, setting=key, rule=rule_text(rule)
@@ -103,6 +121,16 @@ def settings_under(
             problems.add(MISSING_SETTING, path, key=True, setting=name)
         settings[name] = Scalar(text)
     return settings if len(problems.found) == before else None
+
+
+def _is_same(text: str, fixed: str) -> bool:
+    """Say whether a unit's *text* only repeats a setting that the slot has *fixed*."""
+    digits, unit = split_amount(text)
+    fixed_digits, fixed_unit = split_amount(fixed)
+    if not fixed_digits:
+        return text == fixed
+    numbers = set(readings_of(digits).values())
+    return unit == fixed_unit and numbers == set(readings_of(fixed_digits).values())
 
 
 def doubt_unequal_slots(

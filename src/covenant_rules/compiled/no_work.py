@@ -1,0 +1,82 @@
+"""A unit that had nothing to do may meet the target of an indicator, but it never passes it and never leads."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from fractions import Fraction
+
+from attrs import evolve
+
+from covenant_rules.compiled.covenant import Making, Source
+from covenant_rules.formula import tree
+from covenant_rules.formula.quantity import Unit
+from covenant_rules.formula.ranges import range_of
+from covenant_rules.formula.table import Table
+from covenant_rules.formula.tree import Node, Op, symbols
+from covenant_rules.rules.indicators import LEADER_RULE, TARGET
+from covenant_rules.rules.rule import Rule, bind
+
+WITH_WORK = "with_work"  # a kind of `Making`
+AMOUNTS = (Unit.COUNT, Unit.MONEY, Unit.NUMBER)
+
+
+def work_behind(figure: Source, better: str) -> tuple[Source, ...]:
+    """Return the amounts that are all 0 for a unit without work; none if that earns *figure* nothing anyway.
+
+    That is the whole of a ratio, or all the amounts from which a rule computes a per cent.
+    """
+    worst = _worst(figure, better)
+    if figure.quantity.unit is not Unit.PERCENT or worst is None:
+        return ()
+    if figure.making is not None and figure.making.kind == "ratio":
+        work = figure.making.parts[1:]
+        if figure.making.numbers == (worst,) or not range_of(work[0].node).contains(Fraction(0)):
+            return ()
+        return work
+    measures = symbols(figure.node)
+    if not all(one.quantity.unit in AMOUNTS and one.quantity.low == 0 for one in measures):
+        return ()
+    nodes = tree.arrange([figure.node])
+    if not any(isinstance(node, tree.Apply) and node.op is Op.RATIO for node in nodes):
+        return ()  # "100 % less 5 for each fault" is earned by having none.
+    (at_zero,) = tree.evaluate([figure.clamped], {one.name: Fraction(0) for one in measures})
+    if at_zero == worst:
+        return ()
+    return tuple(Source(measure, measure.quantity) for measure in measures)
+
+
+def achieved(figure: Source, better: str) -> Source:
+    """Return *figure* as the bloc's best is chosen by it: at its worst for a unit without work."""
+    work = work_behind(figure, better)
+    worst = _worst(figure, better)
+    if not work or worst is None:
+        return figure
+    node = tree.when(_is_none(work), tree.constant(worst), figure.node)
+    return evolve(figure, node=node, making=Making(WITH_WORK, (figure, *work)))
+
+
+def line_formula(
+    rule: Rule,
+    sources: Mapping[str, Source],
+    settings: Mapping[str, Node | Table | str],
+    work: Sequence[Source],
+) -> Node:
+    """Return the points of a line; without *work* they hold nothing for an excess."""
+    evidence = {name: source.clamped for name, source in sources.items()}
+    if not work:
+        return bind(rule, evidence, settings)
+    if rule.id != LEADER_RULE:
+        return tree.when(_is_none(work), tree.ZERO, bind(rule, evidence, settings))
+    actual = evidence["actual"]
+    target = settings[TARGET]
+    assert isinstance(target, Node)
+    counted = tree.when(_is_none(work), tree.minimum(actual, target), actual)
+    return bind(rule, {"actual": counted}, settings)
+
+
+def _worst(figure: Source, better: str) -> Fraction | None:
+    return figure.quantity.low if better == "higher" else figure.quantity.high
+
+
+def _is_none(work: Sequence[Source]) -> Node:
+    return tree.all_of(*(tree.apply(Op.EQUAL, amount.node, tree.ZERO) for amount in work))

@@ -1,0 +1,101 @@
+"""The unit and the scale in which the number of a setting is typed: those of the figure that it is held against."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from fractions import Fraction
+from typing import Protocol
+
+from attrs import evolve, frozen
+
+from covenant_rules.compiled.covenant import Computed, Source
+from covenant_rules.formula.amounts import compound_amount, split_amount
+from covenant_rules.formula.quantity import IN_WORDS, Measure, Quantity, Unit
+from covenant_rules.formula.tree import Symbol
+from covenant_rules.formula.typed_numbers import OTHER_UNIT_OF_MEASURE, has_percent_sign, read_typed
+from covenant_rules.formula.units_of_measure import states_denomination, title_scale
+from covenant_rules.rules.rule import Rule
+from covenant_rules.text.diagnostics import NumberError, diagnostic
+
+STEP_IN_PER_CENT = "E278"
+RATES = (Unit.PERCENT, Unit.PERCENTAGE_POINT)
+SCALED = (Unit.MONEY, Unit.COUNT, Unit.NUMBER, Unit.ANY)
+# These steps are declared without a unit, and the edition of a rule cannot gain one.
+RELATIVE_STEP = ("core.exceed_relative", "per")
+STEPS_OF_THE_FIGURE = (
+    ("core.exceed_points", "per"),
+    ("core.stepped", "step"),
+    ("core.base_and_steps", "step"),
+)
+
+
+class Figures(Protocol):
+    """A covenant, or as much of one as the compiler has read."""
+
+    @property
+    def measures(self) -> Mapping[str, Measure]:
+        """The reported figures by id."""
+
+    @property
+    def computed(self) -> Mapping[str, Computed]:
+        """The computed figures by id."""
+
+
+@frozen
+class SettingUnit:
+    """The values of a setting, and the *title* that states their scale; None where no scale is known."""
+
+    quantity: Quantity
+    title: str | None
+    is_step: bool = False
+
+    def read(self, text: str) -> Fraction:
+        """Return the number that *text* writes, allowed or not, or raise NumberError."""
+        quantity = self.quantity
+        if self.is_step and has_percent_sign(text):
+            if quantity.unit not in RATES:
+                raise NumberError(diagnostic(STEP_IN_PER_CENT, value=text, unit=quantity.name))
+            quantity = evolve(quantity, unit=Unit.PERCENT)
+        number, unit = compound_amount(text) or split_amount(text)
+        if unit and self.title is None and quantity.unit in SCALED:
+            raise NumberError(
+                diagnostic(OTHER_UNIT_OF_MEASURE, value=number, written=unit, unit=quantity.name)
+            )
+        return read_typed(text, quantity, self.title or "")
+
+
+def setting_unit(
+    rule: Rule, name: str, quantity: Quantity, sources: Mapping[str, Source], figures: Figures
+) -> SettingUnit:
+    """Return how the setting *name* of a line is typed, whose values are of *quantity*."""
+    if (rule.id, name) == RELATIVE_STEP:
+        return SettingUnit(evolve(quantity, unit=Unit.PERCENT), "")
+    if (rule.id, name) in STEPS_OF_THE_FIGURE:
+        (figure,) = sources.values()
+        if figure.quantity.unit not in IN_WORDS:
+            quantity = evolve(quantity, unit=figure.quantity.unit)
+        return SettingUnit(quantity, _title(figure, figures), is_step=True)
+    like = next(setting.like for setting in rule.settings if setting.name == name)
+    if like is not None:
+        return SettingUnit(quantity, _title(sources[like], figures))
+    alike = [source for source in sources.values() if source.quantity.unit is quantity.unit]
+    return SettingUnit(quantity, _common_title(alike, figures))
+
+
+def _title(figure: Source, figures: Figures) -> str | None:
+    if isinstance(figure.node, Symbol) and figure.node.name in figures.measures:
+        return figures.measures[figure.node.name].title.vi
+    for computed in figures.computed.values():
+        if computed.source == figure and states_denomination(computed.title.vi):
+            return computed.title.vi
+    making = figure.making
+    # A rule or a weight may turn đồng into millions.
+    if making is None or (making.kind == "sum" and set(making.numbers) - {1, -1}):
+        return None
+    return _common_title(list(making.parts), figures)
+
+
+def _common_title(sources: list[Source], figures: Figures) -> str | None:
+    titles = [_title(source, figures) for source in sources]
+    scales = {None if title is None else title_scale(title) for title in titles}
+    return titles[0] if len(scales) == 1 else None

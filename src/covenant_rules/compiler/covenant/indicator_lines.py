@@ -1,0 +1,98 @@
+"""Changes to the lines of an indicator that depend on its figure, its slot or the rules at hand.
+
+`scored_by` cannot make them: the fingerprints of plugins' profiles hold its lines.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Any
+
+from attrs import evolve
+
+from covenant_rules.compiled.setting_units import RATES
+from covenant_rules.compiler.covenant.figures import measures_in
+from covenant_rules.compiler.covenant.measures import source
+from covenant_rules.compiler.documents.problems import PathKey, Problems
+from covenant_rules.formula.quantity import IN_WORDS
+from covenant_rules.formula.typed_numbers import has_percent_sign
+from covenant_rules.model import covenant as shapes
+from covenant_rules.model.values import Plain, Scalar
+from covenant_rules.rules.indicators import (
+    AGAINST_LEADER,
+    EACH,
+    EXCESS,
+    RELATIVE_EXCESS,
+    TARGET,
+    Indicator,
+)
+from covenant_rules.rules.ready import Ready
+from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.semantics import undone
+
+if TYPE_CHECKING:
+    from covenant_rules.compiler.covenant.lines import LineScope
+
+RELATIVE_FROM_ZERO = "core.exceed_relative@2"
+
+
+def with_bonus_rule(
+    ready: Ready, figure: Plain, settings: Mapping[str, Plain], scope: LineScope
+) -> Ready:
+    """Return *ready* with a bonus for which `per: 1%` is one per cent, and whose target may be 0."""
+    bonus = ready.optional.get(EACH, {})
+    is_relative = bonus.get("bonus") == RELATIVE_EXCESS
+    if bonus.get("bonus") == EXCESS and has_percent_sign(_text(settings.get("per"))):
+        is_relative = _is_amount(figure, scope)
+    if not is_relative:
+        return ready
+    optional = dict(ready.optional)
+    core = scope.registry.sector("core")
+    latest = core.rules.get("core.exceed_relative") if core else None
+    if latest is not None and latest.edition > 1:
+        optional[EACH] = {**bonus, "bonus": RELATIVE_FROM_ZERO}
+    elif (_text(settings.get(TARGET)) or str(ready.defaults.get(TARGET))) == "0":
+        # A record of 0.6.0 holds only the first edition, and gave such a ceiling no line of bonus.
+        del optional[EACH]
+    return evolve(ready, optional=FrozenDict(optional))
+
+
+def with_one_award(
+    filling: shapes.Filling, indicator: Indicator, slot: str, path: PathKey, scope: LineScope
+) -> shapes.Filling:
+    """Return *filling* without the further awards that would share the points of a *slot* with its indicator."""
+    lines = filling.lines or ()
+    if sum(line.award is not None for line in lines) == 1 or undone("slot-scores-one-indicator"):
+        return filling
+    # Lines keep their ids and measures stay known, so that targets and reports still load.
+    kept: list[shapes.Line] = []
+    for number, line in enumerate(lines):
+        if number == indicator.line or line.award is None:
+            scope.problems.places.aliases[*path, "lines", len(kept), "with"] = (*path, "with")
+            kept.append(evolve(line, id=line.id or f"{slot}/{number + 1}"))
+        else:
+            for name in measures_in(list((line.from_ or {}).values())):
+                if scope.knows(name):
+                    scope.source(name, path)
+    return evolve(filling, lines=kept, combine=None)
+
+
+def with_plain_leader(ready: Ready, indicator: Indicator) -> Ready:
+    """Return *ready* with the figure as it is declared, where it is held against the leader's."""
+    lines: list[Any] = list(ready.definition["lines"])
+    line = lines[indicator.line]
+    if line.get("award") != AGAINST_LEADER:
+        return ready
+    lines[indicator.line] = {**line, "from": {"actual": indicator.figure}}
+    return evolve(ready, definition=FrozenDict({**ready.definition, "lines": lines}))
+
+
+def _text(value: Plain | None) -> str:
+    return value.text if isinstance(value, Scalar) else ""
+
+
+def _is_amount(figure: Plain, scope: LineScope) -> bool:
+    """Say whether *figure* is a number but no rate. Its problems are told when its lines are read."""
+    quiet = evolve(scope, problems=Problems(scope.problems.places), ratios=[], failed=set())
+    found = source(figure, (), quiet)
+    return found is not None and found.quantity.unit not in (*RATES, *IN_WORDS)
