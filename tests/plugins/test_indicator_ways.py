@@ -30,6 +30,8 @@ def figure(source, report, of_nothing=None):
             return report[source]
         rule = REGISTRY[computed["rule"]]
         evidence = [figure(computed["from"][one.name], report) for one in rule.evidence]
+        if of_nothing and source == "police.offences_fall" and not any(evidence):
+            return REGISTRY.measure(source).quantity.low
         return rule.function(*evidence, **computed.get("with", {}))
     if "sum" in source:
         return sum(factor * report[name] for name, factor in source["sum"].items())
@@ -70,7 +72,8 @@ def expected(indicator, way, target, reports):
     achieved = {unit: figure(indicator.figure, report, worst) for unit, report in reports.items()}
     best = sign * max(sign * value for value in achieved.values())
     if way.get("against") == "leader":
-        return {unit: against_leader(value, target, best) for unit, value in achieved.items()}
+        counted = {unit: max(achieved[unit], min(results[unit], target)) for unit in reports}
+        return {unit: against_leader(value, target, best) for unit, value in counted.items()}
     target = {"best": best, "mean": sum(results.values()) / len(results), None: target}[
         way.get("against")
     ]

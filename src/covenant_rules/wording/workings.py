@@ -102,7 +102,15 @@ class Working:
     def _shows_its_limit(self, case: Case) -> bool:
         """Return whether the arithmetic of *case* has its figure and limit, as "91 - 75" says "above 75"."""
         condition = case.condition
-        if isinstance(condition, Joined) or condition.figure not in self.told:
+        if isinstance(condition, Joined):
+            return False
+        if (
+            isinstance(case.clause, Each)
+            and case.clause.is_relative
+            and condition.figure == case.clause.start
+        ):
+            return True  # The target that it divides by is plainly not 0.
+        if condition.figure not in self.told:
             return False
         clause = case.clause
         while isinstance(clause, Limit):
