@@ -171,7 +171,9 @@ class _Reader:
             if plain is None or (_is_weighted(plain) and not _divides(plain)):
                 continue  # twice a mark is no result that anybody has
             setting = self.symbols[target.setting]
-            divides = any(n.op in QUOTIENTS and n.args[1] == setting for n in self.operations)
+            divides = any(
+                n.op in QUOTIENTS and setting in symbols(n.args[1]) for n in self.operations
+            )
             yield Indicator(
                 self._over_measures(plain),
                 target.quantity,

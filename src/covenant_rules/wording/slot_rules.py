@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from covenant_rules.compiled.covenant import Criterion
+from covenant_rules.formula.amounts import compound_amount
+from covenant_rules.formula.typed_numbers import has_percent_sign
 from covenant_rules.model.terms import REGISTERED
 from covenant_rules.rules.indicators import CHOICES, EACH, TARGET, with_usual
 from covenant_rules.text.language import Language, number_text, say
@@ -17,10 +19,16 @@ def slot_rule_texts(criterion: Criterion, language: Language) -> list[str]:
     rule = with_usual(criterion.slot.with_)
 
     def setting(name: str) -> str:
+        if name == "counted" and rule[name] == "points" and has_percent_sign(rule["per"]):
+            return say("slots.counted_per_cent", language)
+        if name == "counted" and rule[name] == "points" and " " in rule["per"]:
+            return ""  # The step names its own unit.
         if name in CHOICES:
             return say(f"slots.{name}_{rule[name]}", language)
         if rule[name] == REGISTERED:
             return say("slots.registered_per" if name == "per" else "slots.registered", language)
+        if compound_amount(rule[name]):
+            return rule[name]
         number = rule[name].removesuffix("%").strip()
         return number.replace(".", ",") if language == "vi" else number
 
@@ -54,7 +62,7 @@ def indicator_text(method: Method) -> str:
     texts = ["; ".join(filter(None, (measured, direction))) + "."]
     makings = figure_texts(award.sources.values(), method.covenant, language)
     texts += [making.removesuffix(".") + "." for making in makings]
-    if award.sources != bonus.sources:
+    if award.sources != bonus.sources or bonus.work:
         texts.append(say("slots.no_work", language))
     for name in own:
         value = method.targets.get((bonus.id, name), bonus.settings.get(name))
