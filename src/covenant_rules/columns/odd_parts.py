@@ -68,11 +68,9 @@ def _unknown_units(source: Source, unit_column: str, roll: Roll) -> tuple[Source
     """Return *source* with ids in place of exact titles, and the condition that a row has another name."""
     unit = as_text(unit_column)
     names = source.column(unit)
-    if names.equals(roll.table[ID]):
+    if roll.rows_by_id(names) is not None:
         return source, []
     unknown = names.filter(~names.is_in(roll.table[ID].implode())).unique().to_frame("name")
-    if unknown.is_empty():
-        return source, []
     code = pl.col("name").str.extract(FLOAT_CODE)
     unknown = unknown.join(roll.titles, on="name", how="left").with_columns(
         pl.col(ID).fill_null(pl.when(code.is_in(roll.table[ID].implode())).then(code))

@@ -7,6 +7,7 @@ from fractions import Fraction
 from functools import cached_property
 from math import lcm
 
+import numpy as np
 import polars as pl
 from attrs import field, frozen
 
@@ -84,12 +85,26 @@ class Roll:
         names = [member.bloc or None for member in self.members]
         return self.table.select(ID, bloc=pl.Series(names, dtype=pl.String)).drop_nulls()
 
-    def signed_by(self, units: pl.Series) -> pl.DataFrame:
-        """Return a row of `table` for each of *units*; that of an unknown one has only its `ID`."""
+    @cached_property
+    def _by_hash(self) -> pl.DataFrame:
+        return self.table.select(MEMBER, hash=pl.col(ID).hash()).sort("hash")
+
+    def rows_by_id(self, units: pl.Series) -> pl.DataFrame | None:
+        """Return a row of `table` for each of *units*; None unless all are found under their exact ids."""
         if units.equals(self.table[ID]):
             return self.table
-        rows = units.to_frame(ID).join(self.table, on=ID, how="left", maintain_order="left")
-        if not rows[MEMBER].has_nulls():
+        # A join would index all ids anew. The hashes only propose rows, and are found soonest in their order.
+        hashes = units.hash().to_numpy()
+        order = hashes.argsort()
+        places = np.empty_like(order)
+        places[order] = np.searchsorted(self._by_hash["hash"].to_numpy(), hashes[order])
+        rows = self.table[self._by_hash[MEMBER].to_numpy().take(places, mode="clip")]
+        return rows if units.equals(rows[ID]) else None
+
+    def signed_by(self, units: pl.Series) -> pl.DataFrame:
+        """Return a row of `table` for each of *units*; that of an unknown one has only its `ID`."""
+        rows = self.rows_by_id(units)
+        if rows is not None:
             return rows
         cleaned = units.str.strip_chars().str.normalize("NFC").to_frame(ID)
         return cleaned.join(self.table, on=ID, how="left", maintain_order="left")

@@ -189,7 +189,7 @@ class Scorer:
         words = self.table.words
         stated = [name for name, word in words.items() if word.kind is Kind.STATED]
         marks = [name for name, word in words.items() if word.kind in MARKS]
-        if not (stated or marks or roll.bloc.registrations):
+        if not (stated or marks) and numbers[PEER].eq_missing(0).all():
             alike = np.zeros(len(numbers), np.int64)
             yield Evidence(roll.forms[0], numbers, scales, roll.same, [roll.situation(0)], alike)
             return
@@ -272,6 +272,8 @@ class Scorer:
     def _note(self, chunk: pl.DataFrame, findings: Sequence[Wrong]) -> Mask:
         """Keep *findings* with their locations, and return the rows that are refused."""
         is_refused = np.zeros(len(chunk), bool)
+        if not findings and not self.table.bad:
+            return is_refused
         units = chunk[UNIT].cast(pl.String).replace("", None)
         cells: list[BadCell] = []
         if self.table.bad:

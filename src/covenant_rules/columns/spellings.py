@@ -24,9 +24,9 @@ _READ_AS = {
 }
 _BLANKS = b"\t\n\v\f\r\x1c\x1d\x1e"
 _INVISIBLE = bytes(code for code in (*range(1, 32), 127) if code not in _BLANKS)
-_AS_SPACES = bytes.maketrans(_BLANKS, b" " * len(_BLANKS))
-_Y_AS_I = bytes.maketrans(b"y", b"i")
-_NOT_IN_KEYS = b" '\"+<>=%"
+_AS_BARE = bytes.maketrans(_BLANKS, b" " * len(_BLANKS)).lower()
+_AS_KEY = _AS_BARE.replace(b"y", b"i")
+_NOT_IN_KEYS = b" '\"+<>=%" + _BLANKS + _INVISIBLE
 _AFTER_LATIN = 0x1F00
 _NO_LETTER = b"\xff"
 _TONES = "\u0300\u0301\u0303\u0309\u0323"
@@ -51,7 +51,8 @@ def one_spelling(names: pl.Series) -> pl.Series:
     if keys is names:
         return names
     is_blank = keys == ""
-    if keys.n_unique() == names.n_unique() and not is_blank.any():
+    distinct = keys.n_unique()
+    if not is_blank.any() and (distinct == len(names) or distinct == names.n_unique()):
         return names
     suspects = pl.DataFrame({"name": names, "key": keys}).unique("name", maintain_order=True)
     suspects = suspects.filter(pl.col("key").is_duplicated() | (pl.col("key") == ""))
@@ -80,9 +81,8 @@ def _rewritten(names: pl.Series, *, as_keys: bool) -> pl.Series:
     for start in range(0, len(names), SLICE):
         own = names.slice(start, SLICE)
         written = _joined(own)
-        text = _bare_text(written)
-        if as_keys:
-            text = _key_text(text)
+        letters = written.encode() if written.isascii() else _looked_up(written)
+        text = _key_text(letters) if as_keys else _bare_text(letters)
         if text.decode() != written:
             is_changed = True
             own = pl.Series([text[1:-1].decode()]).str.split(END)[0]
@@ -98,10 +98,11 @@ def _joined(names: pl.Series) -> str:
     return f"{END}{text}{END}"
 
 
-def _bare_text(text: str) -> bytes:
-    letters = text.encode() if text.isascii() else _looked_up(text)
-    bare = letters.lower().translate(_AS_SPACES, _INVISIBLE)
-    if b" " not in bare:
+def _bare_text(letters: bytes) -> bytes:
+    bare = letters.translate(_AS_BARE, _INVISIBLE)
+    # A stray space stands beside another or beside `END`. Most columns have none, which numpy sees soonest.
+    is_gap = np.frombuffer(bare, np.uint8) <= ord(" ")
+    if not (is_gap[1:] & is_gap[:-1]).any():
         return bare
     while b"  " in bare:
         bare = bare.replace(b"  ", b" ")
@@ -131,8 +132,9 @@ def _in_ascii(text: str) -> bytes:
     return text.encode("ascii", "ignore")
 
 
-def _key_text(bare: bytes) -> bytes:
-    key = bare.translate(_Y_AS_I, _NOT_IN_KEYS)
+def _key_text(letters: bytes) -> bytes:
+    key = letters.translate(_AS_KEY, _NOT_IN_KEYS)
+    # NUL ends each name. One byte is found faster than two, and most columns have neither.
     while (b"." in key or b":" in key) and (b".\0" in key or b":\0" in key):
         key = key.replace(b".\0", b"\0").replace(b":\0", b"\0")
     return key
