@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from fractions import Fraction
-from itertools import chain
 from typing import TYPE_CHECKING, Any
 
-from attrs import evolve
+from attrs import evolve, frozen
 
 from covenant_rules.compiled.bloc import Filling, Registration
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line
@@ -16,6 +15,7 @@ from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.compiler.covenant.posts import read_posts
 from covenant_rules.compiler.covenant.profile_indicators import as_indicator
 from covenant_rules.compiler.covenant.ready import expand, spread_targets
+from covenant_rules.compiler.covenant.shared_fillings import SharedFillings
 from covenant_rules.compiler.covenant.slot_rules import NO_INDICATOR, doubt_unequal_slots, rule_text
 from covenant_rules.compiler.documents.problems import Document, PathKey, Problems
 from covenant_rules.compiler.structuring import made, structure
@@ -57,6 +57,7 @@ def registrations(
     if shape.covenant != covenant.id:
         problems.add("E401", ("covenant",), found=shape.covenant, wanted=covenant.id)
     asked = _open_targets(covenant.lines)
+    fillings = SharedFillings(shape.units, scope, _filling)
     seen: dict[str, int] = {}
     found = []
     for number, unit in enumerate(tracked(shape.units, "registrations")):
@@ -67,7 +68,7 @@ def registrations(
         seen.setdefault(unit.unit, number)
         if unit.unit in unit.merged_from and not undone("merged-from-itself"):
             problems.add("E411", (*path, "merged_from"), unit=unit.unit)
-        found.append(_registration(unit, path, covenant, scope, asked))
+        found.append(_registration(unit, path, covenant, scope, fillings))
     _doubt_shares(shape, found, asked, problems)
     doubt_unequal_slots(covenant, found, problems)
     roster = Roster(covenant, tuple(found))
@@ -122,33 +123,81 @@ def _doubt_shares(
 Targets = Mapping[str, Mapping[str, Quantity]]  # what units register, by line and setting
 
 
-def _open_targets(lines: Iterable[Line]) -> Targets:
+def _open_targets(lines: Iterable[Line], arguments: Container[object] = ()) -> Targets:
     found: dict[str, dict[str, Quantity]] = {}
     distinct: dict[Quantity, Quantity] = {}  # one object of each, which is never compared again
     for line in lines:
         for symbol in symbols(line.formula):
             role, key = role_of(symbol.name)
-            if role is Role.TARGET:
+            if role is Role.TARGET and key not in arguments:
                 quantity = distinct.setdefault(symbol.quantity, symbol.quantity)
                 found.setdefault(line.id, {})[key[1]] = quantity
     return found
 
 
+@frozen
+class _Choice:
+    """The part of a registration that follows from the unit's choice of indicators, whatever its numbers are.
+
+    Attributes:
+        lines: the shared lines by id; *has_twins* says whether several have one id.
+        asked: the targets that are left for `targets`; *of_ready* has them by ready criterion.
+    """
+
+    lines: Mapping[str, Line]
+    has_twins: bool
+    asked: Targets
+    of_ready: Mapping[str, Targets]
+
+
+def _choice_of(covenant: Covenant, slots: Mapping[str, Filling]) -> _Choice:
+    shared = [(slot, filling.shared) for slot, filling in slots.items()]
+    arguments = [key for filling in slots.values() for key in filling.arguments]
+    return _shared_choice(covenant, tuple(shared), tuple(arguments))
+
+
+@once_per_value
+def _shared_choice(
+    covenant: Covenant, slots: Sequence[tuple[str, Filling]], arguments: Container[object]
+) -> _Choice:
+    own = [line for _, filling in slots for line in filling.lines]
+    lines = [*covenant.lines, *own]
+    by_id = {line.id: line for line in lines}
+    asked = {**_asked_of_all(covenant), **_open_targets(own, arguments)}
+    of_ready = _lines_of_ready(covenant, dict(slots), asked)
+    return _Choice(by_id, len(by_id) < len(lines), asked, of_ready)
+
+
+@once_per_value
+def _asked_of_all(covenant: Covenant) -> Targets:
+    return _open_targets(covenant.lines)
+
+
 def _registration(
-    shape: shapes.Registration, path: PathKey, covenant: Covenant, scope: LineScope, asked: Targets
+    shape: shapes.Registration,
+    path: PathKey,
+    covenant: Covenant,
+    scope: LineScope,
+    fillings: SharedFillings,
 ) -> Registration:
     problems, places = scope.problems, scope.problems.places
     if not shape.ranked and shape.because is None:
         problems.add("E404", (*path, "ranked"), unit=shape.unit)
     if shape.ranked:
         problems.idle(shape, ("because",), path, "idle_because")
-    slots = _slots(shape, path, covenant, scope)
-    asked = {**asked, **_open_targets(line for one in slots.values() for line in one.lines)}
+    slots = _slots(shape, path, covenant, scope, fillings)
+    choice = _choice_of(covenant, slots)
+    if choice.has_twins:
+        # Lines with one id would take each other's arguments, and a copy has none.
+        copies = {slot: evolve(filling) for slot, filling in slots.items()}
+        slots = {slot: scope.fillings.setdefault(copy, copy) for slot, copy in copies.items()}
+        choice = _choice_of(covenant, slots)
+    asked = choice.asked
     if shape.targets and (scope.ready or shape.targets.keys() - asked.keys()):
-        lines = _lines_of_ready(covenant, slots, asked)
-        shape = evolve(shape, targets=spread_targets(shape.targets, lines, path, problems))
-    signed = chain(covenant.lines, *(filling.lines for filling in slots.values()))
-    targets = _targets(shape, path, asked, signed, scope)
+        shape = evolve(
+            shape, targets=spread_targets(shape.targets, choice.of_ready, path, problems)
+        )
+    targets = _targets(shape, path, asked, choice.lines, scope)
     missing = [
         (line, name) for line in asked for name in asked[line] if (line, name) not in targets
     ]
@@ -183,7 +232,7 @@ def _by_slot(
     slot_of: dict[str, str] = {}
     for criterion in covenant.criteria:
         if criterion.id in slots and criterion.slot and criterion.slot.with_ is not None:
-            slot_of |= {line.id: criterion.id for line in slots[criterion.id].lines}
+            slot_of |= {line.id: criterion.id for line in slots[criterion.id].shared.lines}
     return dict.fromkeys((slot_of.get(line, line), setting) for line, setting in targets)
 
 
@@ -216,7 +265,11 @@ def _former(shape: shapes.Registration, path: PathKey, problems: Problems) -> Ma
 
 
 def _slots(
-    shape: shapes.Registration, path: PathKey, covenant: Covenant, scope: LineScope
+    shape: shapes.Registration,
+    path: PathKey,
+    covenant: Covenant,
+    scope: LineScope,
+    fillings: SharedFillings,
 ) -> dict[str, Filling]:
     """Return what fills the slots: the registrations of a sector's profile, in order, and the unit's own."""
     if not shape.slots and shape.profile is None:
@@ -238,7 +291,7 @@ def _slots(
         if name not in opened:
             problems.unknown("E405", here, key=True, slot=name, slots=opened)
             continue
-        own = _filling(filling, opened[name], here, scope)
+        own = fillings.compile(filling, opened[name], here)
         if own is not None:
             found[name] = own
     for name, filled in found.items():
@@ -246,12 +299,12 @@ def _slots(
         if (
             criterion.slot
             and criterion.slot.bounded
-            and not _is_bounded(covenant, criterion, filled)
+            and not _is_bounded(covenant, name, filled.shared)
+            and not _is_bounded(covenant, name, filled)
         ):
             here = (*path, "slots", name) if name in given else (*path, "profile")
             problems.add(UNBOUNDED_FILLING, here, key=True, slot=name, points=criterion.points)
-    # Units that sign alike share one object, so that scoring them compares no formulas.
-    return {name: scope.fillings.setdefault(filled, filled) for name, filled in found.items()}
+    return found
 
 
 def _filling(
@@ -273,7 +326,9 @@ def _filling(
     elif not has_own_rule:
         scope.problems.add("E249", path, key=True, criterion=slot.id)
         return None
-    return made(Filling, shape, items=scope.lines(shape, slot, path), ready=ready)
+    filling = made(Filling, shape, items=scope.lines(shape, slot, path), ready=ready)
+    # Units that sign alike share one object, so that scoring them compares no formulas.
+    return scope.fillings.setdefault(filling, filling)
 
 
 def _of_profile(
@@ -309,8 +364,9 @@ def _of_profile(
 
 
 @once_per_value
-def _is_bounded(covenant: Covenant, slot: Criterion, filling: Filling) -> bool:
+def _is_bounded(covenant: Covenant, slot_id: str, filling: Filling) -> bool:
     """Return whether a filling keeps to the range that is shown while the slot is empty."""
+    slot = covenant.nodes[slot_id]
     effects = {item.effect for item in filling.items}
     if (
         Effect.VETO in effects
@@ -384,13 +440,12 @@ def _targets(
     shape: shapes.Registration,
     path: PathKey,
     asked: Targets,
-    signed: Iterable[Line],
+    lines_by_id: Mapping[str, Line],
     scope: LineScope,
 ) -> dict[tuple[str, str], Fraction]:
     if not shape.targets:
         return {}
     problems = scope.problems
-    by_id = {line.id: line for line in signed}
     found: dict[tuple[str, str], Fraction] = {}
     for line, settings in shape.targets.items():
         here, opened = (*path, "targets", line), asked.get(line)
@@ -407,7 +462,7 @@ def _targets(
             elif not isinstance(value, Scalar):
                 problems.add("E151", place, value="…")
             else:
-                own = by_id[line]
+                own = lines_by_id[line]
                 number = scope.number(
                     value.text, opened[setting], place, (own.rule, setting), own.sources
                 )

@@ -158,11 +158,12 @@ def doubt_unequal_slots(
 def _scoring(filling: Filling) -> object:
     """Return how a filling gives points, without what it measures and aims at."""
     lines = set()
-    for line in filling.lines:
+    for line in filling.shared.lines:
+        own = {name: value for (of, name), value in filling.arguments.items() if of == line.id}
         choices = {name: value for name, value in line.bound.items() if isinstance(value, str)}
         rates = frozenset(
             (name, value)
-            for name, value in (*line.settings.items(), *choices.items())
+            for name, value in (*line.settings.items(), *own.items(), *choices.items())
             if OTHER_NAMES.get(name, name) not in (TARGET, "better")
         )
         lines.add((line.effect, line.rule.id, rates, line.at_most))

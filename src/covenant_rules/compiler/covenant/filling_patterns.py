@@ -1,0 +1,81 @@
+"""A written filling, parted into a unit's own title and numbers and the pattern that others may share."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Hashable, Mapping
+from typing import Any
+
+from attrs import evolve, fields, frozen
+
+from covenant_rules.compiler.documents.problems import PathKey
+from covenant_rules.model import covenant as shapes
+from covenant_rules.model.terms import REGISTERED
+from covenant_rules.model.values import Scalar
+from covenant_rules.text.language import Text
+
+# The sign and a unit such as `%` stay in the pattern, since they may choose the lines.
+NUMBER = re.compile(r"(-?)[0-9][-0-9.,]*(.*)")
+
+
+@frozen
+class Pattern:
+    """The parts of a written filling.
+
+    Attributes:
+        key: equal for fillings that differ only in *title* and *numbers*.
+        numbers: the text of each number under a `with`, by its path within the filling.
+    """
+
+    key: Hashable
+    title: Text | None
+    numbers: Mapping[PathKey, str]
+
+
+def pattern_of(shape: shapes.Filling) -> Pattern:
+    """Return the parts of *shape*."""
+    numbers: dict[PathKey, str] = {}
+    title = shape.title
+    # The name of a ready criterion stands for its title.
+    if title is None or title.vi == (shape.use or "indicator"):
+        return Pattern(_key(shape, (), numbers), None, numbers)
+    untitled = _key(evolve(shape, title=None), (), numbers)
+    return Pattern(("titled", untitled), title, numbers)
+
+
+def _key(value: Any, path: PathKey, numbers: dict[PathKey, str]) -> Hashable:
+    """Return *value* as nested tuples without its numbers, and add those to *numbers*."""
+    if isinstance(value, Scalar):
+        number = NUMBER.fullmatch(value.text)
+        if number is None or path[-2:-1] != ("with",):
+            return value
+        numbers[path] = value.text
+        return number.groups()
+    parts: list[tuple[str | int, Any]]
+    if isinstance(value, dict):
+        parts = list(value.items())
+    elif isinstance(value, list | tuple):
+        parts = list(enumerate(value))
+    elif isinstance(value, shapes.Filling | shapes.Line | shapes.Indicator):
+        parts = [
+            (field.name.rstrip("_"), part)
+            for field in fields(type(value))
+            if (part := getattr(value, field.name)) is not None
+        ]
+    else:
+        return (value,)
+    return type(value), *[(name, _key(part, (*path, name), numbers)) for name, part in parts]
+
+
+def with_registered(value: Any, path: PathKey) -> Any:
+    """Return a filling, or a part of one, with `registered` in place of the number at *path*."""
+    if not path:
+        return Scalar(REGISTERED)
+    name = path[0]
+    if isinstance(name, int):
+        return [*value[:name], with_registered(value[name], path[1:]), *value[name + 1 :]]
+    if isinstance(value, dict):
+        return {**value, name: with_registered(value[name], path[1:])}
+    if name in ("with", "from"):
+        name += "_"
+    return evolve(value, **{name: with_registered(getattr(value, name), path[1:])})

@@ -1,0 +1,196 @@
+"""Units that fill a slot alike but for their numbers share one formula.
+
+The filling is compiled and proved once, with `registered` in place of the numbers that differ. Each unit's numbers are
+then read as its arguments. A filling about which there is anything to say is compiled by itself, in the ordinary way.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
+from fractions import Fraction
+from typing import TYPE_CHECKING
+
+from attrs import define, evolve, field, frozen
+
+from covenant_rules.compiled.bloc import Filling, with_arguments
+from covenant_rules.compiled.covenant import Criterion, Line
+from covenant_rules.compiled.own_lines import OWN_TITLE
+from covenant_rules.compiler.covenant.filling_patterns import Pattern, pattern_of, with_registered
+from covenant_rules.compiler.covenant.lines import LineScope
+from covenant_rules.compiler.documents.problems import PathKey, Problems
+from covenant_rules.formula.quantity import Quantity
+from covenant_rules.formula.tree import Symbol
+from covenant_rules.text.semantics import is_replay
+
+if TYPE_CHECKING:
+    from covenant_rules.model import covenant as shapes
+
+    Compile = Callable[[shapes.Filling, Criterion, PathKey, LineScope], Filling | None]
+
+# A frame holds the arguments of all units over one denominator, in 128 bits.
+MAX_SCALE = 10**18
+
+
+class SharedFillings:
+    """The fillings that *units* have written; *compile_alone* is the ordinary way to compile one."""
+
+    def __init__(
+        self, units: Sequence[shapes.Registration], scope: LineScope, compile_alone: Compile
+    ) -> None:
+        self._scope = scope
+        self._compile_alone = compile_alone
+        self._patterns: dict[PathKey, Pattern] = {}
+        self._groups: dict[PathKey, _Group] = {}
+        for number, unit in enumerate(units):
+            for slot, shape in (unit.slots or {}).items():
+                self._patterns["units", number, "slots", slot] = pattern_of(shape)
+        self._regroup(self._patterns, ())
+
+    def compile(self, shape: shapes.Filling, slot: Criterion, path: PathKey) -> Filling | None:
+        """Return what *shape* puts into a slot, or None with the problems added."""
+        pattern = self._patterns[path]
+        template = self._groups[path].template
+        if template is not None and (filling := template.fill(pattern)) is not None:
+            return filling
+        problems = self._scope.problems.found
+        before = len(problems)
+        own = self._compile_alone(shape, slot, path, self._scope)
+        if own is None or len(problems) > before or is_replay() or template is not None:
+            return own
+        template = self._share(own, shape, slot, path)
+        if template is None:
+            return own
+        return template.fill(pattern)
+
+    def _regroup(self, paths: Iterable[PathKey], fixed: Sequence[PathKey]) -> None:
+        """Group the fillings at *paths* by their slot, their pattern and their *fixed* numbers."""
+        groups: dict[Hashable, _Group] = {}
+        for path in paths:
+            pattern = self._patterns[path]
+            key = (path[-1], pattern.key, *(pattern.numbers[place] for place in fixed))
+            if key not in groups:
+                groups[key] = _Group()
+            groups[key].paths.append(path)
+            self._groups[path] = groups[key]
+
+    def _share(
+        self, own: Filling, shape: shapes.Filling, slot: Criterion, path: PathKey
+    ) -> _Template | None:
+        """Give the group of a sound filling its template; numbers that cannot be arguments split the group."""
+        group = self._groups[path]
+        if len(group.paths) <= 1:
+            return None
+        pattern = self._patterns[path]
+        differing = [
+            place
+            for place, text in pattern.numbers.items()
+            if any(self._patterns[other].numbers[place] != text for other in group.paths)
+        ]
+
+        def checked_template(places: Sequence[PathKey]) -> _Template | None:
+            template = self._template(shape, places, slot, path)
+            # A number may also shape its line, as the step of a mark does.
+            if template is None or template.fill(pattern) != own:
+                return None
+            return template
+
+        group.template = checked_template(differing)
+        if group.template is not None:
+            return group.template
+        if not differing:
+            group.paths.clear()  # Nothing is left to try for the others.
+            return None
+        fixed = [place for place in differing if checked_template([place]) is None]
+        self._regroup(group.paths, fixed or differing)
+        return self._share(own, shape, slot, path)
+
+    def _template(
+        self, shape: shapes.Filling, opened: Sequence[PathKey], slot: Criterion, path: PathKey
+    ) -> _Template | None:
+        """Compile *shape* with the numbers at *opened* left open; None if that has any problem."""
+        places = evolve(self._scope.problems.places, items={}, aliases={})
+        scope = evolve(self._scope, problems=Problems(places, []))
+        for place in opened:
+            shape = with_registered(shape, place)
+        titles = {self._patterns[other].title for other in self._groups[path].paths}
+        if len(titles) > 1:
+            shape = evolve(shape, title=OWN_TITLE)
+        shared = self._compile_alone(shape, slot, path, scope)
+        told = self._scope.problems.found  # The warnings of a rule itself are told only once.
+        if shared is None or any(problem not in told for problem in scope.problems.found):
+            return None
+        arguments = []
+        for line in shared.lines:
+            for name, node in line.bound.items():
+                place = places.without_alias((*places.items[line.id], "with", name))[len(path) :]
+                if place in opened and isinstance(node, Symbol):
+                    arguments.append(_Argument((line.id, name), place, line, node.quantity))
+        if {argument.place for argument in arguments} != set(opened):
+            return None
+        return _Template(shared, arguments, scope)
+
+
+@define
+class _Group:
+    """The paths of fillings that differ only in their titles and numbers."""
+
+    paths: list[PathKey] = field(factory=list)
+    template: _Template | None = None
+
+
+@frozen
+class _Argument:
+    """An open setting of a shared line, and the *place* within a filling at which units write it."""
+
+    key: tuple[str, str]
+    place: PathKey
+    line: Line
+    quantity: Quantity
+    _numbers: dict[str, Fraction | None] = field(factory=dict)
+
+    def number(self, texts: Mapping[PathKey, str], scope: LineScope) -> Fraction | None:
+        """Return a unit's number, or None if the unit must be compiled by itself."""
+        text = texts[self.place]
+        if text not in self._numbers:
+            self._numbers[text] = self._read(text, scope)
+        return self._numbers[text]
+
+    def _read(self, text: str, scope: LineScope) -> Fraction | None:
+        setting = (self.line.rule, self.key[1])
+        scope.problems.found.clear()
+        number = scope.number(text, self.quantity, (), setting, self.line.sources)
+        if scope.problems.found or number is None:
+            return None
+        if MAX_SCALE % number.denominator or abs(number.numerator) > MAX_SCALE:
+            return None
+        return number
+
+
+@frozen
+class _Template:
+    """A *shared* filling with its *arguments*. Nobody is told of the problems in its *scope*."""
+
+    shared: Filling
+    arguments: Sequence[_Argument]
+    scope: LineScope
+    _fillings: dict[Hashable, Filling | None] = field(factory=dict)
+
+    def fill(self, pattern: Pattern) -> Filling | None:
+        """Return the filling with a unit's title and numbers, or None if a number has a problem."""
+        key = (pattern.title, *pattern.numbers.values())
+        if key not in self._fillings:
+            self._fillings[key] = self._new_filling(pattern)
+        return self._fillings[key]
+
+    def _new_filling(self, pattern: Pattern) -> Filling | None:
+        numbers = {}
+        for argument in self.arguments:
+            number = argument.number(pattern.numbers, self.scope)
+            if number is None:
+                return None
+            numbers[argument.key] = number
+        if self.shared.title == OWN_TITLE:
+            return with_arguments(self.shared, numbers, pattern.title)
+        if numbers:
+            return with_arguments(self.shared, numbers, self.shared.title)
+        return self.shared

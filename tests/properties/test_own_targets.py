@@ -1,0 +1,259 @@
+"""A unit among others with other targets gets what it gets alone, where its numbers are compiled as constants."""
+
+import json
+import pickle
+from decimal import Decimal
+from fractions import Fraction
+from random import Random
+
+import polars as pl
+import pytest
+from attrs import evolve
+
+import covenant_rules as cr
+from covenant_rules.compiled.bloc import shared_covenant
+from tests.properties.effort import examples
+
+COVENANT = """
+covenant: own
+edition: "2026"
+title: Giao ước
+year: {from: 2026-01-01, to: 2026-12-31}
+rounding: {decimals: 2, mode: half_up, at: STAGE}
+ranking: {method: competition, precision: rounded, ties: shared}
+when_missing: MISSING
+measures:
+  rate: {title: Tỷ lệ đúng hạn, unit: percent, low: 0, high: 100, decimals: 1}
+  fires: {title: Số vụ cháy, unit: count, low: 0, high: 100}
+  late: {title: Số báo cáo chậm, unit: count, low: 0, high: 100}
+  revenue: {title: Số thu, unit: money, low: 0, high: 100000000000000}
+  grade: {title: Điểm chấm, unit: points, low: 0, high: 100, decimals: 1}
+contents:
+  - id: k
+    title: Nhiệm vụ
+    points: 310
+    criteria:
+      - id: a
+        title: Theo tỷ lệ
+        points: 100
+        limits: {bonus: 10}
+        registered:
+          {unfilled: pending, bounded: true, floors: {target: 60}, with: {below: proportion, each: 1, per: registered}}
+      - id: b
+        title: Theo mức vượt
+        points: 100
+        registered: {unfilled: pending, with: {each: 2, counted: relative, most: 8}}
+      - {id: c, title: Tự chọn, points: 100, registered: {unfilled: pending, floors: {target: 50}}}
+      - id: d
+        title: Kỷ luật
+        points: 10
+        lines:
+          - {id: own, award: core.declining, with: {each: 1}, from: {count: late}}
+          - {penalty: core.per_case, with: {each: 3}, from: {count: registration.below_floor}}
+"""
+UNITS = 5
+CLEARANCE = {"use": "police.clearance"}
+RATE = {"indicator": {"figure": "rate", "better": "higher"}}
+FIRES = {"indicator": {"figure": "fires", "better": "lower"}}
+REVENUE = {"indicator": {"figure": "revenue", "better": "higher"}}
+# A tuple holds the values among which each unit chooses.
+TARGET = (0, 40, 55, 62.5, 75, 80.25, 90, 100)
+PER = (0.5, 1, 2, 3)
+MET = {"award": "core.target_met", "with": {"target": TARGET, "better": "higher"}, "from": {"actual": "rate"}}
+SCALED = {"award": "core.scaled", "with": {"worst": TARGET, "best": TARGET}, "from": {"actual": "fires"}}
+FILLINGS = {
+    "a": [
+        CLEARANCE | {"with": {"target": TARGET, "per": PER}},
+        RATE | {"title": ("Đúng hạn", "Hồ sơ"), "with": {"target": ("50%", "70%", "95%"), "per": ("1%", "2%")}},
+        FIRES | {"with": {"target": TARGET, "per": PER}},
+        REVENUE | {"with": {"target": ("4 tỷ", "4,5 tỷ", 9 * 10**13), "per": ("1%", "2%", 10**8)}},
+    ],
+    "b": [
+        CLEARANCE | {"with": {"target": (*TARGET, "registered")}},
+        FIRES | {"with": {"target": (0, 0, 20, 70)}},
+        RATE | {"with": {"target": (0.75, 75, 80, 90)}},
+    ],
+    "c": [
+        CLEARANCE | {"with": {"target": TARGET[1:], "each": (1, 2)}},
+        FIRES | {"with": {"target": TARGET, "each": 1, "most": (3, 5)}},
+        {"rule": "core.scaled", "with": SCALED["with"], "from": SCALED["from"]},
+        {"rule": "core.graded", "with": {"step": (0.5, 1, 5)}, "from": {"given": "grade"}},
+        {"title": ("Tốt nhất", "Cao nhất"), "lines": [{"best_of": [MET, SCALED]}]},
+        RATE
+        | {
+            "with": {"target": TARGET},
+            "lines": [{"veto": "core.scaled", "with": SCALED["with"], "from": SCALED["from"]}],
+        },
+        {"lines": [MET | {"id": "own"}]},
+    ],
+}
+
+
+def covenant(stage="total", missing="pending"):
+    return COVENANT.replace("STAGE", stage).replace("MISSING", missing).encode()
+
+
+def chosen(value, dice):
+    if isinstance(value, tuple):
+        return dice.choice(value)
+    if isinstance(value, list):
+        return [chosen(part, dice) for part in value]
+    if isinstance(value, dict):
+        return {key: chosen(part, dice) for key, part in value.items()}
+    return value
+
+
+def registrations(slots, only=None):
+    """Return a file with a line for each unit; with *only*, the lines of the others are empty."""
+    lines = ["covenant: own", "units:"]
+    for unit, own in slots.items():
+        written = json.dumps({"unit": unit, "title": unit, "slots": own}, ensure_ascii=False)
+        lines.append(f"- {written}" if only in (None, unit) else "")
+    return "\n".join(lines).encode()
+
+
+def drawn(seed):
+    """Return a covenant, and the slots and the figures of each unit. The seeds go through all fillings in turn."""
+    dice = Random(seed)
+    choice = {slot: fillings[seed % len(fillings)] for slot, fillings in FILLINGS.items()}
+    slots = {f"u{number}": chosen(choice, dice) for number in range(UNITS)}
+    figures = {}
+    for unit in slots:
+        own = {"rate": dice.randint(300, 1000) / 10, "fires": dice.choice((0, 30, 55, 95)), "revenue": 42 * 10**8}
+        if "police" in str(choice):
+            own |= {"police.solved_cases": dice.randint(20, 70), "police.offences": 70}
+        reported = {name: value for name, value in own.items() if dice.random() < 0.85}
+        figures[unit] = reported | {"late": dice.randint(0, 3), "grade": 85}
+    return covenant(dice.choice(("line", "criterion", "total")), dice.choice(("pending", "zero"))), slots, figures
+
+
+def at_line(problems, line):
+    return [own for own in problems if own.span and own.span.file.startswith("reg") and own.span.line == line]
+
+
+def exact_cells(table, unit):
+    row = table.drop("^.*rank.*$", "best", "worst", strict=False).row(by_predicate=pl.col("unit") == unit, named=True)
+    return {
+        name: Fraction(cell) if str(cell)[-1:].isdigit() and name not in ("unit", "vetoes") else cell
+        for name, cell in row.items()
+    }
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(examples(200)))
+def test_a_unit_among_others_gets_what_it_gets_alone(seed, monkeypatch):
+    # Generated code and programs for columns begin at once.
+    monkeypatch.setattr("covenant_rules.files.reports.repeated_figures.MANY_CALLS", 1)
+    monkeypatch.setattr("covenant_rules.columns.plan.FEW", 1)
+    rules, slots, figures = drawn(seed)
+    rows = [{"unit": unit, **own} for unit, own in figures.items()]
+    frame = pl.DataFrame(rows)
+    together = cr.load(rules, registrations=registrations(slots))
+    standings = cr.score(cr.with_frame(together, rows))
+    scores = cr.score(together, frame)
+
+    for number, unit in enumerate(slots):
+        alone = cr.load(rules, registrations=registrations(slots, unit))
+        expected = cr.evaluate(alone, figures[unit], unit=unit)
+        evaluated = cr.evaluate(together, figures[unit], unit=unit)
+        assert standings[unit].card == evaluated.card == expected.card
+        assert standings[unit].card.filled.contents == expected.card.filled.contents
+        assert together.registrations[number] == alone.registrations[0]
+        assert at_line(together.warnings, number + 3) == at_line(alone.warnings, number + 3)
+        of_figures = [warning for warning in expected.warnings if warning not in alone.warnings]
+        assert [warning for warning in evaluated.warnings if warning not in together.warnings] == of_figures
+        assert evolve(evaluated, warnings=()).text() == evolve(expected, warnings=()).text()
+
+        own_scores = cr.score(alone, frame[number])
+        assert exact_cells(scores.table, unit) == exact_cells(own_scores.table, unit)
+        of_row = [
+            warning.values
+            for warning in scores.warnings
+            if warning.code == "W529" and warning.values["unit"].vi == unit
+        ]
+        assert of_row == [warning.values for warning in own_scores.warnings if warning.code == "W529"]
+
+
+@pytest.mark.parametrize("wrong", [0, 2])
+@pytest.mark.parametrize("slip", [{"target": 120}, {"target": "7.5.1"}, {"per": 0}, {"per": -1}, {"each": 2}])
+def test_a_wrong_number_is_told_at_its_own_line(slip, wrong):
+    slots = {f"u{n}": {"a": CLEARANCE | {"with": {"target": 70 + n, "per": 1 + n, "each": 1}}} for n in range(4)}
+    slots[f"u{wrong}"]["a"]["with"] |= slip
+
+    def errors(only):
+        problems = cr.check(covenant(), registrations=registrations(slots, only))
+        return [problem for problem in problems if problem.code.startswith("E")]
+
+    assert {error.span.line for error in errors(None)} == {wrong + 3}
+    assert errors(None) == errors(f"u{wrong}")
+
+
+def signed(fillings, slot="c"):
+    slots = {f"u{number}": {slot: filling} for number, filling in enumerate(fillings)}
+    return cr.load(covenant().replace(b"unfilled: pending", b"unfilled: zero"), registrations=registrations(slots))
+
+
+def count_formulas(bloc):
+    return len({id(shared_covenant(bloc.covenant, unit)) for unit in bloc.registrations})
+
+
+@pytest.mark.parametrize(
+    "filling",
+    [
+        lambda target: CLEARANCE | {"with": {"target": target}},
+        lambda target: RATE | {"title": f"Đạt {target} %", "with": {"target": f"{target}%"}},
+        lambda target: {"rule": "core.achievement", "with": {"target": target}, "from": {"actual": "rate"}},
+        lambda target: {"lines": [{"mean": [MET | {"with": {"target": target, "better": "lower"}}] * 2}]},
+    ],
+    ids=["ready", "titled", "rule", "group"],
+)
+def test_one_formula_serves_however_the_targets_were_written(filling):
+    bloc = signed(map(filling, (70, 80, 90)))
+
+    assert count_formulas(bloc) == count_formulas(pickle.loads(pickle.dumps(bloc))) == 1
+    assert [next(unit.slots["c"].lines).settings["target"] for unit in bloc.registrations] == [70, 80, 90]
+    assert not any(unit.targets for unit in bloc.registrations)
+
+
+def test_scoring_makes_the_own_lines_of_no_further_unit(monkeypatch):
+    made = []
+    own_items = cr.compiled.bloc.own_items
+    monkeypatch.setattr(
+        "covenant_rules.compiled.bloc.own_items", lambda *args: made.append(args[1]) or own_items(*args)
+    )
+    bloc = signed((RATE | {"with": {"target": 61 + number, "per": 1}} for number in range(20)), "a")
+    rows = [{"unit": unit.unit, "rate": 66, "late": 0} for unit in bloc.registrations]
+
+    assert cr.score(cr.with_frame(bloc, rows))["u1"].decimal == 100 + 4 + 10
+    assert cr.score(bloc, pl.DataFrame(rows)).table["total"][2] == 100 + 3 + 10
+    assert cr.evaluate(bloc, {"rate": 66, "late": 0}, unit="u3").decimal == 100 + 2 + 10
+    assert [set(arguments.values()) for arguments in made] == [{61}]
+
+
+def test_a_changed_copy_of_a_filling_is_scored_by_its_own_lines():
+    bloc = signed(RATE | {"with": {"target": target}} for target in (70, 90))
+    low, high = bloc.registrations
+    raised = evolve(low, slots={"c": evolve(low.slots["c"], items=high.slots["c"].items)})
+    figures = {"rate": 80, "late": 0}
+
+    assert cr.evaluate(bloc, figures, unit="u0").points == 110
+    assert cr.evaluate(evolve(bloc, registrations=(raised,)), figures, unit="u0").points == 10
+
+
+@pytest.mark.parametrize(
+    ("steps", "bonuses"), [((2, 8), [Decimal("5.05"), Decimal("1.2625")]), ((2, 3), ["5.05", "101/30"])]
+)
+def test_columns_are_decimals_if_every_signed_step_gives_decimals(steps, bonuses):
+    bloc = signed(RATE | {"with": {"target": 70, "each": 1, "per": per}} for per in steps * 10)
+    frame = pl.DataFrame([{"unit": unit.unit, "rate": 80.1, "late": 0} for unit in bloc.registrations])
+
+    assert cr.score(bloc, frame).table["bonus"].to_list() == bonuses * 10
+
+
+def test_a_frame_holds_huge_and_fine_targets_of_one_slot():
+    fillings = [REVENUE | {"with": {"target": 9 * 10**13 + number}} for number in range(20)]
+    fillings += [RATE | {"with": {"target": target}} for target in (79.999999, 80.000001)]
+    bloc = signed(fillings)
+    frame = pl.DataFrame([{"unit": f"u{n}", "rate": 80, "revenue": 9 * 10**13, "late": 0} for n in range(22)])
+
+    assert cr.score(bloc, frame).table["total"].to_list() == [110, *[10] * 19, 110, 10]
