@@ -3,6 +3,7 @@
 from fractions import Fraction
 from pathlib import Path
 
+import polars as pl
 import pytest
 from tests.support.one_criterion import covenant_of, errors, points, scored
 
@@ -183,3 +184,33 @@ def test_a_floor_does_not_hold_for_a_ceiling(route, better, expected):
 def test_a_ceiling_of_zero_recorded_by_0_6_needs_no_correction():
     verification = cr.verify((Path(__file__).parents[1] / "compat/ceiling-of-zero.json").read_bytes())
     assert (verification.corrections, verification.standings["a"].total) == ((), 100)
+
+
+@pytest.mark.parametrize("where", ["1.1", "1.1/1", "1.1/2"])
+@pytest.mark.parametrize("route", ROUTES)
+def test_a_scenario_changes_the_award_and_the_bonus_together(route, where):
+    covenant, signed = year(route, "rate", 75)
+    signed["units"].append({**signed["units"][0], "unit": "b", "title": "B"})
+    bloc = cr.load(covenant, registrations=signed, reports={"unit": ["a", "b"], "rate": [81, 81]})
+    assumed = cr.Assumption("target", where, [75, 81, 90], "target", unit="a")
+    if route == "criterion":
+        assumed = cr.Assumption("setting", where, [75, 81, 90], "target")
+    scenarios = cr.what_if(bloc, [assumed])
+    assert [scenarios.total("a", number).exact for number in range(3)] == [108, 100, 90]
+    assert scenarios.total("b", 2).exact == (90 if route == "criterion" else 108)
+
+
+@pytest.mark.parametrize("where", ["1.1", "1.1/1"])
+@pytest.mark.parametrize("rows", [*([row] for row in TYPED), TYPED])
+def test_a_frame_gives_each_unit_one_target_in_its_own_unit(rows, where):
+    units = []
+    frame = {"unit": [f"u{number}" for number in range(len(rows))]}
+    frame[f"target:{where}.target"] = [target for _, target, _ in rows]
+    for unit, (figure, _, _) in zip(frame["unit"], rows, strict=True):
+        covenant, signed = year("targets", figure, 50)
+        units.append({**signed["units"][0], "unit": unit, "title": unit})
+        frame[figure] = [result if name == figure else None for name, _, result in rows]
+    bloc = cr.load(covenant, registrations={**signed, "units": units})
+    scores = cr.score(bloc, frame)
+    assert list(pl.DataFrame(scores)["total"]) == [102] * len(rows)
+    assert "W809" in [warning.code for warning in scores.warnings]

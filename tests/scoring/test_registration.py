@@ -4,8 +4,10 @@ from datetime import date
 from fractions import Fraction
 
 import pytest
-from attrs import evolve, make_class
+from attrs import evolve
+from tests.support.one_criterion import covenant_of
 
+import covenant_rules as cr
 from covenant_rules.compiled.bloc import (
     BELOW_FLOOR,
     DAYS_LATE,
@@ -26,12 +28,10 @@ def text(words):
     return Text.same(words)
 
 
-Signed = make_class("Signed", ["id", "settings"], eq=False)
-
-
 def line(name, **settings):
-    """Return what the facts look at of a line: its name and what the filling fixed."""
-    return Signed(id=name, settings={key: Fraction(value) for key, value in settings.items()})
+    """Return a line where more is better, with this name and what the filling fixed."""
+    (real,) = cr.load(covenant_of({"use": "police.clearance", "with": {"target": 1}})).covenant.lines
+    return evolve(real, id=name, settings={key: Fraction(value) for key, value in settings.items()}, made_of=())
 
 
 def slot(name, **floors):

@@ -20,7 +20,9 @@ from covenant_rules.analysis.thresholds import as_choices, first_bad_move, limit
 from covenant_rules.compiled.bloc import Bloc, fill, unknown_unit
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect, Group, Line
 from covenant_rules.compiled.no_work import line_formula
+from covenant_rules.compiled.one_target import by_line, setting_names
 from covenant_rules.compiled.switches import Role, at_period, role_of
+from covenant_rules.compiled.targets import targets_of
 from covenant_rules.formula import tree
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import ANY, Exact, Quantity, Unit, exact_as_written
@@ -149,10 +151,15 @@ _FIELDS = {Assumed.STANDARD: "points", Assumed.WEIGHT: "weight"}
 def named(assumptions: Sequence[Assumption]) -> dict[Assumption, Symbol]:
     """Return the symbol of every assumption on the sheet; no measure can have its name."""
     return {
-        one: Symbol(f"?{number}", _any_of(one.range))
+        one: symbol_of(number, one)
         for number, one in enumerate(assumptions)
         if one.kind not in (Assumed.TARGET, Assumed.EVIDENCE)
     }
+
+
+def symbol_of(number: int, assumption: Assumption) -> Symbol:
+    """Return the symbol of the assumption with this *number*."""
+    return Symbol(f"?{number}", _any_of(assumption.range))
 
 
 def _any_of(values: Interval) -> Quantity:
@@ -164,6 +171,7 @@ def symbolic(covenant: Covenant, given: Named) -> Covenant:
 
     What the covenant does not have is left out: another unit may have filled its slots with it.
     """
+    given = _with_settings_by_line(covenant, given)
 
     def node(part: Any, **changed: Any) -> Any:
         for one, symbol in given.items():
@@ -192,6 +200,18 @@ def symbolic(covenant: Covenant, given: Named) -> Covenant:
 
     contents = (node(c, criteria=tuple(map(criterion, c.criteria))) for c in covenant.contents)
     return evolve(covenant, contents=tuple(contents))
+
+
+def _with_settings_by_line(covenant: Covenant, given: Named) -> Named:
+    """Return *given* with a setting for each line whose fixed number it names, as a setting or a target."""
+    kinds = (Assumed.SETTING, Assumed.TARGET)
+    numbers = {(one.where, one.name): symbol for one, symbol in given.items() if one.kind in kinds}
+    spread = {one: symbol for one, symbol in given.items() if one.kind not in kinds}
+    lines = {line.id: line for line in covenant.lines}
+    for (line, setting), symbol in by_line(covenant, numbers).items():
+        if setting in lines[line].settings or (line, setting) in numbers:
+            spread[Assumption(Assumed.SETTING, line, (), setting)] = symbol
+    return spread
 
 
 def factors(covenant: Covenant, given: Named) -> dict[str, Node]:
@@ -279,7 +299,9 @@ def _faults(one: Assumption, sheets: Sequence[Covenant]) -> Iterator[tuple[str, 
     known: dict[str, dict[str, Quantity]] = defaultdict(dict)
     for sheet in sheets:
         for where, name, limits in _numbers(one.kind, sheet):
-            known[where][name] = limits
+            # Each line and unit that has the number must be able to take its values.
+            if name not in known[where] or not one.range.within(limits.range):
+                known[where][name] = limits
     if one.where not in known:
         near, shown = did_you_mean(one.where, known), ", ".join(known) or "—"
         yield "of", diagnostic("E830", id=one.where, known=shown, suggestion=near)
@@ -297,7 +319,14 @@ def _faults(one: Assumption, sheets: Sequence[Covenant]) -> Iterator[tuple[str, 
         except NumberError as error:
             yield "values", error.diagnostics[0]
     if one.kind in (Assumed.SETTING, Assumed.BAND):
-        yield from _line_faults(one, next(x for s in sheets for x in s.lines if x.id == one.where))
+        for line in next(filter(None, (_lines_meant(one, sheet) for sheet in sheets))):
+            yield from _line_faults(evolve(one, where=line.id), line)
+
+
+def _lines_meant(assumption: Assumption, covenant: Covenant) -> list[Line]:
+    meant = by_line(covenant, {(assumption.where, assumption.name): assumption})
+    ids = {assumption.where, *(line for line, _ in meant)}
+    return [line for line in covenant.lines if line.id in ids]
 
 
 def _numbers(kind: Assumed, sheet: Covenant) -> Iterator[tuple[str, str, Quantity]]:
@@ -318,8 +347,22 @@ def _numbers(kind: Assumed, sheet: Covenant) -> Iterator[tuple[str, str, Quantit
             own = (node for node in nodes if isinstance(node, Content) or node.items)
             yield from ((node.id, "", _any_of(Interval(Fraction(0), None))) for node in own)
         case _:
-            for line in sheet.lines:
-                yield from ((line.id, *number) for number in _of_line(kind, line))
+            yield from _of_lines(kind, sheet)
+
+
+def _of_lines(kind: Assumed, covenant: Covenant) -> Iterator[tuple[str, str, Quantity]]:
+    names = setting_names(covenant)
+    for criterion in covenant.criteria:
+        for line in criterion.lines:
+            numbers = dict(_of_line(kind, line))
+            if kind is Assumed.TARGET and criterion.slot is not None:
+                # A unit has registered the number that its filling writes, too.
+                for target in targets_of(line):
+                    if isinstance(target.node, Constant):
+                        numbers[target.setting] = target.node.quantity
+            for name, limits in numbers.items():
+                for where, _ in names.get((line.id, name), [(line.id, name)]):
+                    yield where, name, limits
 
 
 def _of_line(kind: Assumed, line: Line) -> Iterator[tuple[str, Quantity]]:

@@ -13,16 +13,18 @@ from typing import Any
 
 from attrs import evolve, field, fields, frozen
 
-from covenant_rules.compiled.bloc import Bloc, Registration, Report, fill
+from covenant_rules.compiled.bloc import Bloc, Filling, Registration, Report, fill
 from covenant_rules.compiled.covenant import (
     Computed,
     Covenant,
     Criterion,
+    Effect,
     Line,
     Ranking,
     Source,
     TieBreaker,
 )
+from covenant_rules.compiled.no_work import line_formula
 from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.formula.quantity import Measure, Quantity
 from covenant_rules.formula.table import Band, Table
@@ -80,6 +82,7 @@ _FORMULA = (
     "sources",
     "settings",
     "bound",
+    "work",
 )  # change together
 _SILENT = {
     "id",
@@ -119,10 +122,12 @@ class _Walk:
     """Builds the bloc between two editions, and asks of every change whether it is carried out.
 
     *restated* notes of which criteria the standard points differ, and whether that is carried out.
+    *new_rules* notes the same of the rules of slots.
     """
 
     accepts: Callable[[SheetChange], bool]
     restated: dict[str, bool] = field(factory=dict)
+    new_rules: dict[str, bool] = field(factory=dict)
 
     def one(self, where: str, about: str, name: Text, old: Any, new: Any) -> Any:
         """Return one of two values that differ."""
@@ -136,6 +141,10 @@ class _Walk:
             reports = old.reports
         measures = {**old.covenant.measures, **new.covenant.measures}
         sheet = self.part(old.covenant, evolve(new.covenant, measures=measures), "")
+        before, now, after = map(_slot_rules, (old.covenant, sheet, new.covenant))
+        for slot in before.keys() & after.keys():
+            if before[slot] != after[slot]:
+                self.new_rules[slot] = now.get(slot) == after[slot]
         registrations = self.members(old, new, "registrations")
         return evolve(old, covenant=sheet, reports=reports, registrations=registrations)
 
@@ -200,6 +209,10 @@ class _Walk:
             own = key if name in ("criteria", "slots") else criterion
             if one == other:
                 found[key] = one
+            elif name == "slots" and key in self.new_rules and one and other:
+                # What the rule changes in a filling is the rule's doing, and only the rest the unit's.
+                rescored = self.part(_under_rule_of(other, one), other, unit + id_, who, own)
+                found[key] = rescored if self.new_rules[key] else one
             elif type(one) is type(other) and about != "target":
                 found[key] = self.part(one, other, unit + id_, who, own)
             else:
@@ -210,6 +223,33 @@ class _Walk:
                 found[key] = other if self.accepts((told,)) else one
         kept = {key: part for key, part in found.items() if part is not None}
         return kept if isinstance(getattr(old, name), Mapping) else tuple(kept.values())
+
+
+def _slot_rules(covenant: Covenant) -> Mapping[str, object]:
+    return {one.id: one.slot.with_ for one in covenant.criteria if one.slot is not None}
+
+
+def _under_rule_of(new: Filling, old: Filling) -> Filling:
+    """Return the *new* lines with the *old* target; all of *old* where the unit changed its indicator too."""
+    awards = [
+        line for filling in (old, new) for line in filling.lines if line.effect is Effect.AWARD
+    ]
+    figures = {frozenset(line.measures) for line in awards}
+    directions = {line.bound.get("better") for line in awards} - {None}
+    if len(figures) != 1 or len(directions) > 1 or tuple(new.lines) != new.items:
+        return old
+    target = awards[0].bound.get("target")
+    lines = list(new.lines)
+    for number, line in enumerate(lines):
+        now = line.bound.get("target")
+        if isinstance(target, Constant) and isinstance(now, Constant) and now.value != target.value:
+            bound = {**line.bound, "target": target}
+            settings = {**line.settings, "target": target.value}
+            formula = line_formula(line.rule, line.sources, bound, line.work)
+            lines[number] = evolve(
+                line, formula=formula, bound=bound, settings=settings, made_of=()
+            )
+    return Filling(tuple(lines), new.title, new.combine, new.ready)
 
 
 def _keyed(members: Any) -> Mapping[Any, Any]:

@@ -12,9 +12,17 @@ from functools import cached_property
 
 from attrs import evolve, frozen
 
-from covenant_rules.analysis.assumptions import Assumed, Assumption, factors, named, symbolic
-from covenant_rules.compiled.bloc import BELOW_FLOOR, Bloc, Registration, Report
+from covenant_rules.analysis.assumptions import (
+    Assumed,
+    Assumption,
+    factors,
+    named,
+    symbol_of,
+    symbolic,
+)
+from covenant_rules.compiled.bloc import BELOW_FLOOR, Bloc, Filling, Registration, Report, fill
 from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.compiled.one_target import Key, by_line
 from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.formula import tree
 from covenant_rules.formula.interval import Interval
@@ -157,8 +165,14 @@ class ScenarioTotals:
         self._assumptions = assumptions
         self._given = named(assumptions)
         self._of_units = [assumption for assumption in assumptions if assumption not in self._given]
-        self._roots: dict[tuple[int, frozenset[str]], tuple[Node, ...]] = {}
-        self._forms: dict[tuple[int, frozenset[str], frozenset[str]], _Form] = {}
+        self._roots: dict[tuple[object, ...], tuple[Node, ...]] = {}
+        self._forms: dict[tuple[object, ...], _Form] = {}
+        self._targets = {unit.unit: self._assumed_targets(unit) for unit in bloc.registrations}
+        if any(self._targets.values()):
+            units = (
+                _unshared(unit) if self._targets[unit.unit] else unit for unit in bloc.registrations
+            )
+            self._bloc = evolve(bloc, registrations=tuple(units))
         first = self._assuming([assumption.values[0] for assumption in assumptions])
         every = evidence_of(first, stage)
         self.units = [
@@ -173,20 +187,36 @@ class ScenarioTotals:
         pairs = [value.as_integer_ratio() for value in values]
         return [unit.totals(pairs, every) for unit in self.units]
 
+    def _assumed_targets(self, registration: Registration) -> dict[Key, int]:
+        """Return for each target of a unit's lines the number of the assumption that changes it."""
+        numbers = {
+            (assumption.where, assumption.name): number
+            for number, assumption in enumerate(self._assumptions)
+            if assumption.kind is Assumed.TARGET and assumption.unit in (None, registration.unit)
+        }
+        return by_line(fill(self._bloc.covenant, registration), numbers) if numbers else {}
+
     def _form(self, evidence: UnitEvidence) -> _Form:
-        signed = (id(evidence.covenant), frozenset(evidence.report.stated))
+        targets = self._targets.get(evidence.registration.unit, {})
+        signed = (id(evidence.covenant), frozenset(evidence.report.stated), tuple(targets.items()))
         moved = frozenset(self._moved(evidence.registration))
         if (*signed, moved) not in self._forms:
             if signed not in self._roots:
-                self._roots[signed] = self._build(evidence.covenant, signed[1])
+                self._roots[signed] = self._build(evidence.covenant, signed[1], targets)
             roots = self._roots[signed]
             names = (symbol.name for symbol in tree.symbols(*roots))
             changing = frozenset(name for name in names if _rests_on(name, moved))
             self._forms[*signed, moved] = _Form.of(roots, changing)
         return self._forms[*signed, moved]
 
-    def _build(self, covenant: Covenant, stated: frozenset[str]) -> tuple[Node, ...]:
-        formula = whole(symbolic(covenant, self._given), stated, factors(covenant, self._given))
+    def _build(
+        self, covenant: Covenant, stated: frozenset[str], targets: Mapping[Key, int]
+    ) -> tuple[Node, ...]:
+        given = dict(self._given)
+        for (line, setting), number in targets.items():
+            target = Assumption(Assumed.TARGET, line, (), setting)
+            given[target] = symbol_of(number, self._assumptions[number])
+        formula = whole(symbolic(covenant, given), stated, factors(covenant, self._given))
         ranking = covenant.ranking
         compared = formula.total if ranking.rounded else formula.sheet.points
         if ranking.decimals is not None:
@@ -196,8 +226,7 @@ class ScenarioTotals:
     def _moved(self, registration: Registration) -> Iterator[str]:
         """Yield the measures, lines and roles whose symbols may differ between scenarios for one unit."""
         for assumption in self._of_units:
-            if assumption.kind is Assumed.EVIDENCE:
-                yield f"{Role.BLOC}:"
+            yield f"{Role.BLOC}:"
             if assumption.unit in (None, registration.unit, *registration.merged_from):
                 yield assumption.where
                 if assumption.kind is Assumed.TARGET:
@@ -219,13 +248,24 @@ class ScenarioTotals:
                 invalid = {key: why for key, why in report.invalid.items() if key != where}
                 figures = {**report.values, where: value}
                 reports[unit, stage] = evolve(report, values=figures, invalid=invalid)
-            if assumption.kind is Assumed.TARGET:
-                for name in registrations if unit is None else [unit]:
-                    targets = {**registrations[name].targets, (where, assumption.name): value}
-                    registrations[name] = evolve(registrations[name], targets=targets)
+        # Floors and the figures of the bloc read targets from the registrations.
+        for name, numbers in self._targets.items():
+            if numbers:
+                assumed = {key: values[number] for key, number in numbers.items()}
+                targets = {**registrations[name].targets, **assumed}
+                registrations[name] = evolve(registrations[name], targets=targets)
         return evolve(
             bloc, reports=tuple(reports.values()), registrations=tuple(registrations.values())
         )
+
+
+def _unshared(registration: Registration) -> Registration:
+    """Return *registration* with fillings of its own; the numbers of shared ones would hide assumed targets."""
+    slots = {
+        slot: Filling(filling.items, filling.title, filling.combine, filling.ready)
+        for slot, filling in registration.slots.items()
+    }
+    return evolve(registration, slots=slots)
 
 
 def _rests_on(symbol: str, moved: frozenset[str]) -> bool:

@@ -27,7 +27,7 @@ from covenant_rules.columns.forks import in_new_process, polars_hangs
 from covenant_rules.columns.gaps import MAX_EXAMINED_ROWS
 from covenant_rules.columns.joined import folder_with_tasks, joined, lists_tasks
 from covenant_rules.columns.layout import STATUS
-from covenant_rules.columns.names import UNKNOWN_TARGET, NotPlainError
+from covenant_rules.columns.names import UNKNOWN_TARGET, NotPlainError, has_unlike_targets
 from covenant_rules.columns.odd_parts import without_odd_parts
 from covenant_rules.columns.outcome import UNITS_WITHOUT_ROW, Outcome, Request
 from covenant_rules.columns.progress import Watch, as_watch
@@ -156,6 +156,8 @@ def _score(
     try:
         plain = with_ids(without_odd_parts(source, request.roll), request.signed)
         table = table_of(plain, request.roll, request.stage)
+        if has_unlike_targets(table.words, request.roll.own):
+            return score_by_unit(request, original)
         outcome = _score_columns(request, table, watch, folder)
     except NotPlainError as refusal:
         # A folder knows no column of targets, so it could not say which one is meant.

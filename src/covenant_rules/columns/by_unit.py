@@ -18,10 +18,11 @@ from covenant_rules.columns.names import MARKS, OF_A_NAME, Kind, Word
 from covenant_rules.columns.outcome import Outcome, Request, warn_of_absent_units
 from covenant_rules.columns.ranking import GROUP, RANKED, BlocNumbers
 from covenant_rules.columns.results import folded_column, rounded_range
-from covenant_rules.columns.roll import SIGNED
+from covenant_rules.columns.roll import FORM, ID, SIGNED, Roll
 from covenant_rules.columns.situations import NO_REASON
 from covenant_rules.columns.tables import pick_stage
 from covenant_rules.compiled.bloc import Bloc, Registration
+from covenant_rules.compiled.one_target import by_line
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiler.documents.in_memory import Given
 from covenant_rules.files.reports.builder import take_reports
@@ -30,7 +31,6 @@ from covenant_rules.files.reports.mergers import CANNOT_BE_SCORED
 from covenant_rules.files.reports.readers import read_reports
 from covenant_rules.files.tabular.cells import BLOC, UNIT, Bundle, Cell
 from covenant_rules.files.tabular.grid import Grid, cell_text
-from covenant_rules.files.tabular.values import parse_value
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.ends import MOST
 from covenant_rules.formula.interval import Interval
@@ -70,10 +70,14 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
     stage = pick_stage(list(dict.fromkeys(cell.stage for cell in cells)), request.stage)
     stages = [*reversed(corrected_stages(stage, request.year.corrects)), stage_key(stage)]
     at_stage = [cell for key in stages for cell in cells if stage_key(cell.stage) == key]
+    signings: dict[str, list[Cell]] = {}
     for cell in at_stage:
         if cell.measure in signing and cell_text(cell.value):
             for unit in members.keys() & units[cell.unit]:
-                members[unit] = _sign(members[unit], signing[cell.measure], cell, problems)
+                signings.setdefault(unit, []).append(cell)
+    forms = dict(request.roll.table.select(ID, FORM).iter_rows())
+    for unit, own in signings.items():
+        members[unit] = _sign(members[unit], own, request.roll, forms.get(unit, 0), problems)
     # A table is ranked among the units that it has.
     reporting = {unit for named in units.values() for unit in named}
     if request.scores_absent_units:
@@ -142,19 +146,33 @@ def _members(signed: Bloc, units: Mapping[str, tuple[str, ...]]) -> dict[str, Re
     return {unit: Registration(unit, Text.same(unit)) for (unit,) in units.values() if unit}
 
 
-def _sign(member: Registration, word: Word, cell: Cell, problems: list[Diagnostic]) -> Registration:
-    """Return *member* with what a cell under `ranked` or `target:…` says."""
-    try:
-        value = parse_value(cell.value, word.quantity)
-    except NumberError as error:
-        problems += [evolve(problem, span=cell.at) for problem in error.diagnostics]
-        return member
-    if word.kind is Kind.RANKED:
-        return evolve(member, ranked=member.ranked and bool(value))
-    line, _, setting = word.key.rpartition(".")
-    for warning in replaced_target(member.targets.get((line, setting)), value):
-        problems.append(evolve(warning, span=cell.at))
-    return evolve(member, targets={**member.targets, (line, setting): value})
+def _sign(
+    member: Registration, cells: Iterable[Cell], roll: Roll, form: int, problems: list[Diagnostic]
+) -> Registration:
+    """Return *member*, who has this *form* of the covenant, with what its cells under `ranked` or `target:…` say."""
+    given = {}
+    for cell in cells:
+        word = roll.own[form].read(cell.measure)
+        if isinstance(word, Diagnostic):
+            problems.append(evolve(word, span=cell.at))
+            continue
+        try:
+            value = word.number(cell.value)
+        except NumberError as error:
+            problems += [evolve(problem, span=cell.at) for problem in error.diagnostics]
+            continue
+        if word.kind is Kind.RANKED:
+            member = evolve(member, ranked=member.ranked and bool(value))
+        else:
+            given[word.target] = (cell, value)
+    targets = dict(member.targets)
+    replaced = {}
+    for key, (cell, value) in by_line(roll.forms[form], given).items():
+        for warning in replaced_target(targets.get(key), value):
+            replaced[cell.measure] = evolve(warning, span=cell.at)
+        targets[key] = value
+    problems += replaced.values()
+    return evolve(member, targets=targets)
 
 
 def _as_reported(cells: Iterable[Cell], signing: Mapping[str, Word]) -> Iterator[Cell]:

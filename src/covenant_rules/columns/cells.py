@@ -28,7 +28,7 @@ from covenant_rules.files.reports.mark_reader import UNCLEAR_ANSWER
 from covenant_rules.files.tabular.cells import LARGEST_CELL
 from covenant_rules.files.tabular.grid import cell_text
 from covenant_rules.files.tabular.marks import is_clear_answer, parse_mark
-from covenant_rules.files.tabular.values import may_be_thousands, parse_points, parse_value
+from covenant_rules.files.tabular.values import may_be_thousands, parse_points
 from covenant_rules.formula.quantity import (
     GROUP,
     SURE_DIGITS,
@@ -273,7 +273,7 @@ def _meaning(cell: object, word: Word, decimal_mark: str | None) -> Fraction | N
         return Fraction(parse_mark(word.kind, cell))
     if word.kind is Kind.STATED:
         return parse_points(cell, word.standard, decimal_mark)
-    return parse_value(cell, word.quantity, title=word.title, decimal_mark=decimal_mark)
+    return word.number(cell, decimal_mark)
 
 
 def _numerator(value: Fraction, scale: int) -> int:

@@ -19,6 +19,7 @@ from covenant_rules.columns.roll import ID, MEMBER, Roll
 from covenant_rules.columns.situations import NO_REASON, report_of
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.compiled.one_target import by_line
 from covenant_rules.compiled.switches import role_of
 from covenant_rules.files.reports.consistency import check_reports
 from covenant_rules.files.reports.failed_checks import failure_conditions
@@ -105,12 +106,13 @@ def judge_rows(
         }
         member = roll.members[row[MEMBER]]
         targets = dict(member.targets)
-        for name, value in cells.items():
-            if words[name].kind is Kind.TARGET:
-                line, _, setting = words[name].key.rpartition(".")
-                for warning in replaced_target(targets.get((line, setting)), value):
-                    yield row[AT], name, warning
-                targets[line, setting] = value
+        given = {words[name].target: name for name in cells if words[name].kind is Kind.TARGET}
+        replaced = {}
+        for key, name in by_line(part.covenant, given).items():
+            for warning in replaced_target(targets.get(key), cells[name]):
+                replaced[name] = warning
+            targets[key] = cells[name]
+        yield from ((row[AT], name, warning) for name, warning in replaced.items())
         member = evolve(member, unit=row[ID], targets=targets, bloc=None)
         agreed = {words[name].key: NO_REASON for name in cells if words[name].is_agreed}
         report = evolve(report_of(member.unit, cells), agreed=agreed)

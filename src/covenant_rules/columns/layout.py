@@ -18,6 +18,7 @@ from covenant_rules.columns.results import DIGITS, LARGEST, only, settled
 from covenant_rules.columns.roll import PEER, Roll
 from covenant_rules.compiled.bloc import FACTS, PERIODS_WORKED
 from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.compiled.one_target import by_line
 from covenant_rules.compiled.switches import Role, switch
 from covenant_rules.formula.ends import MOST
 from covenant_rules.formula.rounding import RoundingMode
@@ -142,7 +143,8 @@ def layout_of(
     names += [name for name in results if name.startswith(("line:", "tie:") if lines else "tie:")]
     if not covenant.ranking.rounded:
         names.append(EXACT)
-    targets = [word.key.rsplit(".", 1) for word in words.values() if word.kind is Kind.TARGET]
+    given = {word.target: word for word in words.values() if word.kind is Kind.TARGET}
+    targets = [key for form in roll.forms for key in by_line(form, given)]
     free = {switch(Role.TARGET, *key).name: 10**FINEST for key in targets}
     same = {
         n: value for n, value in _signed_alike(roll).items() if n not in free and n not in words

@@ -2,7 +2,7 @@
 
 A measure has its id (`measure@period` where the sheet has periods). What a report or a registration
 says beside measures has the same words as there: `points:ID`, `waiver:LINE`, `not_applicable:ID`,
-`invalid:MEASURE`, `target:LINE.SETTING` and `ranked`.
+`invalid:MEASURE`, `target:ID.SETTING` and `ranked`.
 """
 
 from __future__ import annotations
@@ -16,6 +16,8 @@ from attrs import evolve, frozen
 
 from covenant_rules.compiled.bloc import FACTS, Bloc
 from covenant_rules.compiled.covenant import Covenant, Effect
+from covenant_rules.compiled.one_target import setting_names
+from covenant_rules.compiled.setting_units import SCALED, SettingUnit, setting_unit
 from covenant_rules.compiled.switches import Role, at_period, role_of
 from covenant_rules.files.reports.builder import take_reports
 from covenant_rules.files.reports.mark_reader import UNKNOWN_MEASURE
@@ -36,8 +38,10 @@ from covenant_rules.files.tabular.cells import (
     Origin,
 )
 from covenant_rules.files.tabular.grid import Grid
+from covenant_rules.files.tabular.values import parse_value
 from covenant_rules.formula.quantity import STATED_POINTS, SWITCH, Quantity
 from covenant_rules.formula.tree import symbols
+from covenant_rules.formula.units_of_measure import title_scale
 from covenant_rules.model.terms import ALWAYS
 from covenant_rules.text.diagnostics import MOST_PROBLEMS, Diagnostic, diagnostic, did_you_mean
 from covenant_rules.text.memo import once_per_value
@@ -81,6 +85,7 @@ class Word:
     """The meaning of a column's name: its kind, whose it is, and what its cells may be.
 
     The *title* of a measure may say in which unit it is counted; *standard* is what a node is worth.
+    A target is typed in its *unit*.
     """
 
     kind: Kind
@@ -89,6 +94,19 @@ class Word:
     title: str = ""
     standard: Fraction = Fraction(0)
     is_agreed: bool = False
+    unit: SettingUnit | None = None
+
+    def number(self, cell: object, decimal_mark: str | None = None) -> Fraction:
+        """Return the figure or the target in a cell that is not blank, or raise NumberError."""
+        if self.unit is not None and isinstance(cell, str):
+            cell = self.unit.read(cell, decimal_mark)
+        return parse_value(cell, self.quantity, title=self.title, decimal_mark=decimal_mark)
+
+    @property
+    def target(self) -> tuple[str, str]:
+        """The line or criterion of a target, and its setting."""
+        name, _, setting = self.key.rpartition(".")
+        return name, setting
 
     @property
     def heading(self) -> str:
@@ -146,6 +164,16 @@ def vocabulary(sheets: Sequence[Covenant], *, registered: bool) -> Vocabulary:
     return Vocabulary(known, sheets[0])
 
 
+def has_unlike_targets(words: Mapping[str, Word], own: Sequence[Vocabulary]) -> bool:
+    """Say whether a column holds targets in several units or scales, as that of a slot may."""
+    for name, word in words.items():
+        if word.kind is Kind.TARGET:
+            meanings = (known.words[name] for known in own if name in known.words)
+            if len({(one.quantity, title_scale(one.title)) for one in meanings}) > 1:
+                return True
+    return False
+
+
 def _words(sheet: Covenant) -> Iterator[Word]:
     """Yield what a table may say of one form of a sheet."""
     yield Word(Kind.RANKED, Kind.RANKED, SWITCH)
@@ -162,12 +190,19 @@ def _words(sheet: Covenant) -> Iterator[Word]:
             yield Word(Kind.NOT_APPLICABLE, one.mark, SWITCH)
     for period in dict.fromkeys([None, *sheet.period_ids]):
         yield from _marks(sheet, period)
+    yield from _targets(sheet)
+
+
+def _targets(sheet: Covenant) -> Iterator[Word]:
     for line in sheet.lines:
         for symbol in symbols(line.formula):
             role, key = role_of(symbol.name)
             if role is Role.TARGET:
                 free = evolve(symbol.quantity, decimals=None, step=None)
-                yield Word(Kind.TARGET, ".".join(key), free)
+                unit = setting_unit(line.rule, key[1], symbol.quantity, line.sources, sheet)
+                title = (unit.title or "") if unit.quantity.unit in SCALED else ""
+                for name in setting_names(sheet)[line.id, key[1]]:
+                    yield Word(Kind.TARGET, ".".join(name), free, title, unit=unit)
 
 
 def _marks(sheet: Covenant, period: str | None) -> Iterator[Word]:

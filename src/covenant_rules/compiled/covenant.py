@@ -156,6 +156,7 @@ class Line(AddedFields):
         bound: all that its rule was bound with, by parameter: numbers, words, tables, its points.
         made_of: what the formula was made of when the sheet was loaded.
         work: where these amounts are all 0, the line counts no excess over its target.
+        is_of_indicator: whether the lines of its criterion were made of an indicator.
     """
 
     id: str
@@ -176,6 +177,7 @@ class Line(AddedFields):
     bound: Mapping[str, Node | Table | str] = field(factory=dict, eq=False, repr=False)
     made_of: tuple[object, ...] = field(default=(), eq=False, repr=False)
     work: tuple[Source, ...] = field(default=(), eq=False, repr=False, kw_only=True)
+    is_of_indicator: bool = field(default=False, eq=False, repr=False, kw_only=True)
 
     __repr__ = brief_repr
 

@@ -49,7 +49,7 @@ class SettingUnit:
     title: str | None
     is_step: bool = False
 
-    def read(self, text: str) -> Fraction:
+    def read(self, text: str, decimal_mark: str | None = None) -> Fraction:
         """Return the number that *text* writes, allowed or not, or raise NumberError."""
         quantity = self.quantity
         if self.is_step and has_percent_sign(text):
@@ -61,7 +61,9 @@ class SettingUnit:
             raise NumberError(
                 diagnostic(OTHER_UNIT_OF_MEASURE, value=number, written=unit, unit=quantity.name)
             )
-        return read_typed(text, quantity, self.title or "")
+        if decimal_mark is not None:
+            quantity = evolve(quantity, decimals=None)  # A target may be finer than its figure.
+        return read_typed(text, quantity, self.title or "", decimal_mark=decimal_mark)
 
 
 def setting_unit(

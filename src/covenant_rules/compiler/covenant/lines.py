@@ -368,6 +368,7 @@ class _Lines:
             formula=formula, points=standard, when_missing=missing, sources=sources, settings=fixed,
             when_invalid=shape.when_invalid or scope.when_invalid, bound=settings,
             made_of=(rule, sources, fixed, settings, standard), work=work,
+            is_of_indicator=scope.indicator is not None,
         )  # fmt: skip
 
     def step(self, shape: shapes.Line, effect: Effect, path: PathKey) -> None:
