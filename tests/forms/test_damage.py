@@ -256,11 +256,12 @@ def test_a_form_of_an_older_edition_is_refused_with_the_difference(folder, tmp_p
     assert found.bloc.reports == ()
 
 
-def test_a_target_registered_anew_is_a_difference(folder, tmp_path, blank):
-    """A form printed with a target of 95 is refused once the unit is registered with 97."""
+def test_a_target_registered_anew_is_named(folder, tmp_path, blank):
+    """A form printed with a target of 95 is still read once the unit is registered with 97."""
     registered = sheet.REGISTRATIONS.replace("target: 95", "target: 97")
-    (one,) = older(folder, tmp_path, blank, str, registrations=registered).errors
-    assert one.values["differences"].en == "“Hồ sơ đúng hạn (%)”: Target from “95 %” to “97 %”"
+    found = older(folder, tmp_path, blank, str, registrations=registered)
+    (one,) = (warning for warning in found.sound().warnings if warning.code == "W279")
+    assert (one.values["old"].en, one.values["new"].en) == ("95 %", "97 %")
 
 
 def test_the_target_of_another_unit_changes_nothing(folder, tmp_path, blank):

@@ -261,3 +261,101 @@ def test_an_imported_row_becomes_a_confirmed_slot(tmp_path):
     assert "--replace" in early["W908"].values["reason"].en
     command("sheet", path.parent, "--out", path, "--replace")
     assert not warnings_once_confirmed(openpyxl.load_workbook(path))
+
+
+def reported(folder, header, result):
+    (folder / "reports.csv").write_text(f"unit;{header}\nb;{result}\n", encoding="utf-8")
+    return cr.score(cr.load(folder))["b"].total
+
+
+@pytest.mark.parametrize(
+    ("title", "unit", "target", "header", "result"),
+    [
+        ("Thu (tỷ đồng)", "đồng", "4,5", "Thu (tỷ đồng)", "3,6"),
+        ("Thu (triệu đồng)", "đồng", 4.5, "Thu (triệu đồng)", "3,6"),
+        ("Thu (triệu đồng)", "đồng", 1500, "Thu (triệu đồng)", "1.200"),
+        ("Thu", "triệu đồng", 4000, "Thu (tỷ đồng)", "3,2"),
+        ("Thu", "Triệu đồng", "4 tỷ", "Thu", 3200),
+        ("Tuần tra", "lượt", "1.200", "Tuần tra", 960),
+    ],
+)
+def test_a_row_is_read_in_its_unit_and_scale(tmp_path, title, unit, target, header, result):
+    with_rows(tmp_path, ["Thanh tra", "1.1", title, unit, "càng cao càng tốt", target])
+    assert reported(tmp_path, header, result) == 80
+
+
+def test_two_scales_in_a_row_are_refused_at_the_unit(tmp_path):
+    with pytest.raises(cr.CovenantError, match=r"(?s)E416.*!D3"):
+        cr.load(with_rows(tmp_path, ["Thanh tra", "1.1", "Thu (tỷ đồng)", "triệu đồng", *MONEY[4:]]))
+
+
+def test_a_title_in_other_letters_is_the_same_measure(tmp_path):
+    with_rows(tmp_path, ["Công an", *MONEY[1:]], [*MONEY[:2], "thu  hồi", *MONEY[3:]])
+    assert reported(tmp_path, "Thu hồi", "3,2 tỷ") == 80
+
+
+@pytest.mark.parametrize("keeps_keys", [True, False])
+@pytest.mark.parametrize(
+    ("worksheet", "first", "count"), [("Cách chấm chỉ tiêu", 2, 1), ("Đơn vị", 2, 6)]
+)
+def test_a_worksheet_is_read_without_optional_columns(tmp_path, worksheet, first, count, keeps_keys):
+    path = with_rows(tmp_path, MONEY) / "covenant.xlsx"
+    book = openpyxl.load_workbook(path)
+    book[worksheet].delete_cols(first, count)
+    if not keeps_keys:
+        book[worksheet].delete_rows(1)
+    book.save(path)
+    assert reported(tmp_path, "Thu hồi", "4,08 tỷ") == 102
+
+
+def test_a_corrected_target_keeps_the_returned_form(tmp_path):
+    year = tmp_path / "year"
+    year.mkdir()
+    row = ["Thanh tra", "1.1", "Thu", "triệu đồng", "càng cao càng tốt", 240]
+    assert reported(with_rows(year, row), "Thu", 180) == 75
+    command("form", year, "--prefill", year / "reports.csv", "--out", tmp_path / "forms")
+    form = tmp_path / "forms" / "b.xlsx"
+    bloc = cr.load(with_rows(year, [*row[:-1], 200]), reports=form)
+    (warning,) = (one for one in bloc.warnings if one.code == "W279")
+    assert (warning.values["old"].en, warning.values["new"].en) == ("240", "200")
+    assert cr.score(bloc)["b"].total == 90
+    with pytest.raises(cr.CovenantError, match="E907"):
+        cr.load(with_rows(year, [*row[:3], "tỷ đồng", *row[4:]]), reports=form)
+
+
+@pytest.mark.parametrize(
+    ("rule", "by_rule", "by_target"),
+    [({**RULE, "each": 2}, 12, -14), ({"each": 1}, -3, -5), ({}, -12, 0)],
+)
+def test_a_changed_rule_is_told_with_what_it_moves(rule, by_rule, by_target):
+    reports = [{"unit": "u0", "rate": 84}, {"unit": "u1", "rate": 84}]
+    old = load(RULE, OWN, OWN, reports=reports)
+    new = load(rule, OWN, OWN | {"with": {"target": 80}}, reports=reports)
+    first, *others = cr.compare_editions(old, new).steps
+    assert [move.low for move in first.moves.values()] == [by_rule, by_rule]
+    assert {difference.about for step in others for difference in step.change} == {"target"}
+    assert sum(step.moves["u1"].low for step in others) == by_target
+
+
+WORDS = "Không đạt tính theo tỷ lệ. Vượt 1% cộng 2 điểm, tối đa 8 điểm."
+WORDED = {**RULE, "each": 2, "per": "1%", "most": 8}
+
+
+@pytest.mark.parametrize(
+    ("words", "rule", "differs"),
+    [
+        (WORDS, WORDED, False),
+        (WORDS, {**WORDED, "each": "registered"}, False),
+        (WORDS, {**WORDED, "each": 1}, True),
+        (WORDS, {**WORDED, "per": 2}, True),
+        (WORDS, {**WORDED, "most": 2}, True),
+        (WORDS, {**WORDED, "below": "nothing"}, True),
+        (WORDS, {"below": "proportion"}, True),
+        ("Không hoàn thành thì không được điểm", RULE, True),
+        ("Không đạt 0 điểm, vượt thì cộng theo tỷ lệ", {"each": 1}, False),
+        ("Đạt được cộng 100 điểm, tối đa 100 điểm", {}, False),
+    ],
+)
+def test_a_rule_is_held_against_the_words_of_its_slot(words, rule, differs):
+    bloc = cr.load(covenant(registered={"unfilled": "pending", "with": rule}, wording=words))
+    assert ("W905" in [warning.code for warning in bloc.warnings]) == differs

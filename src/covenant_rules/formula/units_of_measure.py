@@ -84,6 +84,12 @@ def seconds_in(unit: str) -> int:
     return max((SECONDS.get(kind, 0) for kind in _nouns().matches(unit)), default=0)
 
 
+def counted_kind(unit: str) -> Unit | None:
+    """Return whether *unit* is one of money or of a count, such as `triệu đồng` or `lượt`; None for any other."""
+    kinds = _nouns().matches(split_multiplier(unit)[1])
+    return next((kind for kind in (Unit.MONEY, Unit.COUNT) if kind in kinds), None)
+
+
 def is_currency(unit: str) -> bool:
     """Say whether *unit* is đồng, with no multiplier."""
     return Unit.MONEY in _nouns().matches(unit)

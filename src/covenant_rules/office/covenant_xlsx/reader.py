@@ -62,7 +62,7 @@ from covenant_rules.text.diagnostics import (
     SpecError,
     diagnostic,
 )
-from covenant_rules.text.language import Text, id_of, word, words
+from covenant_rules.text.language import Text, id_of, say, word, words
 from covenant_rules.text.names import NameIndex, distinct_ids, name_key
 
 if TYPE_CHECKING:
@@ -225,11 +225,37 @@ def _find_header(grid: Grid) -> tuple[str, int, Mapping[int, str]] | None:
                 return mark, row, keys
             if titled := _keys_by_title(grid, row, mark):
                 return mark, row, titled
+    return _header_without_mark(grid)
+
+
+def _header_without_mark(grid: Grid) -> tuple[str, int, Mapping[int, str]] | None:
+    """Return the header of a worksheet that has lost columns: by its other hidden keys, or by its name."""
+    name = name_key(grid.sheet.name) if grid.sheet else ""
+    named = [
+        mark
+        for mark, (worksheet, _) in WORKSHEETS.items()
+        if mark != KEY  # Its rows mean nothing without their keys.
+        and name in (name_key(say(f"worksheets.{worksheet}", at)) for at in ("vi", "en"))
+    ]
+    for row in islice(grid.values, MAX_TITLE_ROWS):
+        keys = {column: grid.text(row, column) for column in grid.filled_columns(row)}
+        fitting = [mark for mark, (_, known) in WORKSHEETS.items() if {*keys.values()} <= {*known}]
+        # A key with a dot is no word that an office would head a worksheet of its own with.
+        if any("." in key for key in keys.values()):
+            marks = [mark for mark in named if mark in fitting] or fitting
+            if len(marks) == 1:
+                return marks[0], row, keys
+        for mark in named:
+            if titled := _keys_by_title(grid, row, mark, is_known=True):
+                return mark, row, titled
     return None
 
 
-def _keys_by_title(grid: Grid, row: int, mark: str) -> dict[int, str]:
-    """Return the key of each column, if *row* holds the visible headers of such a worksheet."""
+def _keys_by_title(grid: Grid, row: int, mark: str, *, is_known: bool = False) -> dict[int, str]:
+    """Return the key of each column, if *row* holds the visible headers of such a worksheet.
+
+    Where the kind of worksheet *is_known*, any of them will do, if the row holds nothing else.
+    """
     index = _header_index(mark)
     keys = {
         column: key
@@ -238,13 +264,20 @@ def _keys_by_title(grid: Grid, row: int, mark: str) -> dict[int, str]:
     }
     expected = {*WORKSHEETS[mark][1]} - {"wording"}  # older workbooks lack it
     is_header = mark in keys.values() and 2 * len(keys) > len(expected)
+    if is_known and not is_header:
+        others = (
+            grid.text(row, column) for column in grid.filled_columns(row) if column not in keys
+        )
+        is_header = all(map(is_target_header, others))
     return keys if is_header else {}
 
 
 def _target_keys(grid: Grid, top: int) -> dict[int, str]:
     """Return a key for each column whose visible header names a target; a title may follow it."""
     rows = islice(grid.values, MAX_TITLE_ROWS)
-    head = next((row for row in rows if row > top and _keys_by_title(grid, row, MERGED)), top)
+    head = next(
+        (row for row in rows if row > top and _keys_by_title(grid, row, MERGED, is_known=True)), top
+    )
     headers = {column: grid.text(head, column) for column in grid.filled_columns(head)}
     return {
         column: TARGET + re.split(r"[\n:(]", text)[0].strip()
@@ -442,7 +475,14 @@ class _Reader:
     def _body(self, grid: Grid, top: int, keys: Mapping[int, str], mark: str) -> list[int]:
         """Return the rows under *top* without titles, totals and signatures, which are named."""
         rows = [row for row in grid.values if row > top and grid.filled_columns(row)]
-        head = next((row for row in rows[:MAX_TITLE_ROWS] if _keys_by_title(grid, row, mark)), top)
+        head = next(
+            (
+                row
+                for row in rows[:MAX_TITLE_ROWS]
+                if _keys_by_title(grid, row, mark, is_known=True)
+            ),
+            top,
+        )
         # A row that says what it is, or has an id, belongs to the table whatever its title.
         telling = [column for column, key in keys.items() if key in (mark, "id")]
         body = []
@@ -679,7 +719,8 @@ def _value(box: Box, key: str, *, awards: bool) -> Any:
     """
     value, text, key = box.value, box.text, key.removeprefix(f"{AWARDS}.")
     if isinstance(value, CellNumber) and multiplier_of(value.unit) > 1:
-        text = str(value)  # `1.5 tỷ` is not 1.5, whether it was typed or formatted so
+        # `1.5 tỷ` is not 1.5, whether it was typed or formatted so.
+        text = str(evolve(value, shown=unmistakable_text(Fraction(value.shown)), places=None))
     elif isinstance(value, CellNumber) and not value.percent and key != "id":
         text = unmistakable_text(Fraction(value.shown))
     elif isinstance(value, bool):

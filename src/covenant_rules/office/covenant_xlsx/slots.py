@@ -5,13 +5,18 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
-from attrs import evolve, frozen
+from attrs import frozen
 
 from covenant_rules.compiler.documents.problems import PathKey
 from covenant_rules.files.tabular.grid import Box
-from covenant_rules.files.tabular.values import parse_value
-from covenant_rules.formula.amounts import compound_amount, split_amount
-from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit, unmistakable_text
+from covenant_rules.formula.quantity import Quantity
+from covenant_rules.formula.typed_numbers import read_typed
+from covenant_rules.formula.units_of_measure import (
+    counted_kind,
+    multiplier_of,
+    states_denomination,
+    title_scale,
+)
 from covenant_rules.office.covenant_xlsx.review import criteria_with_paths
 from covenant_rules.office.covenant_xlsx.typed_rules import replaced_lines
 from covenant_rules.office.rule_text.typed import remove_rule
@@ -46,6 +51,7 @@ TARGET_COLUMNS = (BODY, CRITERION, INDICATOR, UNIT, BETTER, NUMBER, "with")
 HIGHEST = {"money": 10**15, "percent": 1000}
 USUAL_HIGHEST = 10**9
 WHOLE_UNITS = ("count", "money")
+BILLION = 10**9
 
 Body = dict[str, Any]
 Cells = Mapping[str, Box]
@@ -94,47 +100,56 @@ class SlotReader:
             yield ("use",), box.text.rpartition(READY)[2].strip(), box
         else:
             better = _needed(cells, BETTER)
-            yield ("title",), box.text, box
-            yield ("indicator", "figure"), self._measure(box, _needed(cells, UNIT)), box
+            title, unit = self._title_and_unit(box, _needed(cells, UNIT))
+            yield ("title",), title, box
+            yield ("indicator", "figure"), self._measure(title, unit, cells), box
             yield ("indicator", "better"), self.value_of(better, BETTER), better
         if NUMBER in cells:
-            yield ("with", TARGET), self._target(cells), cells[NUMBER]
+            yield ("with", TARGET), self.value_of(cells[NUMBER], NUMBER), cells[NUMBER]
         if "with" in cells:
             yield ("with",), self.value_of(cells["with"], "with"), cells["with"]
 
-    def _target(self, cells: Cells) -> Any:
-        """Return the target of a row. An own indicator's may name its unit as a result does: `4 tỷ`."""
-        box = cells[NUMBER]
-        text = self.value_of(box, NUMBER)
-        names_unit = split_amount(text)[1] not in ("", "%") or compound_amount(text)
-        if UNIT not in cells or not names_unit:
-            return text
-        unit = self.value_of(cells[UNIT], "unit")
-        if unit not in set(Unit) - set(IN_WORDS):
-            return text
-        quantity = Quantity(unit, decimals=0 if unit in WHOLE_UNITS else None)
-        try:
-            return unmistakable_text(parse_value(box.value, quantity, title=cells[INDICATOR].text))
-        except NumberError as error:
-            raise SpecError([evolve(one, span=box.span) for one in error.diagnostics]) from error
+    def _title_and_unit(self, title: Box, unit: Box) -> tuple[str, str]:
+        """Return the title and the unit of an own indicator. A scale belongs in the title, where reports find it."""
+        kind = counted_kind(unit.text)
+        if kind is None:
+            return title.text, self.value_of(unit, "unit")
+        if multiplier_of(unit.text) in (1, title_scale(title.text)):
+            return title.text, str(kind)
+        if states_denomination(title.text):
+            raise SpecError(diagnostic(OTHER_UNIT, unit.span, title=title.text))
+        return f"{title.text} ({unit.text})", str(kind)
 
-    def _measure(self, title: Box, unit_cell: Box) -> str:
+    def _measure(self, title: str, unit: str, cells: Cells) -> str:
         """Return the id of the measure with this *title*, which is declared if it is new."""
-        unit = self.value_of(unit_cell, "unit")
         measures = self.values.setdefault("measures", {})
-        name = _measure_called(title.text, measures)
+        name = _measure_called(title, measures)
         if name is None:
-            name = id_of(title.text)
+            name = id_of(title)
             while name in measures:
                 name += "-2"
             high = str(HIGHEST.get(unit, USUAL_HIGHEST))
-            measure = {"title": title.text, "unit": unit, "low": "0", "high": high}
-            if unit not in WHOLE_UNITS:
+            measure = {"title": title, "unit": unit, "low": "0", "high": high}
+            if unit not in WHOLE_UNITS or self._has_decimals(title, unit, cells):
                 measure["decimals"] = "2"
-            self.put(measures, ("measures",), (name,), measure, title.span)
+            self.put(measures, ("measures",), (name,), measure, cells[INDICATOR].span)
         if measures[name].get("unit", unit) != unit:
-            raise SpecError(diagnostic(OTHER_UNIT, unit_cell.span, title=title.text))
+            raise SpecError(diagnostic(OTHER_UNIT, cells[UNIT].span, title=title))
         return name
+
+    def _has_decimals(self, title: str, unit: str, cells: Cells) -> bool:
+        """Say whether money or a count has decimals, since it is told in thousands or more."""
+        scale = title_scale(title)
+        if scale >= BILLION or multiplier_of(cells[UNIT].text) > 1:
+            return True
+        # Under a whole target, `1.545` millions in a report are read as 1545, which decimals would put in doubt.
+        if scale == 1 or NUMBER not in cells:
+            return False
+        try:
+            target = read_typed(self.value_of(cells[NUMBER], NUMBER), Quantity(unit), title)
+        except NumberError:
+            return False  # The loader names the cell.
+        return target.denominator > 1
 
     def _criterion(self, box: Box) -> tuple[PathKey, Body]:
         criteria = _criteria(self.values.get("contents"))
@@ -214,7 +229,9 @@ def _criteria(contents: object) -> dict[str, tuple[PathKey, Body]]:
 
 
 def _measure_called(title: str, measures: Mapping[str, Body]) -> str | None:
-    return next((name for name, measure in measures.items() if _title(measure) == title), None)
+    alike = [name for name in measures if name_key(_title(measures[name])) == name_key(title)]
+    exact = [name for name in alike if _title(measures[name]) == title]
+    return next(iter(exact or alike), None)
 
 
 def _title(body: Body) -> str:

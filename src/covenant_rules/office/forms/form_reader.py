@@ -62,9 +62,11 @@ MARKED = (*COLUMNS, OF, KEY)
 VALUE, EVIDENCE, _, NOTE = COLUMNS[PRINTED:]
 
 REWORDED = "W621"
+OTHER_TARGET = "W279"
 FORM_OF_ANOTHER_UNIT = "E622"
 
 TITLE = COLUMNS.index("title")
+TARGET = COLUMNS.index("target")
 MAX_ROWS_ABOVE = 100  # the row that names the columns
 MOST_NAMED = 12  # differences between editions
 _FIELDS = ("version", "covenant", "edition", "digest", "stage", "language")
@@ -357,6 +359,12 @@ class _Reader:
             expected = row.texts[index]
             if index == TITLE and self._is_rewording(row, box.text, titles):
                 self.reworded.append((box, expected))
+                continue
+            # A target is shown, not asked for. Another scale of its figure shows in the title.
+            if index == TARGET and self.passport.digest != self.bloc.covenant.digest:
+                self._problem(
+                    OTHER_TARGET, box, row=_name(texts), old=box.text or "—", new=expected or "—"
+                )
                 continue
             head = word(f"papers.head_{COLUMNS[index]}")
             text = word("papers.changed").filled(_name(texts), head, box.text, expected)

@@ -4,15 +4,16 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from fractions import Fraction
 
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line, groups_of
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Constant, arrange
-from covenant_rules.model.terms import NO_MAXIMUM
+from covenant_rules.model.terms import NO_MAXIMUM, REGISTERED
 from covenant_rules.office.rule_text.vocabulary import read_number
+from covenant_rules.rules.indicators import EACH, with_usual
 from covenant_rules.text.language import Text, number_text, word
 
 _NUMBER = r"(?<![\w.,/])\d{1,12}(?:[.,]\d{1,6}){0,4}(?![\d/])"
@@ -27,6 +28,17 @@ _REPEATED_CELL = re.compile(rf"(({_NUMBER}) ?(?:điểm|đ)\b[^\n\[]{{0,200}})\[
 _AMOUNT_SETTINGS = ("each", "lose", "yes", "no", "first", "base", "most")
 # Settings that words leave out when they have their usual value: each 1 %, of 100 % of a plan.
 _IMPLIED = {"per": 1, "step": 1, "target": 100}
+# The words of a slot, by the setting of its rule that they state.
+_OF_A_SLOT = {
+    EACH: rf"\b(?:cộng|thưởng)(?: thêm)?:? ({_NUMBER}) ?(?:điểm|đ)\b",
+    "per": rf"\b(?:vượt|mỗi|cứ)(?: thêm| chỉ tiêu)? ({_NUMBER}) ?%",
+    "most": rf"\b(?:tối đa|không quá) ({_NUMBER}) ?(?:điểm|đ)\b",
+}
+_MISS = r"\b(?:không|chưa) (?:đạt|hoàn thành)(?:(?!vượt|cộng)[^.;\n]){0,60}?"
+_MISSES = {
+    "proportion": rf"{_MISS}theo t[ỷỉ] lệ",
+    "nothing": rf"{_MISS}(?:không (?:được |tính |có |chấm )+điểm|(?<![\d,])0 điểm)",
+}
 
 
 def has_rule_in_title(criterion: Criterion) -> bool:
@@ -42,6 +54,8 @@ def has_printed_cells(wording: str) -> bool:
 def changed_figure(criterion: Criterion) -> Text | None:
     """Return which figure of the printed words the rule has replaced with another, or None."""
     words = f"{criterion.title.vi}\n{criterion.wording or ''}"
+    if criterion.slot is not None and criterion.slot.with_ is not None:
+        return _changed_in_slot(words, with_usual(criterion.slot.with_), criterion)
     amounts = Counter(amount for line in criterion.lines for amount in _amounts(line, criterion))
     amounts.update(abs(cap) for _, cap in criterion.limits)
     amounts.update(group.at_most for group in groups_of(criterion.items) if group.at_most)
@@ -61,6 +75,29 @@ def changed_figure(criterion: Criterion) -> Text | None:
     unapplied -= {criterion.points, Fraction(0), Fraction(100)}
     if unworded and unapplied:
         return word("rule_review.figures_differ").filled(_listed(unapplied), _listed(unworded))
+    return None
+
+
+def _changed_in_slot(words: str, rule: Mapping[str, str], criterion: Criterion) -> Text | None:
+    """Return what the *words* of a slot state of a miss or of the bonus, and its *rule* does otherwise."""
+    misses = [way for way, pattern in _MISSES.items() if re.search(pattern, words, re.IGNORECASE)]
+    if misses and rule["below"] not in (*misses, REGISTERED):
+        ways = (word(f"choices.slot.below.{way}") for way in (misses[0], rule["below"]))
+        return word("rule_review.miss_differs").filled(*ways)
+    for name, pattern in _OF_A_SLOT.items():
+        stated = set(_figures(pattern, words))
+        applied = set(_figures(f"({_NUMBER})", rule.get(name, "")))
+        totals = set()
+        if name == "most":
+            applied |= {cap for _, cap in criterion.limits}
+            totals = {criterion.points + cap for cap in applied}
+        if rule.get(name) == REGISTERED or stated & (applied | totals):
+            continue
+        stated -= {criterion.points, Fraction(100)}  # These speak of meeting the target.
+        if stated and applied:
+            return word("rule_review.figures_differ").filled(_listed(stated), _listed(applied))
+        if stated and (name == EACH or EACH in rule):
+            return word(f"rule_review.lacks_{name}").filled(_listed(stated))
     return None
 
 
