@@ -100,15 +100,18 @@ def test_only_a_bloc_that_gains_from_it_is_compiled(count, compiles, monkeypatch
     assert bool(calls) == compiles
 
 
-def test_a_few_single_reports_of_a_large_bloc_are_not_compiled(monkeypatch):
+@pytest.mark.parametrize(("units", "requests", "functions"), [(300, 40, 0), (100, 100, 0), (300, 50, 2), (300, 300, 2)])
+def test_single_reports_compile_checks_and_points_once_if_many_more_may_come(units, requests, functions, monkeypatch):
     calls = []
-    monkeypatch.setattr(evaluation, "_compile", lambda *args: calls.append(args))
-    bloc = bloc_of(300)
-    rows = rows_of(80)
+    compile_ = evaluation._compile
+    monkeypatch.setattr(evaluation, "_compile", lambda *args: calls.append(args) or compile_(*args))
+    bloc = bloc_of(units)
+    bloc = evolve(bloc, covenant=evolve(bloc.covenant))  # without what other tests compiled
+    rows = rows_of(requests)
     totals = [cr.score_unit(cr.with_frame(bloc, [row]), row["unit"]).total.exact for row in rows]
 
     assert totals == [(row["done"] + 1) // 2 - 2 for row in rows]
-    assert calls == []
+    assert len(calls) == functions
 
 
 def test_the_card_of_one_request_does_not_stay_with_its_bloc():

@@ -24,6 +24,9 @@ if TYPE_CHECKING:
 MAX_STARTS = 128
 MANY_UNITS = 200  # compiling costs about as much as it saves on so many; measured
 FIRST_UNITS = 16  # that show which share of a bloc would gain from it
+# So many reports, brought one at a time, suggest that a program goes through its whole bloc.
+# `evaluate` has its own code before then.
+UNITS_IN_TURN = 44
 
 
 class Shortcut:
@@ -52,11 +55,24 @@ class Shortcut:
             self._complete.clear()
         self._complete[participation] += 1
         seen = self._complete[participation]
-        # Of a large bloc a program may bring one report at a time; units without figures gain nothing.
-        with_figures = max(len(evidence.every.reports), len(evidence.bloc.links.figures))
-        expected = with_figures * seen // max(self._asked, 1)
-        if self._is_allowed and seen >= self._first_units and max(seen, expected) >= MANY_UNITS:
+        if is_single_report(evidence):
+            first_units = UNITS_IN_TURN
+            units = len(evidence.bloc.registrations)
+        else:
+            first_units = self._first_units
+            units = _units_with_figures(evidence)
+        expected = units * seen // max(self._asked, 1)
+        if self._is_allowed and seen >= first_units and max(seen, expected) >= MANY_UNITS:
             self._compiled[participation] = _compile(self._roots(), evidence)
+
+
+def is_single_report(evidence: UnitEvidence) -> bool:
+    """Say whether only one unit of the bloc has figures, as when a program brings one report at a time."""
+    return _units_with_figures(evidence) == 1
+
+
+def _units_with_figures(evidence: UnitEvidence) -> int:
+    return max(len(evidence.every.reports), len(evidence.bloc.links.figures))
 
 
 def _compile(roots: Sequence[Node], example: UnitEvidence) -> StraightLine | None:

@@ -16,7 +16,7 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.open_ranges import MAX_SHARED_POINTS, point
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.scoring.compiled import Compiled
-from covenant_rules.scoring.evaluation import Evaluation, Shortcut
+from covenant_rules.scoring.evaluation import Evaluation, Shortcut, is_single_report
 from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.scoring.gaps import missing_evidence
 from covenant_rules.scoring.participation import criteria_under
@@ -35,7 +35,7 @@ class Totals(NamedTuple):
     vetoes: Mapping[str, Interval]
 
 
-def lazy_card(details: CardDetails | _ComputedDetails, /, **fields: object) -> Scorecard:
+def lazy_card(details: CardDetails, /, **fields: object) -> Scorecard:
     """Return a card with these *fields*, which asks *details* for any other."""
     # The constructor would want every field, and only an unset one reaches `__getattr__`.
     card = object.__new__(Scorecard)
@@ -91,7 +91,9 @@ class CardDetails:
         if numbers is not None:
             self._terms = numbers[self.sections["terms"]]
             return list(map(point, numbers[self.sections["standing"]]))
-        if all(self.evaluation.numbers(self.sections["standing"])):
+        is_settled = all(self.evaluation.numbers(self.sections["standing"]))
+        # A single card is often read whole, so the code of all its points serves for the total too.
+        if is_settled and not is_single_report(self.evidence):
             shortcut.count(self.evidence)
         return self.values("standing")
 
@@ -159,9 +161,9 @@ _SET_AT_ONCE = tuple(fields_dict(Scorecard).keys() - _DETAILS.keys())
 
 @define(eq=False)
 class _ComputedDetails:
-    """The parts of a card whose *contents* a shortcut has computed; any other is that of the ordinary card."""
+    """The parts of a card whose *numbers* a shortcut has computed; any other is that of the ordinary card."""
 
-    contents: Sequence[Pair | None]
+    numbers: Sequence[Pair | None]
     applies: Mapping[str, bool]
     score: Callable[[], Scorecard]
     _ordinary: Scorecard | None = None
@@ -174,13 +176,15 @@ class _ComputedDetails:
         return self._ordinary
 
     def field(self, name: str) -> object:
-        if name != "contents" or None in self.contents:
+        numbers = self.numbers
+        if name == "unrounded":
+            return point(numbers[1])
+        if name != "contents" or not all(numbers):
             return getattr(self.ordinary, name)
-        numbers = self.contents
         earned = map(
-            _plainly_earned, numbers[::3], numbers[1::3], numbers[2::3], self.applies.values()
+            _plainly_earned, numbers[2::3], numbers[3::3], numbers[4::3], self.applies.values()
         )
-        return FrozenById(zip(self.applies, earned, strict=True))
+        return FrozenById(zip(self.applies, earned))  # noqa: B905  (the keyword is slow)
 
 
 def computed_card(
@@ -197,9 +201,13 @@ def computed_card(
         applies: whether each content applies to the unit, by id.
         score: gives the same card in the ordinary way; it is called when another field is first read.
     """
-    total, unrounded, *contents = numbers
-    details = _ComputedDetails(contents, applies, score)
-    return lazy_card(details, status=status, total=point(total), unrounded=point(unrounded))
+    # This is `lazy_card` without its keywords and its loop, which cost as much as a small formula.
+    card = object.__new__(Scorecard)
+    put = object.__setattr__.__get__(card)
+    put("_details", _ComputedDetails(numbers, applies, score))
+    put("status", status)
+    put("total", point(numbers[0]))
+    return card
 
 
 def with_totals(
