@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping
 from decimal import Decimal
 from fractions import Fraction
 from os import PathLike
-from typing import TypeAlias
+from typing import TYPE_CHECKING, TypeAlias
 
 from attrs import define, evolve, field, frozen
 
@@ -52,7 +52,6 @@ from covenant_rules.scoring.report_checks import choose_stage
 from covenant_rules.scoring.score import score_unit
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.total import formattable, printed_decimal
-from covenant_rules.text.added_fields import DeferredField, defer
 from covenant_rules.text.diagnostics import Diagnostic, Findings, UnknownUnitError, diagnostic
 from covenant_rules.text.language import Language, exact_text, word
 from covenant_rules.text.memo import MAX_RESULTS, once_per_value
@@ -74,8 +73,22 @@ Scored: TypeAlias = (
 )
 
 
+class _AfterShortcut:
+    """Holds the figures that a shortcut scored, and reads them only if the bloc with their report is needed."""
+
+    __slots__ = ("_report",)
+    _report: _Report
+
+    if not TYPE_CHECKING:  # a type checker would accept every misspelt attribute
+
+        def __getattr__(self, name: str) -> object:
+            if name == "_bloc":
+                return self._report.read()
+            return object.__getattribute__(self, name)
+
+
 @frozen(repr=False)
-class Evaluation(DeferredField):
+class Evaluation(_AfterShortcut):
     """What some figures earn.
 
     Attributes:
@@ -120,7 +133,8 @@ class Evaluation(DeferredField):
         """
         if not self.card.is_classified:
             return None
-        return printed_decimal(self.range, self._bloc.covenant.rounding)
+        bloc = self._report.bloc if hasattr(self, "_report") else self._bloc
+        return printed_decimal(self.range, bloc.covenant.rounding)
 
     def text(self, language: Language = "vi") -> str:
         """Return the sentence of a criterion, or the account of a unit, followed by any warnings."""
@@ -193,7 +207,8 @@ def evaluate(  # noqa: PLR0913  (keywords for each thing that is scored)
     else:
         bloc = load_covenant(what, registry)
 
-    given = {key: value for key, value in _by_name(figures).items() if value is not None}
+    # The figures may be read again later, when the caller has changed its own dict.
+    given = dict(_by_name(figures))
     return _evaluation(_prepared(bloc, unit, stage), given, is_criterion=is_criterion)
 
 
@@ -248,9 +263,18 @@ def _evaluation(
     report = _Report(bloc, prepared.unit, prepared.stage, figures)
     card = None if shortcuts is None else shortcuts.card(figures, report.score)
     if card is not None:
-        evaluation = Evaluation(card, prepared.warnings, bloc, is_criterion)
-        defer(evaluation, "_bloc", report.read)
+        # The constructor would want the bloc with the report.
+        evaluation = object.__new__(Evaluation)
+        put = object.__setattr__.__get__(evaluation)
+        put("card", card)
+        put("warnings", prepared.warnings)
+        put("_is_criterion", is_criterion)
+        put("_report", report)
         return evaluation
+
+    given = {key: value for key, value in figures.items() if value is not None}
+    if len(given) < len(figures):
+        return _evaluation(prepared, given, is_criterion=is_criterion)
 
     card = report.score()
     reported = report.read()

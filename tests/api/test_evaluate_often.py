@@ -170,6 +170,7 @@ def test_the_contents_are_read_without_scoring_again():
 
     with patch.object(evaluation, "with_figures", wraps=evaluation.with_figures) as ordinary:
         result = cr.evaluate(bloc, {"share": 50})
+        assert str(result.decimal) == "30.00"
         assert (result.card.contents["1"].points.exact, ordinary.call_count) == (30, 0)
         assert (result.card.criteria["1.1"].points.exact, result.card.stated) == (30, ())
         assert "30" in result.text("en")
@@ -259,12 +260,13 @@ def test_a_shared_shortcut_leaves_each_unit_its_own_registration():
         (covenant(share=m.Measure("Share", "percent", low=0, high=100, decimals=0)), "share"),
         (cr.Criterion("1", "Meetings", 100, graded="0.5"), "1"),
         (cr.Criterion("1", "Meetings", 100, graded="2.5"), "1"),
+        (cr.Criterion("1", "Plan", 10, rule="core.yes_no", with_={"yes": 10, "no": 2}), "met"),
         (on_time(), "share"),
     ],
 )
 def test_every_kind_of_value_is_read_alike(what, name):
     numbers = [50, 0, -0.0, 0.4, 0.5, 0.95, 1, 1.005, 1.5, 5, 7.5, 33.3, 50.0, 57.99999999999999, 0.1 + 0.2, 12.3456789, 99.5, 99.75, 100, 101, -1]
-    others = [10**400, 1e300, float("nan"), float("inf"), True, "50", "50,5", "50 %", "", Decimal("7.50"), Decimal("NaN"), Fraction(1, 3)]
+    others = [10**400, 1e300, float("nan"), float("inf"), True, False, None, 2, "50", "50,5", "50 %", "", Decimal("7.50"), Decimal("NaN"), Fraction(1, 3)]
     arrays = [np.float64(2.5), np.float32(90.5), np.int64(7), np.bool_(1), [50], {}]
     series = [{name: value} for value in (*numbers, *others, *arrays)]
 

@@ -31,7 +31,8 @@ MAX_REMEMBERED = 2**15
 @lru_cache(MAX_SHARED_POINTS)
 def point(pair: Pair) -> Interval:
     """Return a number as an interval; the same few points occur on thousands of cards."""
-    return Interval.point(Fraction(*pair))
+    number = Fraction(*pair)
+    return Interval(number, number)
 
 
 class _Open:

@@ -13,7 +13,7 @@ from typing import Any, Protocol
 
 from covenant_rules.formula.lowering import COUNT, Shape, lower
 from covenant_rules.formula.program import BeyondError, Code, Program, Step
-from covenant_rules.formula.quantity import IN_WORDS, SURE_DIGITS, Quantity, Unit
+from covenant_rules.formula.quantity import IN_WORDS, SURE_DIGITS, SWITCH, Quantity, Unit
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Node, Symbol
 
@@ -113,10 +113,13 @@ def _cell_lines(number: int, quantity: Quantity) -> Iterator[str]:
     cell = f"c{number}"
     top = f"n{number}"
     bottom = f"d{number}"
-    keyword = "if"
-    if quantity.unit not in IN_WORDS:
+    keyword = "elif"
+    if quantity.unit is Unit.YES_NO and quantity.range == SWITCH.range and quantity.grain == 1:
+        yield f"if type({cell}) in (bool, int) and 0 <= {cell} <= 1: {top} = +{cell}"
+    elif quantity.unit in IN_WORDS:
+        keyword = "if"
+    else:
         yield from _plain_number_lines(cell, top, bottom, quantity)
-        keyword = "elif"
     yield f"{keyword} pair := readers[{number}]({cell}):"
     yield f" {top}, {bottom} = pair"
     yield from (f" {line}" for line in _input_lines(top, bottom, quantity))
@@ -198,13 +201,13 @@ def _step_lines(program: Program, inputs: Mapping[str, str]) -> Iterator[str]:
                 texts[number] = f"v{number}"
     for number in program.required:
         yield f"if not {texts[number]}: return None"
-    pairs = []
-    for top, bottom in program.results.values():
+    for top, bottom in dict.fromkeys(program.results.values()):
         if program.bounds[bottom] == (1, 1):
-            pairs.append(f"(+{texts[top]}, 1)")  # the sign makes a number of a condition
+            yield f"r{top}_{bottom} = +{texts[top]}, 1"  # the sign makes a number of a condition
         else:
-            pairs.append(f"reduced({texts[top]}, {texts[bottom]})")
-    yield f"return [{', '.join(pairs)}]"
+            yield f"r{top}_{bottom} = reduced({texts[top]}, {texts[bottom]})"
+    results = [f"r{top}_{bottom}" for top, bottom in program.results.values()]
+    yield f"return [{', '.join(results)}]"
 
 
 def _expression(step: Step, program: Program) -> str:
