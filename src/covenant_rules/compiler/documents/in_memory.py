@@ -6,12 +6,12 @@ can hold what was scored.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from datetime import date
 from decimal import Decimal
 from fractions import Fraction
 from numbers import Integral
-from typing import Protocol, TypeAlias
+from typing import Any, Protocol, TypeAlias
 
 import yaml
 from attrs import frozen
@@ -19,7 +19,10 @@ from attrs import frozen
 from covenant_rules.compiler.documents.yaml_parser import DEEPEST, MAX_UNIT_VALUES, MOST_VALUES
 from covenant_rules.model.values import Scalar, scalar_text
 from covenant_rules.text.diagnostics import Span, SpecError, diagnostic
+from covenant_rules.text.memo import Remembered
 from covenant_rules.text.names import key_text
+
+_SCALARS = (str, Integral, float, Decimal, Fraction, date, type(None))
 
 
 class Readable(Protocol):
@@ -99,10 +102,12 @@ def written(
     >>> written({"id": "1.10", "points": 0.1 + 0.2}).splitlines()
     ['id: 1.10', 'points: 0.3']
     """
+    body = _Events(shown, limit, default, flow=flow)
+    body.add(values, 0)
     stream = (
         yaml.StreamStartEvent(),
         yaml.DocumentStartEvent(explicit=False),
-        *_bounded(_events(values, 0, flow=flow, default=default), shown, limit),
+        *body.events,
         yaml.DocumentEndEvent(explicit=False),
         yaml.StreamEndEvent(),
     )
@@ -111,40 +116,55 @@ def written(
     return found
 
 
-def _bounded(events: Iterator[yaml.Event], shown: str, limit: int) -> Iterator[yaml.Event]:
-    count = 0
-    for event in events:
-        count += isinstance(event, yaml.NodeEvent)
-        if count > limit:
-            raise SpecError(diagnostic("E108", Span(shown, 1, 1), limit=limit))
-        yield event
+class _Events:
+    """The events of the YAML of plain values; the arguments are those of `written`."""
+
+    def __init__(self, shown: str, limit: int, default: Default, *, flow: bool) -> None:
+        self.events: list[yaml.Event] = []
+        self._shown = shown
+        self._limit = limit
+        self._default = default
+        self._count = 0
+        self._mapping = yaml.MappingStartEvent(None, None, implicit=True, flow_style=flow)
+        self._sequence = yaml.SequenceStartEvent(None, None, implicit=True, flow_style=flow)
+        # Thousands of units repeat the same keys and targets. Each type has its own events, since 1 == 1.0.
+        self._scalars = {kind: Remembered(_scalar) for kind in (str, int, float)}
+
+    def add(self, value: Any, depth: int) -> None:
+        """Add the events of *value*."""
+        if type(value) in self._scalars:
+            self._add_node(self._scalars[type(value)][value])
+        elif isinstance(value, _SCALARS):
+            self._add_node(_scalar(value))
+        elif depth > DEEPEST and not isinstance(value, Scalar):
+            # A list that holds itself has no end; the reader says where it is too deep.
+            self._add_node(yaml.ScalarEvent(None, None, (True, True), "…"))
+        elif isinstance(value, Mapping):
+            self._add_node(self._mapping)
+            for key, inner in value.items():
+                # Other readers of YAML make true of the setting `yes`, which the files write as a word.
+                name = ("no", "yes")[key] if isinstance(key, bool) else key_text(key)
+                self.add(name, depth)
+                self.add(inner, depth + 1)
+            self.events.append(yaml.MappingEndEvent())
+        elif isinstance(value, Iterable):
+            self._add_node(self._sequence)
+            for inner in value:
+                self.add(inner, depth + 1)
+            self.events.append(yaml.SequenceEndEvent())
+        elif self._default is not None:
+            self.add(self._default(value), depth)
+        else:
+            raise TypeError(f"no sheet can hold {type(value).__name__}: {value!r}"[:200])
+
+    def _add_node(self, event: yaml.Event) -> None:
+        self._count += 1
+        if self._count > self._limit:
+            raise SpecError(diagnostic("E108", Span(self._shown, 1, 1), limit=self._limit))
+        self.events.append(event)
 
 
-def _events(value: object, depth: int, *, flow: bool, default: Default) -> Iterator[yaml.Event]:
-    if isinstance(value, str | Integral | float | Decimal | Fraction | date | None):
-        text = scalar_text(value)
-        is_null = value is not None and text in ("", "~", "null")
-        yield yaml.ScalarEvent(
-            None, None, (not is_null, True), text, style='"' if is_null else None
-        )
-    elif depth > DEEPEST and not isinstance(
-        value, Scalar
-    ):  # the reader says where; a list that holds itself has no end
-        yield yaml.ScalarEvent(None, None, (True, True), "…")
-    elif isinstance(value, Mapping):
-        yield yaml.MappingStartEvent(None, None, implicit=True, flow_style=flow)
-        for key, inner in value.items():
-            # Other readers of YAML make true of the setting `yes`, which the files write as a word.
-            name = ("no", "yes")[key] if isinstance(key, bool) else key_text(key)
-            yield from _events(name, depth, flow=flow, default=default)
-            yield from _events(inner, depth + 1, flow=flow, default=default)
-        yield yaml.MappingEndEvent()
-    elif isinstance(value, Iterable):
-        yield yaml.SequenceStartEvent(None, None, implicit=True, flow_style=flow)
-        for inner in value:
-            yield from _events(inner, depth + 1, flow=flow, default=default)
-        yield yaml.SequenceEndEvent()
-    elif default is not None:
-        yield from _events(default(value), depth, flow=flow, default=default)
-    else:
-        raise TypeError(f"no sheet can hold {type(value).__name__}: {value!r}"[:200])
+def _scalar(value: Any) -> yaml.Event:
+    text = scalar_text(value)
+    is_null = value is not None and text in ("", "~", "null")
+    return yaml.ScalarEvent(None, None, (not is_null, True), text, style='"' if is_null else None)

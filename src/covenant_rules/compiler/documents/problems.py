@@ -7,7 +7,7 @@ from codecs import BOM_UTF8
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from fractions import Fraction
-from functools import cached_property
+from functools import cached_property, lru_cache
 from itertools import islice
 from pathlib import Path, PurePath
 from typing import TYPE_CHECKING
@@ -176,11 +176,14 @@ def path_text(path: PathKey) -> str:
     >>> path_text(("contents", 0, "with", "table", "> 90"))
     'contents[0].with.table["> 90"]'
     """
-    said = ""
-    for key in path:
-        plain = isinstance(key, str) and key.replace("-", "_").isidentifier()
-        said += f".{key}" if plain else f"[{json.dumps(key, ensure_ascii=False)}]"
-    return said.removeprefix(".")
+    return "".join(map(_step_text, path)).removeprefix(".")
+
+
+@lru_cache(maxsize=1024)  # Each target of each unit notes its path.
+def _step_text(key: str | int) -> str:
+    if isinstance(key, str) and key.replace("-", "_").isidentifier():
+        return f".{key}"
+    return f"[{json.dumps(key, ensure_ascii=False)}]"
 
 
 @frozen
