@@ -275,9 +275,10 @@ def all_settings(ready: Ready) -> tuple[str, ...]:
 def shared_name(ready: Ready, setting: str) -> str:
     """Return what every indicator calls a *setting* of this one."""
     indicator = indicator_of(ready)
-    if indicator is None or setting not in ready.settings:
+    # Few settings have another name, and `settings` walks the whole definition.
+    if indicator is None or setting not in indicator.names or setting not in ready.settings:
         return setting
-    return indicator.names.get(setting, setting)
+    return indicator.names[setting]
 
 
 def is_shared_way(ready: Ready, given: Mapping[str, object], points: object = None) -> bool:
