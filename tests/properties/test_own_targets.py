@@ -43,7 +43,7 @@ contents:
         title: Theo mức vượt
         points: 100
         registered: {unfilled: pending, with: {each: 2, counted: relative, most: 8}}
-      - {id: c, title: Tự chọn, points: 100, registered: {unfilled: pending, floors: {target: 50}}}
+      - {id: c, title: Tự chọn, points: 100, registered: {unfilled: pending, floors: {target: 50, best: 70}}}
       - id: d
         title: Kỷ luật
         points: 10
@@ -257,3 +257,18 @@ def test_a_frame_holds_huge_and_fine_targets_of_one_slot():
     frame = pl.DataFrame([{"unit": f"u{n}", "rate": 80, "revenue": 9 * 10**13, "late": 0} for n in range(22)])
 
     assert cr.score(bloc, frame).table["total"].to_list() == [110, *[10] * 19, 110, 10]
+
+
+def test_own_numbers_decide_whether_a_target_is_a_ceiling_without_a_floor():
+    scales = [{"worst": 90, "best": 20}, {"worst": 10, "best": 20}]
+    bloc = signed({"lines": [SCALED | {"with": scale}]} for scale in scales)
+
+    assert [cr.evaluate(bloc, {"fires": 20, "late": 0}, unit=unit).points for unit in ("u0", "u1")] == [110, 107]
+
+
+def test_own_numbers_decide_whether_an_empty_cell_may_be_a_forgotten_zero():
+    scales = [{"worst": 10, "best": 80}, {"worst": 90, "best": 80}]
+    bloc = signed({"lines": [SCALED | {"with": scale, "when_missing": "zero"}]} for scale in scales)
+    warnings = cr.score(bloc, pl.DataFrame({"unit": ["u0", "u1"], "late": 0})).warnings
+
+    assert [warning.values["unit"].vi for warning in warnings if warning.code == "W529"] == ["u1"]

@@ -366,13 +366,16 @@ def facts(covenant: Covenant, registration: Registration) -> Mapping[str, Fracti
 def _below_floor(registration: Registration, criterion: Criterion) -> int:
     """Return how many targets of one slot were registered below the floor that the sheet names."""
     filling = registration.slots.get(criterion.id)
-    if filling is None or criterion.slot is None:
+    if filling is None or criterion.slot is None or not criterion.slot.floors:
         return 0
     floors = criterion.slot.floors
     targets = {**filling.arguments, **registration.targets}
+    lines = list(filling.shared.lines)
+    if any(not target.direction for line in lines for target in targets_of(line)):
+        lines = list(filling.lines)  # Only the unit's own numbers show which way is better.
     signed = [
         (setting, targets.get((line.id, setting), line.settings.get(setting)))
-        for line in filling.shared.lines
+        for line in lines
         for setting in floors
         if not _is_ceiling(line, setting)
     ]
