@@ -8,6 +8,7 @@ import sys
 import covenant_rules as cr
 import pytest
 import yaml
+from covenant_rules import model
 from django.test import Client, override_settings
 
 from covenant_rules_server.models import Token
@@ -187,3 +188,111 @@ def test_the_example_in_the_description_is_answered(route):
     (example,) = description["components"]["schemas"][schema["$ref"].rpartition("/")[2]]["examples"]
 
     assert post(route, example).status_code == 200
+
+
+def varied_year():
+    """A heading, a bonus, a veto that applies to unit 1, and unit 3, whose report is late."""
+    lines = [
+        cr.Line(award="core.percentage", from_={"value": "rate"}),
+        cr.Line(bonus="core.per_case", with_={"each": 2}, from_={"count": "ideas"}),
+        cr.Line(penalty="core.per_case", with_={"each": 1}, from_={"count": "late"}),
+        cr.Line(veto="core.per_case", id="fraud", with_={"each": 1}, from_={"count": "frauds"}),
+    ]
+    heading = cr.Criterion("I", "Work", 100, criteria=[cr.Criterion("1", "Files", 100, lines=lines)])
+    rows = [
+        {"unit": 1, "rate": 100 * 17 / 19, "ideas": 2, "late": 1, "frauds": 1},
+        {"unit": 2, "rate": 50, "ideas": 0, "late": 0, "frauds": 0},
+        {"unit": 3, "rate": None},
+    ]
+    return {"covenant_object": model.to_dict(cr.covenant_of("Covenant", [heading])), "rows": rows}
+
+
+def test_a_result_has_its_veto_subtotals_and_possible_ranks():
+    units = {unit["unit"]: unit for unit in post("score", varied_year()).json()["units"]}
+    first = units["1"]
+
+    assert [first[key]["value"]["decimal"] for key in ("total", "bonus", "penalty")] == ["92.470000", "4.000000", "1.000000"]
+    assert [(part["id"], part["points"]["value"]["decimal"]) for part in first["subtotals"]] == [("I", "92.473684")]
+    assert (first["rank"], first["rank_best"], first["rank_worst"]) == (None, 1, 2)
+    assert [(len(units[key]["vetoes"]), len(units[key]["open_vetoes"])) for key in "123"] == [(1, 0), (0, 0), (0, 1)]
+
+
+def test_the_account_is_the_one_that_python_prints():
+    year = varied_year()
+    ledger = cr.score(cr.load(year["covenant_object"], reports=year["rows"]))[1].ledger
+
+    assert post("explain", year | {"unit": 1}).json()["text"] == {"vi": ledger.text("vi"), "en": ledger.text("en")}
+
+
+# The ends of a range are inside the points that they belong to.
+IN_POINTS = {"low", "high", "content_ranges"}
+
+
+def lacking(printed, answered, path=""):
+    """Yield the keys of the commands' JSON that an answer lacks."""
+    if isinstance(printed, dict) and isinstance(answered, list):
+        answered = {part["id"]: part for part in answered}
+    if isinstance(printed, list) and isinstance(answered, list):
+        for pair in zip(printed, answered, strict=True):
+            yield from lacking(*pair, path)
+    elif isinstance(printed, dict):
+        renamed = {"total": "points"} if ".periods." in path else {"class": "class_id"}
+        for key in printed.keys() - IN_POINTS:
+            name = renamed.get(key, key)
+            if name in answered:
+                yield from lacking(printed[key], answered[name], f"{path}.{key}")
+            elif printed[key] is not None or not path.endswith(".periods"):
+                yield f"{path}.{key}"
+
+
+def year_by_periods():
+    year = varied_year()
+    covenant = year["covenant_object"] | {"periods": [{"id": name, "title": name, "weight": 1} for name in ("q1", "q2")]}
+    return {"covenant_object": covenant, "rows": [{"unit": 1, "bloc": "north", "rate@q1": 80}]}
+
+
+def year_with_stated_points():
+    return varied_year() | {"rows": [{"unit": 1, "measure": "points:1", "value": 70}]}
+
+
+@pytest.mark.parametrize("make", [varied_year, year_by_periods, year_with_stated_points])
+def test_http_has_every_fact_of_the_commands(make):
+    year = make()
+    standings = cr.score(cr.load(year["covenant_object"], reports=year["rows"]))
+
+    assert list(lacking(standings.to_dict(), post("score", year).json())) == []
+    assert list(lacking(standings[1].ledger.to_dict(notes=True), post("explain", year | {"unit": "1", "notes": True}).json())) == []
+
+
+@pytest.mark.parametrize("decimals", [1, 15])
+@pytest.mark.parametrize("better", ["higher", "lower"])
+def test_each_computed_rate_meets_itself_as_a_target(better, decimals):
+    """Of the fifty quotients, some floats lie just below the whole per cent and some just above it."""
+    rates = {f"r{part}": part / 50 * 100 for part in range(1, 51)}
+    criteria = [cr.Criterion(key, key, 1, rule="core.target_met", with_={"target": round(rate), "better": better}) for key, rate in rates.items()]
+    measures = {key: cr.Measure(key, "percent", low=0, high=100, decimals=decimals) for key in rates}
+    covenant = model.to_dict(cr.covenant_of("Covenant", criteria, measures=measures))
+
+    (unit,) = post("score", {"covenant_object": covenant, "rows": [{"unit": "a", **rates}]}).json()["units"]
+
+    assert unit["total"]["value"]["exact"] == "50"
+
+
+def test_wrong_rows_stop_at_a_hundred_errors():
+    problems = post("score", OBJECTS | {"rows": [ROWS[0]] * 300 + [["xa-a", 7]] * 2000}).json()
+
+    assert [problem["path"] for problem in problems] == [f"rows[{row}]" for row in range(300, 400)]
+
+
+@pytest.mark.parametrize("route", ["/score", "/api/v1/score"])
+def test_unknown_keys_stop_at_a_hundred_errors(route):
+    body = {f"key{number}": 1 for number in range(2000)} | PARTS
+
+    assert [problem["code"] for problem in Client().post(route, body, content_type="application/json").json()] == ["E203"] * 100
+
+
+@pytest.mark.parametrize("route", ["/score", "/api/v1/score"])
+def test_a_million_rows_are_refused_unread(route):
+    body = '{"rows": [' + "[]," * 10**6
+
+    assert [problem["code"] for problem in Client().post(route, body, content_type="application/json").json()] == ["E108"]

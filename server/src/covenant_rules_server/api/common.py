@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import json
 from datetime import date
 from http import HTTPStatus
+from itertools import islice
 from typing import Annotated, Any
 
 import covenant_rules as cr
@@ -11,14 +13,28 @@ from django.contrib.auth.decorators import login_not_required
 from django.http import HttpRequest, HttpResponse, JsonResponse, RawPostDataException
 from ninja import NinjaAPI, Router
 from ninja.errors import AuthenticationError, HttpError, ValidationError
-from pydantic import BeforeValidator, WithJsonSchema
+from ninja.parser import Parser
+from pydantic import (
+    BaseModel,
+    BeforeValidator,
+    ValidatorFunctionWrapHandler,
+    WithJsonSchema,
+    WrapValidator,
+    model_validator,
+)
 
 from covenant_rules_server.throttle import PROGRAMS
 
+# An answer names at most this many errors, as the library does.
+MAX_ERRORS = 100
+# No body of the allowed size has so many rows that name their units, but it may have millions of empty ones.
+MAX_OBJECTS = 800_000
+TOO_MANY_VALUES = "E108"
 WRONG_KIND = "E201"
 CODES = {"missing": "E202", "extra_forbidden": "E203"}
 DESCRIBED = cr.Text(vi="nội dung như mô tả ở `/docs`", en="what `/docs` describes")
 SEE_DOCS = {"vi": "xem mô tả của yêu cầu ở `docs`", "en": "see the description of the request at `docs`"}
+FEWER_ROWS = {"vi": "gửi mỗi đơn vị một đối tượng trong `rows`", "en": "send one object for each unit in `rows`"}
 OTHER = cr.Text(vi="giá trị kiểu khác", en="a value of another kind")
 NO_JSON = cr.Text(vi="nội dung không phải JSON hợp lệ", en="a body that is not valid JSON")
 OBJECT = cr.Text(vi="một đối tượng JSON", en="a JSON object")
@@ -38,6 +54,52 @@ WANTED = {  # by the kind of error that pydantic reports
 # Text arrives as bytes, since the library takes a `str` for the name of a file.
 FileText = Annotated[bytes, WithJsonSchema({"type": "string"})]
 Day = Annotated[date, BeforeValidator(lambda given: date.fromisoformat(str(given)))]  # no timestamp
+
+
+def _in_portions(items: Any, validate: ValidatorFunctionWrapHandler) -> Any:
+    """Validate a list up to its first wrong portion, since pydantic would build an error for every item."""
+    if not isinstance(items, list):
+        return validate(items)
+    for start in range(0, len(items), MAX_ERRORS):
+        end = start + MAX_ERRORS
+        try:
+            # Replacing the items frees them, so a long list is never held twice.
+            items[start:end] = validate(items[start:end])
+        except ValueError:
+            validate(items[:end])  # The same errors are raised with their places in the whole list.
+            raise
+    return items
+
+
+FEW_ERRORS = WrapValidator(_in_portions)
+Rows = Annotated[list[dict[str, Any]], FEW_ERRORS]
+
+
+class FewUnknownKeys(BaseModel):
+    """A request of whose unknown keys only the first are looked at."""
+
+    @model_validator(mode="before")
+    @classmethod
+    def _shorten(cls, given: Any) -> Any:
+        if not isinstance(given, dict) or len(given) <= MAX_ERRORS:
+            return given
+        known = {name: given[name] for name in cls.model_fields if name in given}
+        return dict(islice(given.items(), MAX_ERRORS)) | known
+
+
+class BoundedParser(Parser):
+    """Refuses a body of too many objects and arrays before they are built."""
+
+    def parse_body(self, request: HttpRequest) -> Any:
+        """Return the values in the body."""
+        body = request.body
+        if body.count(b"{") + body.count(b"[") > MAX_OBJECTS:
+            raise cr.SpecError(cr.Diagnostic(TOO_MANY_VALUES, values={"limit": cr.Text.same(str(MAX_OBJECTS))}))
+        return self.decode(body)
+
+    def decode(self, body: bytes) -> Any:
+        """Return the values of a JSON text."""
+        return json.loads(body)
 
 
 def make_api(description: str = "", **options: Any) -> NinjaAPI:
@@ -81,6 +143,9 @@ def _unauthorised(request: HttpRequest, error: Any) -> HttpResponse:
 
 
 def _unreadable(request: HttpRequest, error: Any) -> HttpResponse:
+    if isinstance(error.__cause__, cr.CovenantError):  # ninja wraps whatever its parser raises.
+        (problem,) = error.__cause__.diagnostics
+        return _unprocessable([{**problem.to_dict(), "help": FEWER_ROWS, "file": "request"}])
     return _unprocessable([_of_request(WRONG_KIND, "", NO_JSON, OBJECT)])
 
 
@@ -89,7 +154,7 @@ def _misshapen(request: HttpRequest, error: Any) -> HttpResponse:
     for problem in error.errors:
         kinds.setdefault(_field_of(problem["loc"][2:]), []).append(problem["type"])
     diagnostics = []
-    for key, failed in kinds.items():
+    for key, failed in islice(kinds.items(), MAX_ERRORS):
         wanted = dict.fromkeys(WANTED.get(kind, DESCRIBED) if key else OBJECT for kind in failed)
         code = CODES.get(failed[0], WRONG_KIND) if key else WRONG_KIND
         diagnostics.append(_of_request(code, key, OTHER, cr.Text.joined(" / ", list(wanted))))

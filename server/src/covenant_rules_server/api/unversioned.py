@@ -7,9 +7,18 @@ from typing import Any, TypeVar
 
 import covenant_rules as cr
 from django.http import HttpRequest, HttpResponse, JsonResponse
-from ninja import Field, Schema
+from ninja import Field
 
-from covenant_rules_server.api.common import Day, FileText, make_api, remarks_of, warnings_of
+from covenant_rules_server.api.common import (
+    BoundedParser,
+    Day,
+    FewUnknownKeys,
+    FileText,
+    Rows,
+    make_api,
+    remarks_of,
+    warnings_of,
+)
 from covenant_rules_server.api.documents import Account, Diagnostic, Standings
 
 Found = TypeVar("Found")
@@ -19,12 +28,12 @@ Found = TypeVar("Found")
 Values = dict[str, Any]
 
 
-class Year(Schema, extra="forbid"):
+class Year(FewUnknownKeys, extra="forbid"):
     """A bloc-year, each part as the text of its file or as the values that stand in it."""
 
     covenant: FileText | Values
     registrations: FileText | Values | None = None
-    reports: FileText | list[Values] | None = None
+    reports: FileText | Rows | None = None
     awards: FileText | Values | None = None
     stage: str | None = Field(None, description="Whose figures count; by default the last ones.")
 
@@ -46,7 +55,7 @@ class Decision(Year):
     previous: FileText | Values | None = Field(None, description="The record that this one continues.")
 
 
-class Proof(Schema, extra="forbid"):
+class Proof(FewUnknownKeys, extra="forbid"):
     """A decision record, as its text or as its values."""
 
     record: FileText | Values
@@ -55,7 +64,7 @@ class Proof(Schema, extra="forbid"):
 
 # What is answered
 
-api = make_api(description="Exact: numbers are text, `986.25` or `25/3`.")
+api = make_api(description="Exact: numbers are text, `986.25` or `25/3`.", parser=BoundedParser())
 
 # As released: generated clients take every declared error for a list, and stop compiling if one is not.
 FAILURES: dict[int, Any] = {422: list[Diagnostic]}

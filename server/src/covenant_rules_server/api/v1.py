@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from decimal import Decimal
 from fractions import Fraction
 from typing import Any
@@ -54,15 +53,30 @@ def score(request: HttpRequest, year: documents.BlocYear) -> Json:
 @api.post("/explain", operation_id="explain", exclude_unset=True, response={200: documents.Explanation, **FAILURES})
 def explain(request: HttpRequest, year: documents.UnitOfYear) -> Json:
     """Account for every point of one unit."""
-    result = cr.score(cr.load(**load_arguments(year)), stage=year.stage)[year.unit]
+    bloc = cr.load(**load_arguments(year))
+    result = cr.score(bloc, stage=year.stage)[year.unit]
     ledger = result.ledger
     account = ledger.to_dict(notes=year.notes)
     described = zip(ledger.entries, account["entries"], strict=True)
     entries = [{**fields, "points": _points(entry.points)} for entry, fields in described]
-    answer = {"unit": result.unit, "total": _points(result.card.total), "entries": entries}
-    if year.notes:
-        answer["notes"] = account["notes"]
-    return answer
+    nodes = [
+        {
+            "id": node.id,
+            "title": both_languages(node.title),
+            "standard": _amount(node.standard),
+            "points": _points(node.points),
+        }
+        for node in ledger.nodes
+    ]
+    return {
+        **account,
+        "total": _points(result.card.total),
+        "entries": entries,
+        "text": {"vi": ledger.text("vi", notes=year.notes), "en": ledger.text("en", notes=year.notes)},
+        "nodes": nodes,
+        "subtotals": _earned_by(account.get("subtotals", ()), result.card),
+        "warnings": warnings_of(bloc),
+    }
 
 
 @api.post("/record", operation_id="record", response={200: documents.RecordText, **FAILURES})
@@ -136,34 +150,48 @@ def _parts_of(points: Mapping[str, cr.Interval | None]) -> list[Json]:
     return [{"id": name, "points": _points(value)} for name, value in points.items() if value is not None]
 
 
-def _results(standings: cr.Standings) -> Json:
-    conclusions = cr.conclude(standings)
-    classes = conclusions.classes
-    awards = defaultdict(list)
-    for award in conclusions.awards:
-        awards[award.unit].append(award.name)
-    units = [
-        {
-            "unit": result.unit,
-            "title": both_languages(result.title),
-            "bloc": result.card.bloc,
-            "status": str(result.status),
-            "total": {**_points(result.card.total), "value": _amount(result.total)},
-            "rank": result.rank,
-            "class_id": classes.get(result.unit),
-            "awards": awards[result.unit],
-            "contents": _parts_of({name: earned.points for name, earned in result.card.contents.items()}),
-            "criteria": _parts_of({name: earned.points for name, earned in result.card.criteria.items()}),
-            "periods": _parts_of(result.card.periods),
-            "missing": result.card.missing,
-        }
-        for result in standings
-    ]
+def _earned_by(nodes: Iterable[str], card: cr.Scorecard) -> list[Json]:
+    parts = []
+    for node in nodes:
+        earned = card.score(node)
+        parts.append(
+            {
+                "id": node,
+                "points": _points(earned.points),
+                "bonus": _points(earned.bonus),
+                "penalty": _points(earned.penalty),
+                "status": str(earned.status),
+                "stated": earned.stated,
+                "applies": earned.applies,
+            }
+        )
+    return parts
+
+
+def _unit(result: cr.Result, fields: Json) -> Json:
+    """Return the *fields* that the commands print of a unit, with numbers and parts in this interface's form."""
+    card = result.card
     return {
-        "covenant": standings.covenant.id,
-        "edition": standings.covenant.edition,
-        "stage": standings.stage,
-        "illustrative": standings.bloc.illustrative,
-        "units": units,
+        **fields,
+        "bloc": card.bloc,
+        "class_id": fields["class"],
+        "total": {**_points(card.total), "value": _amount(result.total)},
+        "bonus": _points(card.bonus),
+        "penalty": _points(card.penalty),
+        "contents": _earned_by(card.contents, card),
+        "subtotals": _earned_by(fields.get("subtotals", ()), card),
+        "criteria": _earned_by(card.criteria, card),
+        "periods": _parts_of(card.periods),
+    }
+
+
+def _results(standings: cr.Standings) -> Json:
+    document = standings.to_dict()
+    receipt = document["receipt"]
+    rules = [{"id": rule, "fingerprint": fingerprint} for rule, fingerprint in receipt["rules"].items()]
+    return {
+        **document,
+        "units": [_unit(result, fields) for result, fields in zip(standings, document["units"], strict=True)],
+        "receipt": {**receipt, "rules": rules},
         "warnings": warnings_of(standings.bloc),
     }

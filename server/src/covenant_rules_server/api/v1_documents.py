@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import Any
+from typing import Annotated, Any
 
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import BaseModel, BeforeValidator, ConfigDict, Field
 from pydantic.json_schema import SkipJsonSchema
 
-from covenant_rules_server.api.common import Day, FileText
+from covenant_rules_server.api.common import FEW_ERRORS, Day, FewUnknownKeys, FileText, Rows
 from covenant_rules_server.api.documents import Diagnostic, Status, Text
 
 Values = dict[str, Any]
@@ -30,14 +30,19 @@ def _with_example(**more: str) -> ConfigDict:
     return ConfigDict(extra="forbid", json_schema_extra={"examples": [{**EXAMPLE_YEAR, **more}]})
 
 
-class Source(BaseModel, extra="forbid"):
+def _key_as_text(key: object) -> object:
+    """Let an integer name a unit, as it does in a row."""
+    return str(key) if type(key) is int else key
+
+
+class Source(FewUnknownKeys, extra="forbid"):
     """Another bloc-year, as the text of its record."""
 
     name: str
     record: FileText
 
 
-class BlocYear(BaseModel):
+class BlocYear(FewUnknownKeys):
     """A bloc-year, each part as the text of its file or as plain JSON. Only the covenant is required."""
 
     model_config = _with_example()
@@ -50,20 +55,20 @@ class BlocYear(BaseModel):
         None, description="The text of `registrations.yaml`; without it, the units are those of the reports."
     )
     awards: FileText | None = Field(None, description="The text of `awards.yaml`: classes and awards.")
-    reports: list[FileText] = Field(
+    reports: Annotated[list[FileText], FEW_ERRORS] = Field(
         [],
         description="Tables of figures or of tasks, each as CSV. Figures have the column `unit` and one for each"
         " measure, or the columns `unit,measure,value`. A criterion with `graded` is its own measure.",
     )
     links: FileText | None = Field(None, description="The text of `links.yaml`: figures taken from other years.")
-    sources: list[Source] = Field([], description="The years that `links` names.")
+    sources: Annotated[list[Source], FEW_ERRORS] = Field([], description="The years that `links` names.")
     stage: str | None = Field(None, description="Whose figures count; by default the last ones.")
     covenant_object: Values | None = Field(None, description="Instead of `covenant`: the same as an object.")
     registrations_object: Values | None = Field(None, description="Instead of `registrations`: the same as an object.")
     awards_object: Values | None = Field(None, description="Instead of `awards`: the same as an object.")
     links_object: Values | None = Field(None, description="Instead of `links`: the same as an object.")
     # Some generators of clients require a field whose default is in the description; a factory is not.
-    rows: list[Values] = Field(
+    rows: Rows = Field(
         default_factory=list, description="Instead of `reports`: an object for each row, with its columns as keys."
     )
 
@@ -73,7 +78,7 @@ class UnitOfYear(BlocYear):
 
     model_config = _with_example(unit="xa-a")
 
-    unit: str = Field(description="The id of the unit.")
+    unit: Annotated[str, BeforeValidator(_key_as_text)] = Field(description="The id of the unit.")
     notes: bool = Field(default_factory=bool, strict=True, description="Whether to give the note on each figure.")
 
 
@@ -86,7 +91,7 @@ class Decision(BlocYear):
     previous: FileText | None = Field(None, description="The record that this one continues.")
 
 
-class Proof(BaseModel, extra="forbid"):
+class Proof(FewUnknownKeys, extra="forbid"):
     """A decision record to compute again."""
 
     record: FileText = Field(description="The text that `/record` answered with, unchanged.")
@@ -115,10 +120,16 @@ class Points(BaseModel):
 
 
 class Part(BaseModel):
-    """The points of a content, criterion or period."""
+    """The points of a content, heading, criterion or period."""
 
     id: str
     points: Points
+    # Generated clients have one class for all four, so what only some of them have is optional.
+    bonus: Points | None = Field(None, description="Null for a period, like the fields after it.")
+    penalty: Points | None = None
+    status: Status | None = None
+    stated: bool | None = Field(None, description="Whether the points were stated without figures.")
+    applies: bool | None = None
 
 
 class UnitResult(BaseModel):
@@ -136,6 +147,33 @@ class UnitResult(BaseModel):
     criteria: list[Part]
     periods: list[Part]
     missing: list[str]
+    because: Text | None = Field(description="Why the unit is excluded or not classified.")
+    rank_best: int | None = Field(description="The best rank that it can still get.")
+    rank_worst: int | None
+    tied_with: list[str]
+    broken_by: str | None = Field(description="The tie-breaker that decided.")
+    bonus: Points
+    penalty: Points
+    subtotals: list[Part] = Field(description="The points of each heading.")
+    stated: list[str] = Field(description="The parts whose points were stated without figures.")
+    vetoes: list[str] = Field(description="The lines whose veto applies.")
+    open_vetoes: list[str] = Field(description="The lines whose veto a missing figure may still trigger.")
+
+
+class RuleFingerprint(BaseModel):
+    """A rule that was applied."""
+
+    id: str
+    fingerprint: str
+
+
+class Receipt(BaseModel):
+    """The engine's version, and digests of what it scored."""
+
+    engine: str
+    covenant: str
+    reports: str
+    rules: list[RuleFingerprint]
 
 
 class Results(BaseModel):
@@ -147,12 +185,23 @@ class Results(BaseModel):
     illustrative: bool
     units: list[UnitResult]
     warnings: list[Diagnostic]
+    receipt: Receipt
 
 
 class VerifiedResults(Results):
     """Results as they were decided. `corrections` names later ones by which they would differ today."""
 
     corrections: list[str]
+
+
+class Figure(BaseModel):
+    """A figure or target that an entry rests on, and where it was reported."""
+
+    name: str
+    title: Text
+    value: Text
+    place: str | None
+    target: bool
 
 
 class Step(BaseModel):
@@ -163,6 +212,17 @@ class Step(BaseModel):
     points: Points
     text: Text
     steps: list[Text]
+    of: list[str] = Field(description="The ids of the content, criterion and line that it belongs to.")
+    facts: list[Figure]
+
+
+class Node(BaseModel):
+    """A content or criterion of an account."""
+
+    id: str
+    title: Text
+    standard: Amount
+    points: Points
 
 
 class FigureNote(BaseModel):
@@ -180,6 +240,12 @@ class Explanation(BaseModel):
     unit: str
     total: Points
     entries: list[Step]
+    text: Text = Field(description="The account for people to read.")
+    stage: str
+    status: Status
+    nodes: list[Node]
+    subtotals: list[Part]
+    warnings: list[Diagnostic]
     notes: list[FigureNote] = Field(default_factory=list, description="Only if the request asks for them.")
 
 

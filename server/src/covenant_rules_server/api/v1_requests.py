@@ -4,16 +4,17 @@ from __future__ import annotations
 
 import json
 from decimal import Decimal
+from functools import lru_cache
 from typing import Any
 
 import covenant_rules as cr
-from django.http import HttpRequest
 from ninja.errors import ValidationError
-from ninja.parser import Parser
 
+from covenant_rules_server.api.common import BoundedParser
 from covenant_rules_server.api.v1_documents import BlocYear
 
 MOST_DIGITS = 100
+SHARED_NUMBERS = 2**14
 PLAIN_FIELDS = {
     "covenant": "covenant_object",
     "registrations": "registrations_object",
@@ -23,12 +24,13 @@ PLAIN_FIELDS = {
 }
 
 
-class ExactParser(Parser):
+class ExactParser(BoundedParser):
     """Reads every digit of a number, which a float would not."""
 
-    def parse_body(self, request: HttpRequest) -> Any:
-        """Return the values in the body."""
-        return json.loads(request.body, parse_float=_number)
+    def decode(self, body: bytes) -> Any:
+        """Return the values of a JSON text."""
+        # Equal numbers share one object, which is 25 times the size of a short number's text.
+        return json.loads(body, parse_float=lru_cache(SHARED_NUMBERS)(_number))
 
 
 def _number(text: str) -> Decimal | str:
