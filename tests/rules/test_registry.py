@@ -100,6 +100,26 @@ def test_a_plugin_that_blocks_is_given_up(install, monkeypatch):
     assert [(r.code, r.values["seconds"].en) for r in plugin("wards").reasons] == [("P148", "1")]
 
 
+def in_a_thread(work, *arguments):
+    with ThreadPoolExecutor(1) as pool:
+        return pool.submit(work, *arguments).result()
+
+
+def test_a_program_that_is_its_own_plugin_loads_off_the_main_thread(install):
+    asks = "\nimport covenant_rules as cr\nLOADED = cr.Registry.discover().sector('wards')\n"
+    install("wards", HEALTHY.format(id="wards") + asks, module="zz_host")
+
+    assert in_a_thread(__import__, "zz_host").LOADED.id == "wards"
+
+
+@pytest.mark.slow
+def test_another_plugin_keeps_its_time_limit_off_the_main_thread(install, monkeypatch):
+    monkeypatch.setenv("COVENANT_RULES_PLUGIN_SECONDS", "1")
+    install("wards", "import time\ntime.sleep(4)", module="zz_sleeping")
+
+    assert [reason.code for reason in in_a_thread(lambda: plugin("wards").reasons)] == ["P148"]
+
+
 NEVER = """
 import time
 while True:

@@ -17,6 +17,7 @@ from functools import cached_property, lru_cache, partial
 from importlib.metadata import Distribution, EntryPoint, distributions, entry_points
 from pathlib import Path
 from threading import Thread, current_thread, main_thread
+from traceback import walk_stack
 from types import FrameType
 
 from attrs import evolve, field, frozen
@@ -140,9 +141,8 @@ class Claim:
 
     def plugin(self) -> Plugin:
         """Return the plugin that is imported when it is first needed."""
-        return Plugin(
-            self.name, self.origin, partial(_guarded, partial(_outcome, self), self.origin)
-        )
+        read = partial(_guarded, partial(_outcome, self), self.origin, self.target)
+        return Plugin(self.name, self.origin, read)
 
 
 def find_claims(group: str = GROUP) -> tuple[list[Claim], list[Plugin]]:
@@ -226,9 +226,15 @@ class _TimeIsUp(BaseException):
     """No error that a plugin expects, so it lets this one pass."""
 
 
-def _guarded(work: Callable[[], Outcome], origin: Origin) -> Outcome:
-    """Run the code of one plugin for a limited time; raises nothing but what Ctrl-C does."""
+def _guarded(work: Callable[[], Outcome], origin: Origin, target: str = "") -> Outcome:
+    """Run the code of one plugin for a limited time; raises nothing but what Ctrl-C does.
+
+    *target* is the entry point that *work* imports, if any.
+    """
     if sys.platform in ("emscripten", "wasi"):  # a browser has neither alarms nor threads
+        return work()
+    if not _is_alarm_free() and _is_importing(target):
+        # The program is its own plugin. A second thread would wait for the import lock that this one holds.
         return work()
     text = os.environ.get(PATIENCE, "")
     seconds = int(text) if text.isdecimal() and int(text) > 0 else DEFAULT_SECONDS
@@ -241,6 +247,16 @@ def _guarded(work: Callable[[], Outcome], origin: Origin) -> Outcome:
         return found
     blocked = diagnostic("P148", package=origin.package, seconds=seconds)
     return Outcome(PluginStatus.FAILED, reasons=(blocked,))
+
+
+def _is_importing(target: str) -> bool:
+    """Say whether this thread is in the middle of importing a module of the package of *target*."""
+    package = target.partition(":")[0].partition(".")[0]
+    for frame, _ in walk_stack(None):
+        module = str(frame.f_globals.get("__name__"))
+        if frame.f_code.co_name == "<module>" and module.partition(".")[0] == package:
+            return True
+    return False
 
 
 def _is_alarm_free() -> bool:
