@@ -4,6 +4,7 @@ import csv
 import sys
 from collections.abc import Iterable
 from concurrent.futures import ProcessPoolExecutor
+from io import TextIOWrapper
 from pathlib import Path
 from typing import NamedTuple
 
@@ -51,6 +52,10 @@ def write_table(parts: Iterable[Part], count: int, out: Path) -> list[str]:
 
 
 if __name__ == "__main__":
+    # Windows gives a redirected log its code page, which lacks Vietnamese letters.
+    for stream in (sys.stdout, sys.stderr):
+        if isinstance(stream, TextIOWrapper):
+            stream.reconfigure(encoding="utf-8")
     nation, out = map(Path, sys.argv[1:])
     folders = sorted(path for path in nation.iterdir() if path.is_dir())
     with ProcessPoolExecutor() as pool:

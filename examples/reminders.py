@@ -1,5 +1,6 @@
 """React to reports with your own durable-rules ruleset. It needs the extra `durable`."""
 
+import sys
 from contextlib import suppress
 from typing import Any
 
@@ -38,7 +39,7 @@ def events_of(standings: cr.Standings) -> list[dict[str, object]]:
 
 
 on_time = cr.Criterion("on_time", "Files on time", 100, rule="core.percentage")
-covenant = cr.covenant_of("Covenant of 2026", [on_time])
+covenant = cr.covenant_of("Covenant of 2026", [on_time], source="Plan 12")
 flag = cr.AwardRule("flag", "Flag", when=[model.Measured("rank", 1)], quota=None)
 awards = cr.Awards(covenant.covenant, "rounded", awards=[flag])
 
@@ -50,6 +51,8 @@ for unit, figure in arriving.items():
     print(f"{unit} reports")
     rows[unit] = {"unit": unit, "on_time": figure}
     bloc = cr.load(covenant, reports=rows.values(), awards=awards)
+    for warning in bloc.warnings:
+        print(warning, file=sys.stderr)
     for event in events_of(cr.score(bloc)):
         if event not in posted:
             posted.append(event)

@@ -1,7 +1,7 @@
 """`/api/v1`, and that both versions answer as their descriptions say."""
 
-import doctest
 import json
+import shutil
 import subprocess
 import sys
 
@@ -151,14 +151,17 @@ def published(any_database, installation):
 
 
 @pytest.mark.slow
-def test_the_examples_of_the_manual(published, monkeypatch):
-    server, token = published
-    for name, value in {"SERVER": server.url, "TOKEN": token, "no_proxy": "127.0.0.1"}.items():
-        monkeypatch.setenv(name, value)
-    page = (ROOT / "docs/json-and-http.md").read_text("utf-8").replace("```", "")
-    failures = []
-    outcome = doctest.DocTestRunner(verbose=False).run(doctest.DocTestParser().get_doctest(page, {}, "json-and-http", None, 0), out=failures.append)
-    assert (failures, outcome.attempted) == ([], page.count(">>> "))
+@pytest.mark.skipif(shutil.which("node") is None, reason="Node is not installed")
+def test_the_manual_shows_a_real_answer(installation):
+    server = installation().start(SMALL)
+    page = (ROOT / "docs/json-and-http.md").read_text("utf-8")
+    shown = json.loads(page.partition("```json")[2].partition("```")[0])
+    program = (ROOT / "examples/score.mjs").read_text("utf-8") + "console.log(JSON.stringify(units[1]));"
+
+    run = subprocess.run(["node", "--input-type=module", "-", server.url], input=program, capture_output=True, encoding="utf-8", check=True)
+
+    answer = json.loads(run.stdout.splitlines()[-1])
+    assert {key: answer[key] for key in shown} == shown
 
 
 @pytest.mark.slow

@@ -1,5 +1,6 @@
 """The recipe for a nation in parts, against a query that shares no code with the library."""
 
+import os
 import subprocess
 import sys
 
@@ -20,7 +21,8 @@ def test_a_faulty_agency_is_named_and_the_others_get_their_classes(tmp_path):
         tasks.write("u51,t1,Việc khác,1,nhiều,1,0,0\n")
 
     command = [sys.executable, ROOT / "examples/nation.py", nation, tmp_path / "out.csv"]
-    process = subprocess.run(command, capture_output=True, encoding="utf-8", check=False)
+    as_on_windows = {**os.environ, "PYTHONIOENCODING": "cp1252"}
+    process = subprocess.run(command, env=as_on_windows, capture_output=True, encoding="utf-8", check=False)
 
     assert (process.returncode, process.stderr) == (1, "Not scored: part-0000050\n")
     assert "nhiều" in process.stdout

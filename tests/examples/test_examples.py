@@ -67,4 +67,4 @@ def server(tmp_path):
 @pytest.mark.skipif(shutil.which("node") is None, reason="Node is not installed")
 @pytest.mark.skipif(find_spec("covenant_rules_server") is None, reason="the server is not installed")
 def test_node_scores_rows_over_http(server):
-    assert printed("node", "score.mjs", server) == ["1 hoa-loi 100", "2 an-binh 95"]  # 85.5 of 90
+    assert printed("node", "score.mjs", server) == ["1 hoa-loi 100 good", "2 an-binh 93.57 fair"]  # 16/19 is 84.21 %, of a target of 90

@@ -18,7 +18,7 @@ m.Ranking("dense", precision=1, ties="shared")
 m.Ranking("dence", precision=1, ties="shared")  # type: ignore[arg-type]
 cr.Criterium("1.1", "Dự họp", 4)  # type: ignore[attr-defined]
 m.Criterion("1.1", "Dự họp", 4, grade=1)  # type: ignore[call-arg]
-m.Criterion("1.1", "Dự họp", 4.5)  # type: ignore[arg-type]
+m.Criterion("1.1", "Dự họp", "bốn")  # type: ignore[arg-type]
 m.Criterion("1.1", 4, 4)  # type: ignore[arg-type]
 m.Criterion("1.1", "Dự họp", 4, lines=[criterion])  # type: ignore[list-item]
 m.Content("1", "Nhiệm vụ", 4, ["1.1"])  # type: ignore[list-item]
