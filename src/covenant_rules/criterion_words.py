@@ -9,10 +9,11 @@ from covenant_rules.compiler.ready_targets import describe_indicator
 from covenant_rules.files.recent import load_covenant
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import registry_for
+from covenant_rules.scoring.subtotals import criteria_of
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import ReportError, UnknownUnitError, diagnostic, did_you_mean
 from covenant_rules.text.language import Language, say
-from covenant_rules.text.names import UnitKey, unit_id
+from covenant_rules.text.names import UnitKey, key_text, unit_id
 from covenant_rules.wording.line_clauses import NO_TARGETS
 from covenant_rules.wording.methods import Method
 from covenant_rules.wording.slot_rules import slot_rule_texts
@@ -21,14 +22,15 @@ from covenant_rules.wording.targets import TargetDescription, describe_target
 
 def rule_in_words(
     bloc: Bloc | model.Covenant,
-    criterion: str | int,
+    criterion: UnitKey,
     *,
     unit: UnitKey | None = None,
     language: Language = "vi",
 ) -> str:
     """Return how the criterion with that id is scored, with a line for each part and each cap.
 
-    With *unit*, the words hold the rule and the targets that this unit registered.
+    With *unit*, the words hold the rule and the targets that this unit registered. For a heading,
+    they hold the title and the rule of each of its criteria.
 
     Raises:
         ReportError: the covenant has no such criterion.
@@ -42,8 +44,8 @@ def rule_in_words(
     """
     if isinstance(bloc, model.Covenant):
         bloc = load_covenant(bloc, None)
-    if isinstance(criterion, int):
-        criterion = str(criterion)
+    if isinstance(criterion, UnitKey):
+        criterion = key_text(criterion)
     expect(bloc, Bloc, "bloc")
     expect(criterion, str, "criterion")
     covenant = bloc.covenant
@@ -55,6 +57,13 @@ def rule_in_words(
 
     criteria = {one.id: one for one in covenant.criteria}
     if criterion not in criteria:
+        paragraphs = []
+        for part in criteria_of(covenant, criterion):
+            words = rule_in_words(bloc, part.id, unit=unit, language=language)
+            paragraphs.append(f"{part.title.in_(language)}\n{words}")
+        # A content has caps and weights of its own, which these words would leave out.
+        if paragraphs and criterion not in covenant.nodes:
+            return "\n\n".join(paragraphs)
         near = did_you_mean(criterion, criteria)
         known = ", ".join(criteria)
         raise ReportError(diagnostic("E515", node=criterion, nodes=known, suggestion=near))

@@ -35,6 +35,7 @@ CORE = Registry.of()
 
 # Codes that no folder of the corpus can show, with the reason.
 ELSEWHERE = {
+    "E576": "needs a very long note: made in tests/api/test_hosts.py",
     **dict.fromkeys(
         ("W907", "W908"),
         "speaks of the worksheet Review: made in tests/drafting/test_review_worksheet.py",

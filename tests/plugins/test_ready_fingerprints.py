@@ -110,3 +110,12 @@ def test_a_new_check_binds_a_plugin_only_after_its_next_commit(monkeypatch, tmp_
         assert planned() == before
         kit.commit(found)
         assert planned() == code
+
+
+def test_a_sector_without_rules_counts_the_checks_of_its_indicators():
+    police = kit.subject("police")
+    indicators_alone = evolve(police, sector=evolve(police.sector, rules={}))
+    ready = next(iter(police.sector.ready.values()))
+    outcomes = tuple(kit.Outcome(kit.READY_IS_STABLE, ready, message, expected=False) for message in ("", "", "changed"))
+
+    assert kit.Conformance(indicators_alone, outcomes).closing().endswith("3 checks run, 2 passed")

@@ -40,7 +40,7 @@ from covenant_rules.text.diagnostics import (
     diagnostic,
     did_you_mean,
 )
-from covenant_rules.text.names import unit_id
+from covenant_rules.text.names import key_text, unit_id
 
 MOST_VALUES = 100_000  # of one assumption
 NO_SUCH_LIMIT = "E850"
@@ -86,7 +86,7 @@ class Assumption:
     """
 
     kind: Assumed = field(converter=Assumed)
-    where: str
+    where: str = field(converter=key_text)
     values: tuple[Fraction, ...] = field(converter=_exact)
     name: str = ""
     at: Fraction | None = field(default=None, converter=optional(exact_as_written))

@@ -96,6 +96,16 @@ class Conformance:
             verdicts.count("expected failure"),
             sum(outcome.is_bad for outcome in of_rules),
         )
+        if not rules:  # A sector of indicators alone is checked too.
+            passed = sum(outcome.verdict == "passed" for outcome in self.outcomes)
+            closing = say(
+                "commands.conformance_ready",
+                language,
+                sector.id,
+                version,
+                len(self.outcomes),
+                passed,
+            )
         binding = {check.code for check, _ in _plan(self.subject)}
         spared = sorted({check.code for check, _ in _every_check(self.subject)} - binding)
         if spared:

@@ -37,7 +37,7 @@ if TYPE_CHECKING:
     from covenant_rules.model.terms import TaskList
     from covenant_rules.model.values import Plain
 
-MEASURE_ID = r"[A-Za-z0-9._-]*[A-Za-z0-9][A-Za-z0-9._-]*"
+MEASURE_ID = r"[A-Za-zĐđ0-9._-]*[A-Za-zĐđ0-9][A-Za-zĐđ0-9._-]*"
 LIMITS = ("low", "high", "decimals")
 REPORTED = ("unit", *LIMITS, "names", "merge", "juror")
 BEST = {"higher": "maximum", "lower": "minimum"}

@@ -25,6 +25,7 @@ FILE_TOO_LARGE = "E106"
 TOO_MANY_VALUES = "E108"
 EMPTY_FILE = "E110"
 UNCLOSED_QUOTE = "E505"
+CELL_TOO_LONG = "E576"
 
 DELIMITERS = ",;\t|"
 DIGITS = r"^\s*[0-9]+\s*$"
@@ -93,6 +94,10 @@ def _rows(lines: Sequence[str], delimiter: str, shown: str) -> dict[int, tuple[s
             number = reader.line_num + 1
     except csv.Error as error:
         line = lines[number - 1]
+        limit = csv.field_size_limit()
+        if len(line) > limit:
+            start = Span(shown, number, 1)
+            raise ReportError(diagnostic(CELL_TOO_LONG, start, limit=limit)) from error
         span = Span(shown, number, 1, max(1, len(line)), line)
         raise ReportError(diagnostic(UNCLOSED_QUOTE, span)) from error
     return rows
