@@ -109,7 +109,7 @@ def test_a_result_goes_by_the_name_of_its_target_without_a_rule(database):
 def test_errors_and_the_review_say_which_row_they_mean(database):
     _, clerk, _ = year_with_slots()
 
-    page = clerk.fill("a", {"slot:2.2:target": "1.200", "slot:2.3:target": "7"})
+    page = clerk.fill("a", {"slot:2.2:target": "1,200", "slot:2.3:target": "7"})
 
     assert "2.2 Mức đăng ký" in page.text
     review = clerk.get("units/a/review").text

@@ -313,7 +313,7 @@ def test_a_corrected_target_keeps_the_returned_form(tmp_path):
     year.mkdir()
     row = ["Thanh tra", "1.1", "Thu", "triệu đồng", "càng cao càng tốt", 240]
     assert reported(with_rows(year, row), "Thu", 180) == 75
-    command("form", year, "--prefill", year / "reports.csv", "--out", tmp_path / "forms")
+    command("form", year, "--prefill", "final", "--out", tmp_path / "forms")
     form = tmp_path / "forms" / "b.xlsx"
     bloc = cr.load(with_rows(year, [*row[:-1], 200]), reports=form)
     (warning,) = (one for one in bloc.warnings if one.code == "W279")

@@ -41,7 +41,7 @@ def points(value: Fraction | cr.Interval | str) -> str:
 
 def written(value: str) -> str:
     """Return a stored number with the reader's decimal mark; `1.234` stays, as `1,234` could be thousands."""
-    return re.sub(r"^(-?\d+)\.(\d{1,2}|\d{4,})$", r"\1,\2", value) if language() == "vi" else value
+    return re.sub(r"^(-?\d+)\.(\d{1,2}|\d{4,})(%?)$", r"\1,\2\3", value) if language() == "vi" else value
 
 
 def grouped(number: str) -> str:

@@ -123,6 +123,8 @@ class CriterionForm(DraftForm):
         self.fields.update(rule_fields(self.slot_rule))
         if "registered" in self.node:
             self.fields["way"].widget.attrs["class"] = "is-slot"
+        if self.slot_rule is not None:
+            self.fields["wording"].help_text = _("Lời này chỉ được in ra. Điểm được tính theo các ô bên dưới.")
         if "registered" in self.node and (not self.is_bound or "below" in self.data):
             self.initial["each"] = fixed_number((self.slot_rule or {}).get("each"))
             self.initial["at_most"] = (self.node.get("limits") or {}).get("bonus")
@@ -197,7 +199,7 @@ class CriterionForm(DraftForm):
             put(self.node, key, typed[key])
         self._take_way(way)
         if "registered" in self.node and (stays_slot or way == "registered"):
-            self._set_slot_rule()
+            write_rule(self.node, typed, self.changed_data)
         self._set_limits()
         remaining, settled = settle_rows(self, self.covenant)
         # A page of an earlier version sends no words; the library's warning then stands beside them.
@@ -207,15 +209,6 @@ class CriterionForm(DraftForm):
         if typed["words_only"] and not any(is_marked_by(row, self.node) for row in remaining):
             settled.add(self.node["id"])
         return evolve(with_confirmed(edited, settled), open_rows=remaining)
-
-    def _set_slot_rule(self) -> None:
-        """Write the rule of a slot. The first one is the head's reading of its words, in place of the import's."""
-        write_rule(self.node, self.cleaned_data, self.changed_data)
-        if self.slot_rule is not None or "with" not in self.node["registered"]:
-            return
-        self.cleaned_data["words_only"] = True
-        if proposal_of(self.node):
-            self.cleaned_data.update(dict.fromkeys(self.row_boxes, True))
 
     def _take_way(self, way: str | None) -> None:
         """Score the criterion in the chosen way, if one was chosen."""
@@ -247,16 +240,23 @@ class CriterionForm(DraftForm):
         is_reworded = wording != cr.read_value(self.node.get("wording") or "")
         if is_reworded:
             put(self.node, "wording", wording)
-        if is_reworded or typed["words_only"] or "name" in self.changed_data:
+        has_slot_rule = "with" in (self.node.get("registered") or {})
+        # The first rule of a slot is the head's reading of its words, so they need not change with it.
+        is_first_rule = has_slot_rule and self.slot_rule is None
+        if is_reworded or is_first_rule or typed["words_only"] or "name" in self.changed_data:
             self._drop_fingerprints()
         if typed["words_only"] or not (is_reworded or is_rule_changed):
             return self.with_covenant(self.covenant)
         has_typed_rule = typed["way"] or any(name.startswith(tuple(self.lines)) for name in self.changed_data)
-        has_slot_rule = "with" in (self.node.get("registered") or {})
         if is_reworded and wording and not (has_typed_rule or has_slot_rule):
             return self.with_covenant(self._scored_by(wording))
         edited = self.with_covenant(self.covenant)
-        self._check_wording(edited, is_unseen=bool(wording) and not is_reworded)
+        unseen = ""
+        if wording and not (is_reworded or is_first_rule):
+            unseen = str(_("Cách tính đã đổi, còn lời quy định vẫn như cũ."))
+        elif wording and has_slot_rule and not is_rule_changed:
+            unseen = str(_("Lời quy định đã đổi, còn cách tính ở các ô bên dưới vẫn như cũ."))
+        self._check_wording(edited, unseen)
         return self.with_covenant(self.covenant) if self._drop_fingerprints() else edited
 
     def _drop_fingerprints(self) -> bool:
@@ -273,8 +273,8 @@ class CriterionForm(DraftForm):
             other_ways = _("Hoặc chọn một “Cách tính điểm”, hoặc đánh dấu “Chỉ in lời ấy lên phiếu”.")
             raise forms.ValidationError({"wording": f"{explain(error.diagnostics)} {other_ways}"}) from error
 
-    def _check_wording(self, edited: Draft, *, is_unseen: bool) -> None:
-        """Refuse a changed rule under words that say another, or under old words that nobody has looked at.
+    def _check_wording(self, edited: Draft, unseen: str) -> None:
+        """Refuse a changed rule under words that say another, or a change of only one of them, which *unseen* tells.
 
         The library cannot read all words, so its silence is enough only where the edit is made to follow them:
         it ends a contradiction, or settles a row that the import left open.
@@ -283,11 +283,13 @@ class CriterionForm(DraftForm):
         follows_words = is_settling or self.cleaned_data["way"] == "proposed" or self._contradiction(self.draft)
         if contradiction := self._contradiction(edited):
             problem = explain_cause(contradiction, edited.rules.names)
-        elif is_unseen and not follows_words:
-            problem = str(_("Cách tính đã đổi, còn lời quy định vẫn như cũ."))
+        elif unseen and not follows_words:
+            problem = unseen
         else:
             return
         remedy = _("Viết lại lời ấy hoặc xóa nó đi. Nếu lời ấy vẫn đúng, đánh dấu “Chỉ in lời ấy lên phiếu”.")
+        if "with" in (self.node.get("registered") or {}):
+            remedy = _("Sửa các ô bên dưới hoặc lời ấy cho khớp nhau. Nếu đã khớp, đánh dấu “Chỉ in lời ấy lên phiếu”.")
         raise forms.ValidationError({"wording": f"{problem} {remedy}"})
 
     def _contradiction(self, draft: Draft) -> cr.Diagnostic | None:

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
+from contextlib import suppress
 from decimal import Decimal
 from fractions import Fraction
 from typing import Any
@@ -12,11 +14,13 @@ from django import forms
 
 from covenant_rules_server.advice import explain
 from covenant_rules_server.state.reports import MAX_NOTE
-from covenant_rules_server.wording import spoken, written
+from covenant_rules_server.wording import language, spoken, written
 
 COUNT = cr.Quantity("count", low=0, high=1_000_000)
 AMOUNT = cr.Quantity("number", low=0, high=1_000_000, decimals=None)
 PERCENT = cr.Quantity("percent", low=0, high=100, decimals=None)
+THOUSANDS = re.compile(r"(-?[1-9][0-9]{0,2})\.([0-9]{3})([^0-9]*)")
+GROUP = 3  # digits between two separators of thousands
 
 
 class ValueField(forms.CharField):
@@ -32,13 +36,56 @@ class ValueField(forms.CharField):
         text = (super().to_python(value) or "").replace("\r\n", "\n")
         self.run_validators(text)
         try:
-            return cr.read_value(text, self.quantity, title=self.unit_hint)
+            return self._as_thousands(text) or cr.read_value(text, self.quantity, title=self.unit_hint)
         except cr.CovenantError as error:
             raise forms.ValidationError(explain(error.diagnostics)) from error
+
+    def _as_thousands(self, text: str) -> str:
+        """Return `1.200` as 1200 on a Vietnamese page, if the quantity cannot have three decimals; else nothing."""
+        match = THOUSANDS.fullmatch(text)
+        quantity = self.quantity
+        # A stored decimal is shown with its point, and an untouched field sends it back.
+        if not match or not quantity or language() != "vi" or text == str(self.initial):
+            return ""
+        is_coarse = quantity.unit == "count" if quantity.decimals is None else quantity.decimals < GROUP
+        if not is_coarse or quantity.unit in ("percent", "percentage_point", "points", "level"):
+            return ""
+        digits = match[1] + match[2]
+        with suppress(cr.CovenantError):
+            # In another scale than the field's, as in `1.200 tỷ` for đồng, three decimals are possible.
+            if cr.read_value(digits + match[3], quantity, title=self.unit_hint) == digits:
+                return digits
+        return ""
 
     def prepare_value(self, value: Any) -> Any:
         """Show a number with the reader's decimal mark."""
         return written(str(value)) if self.quantity and value else value
+
+
+class TargetField(ValueField):
+    """A target. It keeps a typed per cent sign, by which the library knows that an unusual per cent is meant."""
+
+    def to_python(self, value: Any) -> str:
+        """Return the value, with its sign."""
+        number = super().to_python(value)
+        is_rate = self.quantity is not None and self.quantity.unit == "percent"
+        return f"{number}%" if is_rate and _has_percent_sign(value) else number
+
+
+class StepField(ValueField):
+    """The step of a bonus: a number, or a per cent with its sign."""
+
+    def to_python(self, value: Any) -> str:
+        """Return the value; a stored one, which may name its unit, stays as it is."""
+        if value and value == self.prepare_value(self.initial):
+            return str(self.initial)
+        if _has_percent_sign(value):
+            return TargetField(PERCENT).to_python(value)
+        return super().to_python(value)
+
+
+def _has_percent_sign(value: Any) -> bool:
+    return str(value).rstrip().endswith("%")
 
 
 class DayInput(forms.DateInput):

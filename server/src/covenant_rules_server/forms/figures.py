@@ -11,7 +11,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.advice import explain
-from covenant_rules_server.forms.fields import COUNT, ValueField
+from covenant_rules_server.forms.fields import COUNT, StepField, TargetField, ValueField
 from covenant_rules_server.state import tasks
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.questions import Question
@@ -170,6 +170,11 @@ def _value_field(question: Question) -> forms.Field:
         return forms.ChoiceField(choices=WAYS, required=False)
     if question.choices and question.kind == "measure" and not question.quantity:
         return forms.ChoiceField(choices=question.choices, required=False)
+    key = Key.parse(question.key)
+    if (key.mark, key.part) == (Mark.SLOT, "per"):
+        return StepField(question.quantity)
+    if key.mark in (Mark.SLOT, Mark.TARGET):
+        return TargetField(question.quantity, unit_hint=question.unit_hint)
     return ValueField(question.quantity, unit_hint=question.unit_hint)
 
 
@@ -181,12 +186,13 @@ def _target_field(question: Question, data: Mapping[str, Any], answers: Answers,
         return str(data.get(f"value:{key}", answers.shown(stage, key).value))
 
     if indicator := ready_indicators().get(typed("use")):
-        return ValueField(indicator.quantity, unit_hint=indicator.ready.title.vi)
+        (target,) = cr.describe_targets(indicator.ready)
+        return TargetField(target.quantity, unit_hint=target.figure.vi)
     if not typed("title"):
         return _value_field(question)
     is_share = typed("unit").strip() == "%"
     quantity = cr.Quantity("percent", low=0, high=AMOUNT.high, decimals=2) if is_share else AMOUNT
-    return ValueField(quantity, unit_hint=own_title(typed("title"), typed("unit")))
+    return TargetField(quantity, unit_hint=own_title(typed("title"), typed("unit")))
 
 
 def _is_same(typed: str, shown: str) -> bool:

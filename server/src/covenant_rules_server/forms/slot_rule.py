@@ -9,7 +9,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.forms.drafts import put
-from covenant_rules_server.forms.fields import AMOUNT, ValueField, keeping_choice
+from covenant_rules_server.forms.fields import AMOUNT, StepField, keeping_choice
 from covenant_rules_server.state.fillings import LEFT_TO_UNITS, TARGET_NAMES
 from covenant_rules_server.state.targets import RESULT, RULE_CHOICES, RULE_LABELS
 
@@ -27,7 +27,7 @@ def rule_fields(rule: Mapping[str, str] | None) -> dict[str, forms.Field]:
         stated["counted"] = "relative"  # the one way that means the same for money and for cases
     fields: dict[str, forms.Field] = {
         "below": keeping_choice(RULE_LABELS["below"], misses, stated["below"]),
-        "per": ValueField(AMOUNT, label=RULE_LABELS["per"], initial=fixed_number(stated.get("per", "1"))),
+        "per": StepField(AMOUNT, label=RULE_LABELS["per"], initial=fixed_number(stated.get("per", "1"))),
     }
     for name in ("counted", "steps_of"):
         fields[name] = keeping_choice(RULE_LABELS[name], RULE_CHOICES[name], stated[name])
@@ -50,6 +50,8 @@ def write_rule(node: dict[str, Any], typed: Mapping[str, Any], changed: Containe
     for name in ("below", "each"):
         if name in changed:
             put(rule, name, typed[name])
+    if "each" in rule and "below" not in rule and "with" not in slot:
+        raise forms.ValidationError({"below": _("Đã có điểm thưởng thì chọn cả cách tính khi chưa đạt chỉ tiêu.")})
     if "each" in rule:
         for name in OF_THE_BONUS:
             if name in changed or not had_bonus:

@@ -11,7 +11,7 @@ import covenant_rules as cr
 from attrs import frozen
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.state.fillings import LEFT_TO_UNITS, fixed_target, retarget, written_filling
+from covenant_rules_server.state.fillings import LEFT_TO_UNITS, TARGET_NAMES, fixed_target, retarget, written_filling
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import FINAL, Snapshot
@@ -162,7 +162,18 @@ def row_key(covenant: cr.Covenant, registration: cr.Registration, target: Target
             continue
         if target.setting == "target" and any(line.id == target.line for line in filling.lines):
             return slot_key(criterion.id, "target")
-    return target.key
+    return _first_key(covenant, registration, target)
+
+
+def _first_key(covenant: cr.Covenant, registration: cr.Registration, target: Target) -> str:
+    """Return the key of the first line that has this target: the bonus of an indicator repeats that of its award."""
+    holders: list[Any] = [*covenant.criteria, *registration.slots.values()]
+    holder, own = next((holder, line) for holder in holders for line in holder.lines if line.id == target.line)
+    if not own.is_of_indicator or target.setting not in TARGET_NAMES:
+        return target.key
+    asking = (line for line in holder.lines if ("target", (line.id, target.setting)) in line.roles)
+    first = next(line for line in asking if set(line.measures) == set(own.measures))
+    return str(Key(Mark.TARGET, first.id, target.setting))
 
 
 def targets_problem(snapshot: Snapshot, unit: str) -> str:
@@ -205,8 +216,9 @@ def with_targets(snapshot: Snapshot, signed: Mapping[str, date]) -> Rules:
         if values:
             entry["signed"] = entry.get("signed") or signed[unit]
         for target in open_targets(covenant, rules.registrations[unit]):
-            if target.key in values:
-                _branch(_branch(entry, "targets"), target.line)[target.setting] = values[target.key]
+            first = _first_key(covenant, rules.registrations[unit], target)
+            if value := values.get(target.key) or values.get(first):
+                _branch(_branch(entry, "targets"), target.line)[target.setting] = value
         for line in _replaced_lines(rules.registrations[unit], values):
             (entry.get("targets") or {}).pop(line, None)
         for criterion in covenant.criteria:
