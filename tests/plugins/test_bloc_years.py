@@ -7,6 +7,7 @@ from tests.support.years import year_of
 import covenant_rules as cr
 from covenant_rules.files.json_schema import document_schema
 from covenant_rules.testing import bloc_years
+from covenant_rules.testing.years.covenant import nodes_of
 from covenant_rules.testing.years.strategy import draw_year, seeded_tape
 
 pytestmark = pytest.mark.slow
@@ -69,9 +70,17 @@ def test_every_key_of_the_schemas_is_drawn(years):
     # Known gaps of the generator. tests/plugins/test_ready.py and the plugins' examples cover these keys.
     figures_as_settings = {key for key in declared if key.startswith("with.") and key.endswith((".from", ".from.bloc", ".from.of"))}
     gaps = {"criterion.use", "filling.use", "quota.use"}
-    gaps.add("criterion.indicator")  # drawn in fillings, which are compiled alike; see tests/scoring/test_slot_rules.py
     gaps |= {"review.proposed", "review.read", "review.confirmed"}  # `import` writes these; see tests/drafting
     assert declared - drawn - figures_as_settings == gaps
+
+
+def test_units_often_sign_different_targets_for_one_indicator(years):
+    def targets_differ(year):
+        indicators = [node["id"] for node in nodes_of(year.covenant) if "indicator" in node]
+        first, second, *_ = (unit.get("targets", {}) for unit in year.registrations["units"])
+        return any(first.get(name) != second.get(name) for name in indicators)
+
+    assert sum(map(targets_differ, years)) > len(years) / 10
 
 
 def test_every_key_of_links_is_drawn():

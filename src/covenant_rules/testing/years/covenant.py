@@ -13,11 +13,13 @@ from covenant_rules.testing.years.lines import (
     draw_combination,
     draw_indicator_rule,
     draw_scoring,
+    draw_shared_indicator,
 )
 from covenant_rules.testing.years.sources import COUNT, draw_measure
 from covenant_rules.testing.years.year import TASK_LIST, Document
 
 ROUNDING_MODES = tuple(mode.value for mode in RoundingMode)
+KINDS_OF_CRITERIA = ("rules", "rules", "rules", "rules", "indicator", "slot")
 HALF_YEARS = {
     "h1": {"from": "2026-01-01", "to": "2026-06-30"},
     "h2": {"from": "2026-07-01", "to": "2026-12-31"},
@@ -203,7 +205,10 @@ def _draw_criterion(drawing: Drawing, name: str, around: Sequence[str]) -> Docum
     if "owner" in criterion:  # no draw of its own, so that each seed keeps its year
         criterion["wording"] = "- Từ 90% trở lên: 2 điểm\n- Dưới 90%: 0"
         criterion["review"] = {"open": {"vi": "Dưới 90% thì sao?", "en": "And below 90 %?"}}
-    if tape.chance(6):
+    kind = tape.of(KINDS_OF_CRITERIA)
+    if kind == "indicator" and drawing.uses("shorthand"):
+        return criterion | draw_shared_indicator(drawing, name)
+    if kind == "slot":
         slot = drawing.optional(2, floors=[{"target": tape.number(0, 5)}])
         if drawing.uses("shorthand", 3):
             slot["bounded"] = True

@@ -89,6 +89,21 @@ def draw_indicator(drawing: Drawing) -> Document:
     }
 
 
+def draw_shared_indicator(drawing: Drawing, name: str) -> Document:
+    """Return the keys of the criterion *name* with one indicator for all units, mostly with their own targets."""
+    scoring = draw_indicator(drawing)
+    settings = draw_indicator_rule(drawing)
+    targets = drawing.quantities[scoring["indicator"]["figure"]]
+    if "counted" in settings:  # A relative bonus divides by the target.
+        targets = targets.within(Fraction(1), targets.high)
+    if drawing.tape.chance(3):
+        settings["target"] = draw_number(drawing, targets)
+    else:
+        settings["target"] = "registered"
+        drawing.targets[name] = {"target": targets}
+    return scoring | {"with": settings}
+
+
 def draw_number(drawing: Drawing, quantity: Quantity, least: int = 0) -> str | Fraction:
     """Return a setting or a target within *quantity*; *least* stands in for a missing lower limit."""
     if quantity.unit in IN_WORDS:

@@ -21,10 +21,10 @@ TIES = ("all", "none", "undecided")
 
 def draw_policy(drawing: Drawing, covenant: Document, units: Sequence[Document]) -> Document:
     """Return a policy with all the facts that it asks for."""
-    return _PolicyWriter(drawing, covenant, [unit["unit"] for unit in units]).draw()
+    return PolicyWriter(drawing, covenant, [unit["unit"] for unit in units]).draw()
 
 
-class _PolicyWriter:
+class PolicyWriter:
     """Adds one rule after the other; a rule names only earlier ones, so there is no circle."""
 
     def __init__(self, drawing: Drawing, covenant: Document, units: Sequence[str]) -> None:
@@ -54,6 +54,7 @@ class _PolicyWriter:
         }
 
     def draw(self) -> Document:
+        """Add a flag and some of the other rules, and return the policy."""
         if self.tape.chance(3):
             self.add_ballot()
         if self.tape.chance(4):
@@ -69,9 +70,11 @@ class _PolicyWriter:
         return self.policy
 
     def named(self, name: str, **keys: object) -> Document:
+        """Return a rule with its id and title."""
         return {"id": name, "title": name.title(), **keys, **self.drawing.source()}
 
     def add_ballot(self) -> None:
+        """Add a ballot with its result, and perhaps an election."""
         tape = self.tape
         ballot = self.named(
             "vote",
@@ -92,6 +95,7 @@ class _PolicyWriter:
         self.names["passed"] = ["vote"]
 
     def add_classes(self) -> None:
+        """Add three classes, of which the upper two may have further demands."""
         upper = exact_text(self.standard / 2)
         lower = exact_text(self.standard / 4)
         bands = (f">= {upper}", f"{lower} ..< {upper}", f"< {lower}")
@@ -115,6 +119,7 @@ class _PolicyWriter:
         self.names["class"] = list(CLASSES)
 
     def add_award(self, name: str) -> None:
+        """Add an award for units."""
         quota: Document = {"at_most": "none"}
         if not self.tape.chance(5):
             bases = [
@@ -138,6 +143,7 @@ class _PolicyWriter:
             donor["unused"] = self.tape.of((heir, "lost"))
 
     def add_personal_award(self) -> None:
+        """Add a few people, and an award for them."""
         tape = self.tape
         people = draw_people(self.drawing, self.units)
         self.facts["people"] = people
@@ -162,6 +168,7 @@ class _PolicyWriter:
             self.policy["shares"] = [share]
 
     def quota(self, rule: str, bases: Sequence[str]) -> Document:
+        """Return a quota for *rule*; *bases* are further things that a percentage may be taken of."""
         tape = self.tape
         quota: Document = {
             "order": tape.of(("rank", "points", "listed")),
@@ -200,6 +207,7 @@ class _PolicyWriter:
         return quota
 
     def condition(self, *, of_person: bool = False, depth: int = 2) -> Document:
+        """Return a condition that is nested up to *depth* times."""
         tape = self.tape
         if depth and tape.chance(3):
             first = self.condition(of_person=of_person, depth=depth - 1)
@@ -216,6 +224,7 @@ class _PolicyWriter:
         return {"leader": tape.chance(2)} if tape.chance(2) else {"unit": self.condition(depth=0)}
 
     def comparison(self) -> Document:
+        """Return a condition on one of a unit's numbers."""
         tape = self.tape
         node = tape.of(list(nodes_of(self.covenant)))
         comparisons: list[Document] = [
@@ -242,5 +251,6 @@ class _PolicyWriter:
         return tape.of(comparisons)
 
     def limit(self, highest: int | Fraction) -> str:
+        """Return a band with one end, from 0 to *highest*."""
         sign = self.tape.of((">=", ">", "<=", "<"))
         return f"{sign} {exact_text(self.tape.number(0, highest))}"

@@ -20,7 +20,7 @@ from covenant_rules.testing.years.policy import draw_policy
 from covenant_rules.testing.years.registrations import draw_registrations
 from covenant_rules.testing.years.reports import draw_reports
 from covenant_rules.testing.years.withholding import withhold
-from covenant_rules.testing.years.year import BlocYear
+from covenant_rules.testing.years.year import BlocYear, Row
 
 
 def bloc_years(
@@ -29,6 +29,7 @@ def bloc_years(
     complete: bool = True,
     without: Collection[Feature] = (),
     linked: bool = False,
+    mid_year: bool = False,
 ) -> st.SearchStrategy[BlocYear]:
     """Return a Hypothesis strategy for small bloc-years in which all features of the files meet.
 
@@ -41,6 +42,8 @@ def bloc_years(
             ballots are withheld at random.
         without: features to leave out, such as `awards` or `mergers`.
         linked: whether to return a further year, which takes its evidence from the drawn one.
+        mid_year: whether the drawn year has reports of the stage `half_year` beside the final ones.
+            Its rows then have a column `stage`.
 
     Raises:
         ValueError: *without* names no feature, or *units* is below one.
@@ -67,11 +70,12 @@ def bloc_years(
             complete=complete,
             without=without,
             linked=linked,
+            mid_year=mid_year,
         )
     )
 
 
-def draw_year(
+def draw_year(  # noqa: PLR0913  (the options of `bloc_years`)
     tape: Tape,
     registry: Registry,
     *,
@@ -80,12 +84,17 @@ def draw_year(
     without: Collection[Feature] = (),
     largest: int = 2,
     linked: bool = False,
+    mid_year: bool = False,
 ) -> BlocYear:
     """Draw one year of `bloc_years`, of up to *largest* contents of up to *largest* criteria."""
     drawing = Drawing(tape, registry, frozenset(without))
     covenant = draw_covenant(drawing, largest)
     registrations = draw_registrations(drawing, covenant, units or 2 + tape.below(3))
     rows, tasks = draw_reports(drawing, covenant, registrations["units"])
+    if mid_year:
+        early_rows, early_tasks = draw_reports(drawing, covenant, registrations["units"])
+        rows = _at_stage("half_year", early_rows) + _at_stage("final", rows)
+        tasks = _at_stage("half_year", early_tasks) + _at_stage("final", tasks)
     awards = None
     if drawing.uses("awards", 2):
         awards = draw_policy(drawing, covenant, registrations["units"])
@@ -101,6 +110,10 @@ def draw_year(
     if linked:
         year = draw_linked_year(tape, year)
     return year if complete else withhold(tape, year)
+
+
+def _at_stage(stage: str, rows: list[Row]) -> list[Row]:
+    return [row | {"stage": stage} for row in rows]
 
 
 def seeded_tape(seed: int | str) -> Tape:

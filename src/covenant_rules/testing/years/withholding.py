@@ -30,7 +30,8 @@ def withhold(tape: Tape, year: BlocYear) -> BlocYear:
             rows.append(row)
             is_declared = row["measure"].partition("@")[0] in year.covenant["measures"]
             if is_declared and tape.chance(3 * once_in):
-                rows.append(report_row(row["unit"], f"invalid:{row['measure']}", "yes", REASON))
+                rejection = report_row(row["unit"], f"invalid:{row['measure']}", "yes", REASON)
+                rows.append(row | rejection)
     tasks = [task for task in year.tasks if task["unit"] not in silent]
 
     awards = year.awards

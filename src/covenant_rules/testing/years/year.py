@@ -115,7 +115,7 @@ def write_rows(path: Path, rows: Sequence[Row]) -> None:
 
 def _sum_tasks(tasks: Sequence[Row], fault: Fraction) -> list[Row]:
     """Sum task lists without the reader's code, so that a test can hold the reader against it."""
-    sums = defaultdict[tuple[str, str], Fraction](Fraction)
+    sums = defaultdict[tuple[str, str, str | None], Fraction](Fraction)
     for task in tasks:
         assigned = Fraction(task["assigned"])
         done = Fraction(task["done"])
@@ -128,5 +128,12 @@ def _sum_tasks(tasks: Sequence[Row], fault: Fraction) -> list[Row]:
         }
         for name, count in counts.items():
             measure = at_period(f"{TASK_LIST}.{name}", task.get("period"))
-            sums[task["unit"], measure] += Fraction(task["coefficient"]) * max(count, Fraction(0))
-    return [report_row(unit, measure, total) for (unit, measure), total in sums.items()]
+            key = (task["unit"], measure, task.get("stage"))
+            sums[key] += Fraction(task["coefficient"]) * max(count, Fraction(0))
+    rows = []
+    for (unit, measure, stage), total in sums.items():
+        row = report_row(unit, measure, total)
+        if stage is not None:
+            row["stage"] = stage
+        rows.append(row)
+    return rows
