@@ -84,20 +84,48 @@ def excess(value, s, unit=1):
     return (floor if s["steps_of"] == "whole" else Fraction)(beyond / s["per"]) * s["each"]
 
 
+def towards_target(value, s):
+    """Return the share of the points: each per cent of the target that is missed costs one per cent."""
+    missed = s["target"] - value if s["better"] == "higher" else value - s["target"]
+    if missed <= 0:
+        return 1
+    if s["target"] == 0:
+        return 0
+    return clamp(1 - missed / abs(s["target"]))
+
+
+def against_leader(value, s):
+    """Return the share of the points: half for the own target, and half for the excess against the leader's."""
+    if s["target"] <= 0:
+        return clamp(value / s["best_result"]) if s["best_result"] > 0 else 0
+    rate = 100 * value / s["target"]
+    if rate <= 100 or s["best_rate"] <= 100:
+        return clamp(rate / 100) / 2
+    return (1 + clamp((rate - 100) / (s["best_rate"] - 100))) / 2
+
+
+def base_and_steps(value, s):
+    for_steps = excess(value, s | {"target": s["threshold"], "per": s["step"]})
+    return min(s["base"] + for_steps, s["most"])
+
+
 RULES = {  # v is the evidence, s the settings, p the standard points
     "full": lambda v, s, p: p,
-    "proportional": lambda v, s, p: p * min(v / s["target"], 1 if s["exceed"] == "stop" else v / s["target"]),
+    "proportional": lambda v, s, p: p * (clamp(v / s["target"]) if s["exceed"] == "stop" else max(ZERO, v / s["target"])),
     "achievement": lambda v, s, p: p * (clamp(v / s["target"]) if s["target"] > 0 else 1),
     "reduction": lambda v, s, p: p * clamp(2 - v / s["target"]),
     "scaled": lambda v, s, p: p * clamp((v - s["worst"]) / (s["best"] - s["worst"])),
     "target_met": lambda v, s, p: p * (v == s["target"] or (v > s["target"]) == (s["better"] == "higher")),
+    "towards_target": lambda v, s, p: p * towards_target(v, s),
+    "against_leader": lambda v, s, p: p * against_leader(v, s),
+    "base_and_steps": lambda v, s, p: base_and_steps(v, s),
     "banded": lambda v, s, p: Fraction(banded(s["table"], v)),
     "banded_share": lambda v, s, p: Fraction(banded(s["table"], v)) * clamp(v / s["target"]),
     "per_case": lambda v, s, p: v * s["each"],
     "per_day": lambda v, s, p: v * s["each"],
     "if_any": lambda v, s, p: s["lose"] * (v > 0),
     "none_allowed": lambda v, s, p: p * (v == 0),
-    "declining": lambda v, s, p: max(ZERO, p - v * s["each"]),
+    "declining": lambda v, s, p: max(ZERO, p - max(ZERO, v) * s["each"]),
     "stepped": lambda v, s, p: (s["first"] + floor((v - s["over"]) / s["step"]) * s["each"]) * (v > s["over"]),
     "exceed_points": lambda v, s, p: excess(v, s),
     "exceed_relative": lambda v, s, p: excess(v, s, 100 / s["target"]),
