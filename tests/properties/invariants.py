@@ -35,13 +35,14 @@ from covenant_rules.testing.years.year import report_row, write_rows
 class Run:
     """A bloc-year and what comes of it, each step computed once."""
 
-    def __init__(self, year, bloc=None):
+    def __init__(self, year, bloc=None, stage=None):
         self.year = year
+        self.stage = stage
         self.bloc = bloc or load_without_lints(year)
 
     @cached_property
     def standings(self):
-        return cr.score(self.bloc)
+        return cr.score(self.bloc, stage=self.stage)
 
     @cached_property
     def conclusions(self):
@@ -97,7 +98,10 @@ def assessed_units(run):
 
 
 def ranges_hold(run, tape):
-    """1. The year must be drawn without `forfeits`, by which a covenant settles what is missing."""
+    """The final total and rank lie within the range shown while input was missing, and no decision is taken back.
+
+    The year must be drawn without `forfeits`, by which a covenant settles what is missing.
+    """
     early = Run(withhold(tape, run.year))
     if linked_years.units_with_results(early) == linked_years.units_with_results(run):
         assert_within(run, early)
@@ -117,7 +121,7 @@ def assert_within(run, early):
 
 
 def nothing_stays_open(run, tape):
-    """2. Only what the policy itself leaves to the body may be open."""
+    """With complete input, only what the policy leaves to the council is undecided."""
     if run.year.links and "open" in run.source.decisions.values():
         return
     for result in run.standings:
@@ -135,7 +139,10 @@ def nothing_stays_open(run, tape):
 
 
 def values_are_validated(run, tape):
-    """3. One impossible value is put in: reported, merged, computed, agreed, or a part above its whole."""
+    """A value beyond its limits, or a part above its whole, gets a diagnostic.
+
+    One impossible value is put in: reported, merged, computed, agreed, or a part above its whole.
+    """
     possible = reach(run.bloc)
     overruled = {row["unit"] for row in run.year.rows if row["measure"].startswith(("agreed:", "not_applicable:", "waiver:"))}
     if not overruled and "posts" not in run.year.covenant and "'zero'" not in str(run.year):  # `reach` assumes no decision and no forfeit
@@ -222,7 +229,10 @@ def with_bystander(run, tape):
 
 
 def bystanders_change_nothing(run, tape):
-    """4. A unit is added that is on leave all year, exempt from everything, or gone before the year."""
+    """A unit with nothing to assess changes nobody's result.
+
+    A unit is added that is on leave all year, exempt from everything, or gone before the year.
+    """
     if run.year.links:
         year = linked_years.with_source(run.year, with_bystander(run.source, tape))
         assert_same(run.outcome, Run(year).outcome, "bystander at the source changed others")
@@ -251,7 +261,7 @@ def in_another_order(year, dice):
 
 
 def order_changes_nothing(run, tape):
-    """5. Lists keep their order only where the files say that it decides."""
+    """The order of rows, files and lists changes nothing, unless a file says `listed`."""
     year = run.year
     if year.awards and tape.chance(2):
         awards = deepcopy(year.awards)
@@ -273,7 +283,7 @@ def order_changes_nothing(run, tape):
 
 
 def routes_agree(run, tape, route=None):
-    """6. The year was loaded from dicts; it goes once more by one of the other routes."""
+    """Dicts, folder, workbook, form, `evaluate`, frame and `batch` give the same results."""
     route = route or tape.of(list(ROUTES))
     if tape.chance(3):
         run = Run(withhold(tape, run.year))
@@ -384,7 +394,7 @@ ROUTES = {"folder": by_folder, "names": by_names, "form": by_form, "frame": by_f
 
 
 def input_is_never_ignored(run, tape):
-    """7. One piece of input is added that cannot count."""
+    """All input is used, or named in a diagnostic."""
     changes = dict(stray_input(run))
     kind = tape.of(list(changes))
     assert is_diagnosed(run, changes[kind]), f"{kind} ignored"
@@ -431,7 +441,10 @@ def caps_in(value, *, is_cap=False):
 
 
 def totals_keep_their_step(run, tape):
-    """11. Only a mean, a rescaling, `round_to`, a finer cap and given points may leave it, and only if the total is not rounded itself."""
+    """Sums and caps keep rounded points on their step.
+
+    Only a mean, a rescaling, `round_to`, a finer cap and given points may leave it, and only if the total is not rounded itself.
+    """
     rounding = run.year.covenant["rounding"]
     if rounding["at"] != "total" and not rounding.get("and_total"):
         written = str((run.year.covenant, run.year.registrations))
@@ -447,7 +460,10 @@ def totals_keep_their_step(run, tape):
 
 
 def exemptions_are_neutral(run, tape):
-    """12. Each unit has one percentage in everything, and one of them is exempted from a part or two."""
+    """An exemption changes no class, veto or award of a unit that does equally well in everything.
+
+    Each unit has one percentage in everything, and one of them is exempted from a part or two.
+    """
     year = even_years.with_even_results(run.source.year if run.year.links else run.year, tape)
     plain = Run(year)
     nodes = [node for node in nodes_of(year.covenant) if "not_applicable" in node]
@@ -469,7 +485,10 @@ def exemptions_are_neutral(run, tape):
 
 
 def filled_forms_decide_all(run, tape):
-    """13. The units report just what their blank forms ask for; the forms are read with and without registrations."""
+    """Every form is read back, and a filled one leaves nothing open for want of a figure.
+
+    The units report just what their blank forms ask for; the forms are read with and without registrations.
+    """
     year = run.year
     if not year.reports:
         return
@@ -490,15 +509,44 @@ def filled_forms_decide_all(run, tape):
         by_form(filled, Path(name))
 
 
-INVARIANTS = {
-    1: ranges_hold,
-    2: nothing_stays_open,
-    3: values_are_validated,
-    4: bystanders_change_nothing,
-    5: order_changes_nothing,
-    6: routes_agree,
-    7: input_is_never_ignored,
-    11: totals_keep_their_step,  # after those of links
-    12: exemptions_are_neutral,
-    13: filled_forms_decide_all,
-}
+def stages_stay_apart(run, tape):
+    """The half-year and the year's end each give what their own reports give alone, from memory, a folder or a frame.
+
+    The year must be drawn with `mid_year`.
+    """
+    year = run.year
+    with TemporaryDirectory() as name:
+        written = inspect(Files.of(year.write(Path(name))), year.registry, doubts=False).sound()
+    for stage in run.bloc.stages:
+        alone = Run(evolve(year, rows=of_stage(year.rows, stage), tasks=of_stage(year.tasks, stage)))
+        assert_same(alone.outcome, Run(year, run.bloc, stage).outcome, "another stage counted")
+        assert_same(alone.outcome, Run(year, written, stage).outcome, "stage of a folder differs")
+        rows = [row | {"stage": stage} for row in rows_of_every_unit(alone)]
+        rows += [row for row in year.reports if row["stage"] != stage]
+        table = pl.DataFrame(cr.score(run.bloc, pl.DataFrame(rows), stage=stage))
+        assert_same(alone.scores, scores_of(table), "stage of a frame differs")
+
+
+def of_stage(rows, stage):
+    """Return the rows of *stage* as final ones."""
+    return [row | {"stage": "final"} for row in rows if row["stage"] == stage]
+
+
+def options_for(check):
+    """Return the options of `bloc_years` that *check* needs."""
+    return {"without": ["forfeits"] if check is ranges_hold else [], "mid_year": check is stages_stay_apart}
+
+
+INVARIANTS = (
+    ranges_hold,
+    nothing_stays_open,
+    values_are_validated,
+    bystanders_change_nothing,
+    order_changes_nothing,
+    routes_agree,
+    input_is_never_ignored,
+    totals_keep_their_step,
+    exemptions_are_neutral,
+    filled_forms_decide_all,
+    stages_stay_apart,
+)

@@ -1,9 +1,15 @@
-"""The invariants of tests/README.md that only a year with a source has."""
+"""The invariants of tests/README.md for a year with a source."""
 
 from copy import deepcopy
 
 from attrs import evolve
-from tests.properties.invariants import Run, assert_same, is_diagnosed
+from tests.properties.invariants import (
+    INVARIANTS,
+    Run,
+    assert_same,
+    is_diagnosed,
+    stages_stay_apart,
+)
 from tests.properties.linked_years import with_source
 
 from covenant_rules.testing.years.links import SOURCE_NAME
@@ -28,7 +34,7 @@ def outcome_by_title(run):
 
 
 def renumbering_changes_nothing(run, tape):
-    """The units of the source pass their ids round and keep their titles."""
+    """No result changes if the units of the source pass their ids round and keep their titles."""
     source = run.year.sources[SOURCE_NAME]
     units = [unit["unit"] for unit in source.registrations["units"]]
     step = 1 + tape.below(len(units) - 1)
@@ -60,7 +66,7 @@ def with_revenue(year, title, multiplier):
 
 
 def multipliers_change_nothing(run, tape):
-    """The source writes the same sums of money in another multiplier, and may not say which."""
+    """The same money in another multiplier at the source changes no result, or gets a warning if the source does not name it."""
     in_millions = Run(with_revenue(run.year, "Thu (triệu đồng)", 10**6))
     unit = tape.of(list(MULTIPLIERS))
     if tape.chance(4):
@@ -76,7 +82,7 @@ def multipliers_change_nothing(run, tape):
 
 
 def vetoes_follow_ranks(run, tape):
-    """A unit is vetoed in the source, and this year awards all whom the source ranks."""
+    """A veto at the source bars an award that rests on the source's ranks, unless the link or a warning says otherwise."""
     source = run.year.sources[SOURCE_NAME]
     unit = tape.of(source.registrations["units"])["unit"]
     veto = {"id": "grave", "title": "Kỷ luật", "when": [{"violation": "any"}]}
@@ -101,4 +107,9 @@ def vetoes_follow_ranks(run, tape):
     assert "W494" in {warning.code for warning in changed.bloc.warnings}, "veto passed over in silence"
 
 
-LINK_INVARIANTS = {8: renumbering_changes_nothing, 9: multipliers_change_nothing, 10: vetoes_follow_ranks}
+LINK_INVARIANTS = (
+    *(check for check in INVARIANTS if check is not stages_stay_apart),  # A linked year is drawn with one stage.
+    renumbering_changes_nothing,
+    multipliers_change_nothing,
+    vetoes_follow_ranks,
+)
