@@ -24,7 +24,17 @@ PINNED = ("--constraint", "constraints.txt")
 QUICK = ("-m", "not slow and not external")
 PARALLEL = ("--numprocesses=auto", "--dist=worksteal")
 # The properties of scores. CI runs them again with more examples, beside those of readers and writers.
-PROPERTIES = ("invariants", "scoring", "standing", "ledger", "formula", "words")
+PROPERTIES = (
+    "laws",
+    "award_reference",
+    "core_rules",
+    "invariants",
+    "scoring",
+    "standing",
+    "ledger",
+    "formula",
+    "words",
+)
 PACKAGES = {
     "demo": ["--editable=./server"],
     "server": ["--editable=./server"],
@@ -104,7 +114,7 @@ def suites(library_options: Sequence[str]) -> list[Suite]:
     return [
         Suite("library", ["--quiet", *PARALLEL, *QUICK, *library_options]),
         Suite(
-            "the invariants and the other properties of scores",
+            "the laws and the other properties of scores",
             ["--verbose", "--no-header", "-p", "no:randomly", *properties],
             variables={"COVENANT_RULES_FEW_EXAMPLES": "1"},
         ),

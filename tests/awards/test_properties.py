@@ -1,4 +1,4 @@
-"""Laws of awards: vetoes defeat, improvement never costs, order does not matter, nothing open is guessed."""
+"""Decisions have fitting reasons, and guess nothing that is open. The main laws are in tests/properties/test_laws.py."""
 
 from __future__ import annotations
 
@@ -18,7 +18,6 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.model.policy import Ties
 from covenant_rules.scoring.score import score
 
-# Every limit is a lower one and rank counts from the top, so nothing in it has an upper bound.
 POLICY = """
 vetoed: yeu
 classes:
@@ -61,50 +60,6 @@ awards:
 
 def outcome(found) -> dict[tuple[str, str], str]:
     return {(one.name, one.who): str(one.state) for one in found.verdicts}
-
-
-@few
-@for_all(blocs, st.data())
-def test_a_veto_defeats_every_award(units: dict[str, str], data: st.DataObject) -> None:
-    """Whoever a veto strikes gets no award and the class that the policy names, whatever its points."""
-    struck = data.draw(st.sampled_from(sorted(units)))
-    found = conclude(score(with_policy(bloc(units, **{struck: 1}), POLICY)))
-
-    assert found.of(struck) == ()
-    assert found.classes[struck] == "yeu"
-
-
-RANK_OF = {"tot": 2, "kha": 1, "yeu": 0, None: 0}
-
-
-@pytest.mark.slow
-@few
-@for_all(blocs, st.data())
-def test_improving_a_unit_never_costs_it_an_award(units: dict[str, str], data: st.DataObject) -> None:
-    """More points, the others unchanged, never take an award or a better class from a unit."""
-    unit = data.draw(st.sampled_from(sorted(units)))
-    better = data.draw(steps.filter(lambda points: Fraction(points) >= Fraction(units[unit])))
-    before = conclude(score(with_policy(bloc(units), POLICY)))
-    after = conclude(score(with_policy(bloc({**units, unit: better}), POLICY)))
-
-    # `ties` may leave a flag open when equals meet at the top; being given is never turned into refused.
-    lost = set(before.of(unit)) - set(after.of(unit))
-    assert all(outcome(after)[name, unit] == "open" for name in lost)
-    assert RANK_OF[after.classes[unit]] >= RANK_OF[before.classes[unit]]
-
-
-@pytest.mark.slow
-@few
-@for_all(blocs, st.randoms(use_true_random=False))
-def test_the_order_of_the_units_does_not_matter(units: dict[str, str], chance) -> None:
-    """Who gets what does not depend on the order in which units are registered."""
-    names = list(units)
-    chance.shuffle(names)
-    first = conclude(score(with_policy(bloc(units), POLICY)))
-    second = conclude(score(with_policy(bloc({name: units[name] for name in names}), POLICY)))
-
-    assert outcome(first) == outcome(second)
-    assert dict(first.classes) == dict(second.classes)
 
 
 @pytest.mark.slow

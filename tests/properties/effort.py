@@ -6,6 +6,8 @@ caps, ranking and loading.
 
 import os
 
+from hypothesis import HealthCheck, settings
+
 
 def examples(count: int) -> int:
     """Return how many examples stand for *count* in this run."""
@@ -19,3 +21,8 @@ def examples(count: int) -> int:
 def never_few(count: int) -> int:
     """Return `examples` for a property that is cheap and alone in guarding something, such as ranks or caps."""
     return max(examples(count), count // 10)
+
+
+def seeded(count: int) -> settings:
+    """Return the settings of a property that draws the same *count* examples in every run."""
+    return settings(max_examples=count, derandomize=True, deadline=None, suppress_health_check=list(HealthCheck))

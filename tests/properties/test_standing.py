@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from fractions import Fraction
-from itertools import pairwise
+from itertools import pairwise, product
 
 import pytest
 from attrs import evolve
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from tests.properties.effort import never_few
+from tests.properties.award_reference import Unit, rank_of
+from tests.properties.effort import never_few, seeded
 from tests.support import strategies as some
 from tests.support.standings import rank
 
@@ -216,6 +217,29 @@ def test_a_pending_place_holds_every_completion(data, method, breakers, decimals
         assert one.rank in (None, other.rank)
         if decimals is None and any(unit.status is Status.PENDING for unit in units):
             assert one.rank is None
+
+
+@pytest.mark.parametrize("method", Method)
+@seeded(never_few(600))
+@given(finished=st.lists(st.tuples(st.integers(0, 3), st.integers(0, 1)), min_size=1, max_size=4), data=st.data())
+def test_the_possible_ranks_are_those_of_a_late_units_completions(method, finished, data):
+    """A late unit lacks its tie-breaker and perhaps some points; the reference ranks every way in which it may end."""
+    low = data.draw(st.integers(0, 3))
+    high = data.draw(st.integers(low, 3))
+    units = [card(f"u{n}", total, points=points) for n, (total, points) in enumerate(finished)]
+    units.insert(data.draw(st.integers(0, len(units))), card("late", (low, high), points=(-1, 2), status=Status.PENDING))
+    known = {unit.unit: Unit(None, (unit.total.low, unit.contents["1"].points.low), {}) for unit in units}
+    totals = [Fraction(halves, 2) for halves in range(2 * low, 2 * high + 1)]
+    completions = [known | {"late": Unit(None, key, {})} for key in product(totals, (-1, 0, 1, 2))]
+
+    for position in rank(units, sheet(ranking(method, [TieBreaker("points", "1")]))):
+        ranks = [rank_of(position.unit, completion, method) for completion in completions]
+        assert position.worst == max(ranks)
+        if method is Method.DENSE and low < high and not any(low <= total <= high for total, _ in finished):
+            # The engine allows that an open total may tie with a finished one, even if none lies in its range.
+            assert min(ranks) - 1 <= position.best <= min(ranks)
+        else:
+            assert position.best == min(ranks)
 
 
 @MANY

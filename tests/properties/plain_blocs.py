@@ -1,0 +1,160 @@
+"""Scores of drawn blocs, and the same blocs completed or written in another order."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+
+from attrs import evolve
+from hypothesis import strategies as st
+from tests.properties.reference import round_by, rounded_at
+from tests.support import strategies as some
+
+from covenant_rules.compiled.bloc import fill
+from covenant_rules.compiled.covenant import Content, Line
+from covenant_rules.compiled.switches import Role, at_period, role_of
+from covenant_rules.formula.ranges import range_of
+from covenant_rules.formula.tree import symbols
+from covenant_rules.model.terms import Combine, Stage, Unknown
+from covenant_rules.scoring.cards import score_units
+from covenant_rules.scoring.evaluation import Evaluation, Formulas
+from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.whole import whole
+
+
+def scored(bloc):
+    return score_units(bloc, "final")
+
+
+def numbers_of(card):
+    """Return everything that a scorecard says in numbers, whatever the order of its parts."""
+    nodes = {k: (s.points, s.bonus, s.penalty) for k, s in {**card.contents, **card.criteria}.items()}
+    return card.unit, card.status, card.total, card.unrounded, card.bonus, card.penalty, nodes, dict(card.lines), set(card.vetoes), set(card.missing)
+
+
+def by_unit(bloc):
+    return {card.unit: numbers_of(card) for card in scored(bloc)}
+
+
+def pending(bloc):
+    """Return *bloc* with every line that counts nothing without evidence left open instead."""
+
+    def line(one):
+        return evolve(one, when_missing=Unknown.PENDING, when_invalid=Unknown.PENDING)
+
+    def item(one):
+        return line(one) if isinstance(one, Line) else evolve(one, members=tuple(map(line, one.members)))
+
+    def criterion(one):
+        return evolve(one, items=tuple(map(item, one.items)))
+
+    covenant = bloc.covenant
+    contents = tuple(evolve(c, criteria=tuple(map(criterion, c.criteria))) for c in covenant.contents)
+    signed = tuple(
+        evolve(r, slots={k: evolve(f, items=tuple(map(item, f.items))) for k, f in r.slots.items()})
+        for r in bloc.registrations
+    )
+    return evolve(bloc, covenant=evolve(covenant, contents=contents), registrations=signed)
+
+
+def allowed(bloc):
+    """Return the values that each measure may take, the steps of panels included."""
+    found = {name: measure.quantity for name, measure in bloc.covenant.measures.items()}
+    for registration in bloc.registrations:
+        for line in fill(bloc.covenant, registration).lines:
+            for source in line.sources.values():
+                for symbol in symbols(source.node):
+                    if source.quantity.step is not None:
+                        found[symbol.name] = evolve(found[symbol.name], step=Fraction(1))
+    return found
+
+
+def completed(data, bloc, chance):
+    """Return *bloc* with each missing value, target and date given with the chance 1 in *chance*."""
+    quantities = allowed(bloc)
+
+    def wanted():
+        return data.draw(st.integers(1, chance)) == 1
+
+    keys = {at_period(k, p): q for p in bloc.covenant.period_ids for k, q in quantities.items()}
+    reports = []
+    for report in bloc.reports:
+        more = data.draw(some.valuations({k: q for k, q in keys.items() if k not in report.values}))
+        chosen = {k: v for k, v in more.items() if chance == 1 or wanted()}
+        reports.append(evolve(report, values={**report.values, **chosen}))
+    signed = []
+    for registration in bloc.registrations:
+        targets = dict(registration.targets)
+        for line in fill(bloc.covenant, registration).lines:
+            for symbol in symbols(line.formula):
+                role, key = role_of(symbol.name)
+                if role is Role.TARGET and key not in targets and not _uses_facts(bloc) and wanted():
+                    targets[key] = data.draw(some.values(evolve(symbol.quantity, decimals=None)))
+        signed.append(evolve(registration, targets=targets))
+    return evolve(bloc, reports=tuple(reports), registrations=tuple(signed))
+
+
+def _uses_facts(bloc):
+    """A fact of the registration counts what is registered so far, so registering more changes it."""
+    lines = [line for r in bloc.registrations for line in fill(bloc.covenant, r).lines]
+    return any(name.startswith("registration.") for line in lines for name in line.measures)
+
+
+def reordered(data, bloc):
+    """Return *bloc* with its units, contents, criteria and lines in another order.
+
+    Of equally good parts of a best-of the first counts, so those keep their order.
+    """
+
+    def mixed(items):
+        return tuple(data.draw(st.permutations(items)))
+
+    def parts(combine, nodes):
+        return tuple(nodes) if combine is Combine.BEST_OF else mixed(nodes)
+
+    contents = [
+        evolve(c, criteria=parts(c.combine, [evolve(i, items=mixed(i.items)) for i in c.criteria]))
+        for c in bloc.covenant.contents
+    ]
+    return evolve(
+        bloc,
+        covenant=evolve(bloc.covenant, contents=parts(bloc.covenant.combine, contents)),
+        registrations=mixed(bloc.registrations),
+        reports=mixed(bloc.reports),
+    )
+
+
+def capped_levels(card, covenant):
+    """Yield the limits, points, bonus and penalty of the total and of each part that its own lines scored.
+
+    Rounding may reach the rounded floor or ceiling, so those are rounded as the part is.
+    """
+    yield covenant.limits, card.unrounded.exact, card.bonus.exact, card.penalty.exact
+    unscored = {c.id for content in covenant.contents if not card.score(content.id).applies for c in content.criteria}
+    for key, node in covenant.nodes.items():
+        if key in card.stated or key in unscored or node.not_applicable is not None:
+            continue
+        stage = Stage.CONTENT if isinstance(node, Content) else Stage.CRITERION
+        floor, ceiling = (None if cap is None else rounded_at(covenant, stage, cap) for cap in (node.limits.floor, node.limits.ceiling))
+        score = card.score(key)
+        yield evolve(node.limits, floor=floor, ceiling=ceiling), score.points.exact, score.bonus.exact, score.penalty.exact
+
+
+def bounds_of(line, rounding):
+    """Return the bounds proved for a line's formula, capped and rounded; 0 is within them, as the line may not count."""
+    proved = range_of(line.formula)
+    ends = [proved.low, proved.high]
+    if line.at_most is not None:
+        ends = [min(end, line.at_most) for end in ends]
+    if line.round_to:
+        ends = [line.round_to * round_by(end / line.round_to, 0, rounding.mode) for end in ends]
+    elif rounding.at is Stage.LINE:
+        ends = [round_by(end, rounding.decimals, rounding.mode) for end in ends]
+    return min(*ends, 0), max(*ends, 0)
+
+
+def award_of(card, bloc):
+    """Return a unit's points before bonuses and penalties, which a scorecard does not show."""
+    evidence = evidence_of(bloc, "final").of(card.unit)
+    formulas = Formulas([whole(card.filled, evidence.participation.stated).sheet.award])
+    (award,) = Evaluation(formulas, evidence).values()
+    return award.exact

@@ -1,0 +1,21 @@
+"""Strategies that leave every single choice to Hypothesis, so that a failure shrinks to a small covenant."""
+
+from hypothesis import strategies as st
+
+from covenant_rules.testing.samples import Tape
+
+
+class ChoiceTape(Tape):
+    """A tape that takes its choices from a `Random`, not from blocks of bytes."""
+
+    def __init__(self, random):
+        self.random = random
+
+    def below(self, n):
+        return self.random.randint(0, n - 1)
+
+
+@st.composite
+def shrinking(draw, make):
+    """Return the strategy for the values that *make* builds from a tape."""
+    return make(ChoiceTape(draw(st.randoms(use_true_random=False))))

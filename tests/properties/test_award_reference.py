@@ -1,0 +1,68 @@
+"""The engine gives the points, ranks, classes and awards that the plain reference gives."""
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+from tests.properties.award_reference import rank_of
+from tests.properties.effort import never_few, seeded
+from tests.properties.small_policies import SUBJECTS
+from tests.properties.small_years import HIGHEST, small_years, states_of
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.mark.parametrize("subject", SUBJECTS)
+@seeded(never_few(400))
+@given(data=st.data())
+def test_ranks_classes_and_awards_follow_the_reference(subject, data):
+    """A year is decided as the reference decides it, and with late figures only as far as all completions agree."""
+    year = data.draw(small_years(subject))
+    assert_as_the_reference(year)
+
+    figures = st.tuples(st.sampled_from(list(year.bodies)), st.sampled_from(list(HIGHEST)))
+    for name, measure in data.draw(st.lists(figures, min_size=1, max_size=2), label="late"):
+        year = year.with_figures(name, **{measure: None})
+    assert_within_the_completions(year)
+
+
+def assert_as_the_reference(year):
+    conclusions = year.conclude()
+    meeting = year.reference()
+    for name, unit in meeting.units.items():
+        result = conclusions.standings[name]
+        assert compared_total(result, year).exact == unit.numbers["points", ""]
+        assert result.rank == rank_of(name, meeting.units, meeting.method)
+
+    outcomes = meeting.outcomes()
+    states = states_of(conclusions)
+    assert_nothing_is_guessed(states, outcomes)
+    for name in outcomes[0]:
+        winners = [outcome[name] for outcome in outcomes]
+        tied = set.union(*winners) - set.intersection(*winners)
+        if tied or len(outcomes) == 1:
+            assert {who for who in meeting.unit_of if states.get((name, who)) == "open"} == tied, name
+        if tied:  # Later decisions may wait for this tie, even if it cannot change them.
+            break
+
+
+def assert_within_the_completions(year):
+    conclusions = year.conclude()
+    meetings = [completion.reference() for completion in year.completions()]
+    for result in conclusions.standings:
+        for meeting in meetings:
+            assert compared_total(result, year).contains(meeting.units[result.unit].numbers["points", ""])
+            rank = rank_of(result.unit, meeting.units, meeting.method)
+            assert rank is None or result.position.best <= rank <= result.position.worst
+    assert_nothing_is_guessed(states_of(conclusions), [outcome for meeting in meetings for outcome in meeting.outcomes()])
+
+
+def assert_nothing_is_guessed(states, outcomes):
+    """Assert that whatever is given is given in every outcome, and whatever is refused in none."""
+    given_now = {key for key, state in states.items() if state == "given"}
+    not_refused = {key for key, state in states.items() if state != "refused"}
+    for outcome in outcomes:
+        assert given_now <= {(name, who) for name, holders in outcome.items() for who in holders} <= not_refused
+
+
+def compared_total(result, year):
+    return result.card.total if year.policy["compare"] == "rounded" else result.card.unrounded

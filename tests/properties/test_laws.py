@@ -1,0 +1,208 @@
+"""The main laws of scores, ranks and awards, on drawn covenants. tests/README.md has the table of them."""
+
+from __future__ import annotations
+
+from itertools import permutations
+
+import pytest
+from attrs import evolve
+from hypothesis import assume, given
+from hypothesis import strategies as st
+from tests.properties import small_policies
+from tests.properties.effort import examples, never_few, seeded
+from tests.properties.plain_blocs import (
+    award_of,
+    bounds_of,
+    by_unit,
+    capped_levels,
+    completed,
+    pending,
+    reordered,
+    scored,
+)
+from tests.properties.reference import rounded_at
+from tests.properties.shrinking import shrinking
+from tests.properties.small_years import HIGHEST, small_years, states_of
+from tests.support import strategies as some
+from tests.support.years import plain_bloc, plain_covenant
+
+import covenant_rules as cr
+from covenant_rules.formula import tree
+from covenant_rules.formula.tree import evaluate
+from covenant_rules.model.caps import CAPS, Limits, Parts
+from covenant_rules.model.terms import Stage
+from covenant_rules.scoring.parts import limited
+from covenant_rules.scoring.whole import open_symbols, whole
+
+pytestmark = pytest.mark.slow
+
+COVENANTS = shrinking(lambda tape: plain_covenant(tape, largest=2))
+ONE_UNIT = shrinking(lambda tape: plain_bloc(tape, units=1, largest=2, complete=True))
+TWO_UNITS = shrinking(lambda tape: plain_bloc(tape, units=2, largest=2, complete=True))
+LATE_UNIT = shrinking(lambda tape: pending(plain_bloc(tape, units=1, largest=2, complete=False)))
+CONTESTS = small_years(small_policies.lower_limits)
+
+
+@seeded(examples(1000))
+@given(ONE_UNIT)
+def test_a_line_stays_within_its_bounds(bloc):
+    """A line gives no more and no less than was proved for its rule, and keeps its own cap."""
+    (card,) = scored(bloc)
+    for line in card.filled.lines:
+        if line.id in card.lines:
+            low, high = bounds_of(line, bloc.covenant.rounding)
+            assert low <= card.lines[line.id].exact <= high
+
+
+@seeded(never_few(1000))
+@given(ONE_UNIT)
+def test_every_cap_holds_at_every_level(bloc):
+    """The points, bonus and penalty of a criterion, a content and the total keep the caps of that level."""
+    (card,) = scored(bloc)
+    assume(card.is_classified)
+    for limits, points, bonus, penalty in capped_levels(card, bloc.covenant):
+        assert bonus >= 0
+        assert penalty >= 0
+        assert limits.bonus is None or bonus <= limits.bonus
+        assert limits.penalty is None or penalty <= limits.penalty
+        assert limits.ceiling is None or points <= limits.ceiling
+        assert limits.floor is None or points >= limits.floor
+        if limits.floor is None and limits.ceiling is None:
+            assert limits.net_low is None or bonus - penalty >= limits.net_low
+            assert limits.net_high is None or bonus - penalty <= limits.net_high
+    if bloc.covenant.rounding.at in (Stage.LINE, Stage.TOTAL):
+        assert card.unrounded.exact == award_of(card, bloc) + card.bonus.exact - card.penalty.exact
+
+
+@seeded(never_few(1000))
+@given(st.data(), st.sampled_from(list(CAPS)), some.numbers(0, 3))
+def test_every_cap_holds_in_the_points(data, name, size):
+    """What a cap takes off a bonus or a penalty, it takes off the points too."""
+    award, bonus, penalty = (data.draw(some.numbers(0, 5)) for _ in range(3))
+    cap = -size if name == "net_low" else size
+    net = bonus - penalty
+    expected = {
+        "bonus": award + min(bonus, cap) - penalty,
+        "penalty": award + bonus - min(penalty, cap),
+        "net_high": award + min(net, cap),
+        "net_low": award + max(net, cap),
+        "ceiling": min(award + net, cap),
+        "floor": max(award + net, cap),
+    }
+
+    parts = limited(Parts(*map(tree.constant, (award, bonus, penalty))), Limits(**{name: cap}))
+
+    assert parts.points.value == expected[name]
+
+
+@seeded(examples(1000))
+@given(COVENANTS, st.data())
+def test_parts_add_up(covenant, data):
+    """Until they are rounded, the points at every level are the award plus the bonus minus the penalty."""
+    covenant = evolve(covenant, rounding=evolve(covenant.rounding, at=Stage.TOTAL))
+    formula = whole(covenant)
+    values = data.draw(some.valuations({s.name: s.quantity for s in open_symbols(formula)}))
+    for parts in (formula.sheet, *formula.nodes.values()):
+        points, award, bonus, penalty = evaluate([parts.points, parts.award, parts.bonus, parts.penalty], values)
+        assert points == award + bonus - penalty
+
+
+@seeded(examples(1000))
+@given(ONE_UNIT)
+def test_a_total_is_rounded_once(bloc):
+    """The total is the exact total rounded once, and is not rounded again if the covenant rounds its parts."""
+    (card,) = scored(bloc)
+    assert card.total.exact == rounded_at(bloc.covenant, Stage.TOTAL, card.unrounded.exact)
+
+
+@seeded(never_few(200))
+@given(CONTESTS, st.sampled_from(list(HIGHEST)))
+def test_doing_better_never_costs(year, measure):
+    """A better figure costs no points, rank, class or award, where the covenant only ever asks for better."""
+    year = evolve(year, ranking=year.ranking | {"tie_breakers": []})  # One of them prefers fewer meetings.
+    before, after = (version.conclude() for version in year.worse_and_better("a", measure))
+    classes = ["poor", "fair", "good"]
+
+    assert after.standings["a"].total >= before.standings["a"].total
+    if year.bodies["a"].is_ranked:
+        assert after.standings["a"].rank <= before.standings["a"].rank
+    assert classes.index(after.classes["a"]) >= classes.index(before.classes["a"])
+    for award in before.of("a"):
+        assert states_of(after)[award, "a"] != "refused"
+
+
+@seeded(examples(1000))
+@given(TWO_UNITS, st.data())
+def test_the_order_of_input_changes_no_points(bloc, data):
+    """Units, contents, criteria and lines may be written in any order, and each keeps its numbers."""
+    assert by_unit(reordered(data, bloc)) == by_unit(bloc)
+
+
+@seeded(never_few(150))
+@given(CONTESTS, st.data())
+def test_the_order_of_units_changes_no_award(year, data):
+    """Units may be registered in any order, and each keeps its class and awards, unless ties go by the list."""
+    assume(year.ranking["ties"] != "listed")
+    bodies = data.draw(st.permutations(list(year.bodies.items())))
+    first = year.conclude()
+    second = evolve(year, bodies=dict(bodies)).conclude()
+
+    assert states_of(first) == states_of(second)
+    assert dict(first.classes) == dict(second.classes)
+
+
+@seeded(examples(1000))
+@given(LATE_UNIT, st.data())
+def test_a_range_holds_every_completion(bloc, data):
+    """Whatever the missing figures turn out to be, the total and each part end within the range that was shown."""
+    for before, after in zip(scored(bloc), scored(completed(data, bloc, 1)), strict=True):
+        assert after.total.within(before.total)
+        assert after.unrounded.within(before.unrounded)
+        for key, score in {**after.contents, **after.criteria}.items():
+            assert score.points.within(before.score(key).points)
+            assert score.bonus.within(before.score(key).bonus)
+            assert score.penalty.within(before.score(key).penalty)
+        assert all(points.within(before.lines[key]) for key, points in after.lines.items())
+        assert set(before.vetoes) <= set(after.vetoes) <= {*before.vetoes, *before.open_vetoes}
+
+
+@seeded(never_few(150))
+@given(CONTESTS)
+def test_ranks_follow_totals(year):
+    """Within a bloc a higher total has the better rank, and the best rank is 1."""
+    year = evolve(year, ranking=year.ranking | {"precision": "rounded"})
+    ranked = [result for result in cr.score(year.load()) if year.bodies[result.unit].is_ranked]
+    assume(ranked)
+
+    assert min(result.rank for result in ranked) == 1
+    for first, second in permutations(ranked, 2):
+        if first.card.bloc == second.card.bloc and first.total > second.total:
+            assert first.rank < second.rank
+
+
+@seeded(never_few(150))
+@given(CONTESTS)
+def test_a_veto_bars_every_award(year):
+    """A vetoed unit gets no award, and the class that the policy names, whatever its points."""
+    conclusions = year.with_figures("a", scandals=1).conclude()
+
+    assert conclusions.of("a") == ()
+    assert conclusions.classes["a"] == year.policy["vetoed"]
+
+
+@seeded(never_few(200))
+@given(small_years(small_policies.one_quota))
+def test_a_quota_is_kept_and_is_filled(year):
+    """A quota gives as many awards as it has places and candidates; only a tie for the last place changes that."""
+    quota = year.policy["awards"][0]["quota"]
+    places = quota["at_most"]
+    conclusions = year.conclude()
+    totals = sorted((result.total for result in conclusions.standings if not result.card.vetoes), reverse=True)
+    is_tied = len(totals) > places and totals[places - 1] == totals[places]
+
+    if not is_tied:
+        assert len(conclusions.awards) == min(places, len(totals))
+    elif quota["ties"] == "all":
+        assert len(conclusions.awards) == sum(total >= totals[places] for total in totals)
+    else:
+        assert len(conclusions.awards) == sum(total > totals[places] for total in totals)
