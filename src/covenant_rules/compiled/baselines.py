@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import re
 
-from covenant_rules.compiled.bloc import Registration, fill
-from covenant_rules.compiled.covenant import Covenant, measures_behind
+from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.formula.tree import Symbol
 
 BASELINE_SUFFIX = "_before"
@@ -33,13 +32,3 @@ def same_months_figures(covenant: Covenant) -> set[str]:
         if measure is not None and _LAST_YEAR.search(measure.title.vi):
             names.add(measure.id)
     return {name for name in names if not names_own_time(covenant, name)}
-
-
-def measures_of_unit(covenant: Covenant, registration: Registration) -> set[str]:
-    """Return the reported measures on which the points of a unit rest."""
-    return {
-        measure
-        for line in fill(covenant, registration).lines
-        for name in line.measures
-        for measure in measures_behind(name, covenant)
-    }

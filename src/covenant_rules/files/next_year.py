@@ -9,8 +9,9 @@ from datetime import date
 from functools import partial
 from typing import Any
 
-from covenant_rules.compiled.baselines import BASELINE_SUFFIX, measures_of_unit
-from covenant_rules.compiled.bloc import Bloc, deciding_figures
+from covenant_rules.compiled.baselines import BASELINE_SUFFIX
+from covenant_rules.compiled.bloc import Bloc, deciding_figures, shared_covenant
+from covenant_rules.compiled.covenant import figures_behind
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.compiler.structuring import IDENTIFIER, keys
 from covenant_rules.files.definition import definition
@@ -276,7 +277,8 @@ def _measures_of_ended(bloc: Bloc, ended: set[str]) -> set[str]:
     kept = set(deciding_figures(bloc))
     for registration in bloc.registrations:
         measures = gone if registration.unit in ended else kept
-        measures.update(measures_of_unit(bloc.covenant, registration))
+        for line in shared_covenant(bloc.covenant, registration).lines:
+            measures.update(figures_behind(line.formula, bloc.covenant))
     return gone - kept
 
 

@@ -187,7 +187,8 @@ def key_title(rules: Rules, key: str) -> str:
 def _questionnaire(rules: Rules, unit: str, period: str, stage: str, in_language: Language) -> Questionnaire:
     covenant = rules.bloc.covenant
     # Last year's figures keep their rows, so that their values are shown beside this year's.
-    linked = rules.bloc.links.figures_of(unit, FINAL)
+    figures = rules.bloc.links.figures_of(unit, FINAL).items()
+    linked = {key: figure for key, figure in figures if figure.value.exact is not None or not figure.stages}
     lasting = {key: figure for key, figure in linked.items() if not figure.stages}
     bloc = evolve(rules.bloc, links=evolve(rules.bloc.links, figures={unit: lasting}))
     *contents, others = cr.questions(bloc, unit, language=in_language, complete=True, stage=stage)

@@ -235,7 +235,7 @@ def pages(
             language,
             more.get(one, ()),
             deciding,
-            bloc.links.figures_of(one, stage),
+            _linked(bloc, one, stage),
             same_months,
             rule_texts,
         )
@@ -513,6 +513,19 @@ class _Unit:
         measure = self.sheet.measures.get(name.partition("@")[0])
         quantity = None if measure is None or kind in CHOICES else measure.quantity
         return self._row(key, kind, "", self._title(name), quantity=quantity)
+
+
+def _linked(bloc: Bloc, unit: str, stage: str) -> dict[str, LinkedValue]:
+    """Return the figures that links give a unit at *stage*.
+
+    A unit that has just taken up an indicator has no figure in last year's results, so it is asked.
+    """
+    figures = bloc.links.figures_of(unit, stage)
+    return {
+        key: figure
+        for key, figure in figures.items()
+        if figure.value.exact is not None or not figure.stages
+    }
 
 
 def _needs_unit(quantity: Quantity, title: str) -> bool:

@@ -388,7 +388,9 @@ def _limits(quantity: Quantity, language: Language) -> str:
     words = say(f"papers.filling_{('any', one, 'between')[len(ends)]}", language, *ends)
     if quantity.unit is Unit.DATE:
         return words
-    parts = [f"{words} {quantity.name.in_(language)}"]
+    if quantity.unit is not Unit.COUNT:  # the question says what is counted
+        words = f"{words} {quantity.name.in_(language)}"
+    parts = [words]
     if quantity.decimals is not None:
         key = key_for_count("decimals", quantity.decimals) if quantity.decimals else "whole"
         parts.append(say(f"papers.filling_{key}", language, quantity.decimals))
