@@ -71,8 +71,8 @@ SAID = {  # the line, its measure and effect, and what a person would say of it
         "plus 1 point for each 3 % of that mark below 20 %, a part of a step counting for nothing",
     ),
     "core.graded, with: {step: 0.5}, from: {given: x}": (
-        {"unit": "points, low: 0, high: 10, decimals: 1"}, "chấm từ 0 đến điểm chuẩn",
-        "the points that were given, from 0 to the standard",
+        {"unit": "points, low: 0, high: 10, decimals: 1"}, "chấm từ 0 đến điểm chuẩn, theo bước 0,5 điểm",
+        "the points that were given, from 0 to the standard, in steps of 0.5 points",
     ),
     "core.target_met, with: {target: 1500000000, better: higher}, from: {actual: x}": (  # its title gives the unit
         {"unit": "money, low: 0, high: 9000000000"}, "từ 1.500.000.000 trở lên: 10 điểm; dưới 1.500.000.000: 0 điểm",

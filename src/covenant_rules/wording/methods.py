@@ -256,6 +256,8 @@ class Method:
     def _remarks(self, line: Line) -> Iterator[str]:
         if line.rule.id == GRADED and line.points == NO_MAXIMUM != self.criterion.points:
             yield say(f"reading.entered_{line.effect}", self.language)
+        if line.rule.id == GRADED and "step" in line.settings:
+            yield self._say("in_steps", self._points(line.settings["step"]))
         if line.round_to is not None:
             mode = say(f"choices.rounding.mode.{self.covenant.rounding.mode}", self.language)
             yield self._say("rounded", mode, self._points(line.round_to))
@@ -311,14 +313,19 @@ def stands_alone(line: Line, criterion: Criterion) -> bool:
 
 
 def target_texts(
-    lines: Iterable[Line], targets: Targets, language: Language, *, is_in_dong: bool
+    lines: Iterable[Line],
+    targets: Targets,
+    language: Language,
+    *,
+    is_in_dong: bool,
+    with_fixed: bool = True,
 ) -> list[str]:
     """Return the targets of *lines* that a unit registered or that the covenant fixes, each once."""
     texts = []
     for line in lines:
         for setting in line.rule.settings:
             fixed = line.settings.get(setting.name) if setting.name in TARGET_NAMES else None
-            target = targets.get((line.id, setting.name), fixed)
+            target = targets.get((line.id, setting.name), fixed if with_fixed else None)
             if target is not None:
                 quantity = line.sources.get(setting.like or "", setting).quantity
                 text = format_figure(target, quantity, language)

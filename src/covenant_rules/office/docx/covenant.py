@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Container, Iterator, Sequence
 from fractions import Fraction
+from math import ceil
 
 from covenant_rules.compiled.bloc import Registration, Targets
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect
@@ -23,6 +24,8 @@ from covenant_rules.wording.methods import Method, target_texts
 from covenant_rules.wording.slot_rules import indicator_text, slot_rule_texts
 
 MAX_REPEATED = 60  # letters of a rule that is printed again, and not referred to
+UNITS_WIDTH = 108  # millimetres for the columns of units beside the criteria
+MIN_UNIT_WIDTH = 18
 # The heading of the paper already says what it is.
 _KIND = re.compile(r"^(giao ước thi đua|emulation covenant( of)?)[ ,:]+", re.IGNORECASE)
 
@@ -50,9 +53,10 @@ def write_covenant(year: Year) -> bytes:
         sum((content.points for content in covenant.contents), Fraction(0)), language
     )
     contents.append(Row(["", year.say("sum"), standard, _terms(year, covenant)], bold=True))
-    targets = []
+    common = {one.id: one for one in covenant.criteria if _has_common_rule(year, one)}
+    targets = list(_common_targets(year, list(common.values())))
     for registration in year.registrations:
-        rows = list(_target_rows(year, registration))
+        rows = list(_target_rows(year, registration, common))
         if rows:
             own = table(
                 [number, title, target, how],
@@ -62,7 +66,7 @@ def write_covenant(year: Year) -> bytes:
                 together=False,
             )
             targets.append({"name": year.names[registration.unit], "table": own})
-    criteria = list(_criterion_rows(year))
+    criteria = list(_criterion_rows(year, common))
     return year.write(
         "giao-uoc",
         subject=upper_first(_KIND.sub("", year.title)),
@@ -184,7 +188,69 @@ def _is_registered(criterion: Criterion) -> bool:
     )
 
 
-def _criterion_rows(year: Year) -> Iterator[Row]:
+def _has_common_rule(year: Year, criterion: Criterion) -> bool:
+    """Say whether each unit registers one number for a criterion, so that its rule can speak of "the target"."""
+    keys = {key for line in criterion.lines for role, key in line.roles if role is Role.TARGET}
+    if criterion.slot is not None or len({setting for _, setting in keys}) != 1:
+        return False
+    return all(
+        len({unit.targets.get((line, setting)) for line, setting in keys}) == 1
+        for unit in year.registrations
+    )
+
+
+def _common_targets(year: Year, criteria: Sequence[Criterion]) -> Iterator[dict[str, str]]:
+    """Yield tables of the targets under common rules, with a column for each unit that fits the page."""
+    if not criteria or not year.registrations:
+        return
+    units = year.registrations
+    cells = {
+        criterion.id: [_registered_text(year, criterion, unit) for unit in units]
+        for criterion in criteria
+    }
+    longest = max(len(part) for texts in cells.values() for text in texts for part in text.split())
+    width = min(max(2 * longest + 3, MIN_UNIT_WIDTH), UNITS_WIDTH)
+    table_count = ceil(len(units) / (UNITS_WIDTH // width))
+    abreast = ceil(len(units) / table_count)
+    heads = [say(f"papers.head_{key}", year.language) for key in ("number", "criteria")]
+    for start in range(0, len(units), abreast):
+        columns = slice(start, start + abreast)
+        names = [year.names[unit.unit] for unit in units[columns]]
+        rows = [
+            Row([printed_number(one.id), _target_title(year, one), *cells[one.id][columns]])
+            for one in criteria
+        ]
+        widths = [number_width(rows), 0, *[width] * len(names)]
+        yield {
+            "name": year.say("common_targets"),
+            "table": table([*heads, *names], rows, widths, "cl" + "r" * len(names), together=False),
+        }
+
+
+def _target_title(year: Year, criterion: Criterion) -> str:
+    """Return the title of a criterion, with that of its figure if only this one says "in millions"."""
+    title = criterion.title.in_(year.language)
+    subject, _ = _method(year, criterion, year.standings.covenant, NO_TARGETS).without_subject()
+    figures = {name for line in criterion.lines for name in line.measures}
+    if len(figures) == 1 and subject.endswith(")"):
+        return f"{title}\n{subject}"
+    return title
+
+
+def _registered_text(year: Year, criterion: Criterion, registration: Registration) -> str:
+    """Return the number that a unit registered, without those that the rule itself fixes."""
+    is_in_dong = _is_in_dong(criterion, year.standings.covenant)
+    texts = target_texts(
+        criterion.lines,
+        registration.targets,
+        year.language,
+        is_in_dong=is_in_dong,
+        with_fixed=False,
+    )
+    return "\n".join(texts) or "………"
+
+
+def _criterion_rows(year: Year, common: Container[str]) -> Iterator[Row]:
     language = year.language
     first_rows: dict[str, str] = {}
     for content in year.standings.covenant.contents:
@@ -210,13 +276,13 @@ def _criterion_rows(year: Year) -> Iterator[Row]:
                 )
             slot_rule = " ".join(slot_rule_texts(criterion, language))
             method = slot_rule or year.say("as_registered")
-            if not _is_registered(criterion):
+            if criterion.id in common or not _is_registered(criterion):
                 method = _rule_text(_method(year, criterion, year.standings.covenant, NO_TARGETS))
             wording = [] if criterion.is_read_whole else wording_text(criterion, language)
             if wording and method:
                 method = f"{say('rule_review.applied', language)}\n{method}"
             parts = [*wording, method, _terms(year, criterion)]
-            if slot_rule and not wording:
+            if (slot_rule or criterion.id in common) and not wording:
                 reference = _reference(year, criterion, method, first_rows)
                 parts = [upper_first(reference)] if reference else parts
             how = "\n".join(filter(None, [*parts, _sources(year, criterion)])).strip()
@@ -239,10 +305,12 @@ def _is_in_dong(criterion: Criterion, signed: Covenant) -> bool:
     return not any(states_denomination(title.vi) for title in (criterion.title, *titles))
 
 
-def _target_rows(year: Year, registration: Registration) -> Iterator[Row]:
+def _target_rows(year: Year, registration: Registration, common: Container[str]) -> Iterator[Row]:
     signed = year.signed[registration.unit]
     first_rows: dict[str, str] = {}
     for criterion in filter(_is_registered, signed.criteria):
+        if criterion.id in common:
+            continue
         terms = _terms(year, criterion)
         if terms == _terms(year, year.standings.covenant.nodes[criterion.id]):
             terms = ""  # the table of criteria has them
