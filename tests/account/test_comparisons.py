@@ -19,7 +19,7 @@ Share = Annotated[Number, Quantity("percent", low=1, high=100)]
 def overview_of(line, figures):
     standings = scored(covenant([criterion(10, line)], {"cases": COUNT, "limit": {**COUNT, "title": "Limit"}}), figures)
     content = standings.covenant.contents[0]
-    return Overview(standings, "en").of_criterion(content, content.criteria[0])[0]
+    return Overview(standings, "en").of_criterion(content, content.criteria[0]).summary
 
 
 def test_a_bloc_below_its_limit_is_not_short_of_a_plan():

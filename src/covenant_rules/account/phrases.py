@@ -78,14 +78,16 @@ def format_change(
     language: Language,
     *,
     is_index: bool = False,
+    since: str = "period",
 ) -> str:
-    """Return how a figure changed from the period before."""
+    """Return how a figure changed *since* the `period` before, last `year`, or its same `months`."""
+    then = say(f"sentences.since_{since}", language)
     if now == before:
-        return say("sentences.unchanged", language)
+        return say("sentences.unchanged", language, then)
     key = "sentences.rose" if now > before else "sentences.fell"
     if is_index:
-        return say(key, language, format_share(abs(now - before), before, language))
-    text = say(key, language, format_gap(now, before, quantity, language))
+        return say(key, language, format_share(abs(now - before), before, language), then)
+    text = say(key, language, format_gap(now, before, quantity, language), then)
     return f"{text} ({format_figure(before, quantity, language)})"
 
 
@@ -110,6 +112,15 @@ def format_plan(
         return text
     key = "sentences.over_plan" if result > due else "sentences.under_plan"
     return say(key, language, text, format_number(abs(done - 100), language))
+
+
+def printed_result(outcome: Outcome) -> Fraction:
+    """Return a known result, rounded so that it stays on its side of every limit."""
+    assert outcome.result is not None
+    if isinstance(outcome.indicator.result, Symbol):
+        return as_decimal(outcome.result)
+    references = [] if outcome.reference is None else [outcome.reference]
+    return rounded_beside(outcome.result, Fraction(0), HUNDRED.value, *outcome.limits, *references)
 
 
 def _is_change_of(outcome: Outcome, pair: Outcome) -> bool:
@@ -182,7 +193,7 @@ class Phrases:
     def of(self, criterion: Criterion, *, brief: bool = False) -> str:
         """Return all results of *criterion*; *brief* leaves out what a heading above them says."""
         outcomes = outcomes_of(criterion, self.evidence, self.period)
-        if brief and len(outcomes) == 1 and (completion := self._completion(outcomes[0])):
+        if brief and len(outcomes) == 1 and (completion := self.completion(outcomes[0])):
             return completion
         titled = not brief or len({outcome.indicator.result for outcome in outcomes}) > 1
         # Tables of offices list dozens of things that would cost points, and mostly none happened.
@@ -204,11 +215,7 @@ class Phrases:
             if outcome.result is None:
                 clauses.setdefault(self._unknown(outcome, is_computed=outcome in computed), [])
                 continue
-            result = as_decimal(outcome.result)
-            if not isinstance(outcome.indicator.result, Symbol):
-                references = [] if outcome.reference is None else [outcome.reference]
-                limits = (Fraction(0), HUNDRED.value, *outcome.limits, *references)
-                result = rounded_beside(outcome.result, *limits)
+            result = printed_result(outcome)
             lead = next((text for earlier, text in leads if _continues(outcome, earlier)), None)
             if is_one_index:
                 lead = ""
@@ -219,7 +226,7 @@ class Phrases:
                     lead = f"{title}: {lead}"
             leads.append((outcome, lead))
             shown |= {outcome.indicator.result, outcome.indicator.reference}
-            clauses.setdefault(lead, []).append(self._comparison(outcome, result))
+            clauses.setdefault(lead, []).append(self.comparison(outcome, result))
         penalties = (line for line in criterion.lines if line.effect is Effect.PENALTY)
         if idle and all(map(self._gives_nothing, penalties)):
             clauses[self._say("no_penalty")] = []
@@ -235,7 +242,7 @@ class Phrases:
         outcomes = outcomes + outcomes_behind(lines, self.evidence, self.period)
         return outcomes, [outcome for outcome in outcomes if figure_at(outcome.indicator.result)]
 
-    def _completion(self, outcome: Outcome) -> str:
+    def completion(self, outcome: Outcome) -> str:
         """Return a per cent that is itself a share of the target; bare, 121% would read as the rate."""
         indicator = outcome.indicator
         full = HUNDRED.value
@@ -387,7 +394,15 @@ class Phrases:
             figures[name] = format_figure(value, source.quantity, self.language)
         return line.rule.wording.in_(self.language).format_map(figures)
 
-    def _comparison(self, outcome: Outcome, result: Fraction) -> str:
+    def title_of(self, outcome: Outcome) -> str:
+        """Return the name of the figure that is the result of *outcome*."""
+        result = outcome.indicator.result
+        if isinstance(result, Symbol):
+            return self._title(result)
+        return self._computed_title(result) or self._made_title(outcome)
+
+    def comparison(self, outcome: Outcome, result: Fraction) -> str:
+        """Return how the printed *result* stands to its target, its plan or the figure before."""
         indicator = outcome.indicator
         if indicator.basis is None:
             return ""

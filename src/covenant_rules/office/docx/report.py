@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from covenant_rules.compiled.covenant import Content
 from covenant_rules.compiled.printed_numbers import format_points, printed_points
 from covenant_rules.compiled.titles import content_number, numbered, printed_number
 from covenant_rules.office.docx.ranking import chart, ranking_values
+from covenant_rules.office.docx.report_annex import criterion_table, unit_table
 from covenant_rules.office.docx.tables import Row, table
 from covenant_rules.office.docx.year import Year
+from covenant_rules.output.wording.highlights import Highlights
 from covenant_rules.output.wording.last_year import former_ids
 from covenant_rules.output.wording.overview import MAX_LISTED, Overview
 from covenant_rules.output.wording.standings import total_text
@@ -25,15 +27,20 @@ def write_report(year: Year) -> bytes:
     overview = Overview(year.standings, year.language, year.previous)
     covenant = year.standings.covenant
     kinds = () if year.is_interim else ("class", "award", "election")
+    contents = [_content(year, overview, content) for content in covenant.contents]
+    # A body with its own indicators has a paragraph that counts them.
+    has_bodies = any(content["targets"] for content in contents)
     return year.write(
         "bao-cao",
         members="; ".join(year.names[registration.unit] for registration in year.registrations),
         scale="" if covenant.scale is None else format_points(covenant.scale, year.language),
-        contents=[_content(year, overview, content) for content in covenant.contents],
+        contents=contents,
+        annex=[figures for content in contents for figures in content.pop("tables")],
         unclassified="; ".join(
             year.names[result.unit] for result in year.standings if not result.card.is_classified
         ),
         registered=list(_registered(year)),
+        targets_met="" if has_bodies else Highlights(overview).targets_met(),
         chart=chart(year),
         comparison="" if year.previous is None else _comparison(year, year.previous),
         decisions=[line for kind in kinds for line in year.decisions(kind)],
@@ -48,11 +55,31 @@ def _registered(year: Year) -> Iterator[str]:
             yield year.say("registered", len(names), len(year.standings), award)
 
 
-def _content(year: Year, overview: Overview, content: Content) -> dict[str, object]:
+def _content(year: Year, overview: Overview, content: Content) -> dict[str, Any]:
     language = year.language
+    highlights = Highlights(overview)
+    # The units of a large bloc are not listed, and a criterion under a heading keeps its place.
+    slots = [one for one in content.criteria if one.slot is not None and not one.headings]
+    if len(year.standings) > MAX_LISTED:
+        slots = []
+    slot_ids = {slot.id for slot in slots}
+    targets = []
+    tables = []
+    for unit, results in overview.of_targets(content, slots).items():
+        card = year.standings[unit].card
+        summary = highlights.of_unit(card, slots)
+        targets.append({"name": year.names[unit], "summary": summary, "results": results})
+        tables.append(unit_table(overview, card, slots))
     criteria = []
     for headings, criterion in content.outline():
-        summary, results = overview.of_criterion(content, criterion)
+        texts = overview.of_criterion(content, criterion)
+        leaders = ""
+        if texts.results and criterion.id not in slot_ids:
+            cards = highlights.best_first(content, criterion)
+            leaders = highlights.leaders(cards, criterion)
+            tables.append(
+                criterion_table(overview, criterion, cards, has_figures=texts.has_figures)
+            )
         criteria.append(
             {
                 "headings": [
@@ -61,16 +88,12 @@ def _content(year: Year, overview: Overview, content: Content) -> dict[str, obje
                 "id": criterion.id,
                 "number": printed_number(criterion.id),
                 "title": criterion.title.in_(language).rstrip(".:"),
-                "summary": summary,
-                "results": results,
+                "summary": f"{texts.summary} {leaders}".strip(),
+                "sums": texts.sums,
+                # Templates of earlier releases print these lines in place of the annex.
+                "results": [*texts.sums, *texts.results],
             }
         )
-    # The units of a large bloc are not listed, and a criterion under a heading keeps its place.
-    slots = [one for one in content.criteria if one.slot is not None and not one.headings]
-    if len(year.standings) > MAX_LISTED:
-        slots = []
-    slot_ids = {slot.id for slot in slots}
-    targets = overview.of_targets(content, slots)
     bonus = content.limits.bonus
     return {
         "id": content_number(year.standings.covenant, content.id),
@@ -80,9 +103,8 @@ def _content(year: Year, overview: Overview, content: Content) -> dict[str, obje
         "summary": overview.of_content(content),
         "criteria": criteria,
         "common_criteria": [one for one in criteria if one["id"] not in slot_ids],
-        "targets": [
-            {"name": year.names[unit], "results": results} for unit, results in targets.items()
-        ],
+        "targets": targets,
+        "tables": tables,
     }
 
 

@@ -44,29 +44,39 @@ def table(
     *,
     together: bool = True,
     signed: bool = False,
+    caption: str = "",
 ) -> Markup:
     """Return a ruled table whose head is repeated on each page; the width 0 takes what is left.
 
     A short table stays *together*, and a long one never leaves its last row alone. The end of one that
-    is *signed* stays with what follows it.
+    is *signed* stays with what follows it. In a row with fewer cells than heads, the second spans the rest.
     """
     widths = [width or TEXT_WIDTH - sum(widths) for width in widths]
     head = [_paragraph(text, "c", bold=True, keep=True) for text in heads]
     parts = [_row(head, widths, "<w:cantSplit/><w:tblHeader/>")]
+    if caption:
+        title = [_paragraph(caption, "l", bold=True, italic=True, keep=True)]
+        parts.insert(
+            0, _row(title, [sum(widths)], "<w:cantSplit/><w:tblHeader/>", spans=[len(widths)])
+        )
     is_short = together and len(rows) <= MAX_KEPT_TOGETHER
     for number, row in enumerate(rows, 1):
         keep = number < len(rows) and (is_short or row.heading or number == len(rows) - 1)
         keep = keep or (signed and number == len(rows))
+        spans = [1] * len(row.cells)
+        spans[1] += len(heads) - len(row.cells)
+        after = 1 + spans[1]
+        row_widths = [widths[0], sum(widths[1:after]), *widths[after:]]
         cells = [
             _paragraph(text, "c" if row.centred else side, bold=row.bold or row.heading, keep=keep)
-            for text, side in zip(row.cells, alignments, strict=True)
+            for text, side in zip(row.cells, alignments[:2] + alignments[after:], strict=True)
         ]
-        lines = list(map(_count_lines, row.cells, widths))
+        lines = list(map(_count_lines, row.cells, row_widths))
         if row.remark:
             cells[1] += _paragraph(row.remark, "l", italic=True, keep=keep)
             lines[1] += _count_lines(row.remark, widths[1])
         fits_page = max(lines) <= MAX_UNBROKEN
-        parts.append(_row(cells, widths, "<w:cantSplit/>" if fits_page else ""))
+        parts.append(_row(cells, row_widths, "<w:cantSplit/>" if fits_page else "", spans=spans))
     return _table(parts, widths, f"<w:tblBorders>{_BORDERS}</w:tblBorders>")
 
 
@@ -150,11 +160,17 @@ def _paragraph(
 
 
 def _row(
-    cells: Sequence[str], widths: Sequence[int], properties: str, vertical: str = "center"
+    cells: Sequence[str],
+    widths: Sequence[int],
+    properties: str,
+    vertical: str = "center",
+    spans: Sequence[int] = (),
 ) -> str:
+    merges = [f'<w:gridSpan w:val="{span}"/>' if span > 1 else "" for span in spans]
     parts = (
-        f'<w:tc><w:tcPr><w:tcW w:w="{_twips(width)}" w:type="dxa"/><w:vAlign w:val="{vertical}"/></w:tcPr>{cell}</w:tc>'
-        for cell, width in zip(cells, widths, strict=True)
+        f'<w:tc><w:tcPr><w:tcW w:w="{_twips(width)}" w:type="dxa"/>{merge}'
+        f'<w:vAlign w:val="{vertical}"/></w:tcPr>{cell}</w:tc>'
+        for cell, width, merge in zip(cells, widths, merges or [""] * len(cells), strict=True)
     )
     return f"<w:tr><w:trPr>{properties}</w:trPr>{''.join(parts)}</w:tr>"
 

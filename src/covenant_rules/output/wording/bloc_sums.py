@@ -9,15 +9,13 @@ from fractions import Fraction
 from attrs import frozen
 
 from covenant_rules.account.outcomes import Outcome
-from covenant_rules.account.phrases import figure_title, format_change, format_gap, format_plan
+from covenant_rules.account.phrases import figure_title, format_change, format_plan
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.printed_numbers import format_number, format_share
 from covenant_rules.compiled.switches import at_period
-from covenant_rules.files.links.meaning import conversion_factor, has_unclear_unit
-from covenant_rules.formula.quantity import Measure, Unit
+from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.tree import Node, Symbol
-from covenant_rules.output.wording.last_year import former_ids
-from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.output.wording.last_year import LastYear, with_baselines
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Language, say
 from covenant_rules.wording.figure_names import bloc_name
@@ -43,22 +41,26 @@ class BlocSums:
 
     standings: Standings
     language: Language
-    previous: Standings | None
+    last_year: LastYear
     period: str | None
+    heading: str  # the title above the sums, which they need not repeat
 
     def sentences(self, units: Mapping[str, Sequence[Outcome]]) -> Iterator[str]:
         """Yield each sum over the units that have both sides of its comparison."""
         comparisons = defaultdict[_Comparison, Figures](dict)
         for unit, outcomes in units.items():
-            for outcome in outcomes:
+            for outcome in with_baselines(outcomes):
                 for comparison, value, reference in self._addends(outcome):
                     if value is not None and reference is not None:
                         comparisons[comparison][unit] = (value, reference)
         changes = []
+        compared = {one.measure for one in comparisons if one.basis is Basis.BEFORE}
         for comparison, figures in comparisons.items():
             is_empty = not any(value or reference for value, reference in figures.values())
             if len(figures) > 1 and not is_empty:
                 yield self._sum(comparison, figures)
+                if comparison.measure in compared:
+                    continue
                 change = self._change(comparison.measure, figures)
                 if change and (comparison.measure, change) not in changes:
                     changes.append((comparison.measure, change))
@@ -114,7 +116,9 @@ class BlocSums:
         reference = sum((value for _, value in figures.values()), Fraction(0))
         text = format_number(total, language)
         if comparison.basis is Basis.BEFORE:
-            text += f", {format_change(total, reference, comparison.measure.quantity, language)}"
+            quantity = comparison.measure.quantity
+            since = self.last_year.since(comparison.reference)
+            text += f", {format_change(total, reference, quantity, language, since=since)}"
         elif reference > 0 and comparison.basis is None:
             counts = f"{text}/{format_number(reference, language)}"
             text = say(
@@ -132,49 +136,23 @@ class BlocSums:
         if comparison.basis is None and isinstance(comparison.reference, Symbol) and reference > 0:
             whole = figure_title(self.standings.covenant, comparison.reference.name, language)
             title = say("sentences.part_of", language, title, whole)
+        if title.lower() == self.heading.lower():
+            return say("overview.bare_sum", language, len(figures), text)
         return say("overview.sum", language, len(figures), title, text)
 
     def _change(self, measure: Symbol, figures: Figures) -> str:
         """Return the change from last year, over the unmerged units that have the figure in both years."""
-        previous = self.previous
-        if previous is None:
-            return ""
-        declared = previous.covenant.measures.get(measure.name)
-        if declared is None or declared.quantity.unit is not measure.quantity.unit:
-            return ""
-        name = at_period(measure.name, self.period)
-        registrations = evidence_of(self.standings.bloc, self.standings.stage).registrations
-        last_year = evidence_of(previous.bloc, previous.stage)
-        factor = _factor(declared, self.standings.covenant.measures.get(measure.name))
-        if factor is None:
-            return ""
-        former = former_ids(self.standings, previous)
-        before = {
-            unit: factor * last_year.of(former[unit]).figures[name]
-            for unit in figures
-            if unit in former
-            and not registrations[unit].merged_from
-            and name in last_year.of(former[unit]).figures
-        }
+        known = {unit: self.last_year.figure(unit, measure, self.period) for unit in figures}
+        before = {unit: value for unit, value in known.items() if value is not None}
         if not before:
             return ""
         now = sum((figures[unit][0] for unit in before), Fraction(0))
         earlier = sum(before.values(), Fraction(0))
         language = self.language
-        change = say("overview.as_last_year", language)
-        if now != earlier:
-            gap = format_gap(now, earlier, measure.quantity, language)
-            key = "overview.above_last_year" if now > earlier else "overview.below_last_year"
-            change = say(key, language, gap, format_number(earlier, language))
+        since = self.last_year.since()
+        change = format_change(now, earlier, measure.quantity, language, since=since)
         if len(before) == len(figures):
             return say("overview.this_sum", language, change)
         return say(
             "overview.last_year", language, len(before), format_number(now, language), change
         )
-
-
-def _factor(before: Measure, now: Measure | None) -> Fraction | None:
-    """Return what turns last year's figure into this year's unit of measure; None where that is in doubt."""
-    if now is None or has_unclear_unit(before.title.vi, now):
-        return None
-    return conversion_factor(before.title.vi, now)

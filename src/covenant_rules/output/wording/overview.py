@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from fractions import Fraction
+from functools import cached_property
 from itertools import groupby
 
 from attrs import frozen
@@ -16,17 +17,29 @@ from covenant_rules.compiled.printed_numbers import format_points, printed_point
 from covenant_rules.compiled.titles import bare_title, measure_title, states_points
 from covenant_rules.formula.interval import Interval
 from covenant_rules.output.wording.bloc_sums import BlocSums
+from covenant_rules.output.wording.last_year import LastYear
 from covenant_rules.scoring.assessment import assess, standards_of
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Language, Text, say
+from covenant_rules.text.stages import is_half_year
 from covenant_rules.wording.line_clauses import GRADED
 
 MAX_LISTED = 15  # units whose results are all named
 HIGHEST_LISTED = 5  # in a larger bloc
 MAX_PERIODS_LISTED = 4  # of more, a unit's line gives the mean
 ROUND_SHARES = (90, 75, 60, 50)  # per cent of the standard points
+
+
+@frozen
+class CriterionTexts:
+    """The *summary* of a criterion, the *sums* of each period, and the *results* of the units as lines."""
+
+    summary: str
+    sums: Sequence[str] = ()
+    results: Sequence[str] = ()
+    has_figures: bool = True  # whether the results say more than the points
 
 
 @frozen
@@ -37,9 +50,14 @@ class Overview:
     language: Language
     previous: Standings | None = None
 
+    @cached_property
+    def last_year(self) -> LastYear:
+        """The figures with which this year's are compared."""
+        return LastYear(self.standings, self.previous)
+
     def of_content(self, content: Content) -> str:
         """Return how many units reached the standard points, and the points of each."""
-        cards = self._taking_part(content)
+        cards = self.taking_part(content)
         sentences = [*self._at_standard(content, cards)]
         if cards:
             sentences += self._exempt(content)
@@ -47,14 +65,14 @@ class Overview:
         flawless = sum(
             not card.contents[content.id].stated
             and all(
-                self._reaches(card, criterion)
+                self.reaches(card, criterion)
                 for criterion in criteria
-                if self._applies(card, criterion)
+                if self.applies(card, criterion)
             )
             for card in cards
         )
         if flawless and len(criteria) > 1:
-            if all(self._applies(card, criterion) for card in cards for criterion in criteria):
+            if all(self.applies(card, criterion) for card in cards for criterion in criteria):
                 sentences.append(self._say("all_criteria", flawless, len(cards), len(criteria)))
             else:
                 sentences.append(self._say("all_that_apply", flawless, len(cards)))
@@ -62,24 +80,25 @@ class Overview:
         sentences += self._points_of_units(cards, content)
         return " ".join(sentences)
 
-    def of_criterion(self, content: Content, criterion: Criterion) -> tuple[str, list[str]]:
+    def of_criterion(self, content: Content, criterion: Criterion) -> CriterionTexts:
         """Return what holds of the bloc in a criterion, and the results of its units."""
-        taking_part = [
-            card for card in self._taking_part(content) if self._applies(card, criterion)
-        ]
+        taking_part = [card for card in self.taking_part(content) if self.applies(card, criterion)]
         cards = [card for card in taking_part if not card.contents[content.id].stated]
-        outcomes = {card.unit: self._outcomes(card, criterion) for card in cards}
-        sentences = [*self._against_target(list(outcomes.values()))]
-        by_points = not sentences
+        outcomes = {card.unit: self.outcomes(card, criterion) for card in cards}
+        sentences = [*self._against_target(cards, list(outcomes.values()))]
+        by_points = not _all_have_goals(list(outcomes.values()))
         if by_points and (cards or not taking_part):
             sentences += self._at_standard(criterion, cards)
         if cards:
             sentences += self._exempt(criterion)
         if len(cards) < len(taking_part):
             sentences.append(self._say("stated", len(taking_part) - len(cards)))
-        has_goals = any(map(_goals, outcomes.values()))
+        has_goals = any(map(goals_of, outcomes.values()))
         if not has_goals and _reads_as_rules(self.standings.covenant, criterion):
-            return " ".join([*sentences, *self._points_of_units(cards, criterion)]), []
+            points = list(self._points_of_units(cards, criterion))
+            if not criterion.points:  # only the few that gained or lost are named
+                return CriterionTexts(" ".join([*sentences, *points]))
+            return CriterionTexts(" ".join(sentences), results=points, has_figures=False)
         sums = [] if criterion.slot is not None else list(self._sums(cards, criterion))
         if not self.standings.covenant.periods:
             sentences += sums
@@ -89,63 +108,68 @@ class Overview:
             for card in cards
             if any(outcome.result is not None for outcome in outcomes[card.unit])
         ]
-        if len(reporting) > MAX_LISTED:
-            sentences.append(self._say("highest_follow", HIGHEST_LISTED))
         results = self._results(_listed(reporting, criterion), criterion, with_points=by_points)
-        return " ".join(sentences), sums + results
+        if len(reporting) > MAX_LISTED:
+            results.insert(0, self._say("highest_follow", HIGHEST_LISTED))
+        has_figures = bool(self.standings.covenant.periods) or not _is_mark(criterion)
+        return CriterionTexts(" ".join(sentences), sums, results, has_figures)
 
     def of_targets(self, content: Content, slots: Sequence[Criterion]) -> dict[str, list[str]]:
         """Return the results of each unit in the *slots* of a content, in the order of rank."""
         results = defaultdict[str, list[str]](list)
-        for card in self._taking_part(content):
+        for card in self.taking_part(content):
             for slot in slots:
-                if any(outcome.result is not None for outcome in self._outcomes(card, slot)):
+                if any(outcome.result is not None for outcome in self.outcomes(card, slot)):
                     title = bare_title(card.filled.nodes[slot.id].title.in_(self.language))
-                    results[card.unit].append(f"{title}: {self._result(card, slot)}.")
+                    results[card.unit].append(f"{title}: {self.result(card, slot)}.")
         return results
 
     def achievements(self, card: Scorecard) -> Iterator[str]:
         """Yield the criteria in which a unit met all its targets."""
         for criterion in card.filled.criteria:
-            outcomes = self._outcomes(card, criterion)
-            is_own = criterion.slot is not None and bool(outcomes) and not _goals(outcomes)
-            if _verdict(outcomes) in (0, 1) or (is_own and self._reaches(card, criterion)):
+            outcomes = self.outcomes(card, criterion)
+            is_own = criterion.slot is not None and bool(outcomes) and not goals_of(outcomes)
+            if verdict_of(outcomes) in (0, 1) or (is_own and self.reaches(card, criterion)):
                 title = bare_title(criterion.title.in_(self.language))
-                yield f"{title}: {self._result(card, criterion)}."
+                yield f"{title}: {self.result(card, criterion)}."
 
     def _say(self, key: str, *values: object) -> str:
         return say(f"overview.{key}", self.language, *values)
 
-    def _evidence(self, unit: str) -> UnitEvidence:
+    def evidence(self, unit: str) -> UnitEvidence:
+        """Return the figures of a unit."""
         return evidence_of(self.standings.bloc, self.standings.stage).of(unit)
 
-    def _taking_part(self, content: Content) -> list[Scorecard]:
+    def taking_part(self, content: Content) -> list[Scorecard]:
+        """Return the classified units to which a content applies."""
         cards = (result.card for result in self.standings)
-        return [card for card in cards if card.is_classified and self._applies(card, content)]
+        return [card for card in cards if card.is_classified and self.applies(card, content)]
 
-    def _applies(self, card: Scorecard, node: Content | Criterion) -> bool:
-        return standards_of(self._evidence(card.unit))[node.id].applies
+    def applies(self, card: Scorecard, node: Content | Criterion) -> bool:
+        """Say whether a unit is scored in *node*."""
+        return standards_of(self.evidence(card.unit))[node.id].applies
 
     def _comparable(self, card: Scorecard, node: Content | Criterion) -> Interval:
         """Return the points that are held against the declared standard."""
-        assessment = assess(card, self._evidence(card.unit), node.id)
+        assessment = assess(card, self.evidence(card.unit), node.id)
         return card.score(node.id).points if assessment is None else assessment.comparable_points
 
-    def _reaches(self, card: Scorecard, node: Content | Criterion) -> bool:
+    def reaches(self, card: Scorecard, node: Content | Criterion) -> bool:
+        """Say whether a unit surely has the standard points."""
         low = self._comparable(card, node).low
         return low is not None and low >= node.points
 
     def _portion(self, card: Scorecard, node: Content | Criterion) -> Fraction:
-        return standards_of(self._evidence(card.unit))[node.id].portion
+        return standards_of(self.evidence(card.unit))[node.id].portion
 
     def _exempt(self, node: Content | Criterion) -> Iterator[str]:
         """Yield the units that the counts leave out."""
         cards = (result.card for result in self.standings if result.card.is_classified)
-        names = [card.title for card in cards if not self._applies(card, node)]
+        names = [card.title for card in cards if not self.applies(card, node)]
         if 0 < len(names) <= MAX_LISTED:
             yield self._say("exempt", Text.joined("; ", names))
 
-    def _points(self, card: Scorecard, node: Content | Criterion) -> Interval:
+    def points(self, card: Scorecard, node: Content | Criterion) -> Interval:
         """Return the points as tables print them, unless they would seem to reach a mark that they miss."""
         points = card.score(node.id).points
         printed = printed_points(points, card.filled.rounding)
@@ -156,6 +180,11 @@ class Overview:
             if any((points.exact >= mark) != (printed.exact >= mark) for mark in marks):
                 return Interval.point(rounded_beside(points.exact, *marks))
         return printed
+
+    def points_text(self, card: Scorecard, criterion: Criterion) -> str:
+        """Return the points of a unit, with its own standard if it is exempt in part."""
+        points = format_points(self.points(card, criterion), self.language)
+        return self._with_standard(points, self._portion(card, criterion), criterion)
 
     def _with_standard(self, text: str, portion: Fraction, node: Content | Criterion) -> str:
         """Return *text* with the standard of a unit that is exempt in part."""
@@ -175,7 +204,7 @@ class Overview:
             return
         listed = _listed(scored, node)
         clauses = []
-        groups = groupby(listed, lambda card: (self._points(card, node), self._portion(card, node)))
+        groups = groupby(listed, lambda card: (self.points(card, node), self._portion(card, node)))
         for (points, portion), equals in groups:
             names = [card.title.in_(self.language) for card in equals]
             key = "unit_points" if len(names) == 1 else "equal_points"
@@ -192,7 +221,7 @@ class Overview:
 
     def _periods(self, card: Scorecard, criterion: Criterion) -> dict[str | None, Criterion]:
         """Return the criterion as the unit signed it, for each period in which evidence decides it."""
-        participation = self._evidence(card.unit).participation
+        participation = self.evidence(card.unit).participation
         return {
             period: signed
             for period in participation.derived
@@ -200,8 +229,9 @@ class Overview:
             if signed.id == criterion.id and participation.derives(signed, period)
         }
 
-    def _outcomes(self, card: Scorecard, criterion: Criterion) -> list[Outcome]:
-        evidence = self._evidence(card.unit)
+    def outcomes(self, card: Scorecard, criterion: Criterion) -> list[Outcome]:
+        """Return the results of a unit in a criterion, for all periods."""
+        evidence = self.evidence(card.unit)
         periods = self._periods(card, criterion).items()
         return [
             outcome
@@ -209,13 +239,14 @@ class Overview:
             for outcome in outcomes_of(signed, evidence, period)
         ]
 
-    def _result(self, card: Scorecard, criterion: Criterion) -> str:
+    def result(self, card: Scorecard, criterion: Criterion) -> str:
+        """Return the results of a unit in a criterion in words."""
         periods = self._periods(card, criterion)
         if len(periods) > MAX_PERIODS_LISTED:
             return self._say(
-                "mean_points", format_points(self._points(card, criterion), self.language)
+                "mean_points", format_points(self.points(card, criterion), self.language)
             )
-        evidence = self._evidence(card.unit)
+        evidence = self.evidence(card.unit)
         results = {
             period: _named_result(Phrases(evidence, period, self.language), signed)
             for period, signed in periods.items()
@@ -234,10 +265,10 @@ class Overview:
         """Return a line for each different result, after the units that have it."""
         units = defaultdict[str, list[str]](list)
         for card in cards:
-            result = self._result(card, criterion)
+            result = self.result(card, criterion)
             if with_points and self._adds_points(card, criterion):
                 key = "earned_in_all" if self.standings.covenant.periods else "earned"
-                points = format_points(self._points(card, criterion), self.language)
+                points = format_points(self.points(card, criterion), self.language)
                 result = self._say(key, result, points)
                 result = self._with_standard(result, self._portion(card, criterion), criterion)
             title = card.filled.nodes[criterion.id].title
@@ -253,8 +284,7 @@ class Overview:
         """Say whether the points of a unit are known, and are not its result already."""
         if not criterion.points or card.score(criterion.id).points.exact is None:
             return False
-        is_mark = [line.rule.id for line in criterion.lines] == [GRADED]
-        return not is_mark and len(self._periods(card, criterion)) <= MAX_PERIODS_LISTED
+        return not _is_mark(criterion) and len(self._periods(card, criterion)) <= MAX_PERIODS_LISTED
 
     def _at_standard(self, node: Content | Criterion, cards: Sequence[Scorecard]) -> Iterator[str]:
         if not cards:
@@ -262,7 +292,7 @@ class Overview:
             return
         points = [self._comparable(card, node) for card in cards]
         if node.points:
-            reached = sum(self._reaches(card, node) for card in cards)
+            reached = sum(self.reaches(card, node) for card in cards)
             missed = sum(earned.high is not None and earned.high < node.points for earned in points)
             undecided = len(cards) - reached - missed
             sentence = self._say(
@@ -285,24 +315,34 @@ class Overview:
         partly_exempt = sum(self._portion(card, node) != 1 for card in cards)
         if partly_exempt and node.points:
             yield self._say("less_applies", partly_exempt, len(cards))
-        if undecided:
+        if undecided and (isinstance(node, Content) or not self._are_late(undecided, cards)):
             yield self._say("undecided", undecided, len(cards))
 
-    def _against_target(self, units: Sequence[Sequence[Outcome]]) -> Iterator[str]:
+    def _are_late(self, undecided: int, cards: Sequence[Scorecard]) -> bool:
+        """Say whether only units without a report are *undecided*. That is said once for a whole content."""
+        reports = self.standings.bloc.at(self.standings.stage)
+        late = sum(card.unit not in reports and card.status is Status.PENDING for card in cards)
+        return undecided == late < len(cards)
+
+    def _against_target(
+        self, cards: Sequence[Scorecard], units: Sequence[Sequence[Outcome]]
+    ) -> Iterator[str]:
         """Yield how many met their targets, unless some unit is scored by something else."""
-        if not any(units) or not all(_goals(outcomes) for outcomes in units if outcomes):
+        if not _all_have_goals(units):
             return
-        verdicts = [_verdict(outcomes) for outcomes in units]
+        verdicts = [verdict_of(outcomes) for outcomes in units]
         exceeded = verdicts.count(1)
-        if verdicts.count(None) < len(units):
-            met = exceeded + verdicts.count(0)
+        met = exceeded + verdicts.count(0)
+        # Nobody is expected to meet the target of a year in six months.
+        is_too_early = not met and is_half_year(self.standings.stage)
+        if verdicts.count(None) < len(units) and not is_too_early:
             key = "met" if met else "none_met"
             if exceeded:
                 key = "all_exceeded" if exceeded == met else "exceeded"
             yield self._say(key, met, len(units), exceeded)
             if sum(bool(period.weight) for period in self.standings.covenant.periods) > 1:
                 yield self._say("in_every_period")
-        if None in verdicts:
+        if None in verdicts and not self._are_late(verdicts.count(None), cards):
             yield self._say("undecided", verdicts.count(None), len(units))
 
     def _sums(self, cards: Sequence[Scorecard], criterion: Criterion) -> Iterator[str]:
@@ -312,10 +352,11 @@ class Overview:
             if card.status is not Status.EXCLUDED:
                 for period, signed in self._periods(card, criterion).items():
                     periods[period][card.unit] = outcomes_of(
-                        signed, self._evidence(card.unit), period
+                        signed, self.evidence(card.unit), period
                     )
+        heading = bare_title(criterion.title.in_(self.language))
         for period in self.standings.covenant.period_ids:
-            sums = BlocSums(self.standings, self.language, self.previous, period)
+            sums = BlocSums(self.standings, self.language, self.last_year, period, heading)
             yield from sums.sentences(periods[period])
 
     def _distribution(self, content: Content, cards: Sequence[Scorecard]) -> Iterator[str]:
@@ -355,11 +396,19 @@ def _listed(cards: Sequence[Scorecard], node: Content | Criterion) -> list[Score
     return ordered if len(ordered) <= MAX_LISTED else ordered[:HIGHEST_LISTED]
 
 
-def _goals(outcomes: Sequence[Outcome]) -> list[Outcome]:
+def goals_of(outcomes: Sequence[Outcome]) -> list[Outcome]:
     """Return what must be met for the standard points; only without that, the target of a bonus counts."""
     goals = [outcome for outcome in outcomes if outcome.has_goal]
     required = [goal for goal in goals if goal.line.effect in (Effect.AWARD, Effect.PENALTY)]
     return required or goals
+
+
+def _is_mark(criterion: Criterion) -> bool:
+    return [line.rule.id for line in criterion.lines] == [GRADED]
+
+
+def _all_have_goals(units: Sequence[Sequence[Outcome]]) -> bool:
+    return any(units) and all(goals_of(outcomes) for outcomes in units if outcomes)
 
 
 def _reads_as_rules(covenant: Covenant, criterion: Criterion) -> bool:
@@ -374,7 +423,7 @@ def _reads_as_rules(covenant: Covenant, criterion: Criterion) -> bool:
     return False
 
 
-def _verdict(outcomes: Sequence[Outcome]) -> int | None:
+def verdict_of(outcomes: Sequence[Outcome]) -> int | None:
     """Return -1 if a goal is missed, None if one is open, 1 if all are met and one exceeded, else 0."""
-    verdicts = {outcome.verdict for outcome in _goals(outcomes)}
+    verdicts = {outcome.verdict for outcome in goals_of(outcomes)}
     return next((verdict for verdict in (-1, None, 1, 0) if verdict in verdicts), None)

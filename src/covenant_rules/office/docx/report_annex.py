@@ -1,0 +1,137 @@
+"""The annex of a report: the figures of every unit, in a table for each criterion or body."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from covenant_rules.account.phrases import Phrases, figure_title, printed_result
+from covenant_rules.compiled.covenant import Criterion
+from covenant_rules.compiled.printed_numbers import format_figure
+from covenant_rules.compiled.titles import bare_title, numbered, upper_first
+from covenant_rules.formula.tree import Node
+from covenant_rules.office.docx.tables import TEXT_WIDTH, Row, table
+from covenant_rules.output.wording.overview import HIGHEST_LISTED, Overview
+from covenant_rules.output.wording.tables import MAX_ACCOUNTS
+from covenant_rules.scoring.scorecard import Scorecard
+from covenant_rules.text.language import say
+from covenant_rules.wording.indicators import Basis
+
+NAME_WIDTH = 42
+POINTS_WIDTH = 16
+FIGURES_WIDTH = TEXT_WIDTH - NAME_WIDTH - POINTS_WIDTH
+MIN_FIGURE_WIDTH = 16
+
+Column = tuple[Node, str]  # a figure and its title, which another figure may share
+
+
+def criterion_table(
+    overview: Overview, criterion: Criterion, cards: Sequence[Scorecard], *, has_figures: bool
+) -> str:
+    """Return a row for each of *cards*, which are best first, and a column for each figure."""
+    language = overview.language
+    title = numbered(criterion.id, criterion.title).in_(language)
+    if len(cards) > MAX_ACCOUNTS:
+        cards = cards[:HIGHEST_LISTED]
+        title += "\n" + say("overview.highest_follow", language, HIGHEST_LISTED)
+    unit = say("standings.unit", language)
+    points = say("papers.points", language)
+    if not has_figures:
+        marks = [
+            Row([card.title.in_(language), overview.points_text(card, criterion)]) for card in cards
+        ]
+        return table([unit, points], marks, [0, NAME_WIDTH], "lr", caption=title)
+    figures = [_figures(overview, card, criterion) for card in cards]
+    columns = next(filter(None, figures), {})
+    alike = [list(cells.values()) for cells in figures if list(cells) == list(columns)]
+    widths = _widths(list(zip(*alike, strict=True)))
+    heads = [upper_first(head) for _, head in columns]
+    if not widths:
+        columns = {}
+        heads = [upper_first(say("sentences.result", language))]
+        widths = [FIGURES_WIDTH]
+    rows = []
+    for card, cells in zip(cards, figures, strict=True):
+        texts = list(cells.values())
+        if not columns or list(cells) != list(columns):
+            texts = [_sentence(overview, card, criterion)]
+        rows.append(Row([card.title.in_(language), *texts, overview.points_text(card, criterion)]))
+    return table(
+        [unit, *heads, points],
+        rows,
+        [0, *widths, POINTS_WIDTH],
+        "l" * (len(heads) + 1) + "r",
+        caption=title,
+    )
+
+
+def unit_table(overview: Overview, card: Scorecard, slots: Sequence[Criterion]) -> str:
+    """Return a row for each of a unit's own targets."""
+    language = overview.language
+    rows = []
+    for slot in slots:
+        title = numbered(slot.id, card.filled.nodes[slot.id].title).in_(language)
+        result = upper_first(overview.result(card, slot)) or "—"
+        rows.append(Row([title, result, overview.points_text(card, slot)]))
+    keys = ("papers.head_target", "sentences.result", "papers.points")
+    heads = [upper_first(say(key, language)) for key in keys]
+    return table(heads, rows, [55, 0, POINTS_WIDTH], "llr", caption=card.title.in_(language))
+
+
+def _sentence(overview: Overview, card: Scorecard, criterion: Criterion) -> str:
+    """Return the results of a unit whose figures fit no columns, or are not all known."""
+    result = overview.result(card, criterion) or "—"
+    title = card.filled.nodes[criterion.id].title
+    if title != criterion.title:
+        return f"{bare_title(title.in_(overview.language))}: {result}"
+    return upper_first(result)
+
+
+def _figures(overview: Overview, card: Scorecard, criterion: Criterion) -> dict[Column, str]:
+    """Return the cells of a unit, each a figure with its comparisons; none where it needs a sentence."""
+    if card.filled.periods or criterion.slot is not None:
+        return {}
+    language = overview.language
+    phrases = Phrases(overview.evidence(card.unit), None, language)
+    outcomes = overview.outcomes(card, criterion)
+    cells: dict[Column, list[str]] = {}
+    for outcome in outcomes:
+        if outcome.result is None or not outcome.has_cases:
+            return {}
+        if outcome.indicator.is_index or phrases.completion(outcome):
+            return {}  # a bare 121 % would be read as the rate itself
+        for figure, value in outcome.figures.items():
+            if value is None:
+                return {}
+            title = figure_title(card.filled, figure.name, language)
+            cells.setdefault((figure, title), [format_figure(value, figure.quantity, language)])
+        indicator = outcome.indicator
+        result = printed_result(outcome)
+        column = (indicator.result, phrases.title_of(outcome))
+        cells.setdefault(column, [format_figure(result, indicator.quantity, language)])
+        if indicator.basis is not Basis.BEFORE or outcome.reference is None:
+            cells[column].append(phrases.comparison(outcome, result))
+    baselines = set()  # a change names the earlier figure, which then needs no column
+    for change in overview.last_year.changes(card.unit, outcomes):
+        column = (change.indicator.result, phrases.title_of(change))
+        cells[column].append(overview.last_year.change_text(change, language))
+        baselines.add(change.indicator.reference)
+    return {
+        column: ", ".join(filter(None, parts))
+        for column, parts in cells.items()
+        if column[0] not in baselines
+    }
+
+
+def _widths(columns: Sequence[Sequence[str]]) -> list[int]:
+    """Return widths in which no number is broken, wider for longer texts; none if they do not fit."""
+    least = []
+    for cells in columns:
+        longest = max(len(part) for cell in cells for part in cell.split(" "))
+        least.append(max(2 * longest + 3, MIN_FIGURE_WIDTH))
+    spare = FIGURES_WIDTH - sum(least)
+    if spare < 0:
+        return []
+    lengths = [max(map(len, cells)) + 1 for cells in columns]
+    return [
+        width + spare * length // sum(lengths) for width, length in zip(least, lengths, strict=True)
+    ]
