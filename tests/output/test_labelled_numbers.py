@@ -189,7 +189,7 @@ def test_a_result_in_the_report_has_its_name_and_its_points():
     text = report(year_of())
 
     for unit, rate in RATES.items():
-        assert re.search(rf"- {unit}: rate on time: {rate} ?%; points: {rate / 10:g}\.", text)
+        assert re.search(rf"(?s)Rate on time\nPoints.*\n{unit}\n{rate} ?%\n{rate / 10:g}\n", text)
 
 
 def test_a_fraction_in_the_report_names_its_whole():
@@ -199,4 +199,4 @@ def test_a_fraction_in_the_report_names_its_whole():
     text = report(scored(sheet, {"a": {"done": 3, "due": 4}, "b": {"done": 1, "due": 6}}))
 
     assert re.search(rf"together, files done .* files due: {3 + 1}/{4 + 6}", text)
-    assert re.search(r"- a: files done .* files due: 3/4", text)
+    assert re.search(r"Files done\nFiles due\n.*\nPoints\na\n3\n4\n75 ?%", text)

@@ -85,7 +85,7 @@ def test_the_report_of_the_bloc_has_the_figures_of_its_article(figure):
             "1.1",
             [
                 "5/5 đơn vị đạt và vượt",
-                "Gò Quao: đạt 150,8% kế hoạch, vượt 50,8%",
+                "Gò Quao: Đạt 150,8% kế hoạch, vượt 50,8%",
                 "Vĩnh Thuận.*vượt 44%",
                 "U Minh Thượng.*vượt 39,74%",
             ],
@@ -107,20 +107,27 @@ def test_the_report_of_the_bloc_has_the_figures_of_its_article(figure):
             "1.8",
             [
                 "3/5 đơn vị đạt",
-                "An Minh: đạt 121,39% chỉ tiêu",
-                "An Biên: đạt 110,45%",
-                "U Minh Thượng: đạt 100,7%",
+                "An Minh: Đạt 121,39% chỉ tiêu",
+                "An Biên: Đạt 110,45%",
+                "U Minh Thượng: Đạt 100,7%",
             ],
         ),
-        ("1.9", ["2/5 đơn vị đạt", "An Biên, Huyện Gò Quao: "]),
-        ("2.3", ["2/5 đơn vị đạt", "An Minh, Huyện Vĩnh Thuận: .*: 7"]),
+        ("1.9", ["2/5 đơn vị đạt", "Dẫn đầu: Huyện An Biên, Huyện Gò Quao "]),
+        ("2.3", ["2/5 đơn vị đạt", "An Minh: 7", "Vĩnh Thuận: 7"]),
         ("2.4", ["Nội dung 3.*\n.*3/5 đơn vị đạt từ 60 điểm"]),
     ],
 )
 def test_the_report_of_the_cluster_has_the_figures_of_its_article(criterion, figures):
     _, *parts = re.split(r"^(\d\.\d+)\. ", paper(CLUSTER, REPORT), flags=re.MULTILINE)
     section = parts[parts.index(criterion) + 1]
+    (table,) = [table for table in cluster_tables() if table[0][0].startswith(f"{criterion}. ")]
+    section += "\n".join(map(": ".join, table))
     assert [figure for figure in figures if not re.search(figure, section)] == []
+
+
+@cache
+def cluster_tables():
+    return word_tables(cr.papers(scored(CLUSTER))[REPORT])
 
 
 def test_the_report_of_the_cluster_begins_with_the_result_of_its_article():
@@ -143,7 +150,7 @@ def test_sums_against_plan_and_last_year():
     )
     assert "Tính chung 3 đơn vị, số thu: 2.900, đạt 116% kế hoạch (2.500), vượt 16%." in text
     assert "2 đơn vị có số liệu cả hai năm: 2.400, tăng 400 (20%)" in text
-    (row,) = [row for table in word_tables(data) for row in table if row[0] == "B"]
+    (row,) = [row for table in word_tables(data) for row in table if row[0] == "B" and len(row) == 6]
     assert [row[2], row[4], row[5]] == ["80,00", "90,00", "+10,00"]
 
 
@@ -373,7 +380,7 @@ def test_half_a_year_is_reported_against_the_whole_plan():
         "19.972, đạt 57,06% kế hoạch (35.000), vượt 7,06 điểm phần trăm so với tiến độ phải đạt 50%"
         in text
     )
-    assert "Kiên Giang: tăng 8,52% so với kỳ trước, vượt 0,52 điểm phần trăm" in text
+    assert "Kiên Giang\nTăng 8,52% so với kỳ trước, vượt 0,52 điểm phần trăm" in text
     assert "7.200, đạt 48% kế hoạch (15.000)" in text  # 4.100 of 8.000 and 3.100 of 7.000
 
 

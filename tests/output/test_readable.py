@@ -69,7 +69,7 @@ def test_a_year_with_periods_has_the_sums_of_each():
     assert "That is up 20 (50 %) on last year (40)." in text
     assert "done (Autumn): 45, reaching 90 % of the plan (50)" in text
     assert "1/2 units met and exceeded the target." in text
-    assert "An: Spring: done: 30" in text
+    assert "An\nSpring: done: 30" in text
 
 
 def test_units_are_counted_by_their_exact_points():
@@ -229,7 +229,7 @@ def test_the_threshold_of_a_bonus_is_no_missed_target():
     settings = {"over": 92, "first": 1, "step": 1, "each": 1}
     bonus = {"bonus": "core.stepped", "with": settings, "from": {"value": "n_done"}, "at_most": 5}
     text = paper(small_year([FULL, bonus], [{"n_done": 80}]))
-    assert "done: 80" in text
+    assert "Done\nPoints\nAn\n80\n" in text
     assert "target" not in text
 
 
@@ -241,7 +241,8 @@ def test_a_report_does_not_recite_the_rules_of_an_imported_table():
         small_year([FULL, per_case("n_late", 2)], [{"n_late": 0}, {"n_late": 3}], measures=measures)
     )
     assert "mỗi báo cáo" not in text.lower()
-    assert text.count("An scored 100; Bình scored 94") == 2
+    assert text.count("An scored 100; Bình scored 94") == 1
+    assert "Unit\nPoints\nAn\n100\nBình\n94\n" in text
 
 
 def test_the_loser_of_a_tie_learns_to_whom_and_why():

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from attrs import Attribute, asdict
 
 from covenant_rules.account.html_table import AccountRow, table
+from covenant_rules.account.mid_year import provisional
 from covenant_rules.account.notes import FigureNote, figure_notes
 from covenant_rules.account.sums import RowKind
 from covenant_rules.compiled.printed_numbers import points_number, points_text
@@ -112,6 +113,10 @@ def _fact(fact: Figure, language: Language) -> str:
 WIDTH = 80
 
 
+def _title(ledger: Ledger, language: Language) -> str:
+    return provisional(ledger.title, ledger.card.stage).in_(language)
+
+
 def text(
     ledger: Ledger,
     language: Language,
@@ -130,7 +135,7 @@ def text(
     True
     """
     card = ledger.card
-    lines = [ledger.title.in_(language), card.title.in_(language), ""]
+    lines = [_title(ledger, language), card.title.in_(language), ""]
     for row in _rows(ledger, language, criterion, arithmetic=arithmetic, notes=notes):
         if row.heading and row.depth == 0 and lines[-1]:
             lines.append("")
@@ -150,7 +155,7 @@ def markdown(
     notes: bool = False,
 ) -> str:
     """Return the account as Markdown: nested lists, amounts in bold."""
-    lines = [f"# {ledger.card.title.in_(language)}", "", ledger.title.in_(language), ""]
+    lines = [f"# {ledger.card.title.in_(language)}", "", _title(ledger, language), ""]
     for row in _rows(ledger, language, criterion, arithmetic=arithmetic, notes=notes):
         said, amount = map(_plain, row.cells)
         shown = f"**{said}**" if row.heading else said
@@ -172,7 +177,7 @@ def html(
     notes: bool = False,
 ) -> str:
     """Return the account as an HTML fragment: one table, the total first."""
-    caption = f"{ledger.card.title.in_(language)} · {ledger.title.in_(language)}"
+    caption = f"{ledger.card.title.in_(language)} · {_title(ledger, language)}"
     rows = list(_rows(ledger, language, criterion, arithmetic=arithmetic, notes=notes))
     if criterion is None:
         rows.insert(0, rows.pop())

@@ -20,19 +20,21 @@ from covenant_rules.office.docx.report import write_report
 from covenant_rules.office.docx.staff_forms import write_form_01, write_form_02
 from covenant_rules.office.docx.summary import write_summary
 from covenant_rules.office.docx.template_builder import TEMPLATES
-from covenant_rules.office.docx.year import HALF_YEAR, Year
+from covenant_rules.office.docx.year import Year
 from covenant_rules.office.xlsx.standings import workbook
 from covenant_rules.output.file_names import file_stems
 from covenant_rules.output.wording.tables import by_bloc
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.arguments import expect
-from covenant_rules.text.diagnostics import ReportError, Span, diagnostic, told, unknown
+from covenant_rules.text.diagnostics import Diagnostic, ReportError, Span, diagnostic, told, unknown
 from covenant_rules.text.language import Language, environment_language
+from covenant_rules.text.stages import is_half_year, stage_key
 
 UNKNOWN_TEMPLATE = "E564"
 NO_TEMPLATES = "E565"
 PREVIOUS_OF_SEVERAL = "E568"
+PREVIOUS_OF_OTHER_MONTHS = "W499"
 Writers = dict[str, Callable[[], bytes]]
 
 
@@ -78,8 +80,9 @@ def papers(
         expect(previous, Standings, "previous")
         if not isinstance(standings, Standings):
             raise ReportError(diagnostic(PREVIOUS_OF_SEVERAL))
+        previous = _comparable(previous, standings.stage)
     for scored in several:
-        _log_warnings(scored)
+        _log_warnings(scored.bloc.warnings)
     issuer = read_office(office, *(scored.bloc for scored in several))
     own_templates = {} if templates is None else read_templates(Path(templates))
     years = [
@@ -98,12 +101,29 @@ def papers(
     return _Papers(writers)
 
 
-def _log_warnings(standings: Standings) -> None:
+def _same_months(previous: Standings, stage: str) -> Standings | None:
+    """Return last year's results for the months that *stage* covers, if it has them."""
+    if is_half_year(previous.stage) == is_half_year(stage):
+        return previous
+    if stage_key(stage) in map(stage_key, previous.bloc.stages):
+        return score(previous.bloc, stage=stage)
+    return None
+
+
+def _comparable(previous: Standings, stage: str) -> Standings | None:
+    """Return `_same_months` of the results that a caller gave, and tell the caller if there are none."""
+    comparable = _same_months(previous, stage)
+    if comparable is None:
+        _log_warnings([diagnostic(PREVIOUS_OF_OTHER_MONTHS, found=previous.stage, stage=stage)])
+    return comparable
+
+
+def _log_warnings(warnings: Sequence[Diagnostic]) -> None:
     """Tell whoever prints official papers of the doubts about their figures.
 
     They are logged, not issued by `warnings.warn`, which would stop a program that turns warnings into errors.
     """
-    affecting = [warning for warning in standings.bloc.warnings if warning.affects_results]
+    affecting = [warning for warning in warnings if warning.affects_results]
     for text in told(affecting, environment_language()):
         logging.getLogger(__name__).warning("%s", text)
 
@@ -191,8 +211,8 @@ def _bloc_writers(year: Year) -> Iterator[tuple[str, Callable[[Year], bytes]]]:
     if year.body is not Body.STAFF and not bloc.links.member_blocs:
         if not year.is_partial:
             yield "giao-uoc", write_covenant
-        for stage in HALF_YEAR:
-            if stage in bloc.stages and not year.is_interim:
+        for stage in bloc.stages:
+            if is_half_year(stage) and not year.is_interim:
                 yield "bao-cao-so-ket", partial(_write_earlier_report, stage)
         yield "bao-cao-so-ket" if year.is_interim else "bao-cao-tong-ket", write_report
     yield "bien-ban", write_minutes
@@ -208,8 +228,8 @@ def _write_earlier_report(stage: str, year: Year) -> bytes:
     """Return the mid-year report of a year that has ended; half a year is compared with half a year only."""
     standings = by_bloc(score(year.standings.bloc, stage=stage))[year.bloc]
     previous = None
-    if year.previous is not None and stage in year.previous.bloc.stages:
-        previous = score(year.previous.bloc, stage=stage)
+    if year.previous is not None:
+        previous = _same_months(year.previous, stage)
     return write_report(evolve(year, standings=standings, previous=previous, whole=None))
 
 

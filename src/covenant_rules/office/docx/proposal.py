@@ -31,7 +31,7 @@ def write_proposal(issuer: Year, blocs: Sequence[Year] = ()) -> bytes:
     for year in blocs or [issuer]:
         described: set[str] = set()
         for rule, given, is_open in _proposed(year):
-            title = year.say("blank_award") if rule is None else rule.title.in_(year.language)
+            title = year.say("blank_award") if rule is None else year.decision_title(rule)
             nominees.setdefault(title, [])
             for who in given:
                 nominees[title].append(

@@ -10,6 +10,7 @@ from functools import cached_property
 
 from attrs import evolve, field, frozen
 
+from covenant_rules.account.mid_year import mid_year_notice, provisional
 from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.compiled.bloc import Registration, fill
@@ -24,13 +25,12 @@ from covenant_rules.output.wording.awards import is_illustrative, receivers, sha
 from covenant_rules.output.wording.grounds import Grounds
 from covenant_rules.output.wording.letterhead import body_of, letterhead, text_or
 from covenant_rules.output.wording.standings import check_code, total_text
-from covenant_rules.output.wording.tables import MAX_ACCOUNTS
+from covenant_rules.output.wording.tables import MAX_ACCOUNTS, best_first
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.text.language import Language, Text, say
-from covenant_rules.text.stages import stage_name
+from covenant_rules.text.language import Language, Text, say, word
+from covenant_rules.text.stages import is_half_year, stage_name
 from covenant_rules.wording.methods import Method
 
-HALF_YEAR = ("half_year", "half-year")
 MIN_REPEATS = 3  # cells with the same remark, for a general term to be shorter
 _YEARS = re.compile(r"(?<!\d)(?:19|20)\d\d(?![\d/])")  # not that in the number of a decree
 _BEFORE_NAME = re.compile(
@@ -139,7 +139,7 @@ class Year:
     @property
     def is_interim(self) -> bool:
         """Whether the year is not over."""
-        return self.is_partial or self.standings.stage in HALF_YEAR
+        return self.is_partial or is_half_year(self.standings.stage)
 
     @property
     def is_illustrative(self) -> bool:
@@ -197,6 +197,15 @@ class Year:
             who for who in undecided if who in self.names
         ]
 
+    def decision_title(self, rule: ClassRule | AwardRule) -> str:
+        """Return the title of a decision. At mid-year it is marked, so an office's own template says so too."""
+        title = rule.title
+        if isinstance(rule, ClassRule):
+            title = word("minutes.class").filled(title)
+        elif rule.elected:
+            return title.in_(self.language)
+        return provisional(title, self.standings.stage).in_(self.language)
+
     def decisions(self, kind: str) -> list[str]:
         """Return a line for each `class`, `award` or `election`."""
         lines = []
@@ -213,11 +222,7 @@ class Year:
             elif undecided:
                 given.append(self.say("open", "; ".join(undecided)))
             if given or kind != "class":
-                title = (
-                    self.say("class", rule.title)
-                    if kind == "class"
-                    else rule.title.in_(self.language)
-                )
+                title = self.decision_title(rule)
                 lines.append(f"{title}: {'; '.join(given) or self.say('nobody')}")
             if kind != "class":
                 lines += self._choices(rule)
@@ -304,10 +309,12 @@ class Year:
         return {"signatures": "", "signature_list": table(heads, rows, [12, 0, 50, 40], "cllc")}
 
     def provenance(self, blocs: Sequence[Year]) -> dict[str, str]:
-        """Return the footer of a paper about *blocs*, and the notice that figures are made up."""
+        """Return the footer of a paper about *blocs*, and the notices of made-up figures and of the half-year."""
         codes = dict.fromkeys(check_code(bloc.standings) for bloc in blocs)
         is_made_up = any(bloc.is_illustrative for bloc in blocs)
+        notices = filter(None, (mid_year_notice(bloc.standings.stage) for bloc in blocs))
         return {
+            "mid_year": next((notice.in_(self.language) for notice in notices), ""),
             "illustrative": self.say("made_up") if is_made_up else "",
             "receipt": self.say("computed", self.standings.receipt.engine, ", ".join(codes)),
         }
@@ -333,7 +340,7 @@ class Year:
                 "rank": result.position.shown,
                 "total": total_text(result.card, covenant.rounding, self.language),
             }
-            for result in standings
+            for result in best_first(standings)
         ]
         return {
             "office": letterhead(self.office, self.body, self.language, self.bloc),

@@ -9,10 +9,11 @@ from typing import TYPE_CHECKING
 
 from attrs import frozen
 
+from covenant_rules.account.mid_year import mid_year_notice, provisional
 from covenant_rules.account.rows import statement
 from covenant_rules.account.sums import RowKind
 from covenant_rules.analysis.review import review
-from covenant_rules.awards.conclude import conclude
+from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.compiled.printed_numbers import format_points
 from covenant_rules.compiled.titles import content_number, printed_number, upper_first
@@ -29,6 +30,7 @@ from covenant_rules.output.wording.tables import (
     MAX_ACCOUNTS,
     Cell,
     PointsTable,
+    best_first,
     by_bloc,
     content_table,
     periods_table,
@@ -55,7 +57,8 @@ STYLES: Mapping[str, str] = {
 def workbook(standings: Standings, language: Language, office: Office = BLANK_OFFICE) -> bytes:
     """Return the results as an xlsx workbook: numbers as numbers, text never as a formula."""
     book = Book(standings.covenant.title.in_(language))
-    writer = _Writer(standings, language, book, body_of(office, standings.covenant) is Body.STAFF)
+    is_staff = body_of(office, standings.covenant) is Body.STAFF
+    writer = _Writer(best_first(standings), language, book, is_staff)
     for name, part in by_bloc(standings).items():
         heading = letterhead(office, body_of(office, standings.covenant, name), language, name)
         writer.standings_sheet(name, part, heading)
@@ -66,7 +69,7 @@ def workbook(standings: Standings, language: Language, office: Office = BLANK_OF
     if len(standings.bloc.stages) > 1:
         writer.stages_sheet()
     if standings.bloc.awards is not None:
-        writer.awards_sheet()
+        writer.awards_sheet(conclude(standings))
     if not writer.is_large:
         for result in standings:
             writer.account_sheet(result.ledger)
@@ -111,7 +114,8 @@ class _Writer:
         points = ranking_table(standings)
         name = f"{self('standings')} {bloc}".strip()
         table = self._unit_rows(name, (self("heading"), self._title()), standings, points, heading)
-        for note in (*points.legend(), *notes(standings)):
+        notice = mid_year_notice(standings.stage)
+        for note in filter(None, (*points.legend(), *notes(standings), notice)):
             table.note(note.in_(self.language))
         self._finish(table)
 
@@ -232,12 +236,11 @@ class _Writer:
                 table.note(f"- {said.in_(self.language)}")
         self._finish(table)
 
-    def awards_sheet(self) -> None:
+    def awards_sheet(self, conclusions: Conclusions) -> None:
         """Write every decision about classes and awards, with its reasons."""
-        conclusions = conclude(self.standings)
         grounds = Grounds(conclusions)
         elected = {award.id for award in conclusions.policy.awards if award.elected}
-        title = self.standings.covenant.title.in_(self.language)
+        title = provisional(self.standings.covenant.title, self.standings.stage).in_(self.language)
         table = self._table(
             self("awards"), (self("awards_heading"), title),
             (self("award"), 40), (self("who"), 42), (self("state"), 18), (self("why"), 66),

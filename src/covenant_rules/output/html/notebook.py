@@ -6,9 +6,10 @@ from html import escape
 from typing import TYPE_CHECKING
 
 from covenant_rules.account.html_table import AccountRow, table
+from covenant_rules.account.mid_year import provisional
 from covenant_rules.account.sums import RowKind
 from covenant_rules.output.wording.awards import lines
-from covenant_rules.output.wording.tables import INCLUDED, ranking_table
+from covenant_rules.output.wording.tables import INCLUDED, best_first, ranking_table
 from covenant_rules.text.language import Language, say
 
 if TYPE_CHECKING:
@@ -18,6 +19,7 @@ if TYPE_CHECKING:
 
 def standings_table(standings: Standings, language: Language) -> str:
     """Return the total of each unit, followed by the parts that add up to it."""
+    standings = best_first(standings)
     points = ranking_table(standings)
     total = [series for series in points.series if series.kind == RowKind.TOTAL]
     parts = [series for series in points.series if series.kind not in (RowKind.TOTAL, INCLUDED)]
@@ -27,7 +29,8 @@ def standings_table(standings: Standings, language: Language) -> str:
     names = [f"{result.position.shown} · {result.title.in_(language)}" for result in standings]
     columns = [points.texts(series, language) for series in shown]
     rows = [AccountRow(cells, heading=True) for cells in zip(names, *columns, strict=True)]
-    html = table("standings", standings.covenant.title.in_(language), rows, language, head)
+    title = provisional(standings.covenant.title, standings.stage)
+    html = table("standings", title.in_(language), rows, language, head)
     return html + "".join(f"<p>{escape(note.in_(language))}</p>\n" for note in points.legend())
 
 

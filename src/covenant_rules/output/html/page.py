@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING
 from attrs import frozen
 
 from covenant_rules.account.ledger import Accounts, Ledger
+from covenant_rules.account.mid_year import mid_year_notice
 from covenant_rules.account.rows import StatementRow, requirements_in, statement
 from covenant_rules.analysis.gains import gains
 from covenant_rules.analysis.reasons import Peers
@@ -37,7 +38,7 @@ from covenant_rules.output.wording.grounds import Grounds, names_of
 from covenant_rules.output.wording.missing import missing
 from covenant_rules.output.wording.review import Speaker
 from covenant_rules.output.wording.standings import node_names, notes
-from covenant_rules.output.wording.tables import MAX_ACCOUNTS, by_bloc, ranking_table
+from covenant_rules.output.wording.tables import MAX_ACCOUNTS, best_first, by_bloc, ranking_table
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.text.language import Language, Text, word
 
@@ -111,11 +112,14 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
         language=language,
         alone=None if scope.unit is None else standings[scope.unit].card,
         units=(
-            unit(one) for one in standings if with_accounts and scope.unit in (None, one.card.unit)
+            unit(one)
+            for one in best_first(standings)
+            if with_accounts and scope.unit in (None, one.card.unit)
         ),
         accounts_apart=None
         if with_accounts
         else word("standings.accounts_apart").filled(MAX_ACCOUNTS),
+        mid_year=mid_year_notice(standings.stage),
         tables=tables,
         notes=[
             note

@@ -15,6 +15,7 @@ from rich.segment import Segment
 from rich.table import Table
 from rich.text import Text as Line
 
+from covenant_rules.account.mid_year import mid_year_notice
 from covenant_rules.account.sums import RowKind
 from covenant_rules.compiled.titles import content_number
 from covenant_rules.output.terminal.printing import BROKEN
@@ -73,6 +74,8 @@ class StandingsTable:
         covenant, language = self.standings.covenant, self.language
         stage = say("standings.stage", language, stage_name(self.standings.stage))
         yield Line(f"{covenant.title.in_(language)} · {stage}", style="italic")
+        if notice := mid_year_notice(self.standings.stage):
+            yield Line(notice.in_(language))
         is_large = len(self.standings) > MAX_LAID_OUT
         legend: list[Text] = []
         for name, standings in by_bloc(self.standings).items():

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from functools import partial
 from typing import TYPE_CHECKING
 
+from covenant_rules.account.mid_year import mid_year_notice, provisional
 from covenant_rules.awards.evaluate import State
 from covenant_rules.awards.words import share_text
 from covenant_rules.output.wording.grounds import Grounds, names_of
@@ -67,7 +68,8 @@ def proposal_lines(conclusions: Conclusions, language: Language) -> list[str]:
             proposals.extend(_award(conclusions, rule, grounds, language))
     if not proposals:
         return []
-    return [f"{say('awards.heading', language)}:", *proposals]
+    heading = provisional(word("awards.heading"), conclusions.standings.stage)
+    return [f"{heading.in_(language)}:", *proposals]
 
 
 def _lines(found: Conclusions, language: Language) -> Iterator[str]:
@@ -139,4 +141,7 @@ def why_lines(found: Conclusions, verdict: Verdict, language: Language) -> list[
 
 def _figures(found: Conclusions, language: Language) -> str:
     """Return whose figures the conclusions rest on, such as self-scored ones."""
-    return say("awards.stage", language, stage_name(found.standings.stage))
+    stage = found.standings.stage
+    if notice := mid_year_notice(stage):
+        return notice.in_(language)
+    return say("awards.stage", language, stage_name(stage))

@@ -28,7 +28,7 @@ from covenant_rules.model.caps import CAPS
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.periods import terms_of
 from covenant_rules.scoring.scorecard import Scorecard
-from covenant_rules.scoring.standing import Standings
+from covenant_rules.scoring.standing import Result, Standings
 from covenant_rules.text.language import Language, Text, decimal_places, say, word
 
 MAX_ACCOUNTS = 60  # units whose accounts and reasons stand in one page, paper or workbook
@@ -118,8 +118,28 @@ class PointsTable:
             yield word("sentences.ranges")
 
 
+def best_first(standings: Standings) -> Standings:
+    """Return *standings* in the order of printed tables, which holds while ranks are open, too.
+
+    The standings themselves list such units as they registered, and records store that order.
+    """
+    if all(result.rank is not None or result.position.worst is None for result in standings):
+        return standings
+    return evolve(standings, results=tuple(sorted(standings, key=_printed_place)))
+
+
+def _printed_place(result: Result) -> tuple[str, bool, int, Fraction]:
+    """Return a key that orders units by the rank that each is sure of, and then by the points."""
+    bloc = result.card.bloc or ""
+    sure_rank = result.rank or result.position.worst
+    if sure_rank is None:
+        return bloc, True, 0, Fraction(0)
+    return bloc, False, sure_rank, -(result.card.total.low or Fraction(0))
+
+
 def by_bloc(standings: Standings) -> dict[str, Standings]:
-    """Return the standings of each bloc by its name; one bloc alone needs none."""
+    """Return the standings of each bloc by its name, best first; one bloc alone needs no name."""
+    standings = best_first(standings)
     blocs = {
         name or "": evolve(standings, results=tuple(results))
         for name, results in groupby(standings, lambda result: result.card.bloc)

@@ -1,0 +1,16 @@
+"""What everything that is printed at mid-year says of itself."""
+
+from __future__ import annotations
+
+from covenant_rules.text.language import Text, word
+from covenant_rules.text.stages import is_half_year
+
+
+def mid_year_notice(stage: str) -> Text | None:
+    """Return the sentence that calls the results of *stage* provisional; None at the year's end."""
+    return word("standings.mid_year") if is_half_year(stage) else None
+
+
+def provisional(title: Text, stage: str) -> Text:
+    """Return the *title* of a class, an award or an account as it is printed at *stage*."""
+    return word("standings.provisional").filled(title) if is_half_year(stage) else title
