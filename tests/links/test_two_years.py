@@ -2,7 +2,6 @@
 
 import json
 from fractions import Fraction
-from io import BytesIO
 
 import openpyxl
 import pytest
@@ -129,7 +128,8 @@ def test_a_written_link_keeps_its_result_and_warns(stages, stage, warns):
 @pytest.mark.parametrize("is_old", [False, True])
 def test_a_mid_year_form_comes_back(is_old, tmp_path):
     parts = second_year()
-    book = openpyxl.load_workbook(BytesIO(cr.form(load(parts), "a", stage="half_year")))
+    cr.write_form(load(parts), tmp_path / "a.xlsx", unit="a", stage="half_year")
+    book = openpyxl.load_workbook(tmp_path / "a.xlsx")
     columns = [cell.value for cell in book.worksheets[0][1]]
     figures = {"police.offences": 49, "police.offences_before": 50}
     for row in book.worksheets[0].iter_rows():

@@ -175,7 +175,9 @@ def summarise(results: cr.Standings) -> Iterator[dict[str, Any]]:
     awards = defaultdict(list)
     for award in conclusions.awards:
         awards[award.unit].append(both_languages(conclusions.policy.title(award.name)))
-    for result in results:
+    # While a unit is late, no rank is decided and the results stand in the order of registration.
+    last = len(results) + 1
+    for result in sorted(results, key=lambda one: (one.card.bloc or "", one.rank or one.position.worst or last)):
         name = decided.get(result.unit)
         yield {
             "unit": result.unit,
