@@ -328,7 +328,7 @@ def test_per_cents_held_as_fractions(folder, shares, codes):
     assert [one.span.within for one in done.warnings] == ["2:4" for _ in codes]
 
 
-@pytest.mark.parametrize(("signed", "codes"), [(("0.95", "90"), ["W504"]), (("0.95%", "90"), []), (("0.9", "0.95"), ["W503"])])
+@pytest.mark.parametrize(("signed", "codes"), [(("0.95", "90"), ["W504"]), (("0.95%", "90"), []), (("0.9", "0.95"), ["W503", "W503"])])
 def test_targets_held_as_fractions(folder, signed, codes):
     """Whoever signs 0.95 for 95 % has all points for nothing."""
     rule = "rule: core.percentage, from: {value: share}"

@@ -128,6 +128,8 @@ def drawn(seed):
 
 
 def at_line(problems, line):
+    # Whether a per cent is taken for a fraction depends on what the other units signed.
+    problems = [own for own in problems if own.code not in ("W503", "W504")]
     return [own for own in problems if own.span and own.span.file.startswith("reg") and own.span.line == line]
 
 

@@ -9,14 +9,16 @@ import numpy as np
 import polars as pl
 from attrs import define, field
 
+from covenant_rules.columns.cells import Wrong
+from covenant_rules.columns.evidence import AT, Evidence
+from covenant_rules.columns.names import Kind
+from covenant_rules.columns.roll import ID
 from covenant_rules.compiled.bloc import Bloc, Report
-from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiler.thresholds import (
-    MOST_RELATED,
-    Share,
-    held_as_fractions,
-    highest_threshold,
-)
+from covenant_rules.compiled.covenant import Effect
+from covenant_rules.compiled.targets import targets_of
+from covenant_rules.compiler.target_check import doubt_percent
+from covenant_rules.compiler.target_doubts import Doubts
+from covenant_rules.compiler.thresholds import MOST_RELATED, Share, reported_as_fractions
 from covenant_rules.files.reports.outliers import USUAL_AMOUNT, USUAL_PERCENT, find_outliers
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
 from covenant_rules.formula.quantity import Quantity, Unit
@@ -80,7 +82,7 @@ class ScaleSample:
                 share, np.union1d(fractions[: MOST_RELATED + 1], fractions[first_of_each])
             )
 
-    def warnings(self, covenant: Covenant) -> Iterator[Diagnostic]:
+    def warnings(self, bloc: Bloc) -> Iterator[Diagnostic]:
         """Yield what a folder with the same figures would be told."""
         if self.suspects and self.usual_count and self.suspect_count <= MAX_SUSPECTS:
             count = min(self.usual_count, MAX_SUSPECTS)
@@ -92,10 +94,34 @@ class ScaleSample:
             ]
             spans = {unit: span for _, unit, span in self.suspects}
             yield from find_outliers(
-                Bloc(covenant, (), reports), lambda unit, _stage, _key: spans[unit]
+                Bloc(bloc.covenant, (), reports), lambda unit, _stage, _key: spans[unit]
             )
         if self.fractions:
-            threshold = highest_threshold(covenant, self.name)
-            yield from held_as_fractions(
-                self.name, self.quantity.high, self.fractions, self.extremes, threshold
+            yield from reported_as_fractions(
+                bloc, self.name, self.quantity.high, self.fractions, self.extremes
             )
+
+
+def doubted_targets(part: Evidence, chunk: pl.DataFrame) -> Iterator[Wrong]:
+    """Yield the doubts about the lowest and the highest per cent in each column of targets."""
+    for criterion in part.covenant.criteria:
+        for line in criterion.lines:
+            # A bonus repeats the target of the standard points.
+            for target in targets_of(line) if line.effect is Effect.AWARD else ():
+                name = f"{Kind.TARGET}:{line.id}.{target.setting}"
+                doubts = Doubts(target, part.covenant, criterion.ready)
+                if name not in chunk or not doubts.is_percent:
+                    continue
+                for at, unit, top in _extremes(part, chunk[name]):
+                    value = Fraction(top, part.scales[name])
+                    if warning := doubt_percent(doubts, criterion.id, value, unit, None):
+                        yield at, name, warning
+
+
+def _extremes(part: Evidence, cells: pl.Series) -> list[tuple[int, str, int]]:
+    """Return the position, unit and number of the lowest and the highest of *cells* without a per cent sign."""
+    rows = part.table.select(AT, ID, cells.name).filter(pl.col(cells.name) > 0)
+    if cells.dtype == pl.String:
+        rows = rows.filter(~cells.gather(rows[AT]).str.contains("%"))
+    ends = dict.fromkeys((rows[cells.name].arg_min(), rows[cells.name].arg_max()))
+    return [rows.row(end) for end in ends if end is not None]

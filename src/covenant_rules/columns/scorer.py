@@ -19,7 +19,7 @@ from covenant_rules.columns.layout import EXACT, TOTAL, VETO, layout_of
 from covenant_rules.columns.names import MARKS, Kind, NotPlainError, Word
 from covenant_rules.columns.outcome import Request, warn_of_absent_units
 from covenant_rules.columns.plan import Plan, plan
-from covenant_rules.columns.plausibility import ScaleSample, may_be_misscaled
+from covenant_rules.columns.plausibility import ScaleSample, doubted_targets, may_be_misscaled
 from covenant_rules.columns.ranking import GROUP, NO_GROUP, RANKED
 from covenant_rules.columns.roll import FORM, ID, MEMBER, PEER, SIGNED, Roll, roll_of
 from covenant_rules.columns.sources import ROW
@@ -92,6 +92,7 @@ class Scorer:
             for part in parts_of_year:
                 findings += self._foreign_cells(part)
                 findings += self._inconsistent(part)
+                findings += doubted_targets(part, chunk)
                 gaps += absent_zero_rows(part, self._year)
             is_refused = self._note(chunk, findings)
             self._warn_of_gaps(chunk, gaps, is_refused)
@@ -128,7 +129,7 @@ class Scorer:
             count = self._warned_rows - MAX_WARNED_ROWS
             yield diagnostic(MORE_WARNINGS, Span(self.table.file, 1, 1), count=count)
         for sample in self._samples:
-            yield from sample.warnings(self._year.bloc.covenant)
+            yield from sample.warnings(self._year.bloc)
         if self.roll.bloc.registrations:
             absent = self.roll.table[ID].filter(~self._has_row)
             yield from warn_of_absent_units(self.roll, absent, self.table.file)

@@ -5,41 +5,63 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
 
+from covenant_rules.compiled.bloc import Bloc, Registration, Targets, all_targets, shared_covenant
 from covenant_rules.compiled.covenant import Covenant, Line
+from covenant_rules.compiled.roster import roster_of
+from covenant_rules.compiled.targets import targets_of
 from covenant_rules.formula.table import Table
+from covenant_rules.formula.tree import symbols
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
+from covenant_rules.text.language import Text
 
 MOST_RELATED = 5
 FAR = 12  # times: what is this far below all others is nearer to them as a fraction
 MOSTLY = Fraction(7, 10)  # a sheet hardly asks for so much of one per cent, and no more
 WHOLE = Fraction(100)
-THRESHOLDS = ("target", "threshold", "over", "worst", "best")  # settings in the unit of the figure
 
 Share = tuple[Fraction, str, Span]  # a per cent, whose it is, and where it stands
 
 
-def highest_threshold(covenant: Covenant, key: str) -> Fraction:
+def highest_threshold(covenant: Covenant, key: str, unit: Registration | None = None) -> Fraction:
     """Return the highest per cent that the lines hold a figure against; a hundred where one of them names none."""
+    registered: Targets = {}
+    if unit is not None:
+        covenant = shared_covenant(covenant, unit)
+        registered = all_targets(unit)
     measure = key.partition("@")[0]
     lines = [line for line in covenant.lines if measure in line.measures]
-    highest = [max(_thresholds(line), default=WHOLE) for line in lines]
+    highest = [max(_thresholds(line, measure, registered), default=WHOLE) for line in lines]
     if not highest or min(highest) <= 0:
         return WHOLE  # a threshold of nothing tells no scale
     return max(highest)
 
 
-def _thresholds(line: Line) -> list[Fraction]:
+def _thresholds(line: Line, measure: str, registered: Targets) -> Iterator[Fraction]:
+    for target in targets_of(line):
+        value = target.value(registered)
+        names = [] if target.figure is None else [one.name for one in symbols(target.figure)]
+        if value is not None and names == [measure]:
+            yield value
     if len(set(line.measures)) > 1:
-        return []  # they may be those of another figure, or of a ratio
-    found = [line.settings[name] for name in THRESHOLDS if name in line.settings]
+        return  # the limits of its table may be those of another figure, or of a ratio
     for table in line.bound.values():
         if isinstance(table, Table):
-            found += [limit for row in table.rows for band in row.bands for limit in band.limits]
-    return found
+            yield from (limit for row in table.rows for band in row.bands for limit in band.limits)
+
+
+def reported_as_fractions(
+    bloc: Bloc, key: str, high: Fraction | None, small: Sequence[Share], large: Iterable[Fraction]
+) -> Iterator[Diagnostic]:
+    """Yield `held_as_fractions` of reported figures, judged by the targets of the units that report them."""
+    registrations = roster_of(bloc).registrations
+    # Only the first few are named, and a table may have millions.
+    units = [registrations.get(unit) for _, unit, _ in small[: MOST_RELATED + 1]]
+    threshold = max(highest_threshold(bloc.covenant, key, unit) for unit in units)
+    yield from held_as_fractions(key, high, small, large, threshold)
 
 
 def held_as_fractions(
-    measure: str,
+    measure: str | Text,
     high: Fraction | None,
     small: Sequence[Share],
     large: Iterable[Fraction],

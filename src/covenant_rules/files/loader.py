@@ -35,6 +35,7 @@ from covenant_rules.compiler.documents.value_keys import value_key
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, MOST_VALUES, parse_yaml
 from covenant_rules.compiler.policy.ready import expand_awards
 from covenant_rules.compiler.structuring import structure
+from covenant_rules.compiler.target_check import check_targets
 from covenant_rules.files import office_input
 from covenant_rules.files.definition_cache import DefinitionCache
 from covenant_rules.files.disk import BACKUPS
@@ -494,14 +495,16 @@ def _compile_definition(
     document = _document(COVENANT, opened.covenant, found, texts)
     problems = Problems(document.places if document else Places(str(opened.covenant), ()), found)
     read = None if document is None else read_sheet(document, registry, problems)
-    units, text = _registrations(opened.registrations, read, found, texts)
+    units, signed = _registrations(opened.registrations, read, found, texts)
     if document is None or read is None:
         return None
     covenant, scope = read
     awards = _EarlyAwards.of(None if _errors(found) else opened.awards, scope, found)
+    text = [] if signed is None else [signed.text]
     covenant = _with_later_measures(covenant, scope, _digest(document.text, *text))
     lints.check_sums(covenant, problems)
     if not _errors(found):
+        found += check_targets(covenant, units, document, signed)
         covenant = _with_review(covenant, document, problems)
     return _Definition(
         covenant,
@@ -804,19 +807,19 @@ def _registrations(
     read: tuple[Covenant, LineScope] | None,
     found: list[Diagnostic],
     texts: dict[str, str],
-) -> tuple[tuple[Registration, ...], list[str]]:
-    """Return the registrations in a file and its text; without a sheet only the shape is looked at."""
+) -> tuple[tuple[Registration, ...], Document | None]:
+    """Return the registrations in a file and its document; without a sheet only the shape is looked at."""
     document = _document(REGISTRATIONS, path, found, texts)
     if document is None:
-        return (), []
+        return (), None
     problems = Problems(document.places, found)
     shape = structure(document, Registrations, problems)
     if shape is None or read is None:
-        return (), [document.text]
+        return (), document
     covenant, scope = read
     scope = evolve(scope, problems=problems)
     declare(shape.measures, scope)  # those that only slots need
-    return registrations(shape, covenant, scope), [document.text]
+    return registrations(shape, covenant, scope), document
 
 
 def _digest(*texts: str) -> str:

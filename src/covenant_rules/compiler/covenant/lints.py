@@ -30,7 +30,6 @@ from covenant_rules.compiler.covenant.band_tables import OTHERWISE, in_words
 from covenant_rules.compiler.covenant.scale_slips import check_scales
 from covenant_rules.compiler.covenant.total_step import check_total_step
 from covenant_rules.compiler.documents.problems import Problems
-from covenant_rules.compiler.thresholds import MOSTLY
 from covenant_rules.formula import tree
 from covenant_rules.formula.direction import Direction, direction, tight_range, tight_ranges
 from covenant_rules.formula.interval import Interval
@@ -141,28 +140,6 @@ def mixed_percent(covenant: Covenant, problems: Problems) -> None:
                     percent=percent, point=point,
                 )  # fmt: skip
                 break
-
-
-def fractions(covenant: Covenant, problems: Problems) -> None:
-    """Name limits of per cents that are likely held as fractions, 0.95 for 95 %, which everybody passes (W319)."""
-    for line in covenant.lines:
-        for name, source in line.sources.items():
-            if source.quantity.unit is not Unit.PERCENT:
-                continue
-            limits = {
-                line.settings[one.name]: one.name
-                for one in line.rule.settings
-                if one.like == name and one.name in line.settings
-            }
-            for setting, table in line.bound.items():
-                if isinstance(table, Table) and name in table.columns:
-                    at = table.columns.index(name)
-                    found = (x for row in table.rows for x in row.bands[at].limits)
-                    limits |= dict.fromkeys(found, setting)
-            most, high = max(limits, default=NOTHING), source.quantity.high
-            if MOSTLY <= most < 1 and (high is None or most * 100 <= high):
-                where = (*problems.places.items[line.id], "with", limits[most])
-                problems.add("W319", where, key=True, line=line.id, value=most, meant=most * 100)
 
 
 def judged(covenant: Covenant, problems: Problems) -> None:
@@ -486,7 +463,7 @@ def _uncapped(item: Item, formula: Whole) -> Node:
 
 def check_slips(covenant: Covenant, problems: Problems) -> None:
     """Add what a covenant that loads can hardly mean; it affects results, so every command looks for it."""
-    for lint in (mixed_percent, fractions, dates, lines):
+    for lint in (mixed_percent, dates, lines):
         lint(covenant, problems)
 
 

@@ -19,10 +19,9 @@ from covenant_rules.compiler.covenant.shared_fillings import SharedFillings
 from covenant_rules.compiler.covenant.slot_rules import NO_INDICATOR, doubt_unequal_slots, rule_text
 from covenant_rules.compiler.documents.problems import Document, PathKey, Problems
 from covenant_rules.compiler.structuring import made, structure
-from covenant_rules.compiler.thresholds import held_as_fractions
 from covenant_rules.formula.direction import tight_range
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.tree import symbols
 from covenant_rules.model import covenant as shapes
@@ -56,7 +55,6 @@ def registrations(
     problems = scope.problems
     if shape.covenant != covenant.id:
         problems.add("E401", ("covenant",), found=shape.covenant, wanted=covenant.id)
-    asked = _open_targets(covenant.lines)
     fillings = SharedFillings(shape.units, scope, _filling)
     seen: dict[str, int] = {}
     found = []
@@ -69,7 +67,6 @@ def registrations(
         if unit.unit in unit.merged_from and not undone("merged-from-itself"):
             problems.add("E411", (*path, "merged_from"), unit=unit.unit)
         found.append(_registration(unit, path, covenant, scope, fillings))
-    _doubt_shares(shape, found, asked, problems)
     doubt_unequal_slots(covenant, found, problems)
     roster = Roster(covenant, tuple(found))
     _check_divisions(roster, seen, problems)
@@ -98,26 +95,6 @@ def _check_divisions(roster: Roster, numbers: Mapping[str, int], problems: Probl
             )
         elif sum(shares) <= 1:
             problems.add(SHARES_AS_FRACTIONS, path, unit=former, total=sum(shares))
-
-
-def _doubt_shares(
-    shape: shapes.Registrations, found: Sequence[Registration], asked: Targets, problems: Problems
-) -> None:
-    """Name targets in per cent that are likely held as fractions: whoever signs 0.95 exceeds it a hundredfold."""
-    targets = {(line, name): asked[line][name] for line in asked for name in asked[line]}
-    shares = {key: one for key, one in targets.items() if one.unit is Unit.PERCENT}
-    for key, quantity in shares.items():
-        values = {n: one.targets[key] for n, one in enumerate(found) if key in one.targets}
-        small = []
-        for number, value in values.items():
-            given = shape.units[number].targets or {}
-            of_criterion = given.get(key[0].partition("/")[0], {})
-            written = given.get(key[0], of_criterion).get(key[1])
-            if 0 < value < 1 and not getattr(written, "text", "").endswith("%"):
-                place = problems.places.of(("units", number, "targets", *key))
-                small.append((value, found[number].unit, place))
-        large = (value for value in values.values() if value > 1)
-        problems.found.extend(held_as_fractions(".".join(key), quantity.high, small, large))
 
 
 Targets = Mapping[str, Mapping[str, Quantity]]  # what units register, by line and setting

@@ -112,7 +112,7 @@ def take_reports(bloc: Bloc, cells: Iterable[Cell], problems: list[Diagnostic]) 
         mark_checked(report, bloc.covenant)
     check_reports(bloc, locate, problems)
     problems += check_stages(drafts.values())
-    problems += check_percentages(drafts.values(), vocabulary)
+    problems += check_percentages(drafts.values(), vocabulary, bloc)
     problems += check_points_as_rates(drafts.values(), vocabulary)
     if not vocabulary.unit_titles:
         problems += check_units(drafts.values())

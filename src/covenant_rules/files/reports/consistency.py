@@ -9,6 +9,7 @@ from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.files.reports.computed_values import check_computed_values
 from covenant_rules.files.reports.failed_checks import may_fail
+from covenant_rules.files.reports.far_results import check_far_results
 from covenant_rules.files.reports.locating import Locate, keys_of
 from covenant_rules.files.reports.mergers import check_merged_values, check_predecessors
 from covenant_rules.files.reports.outliers import find_outliers
@@ -53,6 +54,7 @@ def _findings(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
     for evidence in units:
         if may_fail(evidence):
             yield from check_computed_values(evidence, locate)
+            yield from check_far_results(evidence, locate)
         yield from _check_participation(evidence, locate)
         yield from _check_stated(evidence, locate)
         yield from _check_linked(evidence, locate)

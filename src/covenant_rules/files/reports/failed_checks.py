@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.files.reports.far_results import FAR_RESULT, comparisons_of
 from covenant_rules.formula import rationals, tree
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.rounding import RoundingMode
@@ -34,6 +35,8 @@ def failure_conditions(covenant: Covenant) -> Mapping[str, Node]:
             failures.append(tree.apply(Op.MORE, steps, tree.rounded(steps, 0, RoundingMode.FLOOR)))
         if failures:
             conditions[f"{check.code}:{number}"] = tree.any_of(*failures)
+    for number, comparison in enumerate(comparisons_of(covenant)):
+        conditions[f"{FAR_RESULT}:{number}"] = comparison.is_far
     return conditions
 
 

@@ -10,7 +10,7 @@ from functools import partial
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.printed_numbers import points_text
-from covenant_rules.compiler.thresholds import Share, held_as_fractions, highest_threshold
+from covenant_rules.compiler.thresholds import Share, highest_threshold, reported_as_fractions
 from covenant_rules.files.reports.drafts import Draft
 from covenant_rules.files.tabular.cells import SELF_SCORE, Cell, Origin
 from covenant_rules.files.tabular.mentioned_points import rates_titled_as_criteria
@@ -136,7 +136,9 @@ def _says_per_cent(cell: Cell) -> bool:
     return any("%" in text for text in texts)
 
 
-def check_percentages(drafts: Collection[Draft], vocabulary: Vocabulary) -> Iterator[Diagnostic]:
+def check_percentages(
+    drafts: Collection[Draft], vocabulary: Vocabulary, bloc: Bloc
+) -> Iterator[Diagnostic]:
     """Name percentages that are likely held as fractions."""
     for key in vocabulary.percentages:
         small: list[Share] = []
@@ -148,8 +150,7 @@ def check_percentages(drafts: Collection[Draft], vocabulary: Vocabulary) -> Iter
             values = (draft.values[key] for draft in drafts if key in draft.values)
             large = (value for value in values if value > 1)
             high = vocabulary.measures[key].quantity.high
-            threshold = highest_threshold(vocabulary.covenant, key)
-            yield from held_as_fractions(key, high, small, large, threshold)
+            yield from reported_as_fractions(bloc, key, high, small, large)
 
 
 def check_self_scores(bloc: Bloc, locate: Callable[[str, str, str], Span]) -> Iterator[Diagnostic]:

@@ -1,0 +1,180 @@
+"""The numbers that a target hardly means: those of another unit, or of another scale than its result."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+from functools import cached_property
+
+from attrs import frozen
+
+from covenant_rules.compiled.covenant import Covenant, Effect
+from covenant_rules.compiled.targets import TARGET_NAMES, Target
+from covenant_rules.formula import tree
+from covenant_rules.formula.quantity import Unit
+from covenant_rules.formula.tree import ONE, ZERO, Apply, Node, Op, arrange
+from covenant_rules.rules.indicators import TARGET
+from covenant_rules.rules.ready import Ready, indicator_of
+from covenant_rules.text.language import Text
+
+WHOLE = 100
+PERCENTS = (Unit.PERCENT, Unit.PERCENTAGE_POINT)
+AMOUNTS = (Unit.MONEY, Unit.NUMBER, Unit.COUNT, Unit.AREA)
+# Units promise so many per cent of a plan; any other number is rather the plan itself.
+LEAST_OF_PLAN = 50
+MOST_OF_PLAN = 150
+NEARLY_ALL = 90
+# A ceiling of 0.5 %, or a fall by 0.5 points, is usual. So only much smaller ones are doubted.
+TINY_RATE = Fraction("0.05")
+TINY_CHANGE = Fraction("0.2")
+BELOW_ONE = Fraction("0.9999")
+STEPS_IN_TARGET = 1000
+# A slip by a hundred leaves a result between half and twice its target at least this far off.
+FAR = 50
+# A true result may lie far under a ceiling, or under a plan early in the year; a slip by a thousand lies further.
+VERY_FAR = 300
+FEW_CASES = 10
+
+
+@frozen(eq=False)
+class Doubts:
+    """The judge of the numbers for one *target*, which serves all units that sign it."""
+
+    target: Target
+    covenant: Covenant
+    ready: Ready | None = None
+
+    @cached_property
+    def meaning(self) -> Text:
+        """The description of the target, for a message."""
+        from covenant_rules.wording.targets import describe_target  # noqa: PLC0415  (a sound year loads without words)
+
+        return describe_target(self.target, self.covenant).text
+
+    @cached_property
+    def is_percent(self) -> bool:
+        """Whether the target is in per cent, or in percentage points."""
+        return self.target.quantity.unit in PERCENTS
+
+    @cached_property
+    def is_promise(self) -> bool:
+        """Whether a result is expected near it. A mere threshold, or that of a penalty, may lie anywhere."""
+        return self.target.setting in TARGET_NAMES and self.target.line.effect is Effect.AWARD
+
+    @cached_property
+    def is_of_plan(self) -> bool:
+        """Whether the figure is a per cent of a whole that may be passed."""
+        target = self.target
+        if target.share is None or target.source is None or self._is_change:
+            return False
+        high = target.quantity.high
+        return (high is None or high > WHOLE) and target.direction > 0
+
+    def is_fraction(self, value: Fraction) -> bool:
+        """Say whether *value* is rather a fraction than a per cent: 0.75 for 75 %."""
+        if not self.is_percent or not 0 < value * WHOLE <= MOST_OF_PLAN:
+            return False
+        least, most = self._fractions
+        return least <= value <= most
+
+    def is_amount(self, value: Fraction) -> bool:
+        """Say whether *value* is rather an amount than a per cent: 4 for all of 4 drills."""
+        if not self.is_percent or not self.is_promise:
+            return False
+        return value > MOST_OF_PLAN or 0 < value < self._least_percent
+
+    def is_tiny_step(self, step: Fraction, each: Fraction, value: Fraction) -> bool:
+        """Say whether a *step* was meant in per cent: else one per cent of *value* would earn many times *each*."""
+        # Whoever gives a thousandth of a point for each step has seen how small that is.
+        return 0 < step * STEPS_IN_TARGET <= value and each * value >= WHOLE * step
+
+    def far_result(self) -> Node:
+        """Return the condition that the figure is about a hundred times off the target, or more."""
+        target = self.target
+        figure = target.figure
+        unit = target.quantity.unit
+        if not self.is_promise or figure is None or self._may_have_no_value:
+            return ZERO
+        is_above = _exceeds(figure, FAR, target.node)
+        if unit in AMOUNTS:
+            is_below = _exceeds(target.node, FAR if target.direction > 0 else VERY_FAR, figure)
+            if unit is Unit.COUNT:  # one case where sixty were promised is no slip
+                is_below = _all(is_below, tree.at_least(figure, tree.constant(FEW_CASES)))
+            return tree.any_of(is_above, is_below)
+        if not self.is_percent:
+            return ZERO
+        # A target that is doubted by itself has its warning, or a per cent sign.
+        least, most = self._fractions
+        is_of_money = target.share is not None and target.share[1].quantity.unit is Unit.MONEY
+        if self.is_of_plan or (is_of_money and target.direction > 0):
+            is_far = tree.any_of(is_above, _exceeds(target.node, VERY_FAR, figure))
+            is_usual = _between(self._least_percent, target.node, MOST_OF_PLAN)
+            return _all(is_usual, tree.apply(Op.MORE, target.node, tree.constant(most)), is_far)
+        if most >= 1:
+            return ZERO
+        is_small = tree.apply(Op.AT_LEAST if target.direction > 0 else Op.MORE, ONE, target.node)
+        return _all(is_small, tree.apply(Op.NOT, _between(least, target.node, most)), is_above)
+
+    @property
+    def _may_have_no_value(self) -> bool:
+        """Whether the rule divides to get the figure, which it may do only in one of its branches."""
+        nodes = arrange([self.target.use.result or ZERO])
+        return any(isinstance(node, Apply) and node.op is Op.DIVIDE for node in nodes)
+
+    @property
+    def _is_change(self) -> bool:
+        low = self.target.quantity.low
+        return self.target.figure is None or (low is not None and low < 0)
+
+    @cached_property
+    def _fractions(self) -> tuple[Fraction, Fraction]:
+        """The least and the greatest number that is taken for a fraction."""
+        target = self.target
+        least = Fraction(0)
+        is_in_points = target.is_difference or target.quantity.unit is Unit.PERCENTAGE_POINT
+        if is_in_points or target.direction < 0:
+            most = TINY_RATE
+        elif self._is_change:
+            most = TINY_CHANGE
+        elif self.is_of_plan:
+            most = Fraction(MOST_OF_PLAN, WHOLE)
+        elif target.share is not None and self.is_promise:
+            most = Fraction(1)
+        else:  # a per cent that units report as it is may be a growth or a fall
+            least = Fraction(1, 2)
+            most = BELOW_ONE
+        if target.quantity.high is not None:
+            most = min(most, target.quantity.high / WHOLE)
+        return least, most
+
+    @cached_property
+    def _least_percent(self) -> Fraction:
+        if not self.is_of_plan and not self._usually_asks_for_all:
+            return Fraction(0)
+        # Each quarter may be held to its part of the year's plan.
+        return Fraction(LEAST_OF_PLAN, len(self.covenant.period_ids))
+
+    @property
+    def _usually_asks_for_all(self) -> bool:
+        # The lines that a slot's rule has made no longer show the sector's own target.
+        declared = None if self.ready is None else self.covenant.ready.get(self.ready.id)
+        indicator = None if declared is None else indicator_of(declared)
+        usual = None if indicator is None else indicator.defaults.get(TARGET)
+        return isinstance(usual, int) and usual >= NEARLY_ALL and self.target.direction > 0
+
+
+def _exceeds(larger: Node, times: int, smaller: Node) -> Node:
+    """Return the condition that *larger* is over so many *times* a positive *smaller*."""
+    multiple = tree.multiply(tree.constant(times), smaller)
+    return _all(tree.apply(Op.MORE, smaller, ZERO), tree.apply(Op.MORE, larger, multiple))
+
+
+def _between(least: Fraction, value: Node, most: Fraction | int) -> Node:
+    is_enough = tree.at_least(value, tree.constant(least))
+    return _all(is_enough, tree.at_least(tree.constant(most), value))
+
+
+def _all(*conditions: Node) -> Node:
+    """Return `tree.all_of`, which is dropped whole where a fixed target rules it out."""
+    if ZERO in conditions:
+        return ZERO
+    return tree.all_of(*conditions)

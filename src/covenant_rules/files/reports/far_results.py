@@ -1,0 +1,87 @@
+"""Results that are about a hundred times off their targets, so that one of the two is in another scale."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from fractions import Fraction
+
+from attrs import frozen
+
+from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.compiled.switches import Role, in_period, role_of
+from covenant_rules.compiled.targets import targets_of
+from covenant_rules.compiler.target_check import printed, target_name
+from covenant_rules.compiler.target_doubts import Doubts
+from covenant_rules.files.reports.locating import Locate, locate_any
+from covenant_rules.formula import rationals
+from covenant_rules.formula.ranges import range_of
+from covenant_rules.formula.tree import Node, symbols
+from covenant_rules.scoring.evaluation import Formulas
+from covenant_rules.scoring.evidence import UnitEvidence
+from covenant_rules.text.diagnostics import Diagnostic, diagnostic
+from covenant_rules.text.memo import once_per_value
+
+FAR_RESULT = "W424"
+
+
+@frozen
+class Comparison:
+    """A *result* of one period beside the *number* of its target, and the condition that they are far apart."""
+
+    criterion: str
+    doubts: Doubts
+    result: Node
+    number: Node
+    is_far: Node
+
+
+@once_per_value
+def comparisons_of(covenant: Covenant) -> tuple[Comparison, ...]:
+    """Return the comparisons that some figures could fail."""
+    comparisons = {}
+    for criterion in covenant.criteria:
+        for line in criterion.lines:
+            if any(role is Role.BLOC for role, _ in line.roles):
+                continue  # the figures of other units are no promise of this one
+            for target in targets_of(line):
+                doubts = Doubts(target, covenant)
+                is_far = doubts.far_result()
+                if target.figure is None or range_of(is_far).exact is not None:
+                    continue
+                for period in covenant.period_ids:
+                    nodes = (
+                        in_period(node, period) for node in (target.figure, target.node, is_far)
+                    )
+                    comparisons[is_far, period] = Comparison(criterion.id, doubts, *nodes)
+    return tuple(comparisons.values())
+
+
+@once_per_value
+def _formulas(covenant: Covenant) -> Formulas:
+    comparisons = comparisons_of(covenant)
+    return Formulas(node for one in comparisons for node in (one.is_far, one.result, one.number))
+
+
+def check_far_results(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
+    """Yield a warning for each result of one unit that is far off its target."""
+    covenant = evidence.shared
+    comparisons = comparisons_of(covenant)
+    if not comparisons:
+        return
+    formulas = _formulas(covenant)
+    numbers, _ = formulas.compute(evidence)
+    values = [numbers[place] for place in formulas.calculation.results]
+    rows = zip(comparisons, values[::3], values[1::3], values[2::3], strict=True)
+    for comparison, is_far, result, number in rows:
+        if is_far != rationals.ONE or result is None or number is None:
+            continue
+        measures = [role_of(symbol.name)[1][-1] for symbol in symbols(comparison.result)]
+        if any(map(evidence.is_compared, measures)):
+            yield diagnostic(
+                FAR_RESULT,
+                locate_any(evidence, measures, locate),
+                target=target_name(comparison.criterion, evidence.registration.unit),
+                value=printed(Fraction(*number)),
+                result=printed(Fraction(*result)),
+                meaning=comparison.doubts.meaning,
+            )

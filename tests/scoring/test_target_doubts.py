@@ -1,0 +1,128 @@
+"""A target is described where it is typed, and doubted where it seems to be in another unit."""
+
+import io
+
+import openpyxl
+import polars as pl
+import pytest
+
+import covenant_rules as cr
+from covenant_rules.compiled.bloc import fill
+from covenant_rules.office.xlsx.covenant import bloc_workbook
+from covenant_rules.wording.methods import Method
+from covenant_rules.wording.slot_rules import indicator_text
+from tests.support.slots import RELATIVE, covenant_with, one_slot, slot, year_of
+
+MONEY = {"m": {"title": "Thu", "unit": "money", "low": 0, "high": 10**13}}
+RATE = {"m": {"title": "Tỷ lệ", "unit": "percent", "low": 0, "high": 100, "decimals": 2}}
+HALVES = [{"id": name, "title": name, "weight": 1} for name in ("h1", "h2")]
+
+
+def ready(name, target, **settings):
+    return {"use": name, "with": {"target": target, **settings}}
+
+
+def own(target, better="higher", **settings):
+    return {"title": "Own", "indicator": {"figure": "m", "better": better}, "with": {"target": target, **settings}}
+
+
+def codes(result):
+    return [warning.code for warning in result.warnings if warning.affects_results]
+
+
+def ways_to_sign(name, target):
+    """Return a year for each way in which the unit `a` comes by a target, under the path that writes it."""
+    given = {"targets": {"1.1": {"target": target}}}
+    many = [{"slots": {"1.1": ready(name, number)}} for number in (target, 100, 100, 95, 90)]
+    return [
+        ("slots", one_slot(ready(name, target))),
+        ("slots", year_of(slot(), many)),
+        ("targets", year_of(slot(), [{"slots": {"1.1": ready(name, "registered")}, **given}])),
+        ("targets", year_of(ready(name, "registered", **RELATIVE, most=5), [given])),
+        ("registered", one_slot({"use": name}, rule={**RELATIVE, "target": target})),
+        ("criteria", year_of(ready(name, target), [{}])),
+    ]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "target", "told"),
+    [("military.drills", "4", {"W422"}), ("military.recruits", "1200", {"W422"}), ("police.clearance", "0.75", {"W319", "W503", "W504"})],
+)
+def test_a_slip_is_told_once_where_it_is_written_unless_it_has_a_sign(name, target, told):
+    descriptions = set()
+    for key, bloc in ways_to_sign(name, target):
+        (warning,) = (warning for warning in bloc.warnings if warning.affects_results)
+        assert warning.code in told
+        assert key in warning.span.path
+        assert warning.span.path.endswith(".target")
+        assert f"{target} %" in warning.message("en")
+        descriptions.update(one.text for one in cr.describe_targets(bloc, unit="a"))
+    assert descriptions == {one.text for one in cr.describe_targets(bloc.covenant.ready[name])}
+    for _, bloc in ways_to_sign(name, f"{target}%"):
+        assert not codes(bloc)
+
+
+def test_a_column_of_targets_is_doubted():
+    covenant = year_of(ready("military.drills", "registered"), [{}]).covenant
+    table = {"unit": ["a", "b", "c"], "military.drills_held": [2] * 3, "military.drills_planned": [4] * 3}
+    for targets, told in ([100, 4, 90], ["W422"]), (["100", "4%", "90"], []):
+        assert codes(cr.score(covenant, pl.DataFrame({**table, "target:1.1/1.target": targets}))) == told
+
+
+@pytest.mark.parametrize(
+    ("target", "rule", "told"),
+    [(4 * 10**9, {"each": 1}, ["W423"]), (4 * 10**9, RELATIVE, []), (4 * 10**9, {"each": 1, "per": 10**8}, []), (200, {"each": 1}, []), (4000, {"each": "0.01"}, [])],
+)
+def test_a_tiny_step(target, rule, told):
+    assert codes(one_slot(own(target), rule=rule, measures=MONEY)) == told
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("better", "result", "told"),
+    [("higher", 360_000, ["W424"]), ("higher", 36, ["W424"]), ("higher", 400, []), ("higher", 0, []), ("lower", 36, []), ("lower", 4, ["W424"])],
+)
+def test_a_far_result_is_told_by_every_route(better, result, told, tmp_path):
+    for criterion, signed in (slot(), {"slots": {"1.1": own(4000, better)}}), (own(4000, better), {}):
+        assert codes(year_of(criterion, [signed], {"m": result}, measures=MONEY)) == told
+        bloc = year_of(criterion, [signed], measures=MONEY)
+        frame = pl.DataFrame({"unit": ["a"], "m": [result]})
+        frame.write_csv(tmp_path / "in.csv")
+        assert codes(cr.score(bloc, frame)) == told
+        assert codes(cr.batch(bloc, tmp_path / "in.csv", tmp_path / f"{len(signed)}.csv")) == told
+        for usual in range(3900, 4000):  # so many calls compile a shortcut
+            assert not codes(cr.evaluate(bloc, {"m": usual}, unit="a"))
+        assert codes(cr.evaluate(bloc, {"m": result}, unit="a")) == told
+
+
+def test_a_target_holds_in_each_period():
+    bloc = one_slot(own(4000), {"m@h1": 3600, "m@h2": 3_600_000}, measures=MONEY, periods=HALVES)
+    assert codes(bloc) == ["W424"]
+    assert cr.describe_targets(bloc, unit="a")[0].text.en == "Thu, in VND, at least, in each period"
+
+
+def test_a_rate_near_its_ceiling_is_no_fraction():
+    assert not codes(one_slot(own(1, "lower"), {"m": 0.5}, measures=RATE))
+    assert codes(one_slot(own(75), {"m": 0.5}, measures=RATE)) == ["W503"]
+    dropout = {"use": "districts.dropout", "with": {"primary_at_most": 1, "lower_secondary_at_most": 2}}
+    figures = dict.fromkeys(year_of(dropout, [{}]).covenant.measures, 0.5)
+    assert "W503" not in codes(year_of(dropout, [{}], figures))
+
+
+def test_the_paper_says_how_a_slots_figure_is_computed():
+    mark = {"title": "Mức", "rule": "core.banded", "with": {"table": {">= 85": 10, "otherwise": 0}}, "from": {"value": "rate"}}
+    bloc = one_slot(own(10), measures={"rate": RATE["m"], "m": mark})
+    signed = fill(bloc.covenant, bloc.registrations[0])
+    assert "85 % or more" in indicator_text(Method(next(signed.criteria), signed, "en"))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("language", "words"), [("en", "in % of “Drills planned”, at least"), ("vi", "% của “Số cuộc diễn tập theo kế hoạch”, tối thiểu")])
+def test_the_workbook_describes_its_choices_and_columns(language, words):
+    parts = {"covenant.yaml": covenant_with(ready("military.drills", "registered"))}
+    book = openpyxl.load_workbook(io.BytesIO(bloc_workbook(parts, cr.Registry.discover(), language)))
+    choices = [cell.value for worksheet in book for cell in worksheet["G"] if "— use:" in str(cell.value)]
+    assert any(choice.endswith(f"{words} — use: military.drills") for choice in choices)
+    assert max(map(len, choices)) <= 255
+    assert any(str(cell.value).endswith(words) for cell in book.worksheets[1][2])
