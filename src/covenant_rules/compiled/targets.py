@@ -174,6 +174,8 @@ def _uses(formula: Node, evidence: frozenset[str], name: str, like: str | None) 
     operations = [node for node in arrange([formula]) if isinstance(node, Apply)]
     comparisons = [node for node in operations if node.op in _COMPARISONS]
     directions = directions_in(formula, 1)
+    if any(_divides_by_span(node, evidence) for node in operations):
+        directions = dict.fromkeys(directions, 0)
     results = _held_against(setting, operations if is_declared else comparisons, evidence)
     if results:
         return tuple(
@@ -185,6 +187,14 @@ def _uses(formula: Node, evidence: frozenset[str], name: str, like: str | None) 
     if is_declared or setting in symbols(*comparisons):
         return (Use(None, None, -directions[setting]),)
     return ()
+
+
+def _divides_by_span(node: Apply, evidence: frozenset[str]) -> bool:
+    """Say whether *node* divides by a difference of settings, such as `best - worst`, which may have either sign."""
+    match node:
+        case Apply(op, (_, Apply(Op.SUBTRACT, (Symbol(first), Symbol(second))), *_)):
+            return op in QUOTIENTS and evidence.isdisjoint((first, second))
+    return False
 
 
 def _held_against(
