@@ -224,8 +224,12 @@ def shared_covenant(covenant: Covenant, registration: Registration) -> Covenant:
     """Return the covenant of all who chose the unit's indicators; with `all_targets` it scores as `fill` does."""
     if not registration.slots:
         return covenant
-    slots = [(slot, filling.shared) for slot, filling in registration.slots.items()]
-    return _shared_filled(covenant, frozenset(slots))
+    return _shared_filled(covenant, shared_slots(registration))
+
+
+def shared_slots(registration: Registration) -> frozenset[tuple[str, Filling]]:
+    """Return a unit's choice of indicators: each slot with its shared filling."""
+    return frozenset([(slot, filling.shared) for slot, filling in registration.slots.items()])
 
 
 def all_targets(registration: Registration) -> Targets:

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping
 from functools import cached_property
 
 from attrs import frozen
 
-from covenant_rules.compiled.bloc import Bloc, Registration
+from covenant_rules.compiled.bloc import Bloc, Filling, Registration, shared_slots
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import name_key
@@ -39,6 +40,11 @@ class Roster:
         """One spelling of each bloc that a registration names, by its `name_key`."""
         names = {registration.bloc for registration in self.units if registration.bloc}
         return {name_key(name): name for name in sorted(names, reverse=True)}
+
+    @cached_property
+    def choices(self) -> Counter[frozenset[tuple[str, Filling]]]:
+        """The number of units with each `shared_slots`."""
+        return Counter(map(shared_slots, self.units))
 
     @cached_property
     def without_bloc(self) -> tuple[str, ...]:

@@ -7,7 +7,8 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING
 
-from covenant_rules.compiled.bloc import FACTS
+from covenant_rules.compiled.bloc import FACTS, shared_slots
+from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.formula.direction import tight_ranges
 from covenant_rules.formula.interval import Interval
@@ -61,6 +62,11 @@ class Shortcut:
         else:
             first_units = self._first_units
             units = _units_with_figures(evidence)
+        if evidence.registration.slots and seen >= first_units:
+            # Units with other indicators have other formulas, and never come here.
+            units = min(
+                units, roster_of(evidence.bloc).choices[shared_slots(evidence.registration)]
+            )
         expected = units * seen // max(self._asked, 1)
         if self._is_allowed and seen >= first_units and max(seen, expected) >= MANY_UNITS:
             self._compiled[participation] = _compile(self._roots(), evidence)

@@ -13,7 +13,7 @@ from functools import partial
 
 from attrs import evolve, field, frozen
 
-from covenant_rules.compiled.bloc import Bloc, all_targets, facts
+from covenant_rules.compiled.bloc import Bloc, all_targets, facts, shared_slots
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import Role, role_of
@@ -103,7 +103,7 @@ def shortcuts_of(bloc: Bloc, unit: str, stage: str) -> Shortcuts | None:
     )
     kind = (
         nameless,
-        frozenset((slot, filling.shared) for slot, filling in registration.slots.items()),
+        shared_slots(registration),
         frozenset(targets),
         # A late day of signing and a target below its floor count through these.
         tuple(facts(bloc.covenant, registration).items()),
