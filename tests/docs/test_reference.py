@@ -18,8 +18,8 @@ from covenant_rules.office.readers.xlsx_reader import read_workbook
 from .pages import DOCS, ROOT
 
 LIMITS = {
-    "covenant or award policy in YAML, MB": "compiler.documents.problems:LARGEST_FILE",
-    "registrations in YAML, MB": "compiler.documents.problems:LARGEST_REGISTRATIONS",
+    "covenant in YAML, MB": "compiler.documents.problems:LARGEST_FILE",
+    "registrations, `links.yaml` or `awards.yaml`, MB": "compiler.documents.problems:LARGEST_REGISTRATIONS",
     "nesting of YAML": "compiler.documents.yaml_parser:DEEPEST",
     "lines of a covenant": "compiler.covenant.builder:MOST_LINES",
     "headings above a criterion": "compiled.covenant:MAX_HEADINGS",

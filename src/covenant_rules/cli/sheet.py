@@ -7,7 +7,7 @@ from pathlib import Path
 from covenant_rules.cli.blocs import installed_rules, ready
 from covenant_rules.cli.options import Folder, Lang
 from covenant_rules.cli.screen import CLEAN, backing_up, document_language, language_of, write
-from covenant_rules.compiler.documents.yaml_parser import parse_yaml
+from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
 from covenant_rules.files.definition import definition
 from covenant_rules.files.loader import (
     AWARDS,
@@ -66,7 +66,10 @@ def sheet_command(path: Folder, *, out: Path, replace: bool = False, lang: Lang 
         from covenant_rules.office.covenant_xlsx.reader import read_award_settings  # noqa: PLC0415
         from covenant_rules.office.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (Excel is heavy)
 
-        parts = {name: plain(parse_yaml(text, name).value) for name, text in texts.items()}
+        parts = {
+            name: plain(parse_yaml(text, name, limit=MAX_UNIT_VALUES).value)
+            for name, text in texts.items()
+        }
         if AWARDS in parts:
             parts[AWARDS] = definition(bloc)["awards"]  # a workbook finds its rows by id
         elif is_workbook(files.covenant):

@@ -32,7 +32,12 @@ from covenant_rules.compiler.documents.problems import (
     read_data,
 )
 from covenant_rules.compiler.documents.value_keys import value_key
-from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, MOST_VALUES, parse_yaml
+from covenant_rules.compiler.documents.yaml_parser import (
+    MAX_UNIT_VALUES,
+    MOST_VALUES,
+    PARTS_WITH_UNITS,
+    parse_yaml,
+)
 from covenant_rules.compiler.policy.ready import expand_awards
 from covenant_rules.compiler.structuring import structure
 from covenant_rules.compiler.target_check import check_targets
@@ -790,7 +795,7 @@ def _document(
             data, in_paths = part.data, part.in_paths
         else:
             data, in_paths = read_data(part, shown), False
-        is_units = name == REGISTRATIONS
+        is_units = name.removesuffix(".yaml") in PARTS_WITH_UNITS
         text = decoded(data, shown, LARGEST_REGISTRATIONS if is_units else LARGEST_FILE)
         document = parse_yaml(
             text, shown, in_paths=in_paths, limit=MAX_UNIT_VALUES if is_units else MOST_VALUES

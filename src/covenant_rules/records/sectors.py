@@ -15,7 +15,7 @@ from cattrs import Converter
 
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.covenant import rules_of
-from covenant_rules.compiler.documents.yaml_parser import parse_yaml
+from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
 from covenant_rules.formula.quantity import Measure, Quantity
 from covenant_rules.formula.reading import EVERY, Parameter, Reading, Yield
 from covenant_rules.formula.tree import symbols
@@ -145,7 +145,7 @@ def _named_profiles(bloc: Bloc, registry: Registry) -> Iterator[str]:
     text = bloc.texts.get("registrations.yaml", "").removeprefix("\ufeff")
     if "profile" not in text:
         return
-    document: Any = parse_yaml(text, "registrations.yaml").value
+    document: Any = parse_yaml(text, "registrations.yaml", limit=MAX_UNIT_VALUES).value
     names = {unit["profile"].text for unit in document["units"] if unit.get("profile")}
     if not names:
         return

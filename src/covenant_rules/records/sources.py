@@ -17,7 +17,7 @@ from covenant_rules.compat.corrections import corrections_since
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.links import Extract, ResultColumn
 from covenant_rules.compiler.documents.problems import Problems
-from covenant_rules.compiler.documents.yaml_parser import parse_yaml
+from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
 from covenant_rules.compiler.structuring import structure
 from covenant_rules.files.links.checks import UNKNOWN_SOURCE
 from covenant_rules.files.links.structuring import links_hooks
@@ -92,7 +92,7 @@ def compare_source(
 def _differences(
     bloc: Bloc, name: str, source: GivenSource, registry: Registry
 ) -> Iterator[Diagnostic]:
-    document = parse_yaml(bloc.texts[LINKS].removeprefix("\ufeff"), LINKS)
+    document = parse_yaml(bloc.texts[LINKS].removeprefix("\ufeff"), LINKS, limit=MAX_UNIT_VALUES)
     problems = Problems(document.places, [])
     shape = structure(document, Links, problems, links_hooks)
     assert shape is not None  # the year was loaded from it

@@ -16,7 +16,12 @@ from typing import Any, Protocol, TypeAlias
 import yaml
 from attrs import frozen
 
-from covenant_rules.compiler.documents.yaml_parser import DEEPEST, MAX_UNIT_VALUES, MOST_VALUES
+from covenant_rules.compiler.documents.yaml_parser import (
+    DEEPEST,
+    MAX_UNIT_VALUES,
+    MOST_VALUES,
+    PARTS_WITH_UNITS,
+)
 from covenant_rules.model.values import Scalar, scalar_text
 from covenant_rules.text.diagnostics import Span, SpecError, diagnostic
 from covenant_rules.text.memo import Remembered
@@ -68,7 +73,7 @@ class Given:
         given = self.content
         try:
             if isinstance(given, Mapping):
-                limit = MAX_UNIT_VALUES if "units" in given else MOST_VALUES
+                limit = MAX_UNIT_VALUES if self.name in PARTS_WITH_UNITS else MOST_VALUES
                 return written(given, shown=self.name, limit=limit, default=self.default).encode()
             found = given.read() if hasattr(given, "read") else given
             if isinstance(found, bytes | str):

@@ -25,7 +25,9 @@ from covenant_rules.text.progress import tracked
 
 DEEPEST = 24
 MOST_VALUES = 200_000
-MAX_UNIT_VALUES = 3_000_000  # of registrations: 3,321 units with 100 targets have 1.4 million
+# These parts grow with the number of units, and so have higher limits than a covenant.
+PARTS_WITH_UNITS = ("registrations", "links", "awards")
+MAX_UNIT_VALUES = 3_000_000  # 3,321 units with 100 targets have 1.4 million
 _NO_BREAK_SPACE = re.compile(r"[ -]*(?:\w+:(?: [{\[][^\xa0#]*[:,])?)?\xa0")
 # Any other escape is matched too, so that an escaped backslash starts no pair.
 _JSON_ESCAPE = re.compile(r"(?P<pair>\\ud[89ab][0-9a-f]{2}\\ud[c-f][0-9a-f]{2})|\\.", re.IGNORECASE)

@@ -10,6 +10,7 @@ from covenant_rules.compiled.bloc import Bloc, Registration
 from covenant_rules.compiled.links import Extract, Links
 from covenant_rules.compiler.documents.in_memory import written
 from covenant_rules.compiler.documents.problems import Document, Problems
+from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES
 from covenant_rules.compiler.structuring import structure
 from covenant_rules.files.links.checks import check_groups, check_ratios, check_shape
 from covenant_rules.files.links.extraction import DECISIONS, UNKNOWN_RESULT
@@ -118,7 +119,8 @@ def link_awards(bloc: Bloc, shape: shapes.Links, problems: Problems) -> Bloc:
 def text_without_awards(document: Document) -> str:
     """Return `links.yaml` as it counts for a year that is loaded without its awards."""
     sections = python_values(document.value)
-    return written({key: sections[key] for key in sections if key not in ("groups", "earlier")})
+    kept = {key: sections[key] for key in sections if key not in ("groups", "earlier")}
+    return written(kept, limit=MAX_UNIT_VALUES)
 
 
 def has_errors(problems: Problems) -> bool:
