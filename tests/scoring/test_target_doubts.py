@@ -126,3 +126,11 @@ def test_the_workbook_describes_its_choices_and_columns(language, words):
     assert any(choice.endswith(f"{words} — use: military.drills") for choice in choices)
     assert max(map(len, choices)) <= 255
     assert any(str(cell.value).endswith(words) for cell in book.worksheets[1][2])
+
+
+def test_an_assigned_plan_is_signed_as_an_amount():
+    indicator = {"indicator": {"figure": "military.enlisted", "better": "higher"}}
+    figures = {"military.enlisted": 1080}
+    shared = {**indicator, "with": {"target": "registered", "below": "proportion"}}
+    for bloc in one_slot({**indicator, "with": {"target": 1200}}, figures), year_of(shared, [{"targets": {"1.1": {"target": 1200}}}], figures):
+        assert (cr.score(bloc)["a"].total, codes(bloc)) == (90, [])

@@ -18,7 +18,8 @@ QUOTED = re.compile("`([^`]*)`")
 FILE_SYNTAX = re.compile(r"--[a-z]|[a-z_]+:|[a-z_.]+\Z")  # a flag, or a key of the files
 NUMBER = r"-?\d+(?:[./]\d+)?"
 DIVISION = re.compile(r"[\d.,]+ ?/ ?[\d.,]+")
-ABOUT_FIGURES = ("W270", "W503", "W650", "W655")  # they give numbers that were read, not text that was typed
+# These give numbers that were read, not text that was typed.
+ABOUT_FIGURES = ("W270", "W422", "W503", "W504", "W650", "W655")
 NO_NUMBER = "E151"
 AS_TYPED = (NO_NUMBER, "E154", "E155", "E159", "E161")  # their `value` is text that could not be read
 FIGURES = ("value", "total", "meant")
@@ -47,6 +48,7 @@ FORM_REMEDIES = {
     "W306": _("ở “Thiết lập”, bấm “Thêm đơn vị”"),
     "W309": _("ở “Thiết lập”, bấm tên tiêu chí rồi ghi “Điểm trần”"),
     "W410": _("đơn vị ghi chỉ tiêu ở đợt “Đăng ký chỉ tiêu”, rồi Trưởng khối phê duyệt"),
+    "W423": _("nếu bước vượt tính theo phần trăm, Trưởng khối chọn “Phần trăm của chỉ tiêu” ở “Thiết lập”"),
     "W503": _("chín mươi phần trăm thì ghi 90, không ghi 0,9; nếu số đã đúng thì để nguyên"),
     "W505": _("ở “Thiết lập”, bấm “Sáp nhập” cạnh tên đơn vị rồi chọn cách gộp số liệu ấy"),
     "W648": _("ở “Thiết lập”, bấm tên người ấy rồi chọn “Vị trí”"),

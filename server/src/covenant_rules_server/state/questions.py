@@ -10,14 +10,15 @@ from typing import Any
 
 import covenant_rules as cr
 from attrs import evolve, frozen
+from covenant_rules.types import TargetDescription
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.models import Round
 from covenant_rules_server.state import targets
 from covenant_rules_server.state.caching import MAX_YEARS, cached
-from covenant_rules_server.state.fillings import fixed_target
+from covenant_rules_server.state.fillings import TARGET_NAMES, fixed_target
 from covenant_rules_server.state.keys import Key, Mark, in_period, period_of, split_period
-from covenant_rules_server.state.ready_indicators import DIRECTIONS, ready_indicators
+from covenant_rules_server.state.ready_indicators import DIRECTIONS, ready_indicators, titled
 from covenant_rules_server.state.rules import HALF_YEAR, Rules
 from covenant_rules_server.state.snapshots import FINAL, Snapshot
 from covenant_rules_server.state.tasks import task_key
@@ -356,6 +357,20 @@ def _task_lists(covenant: cr.Covenant, only: str) -> Iterator[Question]:
                 yield Question(task_key(name, period.id), "tasks", f"{title}, {spoken(period.title)}", how=how)
 
 
+@cached(1_024)
+def _descriptions(rules: Rules, unit: str) -> dict[tuple[str, str], TargetDescription]:
+    """Return the description of each target of a unit, by its line and setting."""
+    descriptions = cr.describe_targets(rules.bloc, unit=rules.registrations[unit].unit)
+    return {(description.line, description.setting): description for description in descriptions}
+
+
+def _description_in(filling: Any, rules: Rules, unit: str) -> TargetDescription | None:
+    """Return the description of the target that the row of a filled slot asks for."""
+    awards = [line.id for line in filling.lines if line.effect == "award"]
+    descriptions = reversed(_descriptions(rules, unit).values())
+    return next((one for one in descriptions if one.line in awards and one.setting in TARGET_NAMES), None)
+
+
 def _target_sections(rules: Rules, unit: str) -> Iterator[Section]:
     covenant = rules.bloc.covenant
     registration = rules.registrations[unit]
@@ -365,7 +380,11 @@ def _target_sections(rules: Rules, unit: str) -> Iterator[Section]:
         value = registration.targets.get((target.line, target.setting))
         signed = "" if value is None else target.quantity.format(value, language())
         title = spoken(target.title)
-        if target.quantity.unit != "count":
+        unit_hint = target.unit_hint
+        if description := _descriptions(rules, unit).get((target.line, target.setting)):
+            title = spoken(titled(target.title, description))
+            unit_hint = description.figure.vi
+        elif target.quantity.unit != "count":
             title = f"{title} ({spoken(target.quantity.name)})"
         if target.setting != "target":
             title = f"{title}: {target.setting}"
@@ -374,7 +393,7 @@ def _target_sections(rules: Rules, unit: str) -> Iterator[Section]:
         if value is None:
             unset.add(row_key)
         is_in_a_row = row_key != target.key
-        questions.append(evolve(question, unit_hint=target.unit_hint, spare=is_in_a_row and not signed))
+        questions.append(evolve(question, unit_hint=unit_hint, spare=is_in_a_row and not signed))
     yield Section(_heading(_("Mức đăng ký")), questions)
     rows = []
     stated = ""
@@ -386,31 +405,37 @@ def _target_sections(rules: Rules, unit: str) -> Iterator[Section]:
         if rule and rule != stated:
             rows.append(Question("#rule", "rule", rule))
         stated = rule
-        rows += _slot_questions(criterion, registration, ready, unset)
+        rows += _slot_questions(criterion, rules, unit, ready, unset)
     yield Section(_heading(_("Chỉ tiêu")), rows)
 
 
 def _slot_questions(
-    criterion: Any, registration: cr.Registration, ready: tuple[tuple[str, str], ...], unset: set[str]
+    criterion: Any, rules: Rules, unit: str, ready: tuple[tuple[str, str], ...], unset: set[str]
 ) -> Iterator[Question]:
     """Yield the heading of a slot, with what fills it now, and the cells of its row."""
     keys = {part: targets.slot_key(criterion.id, part) for part in targets.SLOT_PARTS}
     heading = Question("#", "section", spoken(criterion.title), criterion.id, points(criterion.points))
     target = Question(keys["target"], "measure", _("Mức đăng ký"), quantity=targets.AMOUNT)
-    if filling := registration.slots.get(criterion.id):
+    if rules.bloc.covenant.periods:
+        target = evolve(target, title=_("Mức đăng ký cho từng kỳ"))
+    has_rule = criterion.slot.with_ is not None
+    if filling := rules.registrations[unit].slots.get(criterion.id):
         title = filling.title or criterion.title
+        description = _description_in(filling, rules, unit)
+        # Without a slot's rule all units report under one measure, whose title says nothing of this target.
+        if description and targets.typed_measure(filling) and description.figure.vi != title.vi:
+            target = evolve(target, quantity=description.quantity, unit_hint=title.vi)
+        elif description:
+            target = evolve(target, quantity=description.quantity, unit_hint=description.figure.vi)
+            title = titled(title, description)
         how = _("Đang áp dụng: {}. Để trống bên dưới thì giữ nguyên.").format(spoken(title))
         if fixed := fixed_target(filling):
             number = fixed.quantity.format(fixed.value, language())
             sign = " %" if fixed.quantity.unit == "percent" else ""
             how = _("Đang áp dụng: {}, mức {}. Muốn đổi mức, chỉ cần ghi mức mới.").format(spoken(title), number + sign)
-            target = evolve(target, quantity=fixed.quantity, unit_hint=title.vi)
-        elif filling.ready and filling.ready.id in ready_indicators():
-            target = evolve(target, quantity=ready_indicators()[filling.ready.id].quantity)
         if keys["target"] in unset:
             how = _("Đang áp dụng: {}. Hãy ghi mức đăng ký.").format(spoken(title))
         heading = evolve(heading, how=how)
-    has_rule = criterion.slot.with_ is not None
     asked = targets.own_settings(criterion.slot)
     yield heading
     yield Question(keys["use"], "measure", _("Chỉ tiêu có sẵn"), choices=ready, spare=not (has_rule and ready))
