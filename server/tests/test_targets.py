@@ -121,7 +121,7 @@ def test_a_ready_indicator_without_a_number_asks_for_one(database):
     head, clerk, _ = year_with_slots(profile="court")
     set_rule(head)
 
-    assert "các loại vụ, việc. Hãy ghi mức đăng ký." in clerk.get("units/a").text
+    assert "Tòa án thụ lý”, tối thiểu. Hãy ghi mức đăng ký." in clerk.get("units/a").text
 
 
 def test_ready_indicators_are_listed_under_their_sectors(database):

@@ -203,8 +203,8 @@ def _row_problem(slot: Any, filling: Any, given: set[str]) -> str:
     return ""
 
 
-def with_targets(snapshot: Snapshot, signed: Mapping[str, date]) -> Rules:
-    """Return the rules with the targets of the units that *signed* them on these days."""
+def with_targets(snapshot: Snapshot, signed: Mapping[str, date], *, is_draft: bool = False) -> Rules:
+    """Return the rules with the targets of the units that *signed* them on these days; a draft skips faulty rows."""
     rules = snapshot.rules
     covenant = rules.bloc.covenant
     definition = rules.registrations_with(signed)
@@ -223,7 +223,9 @@ def with_targets(snapshot: Snapshot, signed: Mapping[str, date]) -> Rules:
             (entry.get("targets") or {}).pop(line, None)
         for criterion in covenant.criteria:
             parts = {part: values.get(slot_key(criterion.id, part), "") for part in SLOT_PARTS}
-            if criterion.slot and any(parts.values()):
+            given = {part for part, text in parts.items() if text}
+            present = rules.registrations[unit].slots.get(criterion.id)
+            if criterion.slot and given and not (is_draft and _row_problem(criterion.slot, present, given)):
                 filling = _row_filling(rules, definition, entry, criterion, parts)
                 _branch(entry, "slots")[criterion.id] = filling
                 if parts["use"] or parts["title"] or criterion.slot.with_ is not None:

@@ -15,7 +15,7 @@ from covenant_rules_server.state.keys import Key
 from covenant_rules_server.state.reports import stored_reports
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import FINAL, Answers, Snapshot
-from covenant_rules_server.state.targets import targets_problem, with_targets
+from covenant_rules_server.state.targets import with_targets
 
 OTHER_SCALE = "W655"
 RECORDED_FIGURES = "reports.csv"  # the part of a record that holds them
@@ -90,10 +90,10 @@ def _outliers(rules: Rules, forms: tuple[Answers, ...]) -> list[cr.Diagnostic]:
 
 def _of_targets(snapshot: Snapshot, unit: str) -> list[cr.Diagnostic]:
     """Return the warnings that the targets of a unit would add to those of the texts."""
-    if not snapshot.answers(unit).at(FINAL) or targets_problem(snapshot, unit):
+    if not snapshot.answers(unit).at(FINAL):
         return []
     try:
-        registered = with_targets(snapshot, {unit: localdate()})
+        registered = with_targets(snapshot, {unit: localdate()}, is_draft=True)
     except cr.CovenantError:  # handing in refuses them, and says why
         return []
     known = {warning.message("vi") for warning in snapshot.rules.bloc.warnings}
