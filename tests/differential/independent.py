@@ -128,7 +128,7 @@ RULES = {  # v is the evidence, s the settings, p the standard points
     "declining": lambda v, s, p: max(ZERO, p - max(ZERO, v) * s["each"]),
     "stepped": lambda v, s, p: (s["first"] + floor((v - s["over"]) / s["step"]) * s["each"]) * (v > s["over"]),
     "exceed_points": lambda v, s, p: excess(v, s),
-    "exceed_relative": lambda v, s, p: excess(v, s, 100 / s["target"]),
+    "exceed_relative": lambda v, s, p: excess(v, s, 100 / s["target"]) if s["target"] else 0,
     "grid": lambda v, s, p: grid(v, s["table"]),
     "yes_no": lambda v, s, p: s["yes"] if v else s["no"],
     "levels": lambda v, s, p: Fraction(s["levels"][v]),

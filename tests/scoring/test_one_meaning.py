@@ -1,5 +1,6 @@
 """A target means one thing, however and wherever it is written."""
 
+import json
 from fractions import Fraction
 from pathlib import Path
 
@@ -8,6 +9,7 @@ import pytest
 from tests.support.one_criterion import covenant_of, errors, points, scored
 
 import covenant_rules as cr
+from covenant_rules.cli import run
 from covenant_rules.rules.ready import indicator_of
 
 RULE = {"below": "proportion", "each": 1, "counted": "relative"}
@@ -214,3 +216,30 @@ def test_a_frame_gives_each_unit_one_target_in_its_own_unit(rows, where):
     scores = cr.score(bloc, frame)
     assert list(pl.DataFrame(scores)["total"]) == [102] * len(rows)
     assert "W809" in [warning.code for warning in scores.warnings]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("route", [*ROUTES, "rule"])
+@pytest.mark.parametrize(("figure", "target", "result"), [("dong", "4.999", 5099), TYPED[0], *TYPED[-2:]])
+def test_a_typed_target_survives_a_workbook_and_a_record(tmp_path, route, figure, target, result):
+    covenant, signed = year(route, figure, target, rule={**RULE, "per": "1%"})
+    if route == "rule":
+        settings = {"target": target, "exceed": "continue"}
+        line = {"rule": "core.proportional", "with": settings, "from": {"actual": figure}}
+        covenant = covenant_of({"title": "Thu", "points": 100, **line}, measures=MEASURES)
+        signed["units"] = [{"unit": "a", "title": "A"}]
+    for name, part in (("covenant", covenant), ("registrations", signed)):
+        (tmp_path / f"{name}.yaml").write_text(json.dumps(part), encoding="utf-8")
+    workbook = tmp_path / "copy" / "covenant.xlsx"
+    workbook.parent.mkdir()
+    assert run(["sheet", str(tmp_path), "--out", str(workbook)]) == 0
+    bloc = cr.load(workbook.parent, reports=[{"unit": "a", figure: result}])
+    assert cr.verify(cr.record(bloc)).standings["a"].total == 102
+
+
+@pytest.mark.parametrize(("figure", "target", "result"), TYPED)
+def test_a_typed_target_is_registered_anew_next_year(figure, target, result):
+    covenant, signed = year("filling", figure, target)
+    bloc = cr.load(covenant, registrations=signed, reports=[{"unit": "a", figure: result}])
+    (unit,) = cr.next_year(bloc, "2")["registrations"]["units"]
+    assert unit["slots"]["1.1"]["with"] == {"target": "registered"}

@@ -19,6 +19,7 @@ import attrs
 from attrs import frozen
 
 from covenant_rules.compiled.covenant import Effect
+from covenant_rules.compiled.targets import TARGET_NAMES
 from covenant_rules.compiler.covenant.bloc_figures import is_left_to_the_bloc
 from covenant_rules.compiler.covenant.measures import MEASURE_ID
 from covenant_rules.compiler.policy.structuring import MEASURED, NAMED
@@ -58,6 +59,8 @@ SCALAR: Schema = {"type": ["string", "number", "boolean"]}
 # As `Quantity.read` takes them, in letters of either size.
 _LETTERS = ("".join(f"[{c}{c.upper()}]" if c.isalpha() else c for c in one) for one in ANSWERS)
 _ANSWER: Schema = {**SCALAR, "pattern": f"^({'|'.join(_LETTERS)})$", "minimum": 0, "maximum": 1}
+# A target or a step may be typed as a figure is, such as `4,5 tỷ` or `1%`.
+_TYPED: Schema = {"type": "string", "pattern": f"^({REGISTERED}$|-?[0-9])"}
 _DAY: Schema = {"type": "string", "pattern": r"^(\d{4}-\d{2}-\d{2}|\d{1,2}/\d{1,2}/\d{4})$"}
 
 
@@ -372,6 +375,8 @@ def _setting(parameter: Parameter, rule: Rule, language: Language) -> Schema:
     if parameter.table is not None:
         return _TABLES[parameter.table.shape]
     other: Schema = {"const": REGISTERED}
+    if parameter.like is not None or parameter.name in (*TARGET_NAMES, "per", "step"):
+        other = _TYPED
     quantity = parameter.quantity
     if parameter.like is not None:
         quantity = like(quantity, rule.quantity_of(parameter.like)) or quantity

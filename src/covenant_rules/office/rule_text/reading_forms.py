@@ -138,6 +138,8 @@ def number_of(value: object) -> Fraction:
     text = str(value)
     if not re.fullmatch(r"-?\d{1,30}(?:\.\d{1,30}|/[1-9]\d{0,30}(?:\.0)?)?", text):
         raise NoSentenceError
+    if re.fullmatch(r"-?[1-9]\d{0,2}\.\d{3}", text):
+        raise NoSentenceError  # Only its figure shows whether `1.200` means thousands.
     return Fraction(text.removesuffix(".0") if "/" in text else text)
 
 

@@ -74,7 +74,9 @@ def draw_indicator_rule(drawing: Drawing) -> Document:
     rule: Document = {"below": drawing.tape.of(("nothing", "proportion"))}
     if drawing.tape.chance(2):
         rule["each"] = drawing.tape.of(WEIGHTS)
-        rule |= drawing.optional(2, per=[2], counted=["relative"], steps_of=["whole"], most=[3])
+        rule |= drawing.optional(
+            2, per=[2, "1%"], counted=["relative"], steps_of=["whole"], most=[3]
+        )
     return rule
 
 
@@ -94,8 +96,6 @@ def draw_shared_indicator(drawing: Drawing, name: str) -> Document:
     scoring = draw_indicator(drawing)
     settings = draw_indicator_rule(drawing)
     targets = drawing.quantities[scoring["indicator"]["figure"]]
-    if "counted" in settings:  # A relative bonus divides by the target.
-        targets = targets.within(Fraction(1), targets.high)
     if drawing.tape.chance(3):
         settings["target"] = draw_number(drawing, targets)
     else:
