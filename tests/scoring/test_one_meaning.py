@@ -28,7 +28,8 @@ ROUTES = ("criterion", "filling", "targets")
 
 def year(route, figure, target, better="higher", rule=RULE, **slot):
     """Return a covenant and registrations in which the unit `a` has one target of 100 points."""
-    indicator = {"title": "Chỉ tiêu", "indicator": {"figure": figure, "better": better}}
+    title = MEASURES.get(str(figure), {}).get("title", "Chỉ tiêu")
+    indicator = {"title": title, "indicator": {"figure": figure, "better": better}}
     unit = {"unit": "a", "title": "A"}
     criterion = {"title": "Riêng", "registered": {"unfilled": "pending", "with": rule, **slot}}
     if route == "criterion":
@@ -224,10 +225,10 @@ def test_a_frame_gives_each_unit_one_target_in_its_own_unit(rows, where):
 def test_a_typed_target_survives_a_workbook_and_a_record(tmp_path, route, figure, target, result):
     covenant, signed = year(route, figure, target, rule={**RULE, "per": "1%"})
     if route == "rule":
-        settings = {"target": target, "exceed": "continue"}
+        settings = {"target": "registered", "exceed": "continue"}
         line = {"rule": "core.proportional", "with": settings, "from": {"actual": figure}}
         covenant = covenant_of({"title": "Thu", "points": 100, **line}, measures=MEASURES)
-        signed["units"] = [{"unit": "a", "title": "A"}]
+        del signed["units"][0]["slots"]
     for name, part in (("covenant", covenant), ("registrations", signed)):
         (tmp_path / f"{name}.yaml").write_text(json.dumps(part), encoding="utf-8")
     workbook = tmp_path / "copy" / "covenant.xlsx"

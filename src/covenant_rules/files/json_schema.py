@@ -24,7 +24,7 @@ from covenant_rules.compiler.covenant.bloc_figures import is_left_to_the_bloc
 from covenant_rules.compiler.covenant.measures import MEASURE_ID
 from covenant_rules.compiler.policy.structuring import MEASURED, NAMED
 from covenant_rules.compiler.structuring import ID, LONGEST_ID, MOST_COUNTED, MOST_DECIMALS, keys
-from covenant_rules.formula.quantity import ANSWERS, Quantity, Unit, like
+from covenant_rules.formula.quantity import ANSWERS, IN_WORDS, Quantity, Unit, like
 from covenant_rules.formula.reading import Parameter, ParameterKind, Shape
 from covenant_rules.formula.table import Band
 from covenant_rules.model import covenant as shapes
@@ -60,7 +60,7 @@ SCALAR: Schema = {"type": ["string", "number", "boolean"]}
 _LETTERS = ("".join(f"[{c}{c.upper()}]" if c.isalpha() else c for c in one) for one in ANSWERS)
 _ANSWER: Schema = {**SCALAR, "pattern": f"^({'|'.join(_LETTERS)})$", "minimum": 0, "maximum": 1}
 # A target or a step may be typed as a figure is, such as `4,5 tỷ` or `1%`.
-_TYPED: Schema = {"type": "string", "pattern": f"^({REGISTERED}$|-?[0-9])"}
+_TYPED: Schema = {"type": "string", "pattern": "^-?[0-9]"}
 _DAY: Schema = {"type": "string", "pattern": r"^(\d{4}-\d{2}-\d{2}|\d{1,2}/\d{1,2}/\d{4})$"}
 
 
@@ -375,14 +375,15 @@ def _setting(parameter: Parameter, rule: Rule, language: Language) -> Schema:
     if parameter.table is not None:
         return _TABLES[parameter.table.shape]
     other: Schema = {"const": REGISTERED}
-    if parameter.like is not None or parameter.name in (*TARGET_NAMES, "per", "step"):
-        other = _TYPED
     quantity = parameter.quantity
     if parameter.like is not None:
         quantity = like(quantity, rule.quantity_of(parameter.like)) or quantity
         if quantity.unit is Unit.ANY:  # written like its measure: a date, a level or yes/no
             other = {"type": ["string", "boolean"]}
-    return {"anyOf": [_value(quantity, language), other, _FIGURE]}
+    forms = [_value(quantity, language), other, _FIGURE]
+    if parameter.name in (*TARGET_NAMES, "per", "step") and quantity.unit not in IN_WORDS:
+        forms.append(_TYPED)
+    return {"anyOf": forms}
 
 
 def _value(quantity: Quantity, language: Language) -> Schema:

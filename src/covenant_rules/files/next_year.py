@@ -17,6 +17,7 @@ from covenant_rules.compiler.structuring import IDENTIFIER, keys
 from covenant_rules.files.definition import definition
 from covenant_rules.files.links.meaning import whole_year_links
 from covenant_rules.files.links.structuring import LAST_YEAR, THIS_YEAR, YEAR
+from covenant_rules.formula.amounts import compound_amount, split_amount
 from covenant_rules.formula.quantity import parse_date
 from covenant_rules.model.converters import to_names
 from covenant_rules.model.covenant import Registration
@@ -42,7 +43,6 @@ NO_YEAR_IN_EDITION = "E476"
 DAY = r"\d{4}-\d\d-\d\d|\d{1,2}/\d{1,2}/\d{4}"
 # Prose, and the days from which a line is in force.
 UNDATED_KEYS = ("id", "title", "source", "because", "owner", "valid")
-NUMBER = r"-?[\d.,]+ ?%?"
 
 Values = dict[str, Any]
 
@@ -198,9 +198,13 @@ def _without_targets(value: Any, ready: Mapping[str, Ready]) -> Any:
     used = ready.get(carried.get("use", ""))
     for name, setting in settings.items():
         is_target = name == TARGET if used is None else _is_open_target(used, name)
-        if is_target and isinstance(setting, str) and re.fullmatch(NUMBER, setting):
+        if is_target and isinstance(setting, str) and _is_amount(setting):
             settings[name] = REGISTERED
     return carried
+
+
+def _is_amount(text: str) -> bool:
+    return bool(split_amount(text)[0] or compound_amount(text))
 
 
 def _is_open_target(ready: Ready, setting: str) -> bool:

@@ -14,6 +14,7 @@ from covenant_rules.compiled.targets import targets_of
 from covenant_rules.compiler.policy.structuring import KINDS
 from covenant_rules.compiler.ready_targets import describe_indicator
 from covenant_rules.files.loader import load
+from covenant_rules.files.tabular.values import may_be_thousands
 from covenant_rules.office.covenant_xlsx import reader as layout
 from covenant_rules.office.covenant_xlsx import slots
 from covenant_rules.office.covenant_xlsx.cell_syntax import (
@@ -75,6 +76,7 @@ WIDTHS = {
     "link.take": 16, "link.of": 28, "not_applicable": 22, "post": 18, "wording": 50, MEMBER_OF: 22,
     **dict.fromkeys((*slots.RULE_COLUMNS, slots.BETTER, slots.NUMBER), 22), slots.BODY: 34, slots.INDICATOR: 90,
 }  # fmt: skip
+TARGET_KEY = "target_"  # before the number of a column of targets
 TARGET_WIDTH = 22
 MAX_HEADER_TITLE = 60
 MAX_CHOICE = 255  # Excel cuts a longer entry of a list, which would lose its id
@@ -118,7 +120,9 @@ def bloc_workbook(
     for name, one in measures:
         _titled(one)
         titles[name] = one["title"].get(language) or next(iter(one["title"].values()))
-    targets = {f"target_{number}": column for number, column in enumerate(target_columns(contents))}
+    targets = {
+        f"{TARGET_KEY}{number}": column for number, column in enumerate(target_columns(contents))
+    }
     described = _described_targets(parts["covenant.yaml"], registry) if targets else {}
     headers = {key: _target_header(column, described, language) for key, column in targets.items()}
     slot_rules, slot_targets = slots.take_slot_rows(
@@ -411,6 +415,9 @@ class _Book(Book):
             sheet.write_datetime(
                 row, column, date.fromisoformat(said), self.style(words_style, DAY)
             )
+        elif key.startswith((slots.NUMBER, TARGET_KEY)) and may_be_thousands(said):
+            # As a number, a count of `1.225` would become a decimal.
+            sheet.write_string(row, column, said, self.style(words_style))
         elif _NUMBER.fullmatch(said) and len(said) < DIGITS and key not in _IN_WORDS:
             sheet.write_number(row, column, float(said), self.style(number_style))
         else:
