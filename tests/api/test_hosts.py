@@ -194,3 +194,24 @@ def test_a_range_without_a_useful_limit_is_printed_open(effect, shown):
     for arithmetic in (False, True):
         assert shown in ledger.text("en", arithmetic=arithmetic)
         assert "000" not in ledger.text("en", arithmetic=arithmetic)
+
+
+def test_a_note_too_long_for_a_record_is_named_as_such():
+    bloc = cr.load(COVENANT, reports=[{"unit": "a", "measure": "late", "value": 1, "note": "x" * 200_000}])
+
+    with pytest.raises(cr.CovenantError, match="E576"):
+        cr.record(bloc)
+
+
+def test_the_advice_on_a_rank_without_limits_works():
+    def by_rank(line):
+        measures = {"rate": cr.Measure("Rate", "percent", low=0, high=100)}
+        return cr.covenant_of("Covenant", [cr.Criterion("1", "Rank", 10, lines=[cr.Line(award="core.full"), line])], measures=measures, source="Plan")
+
+    rank = {"bloc": "rank_highest_first", "of": "rate"}
+    rows = [{"unit": "a", "rate": 90}, {"unit": "b", "rate": 80}]
+    (problem,) = cr.check(by_rank(cr.Line(bonus="core.exceed_points", with_={"target": 1, "per": 1, "each": 1, "better": "higher", "steps_of": "whole"}, from_={"actual": rank})), reports=rows)
+    mended = by_rank(cr.Line(penalty="core.banded", with_={"table": {"< 2": 0, ">= 2": 1}}, from_={"value": rank}))
+
+    assert "core.banded" in problem.to_dict()["help"]["en"]
+    assert [result.total for result in cr.score(cr.load(mended, reports=rows))] == [10, 9]

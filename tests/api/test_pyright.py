@@ -1,7 +1,9 @@
 """pyright, which VS Code runs, accepts the example of the README and finds each mistake that mypy finds."""
 
+import doctest
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -13,12 +15,33 @@ PYRIGHT = "pyright@1.1.414"
 EXAMPLES = Path(__file__).parents[1] / "typing"
 
 
-@pytest.mark.external
-def test_pyright_accepts_the_example_and_rejects_mistakes(tmp_path):
-    npx = shutil.which("npx")
-    if npx is None:
+@pytest.fixture
+def npx():
+    program = shutil.which("npx")
+    if program is None:
         assert os.environ.get("COVENANT_RULES_NODE") != "required", "apt-get install nodejs npm"
         pytest.skip("needs Node.js")
+    return program
+
+
+@pytest.mark.external
+def test_both_checkers_accept_the_guide(npx, tmp_path):
+    page = (Path(__file__).parents[2] / "docs/python.md").read_text(encoding="utf-8")
+    sources = []
+    for block in re.findall(r"```python\n(.*?)```", page, re.DOTALL):
+        if "thi_dua.models" in block:  # Django's models need a plugin of the checker.
+            continue
+        sources += [example.source for example in doctest.DocTestParser().get_examples(block)] or [block]
+    (tmp_path / "guide.py").write_text("".join(sources), encoding="utf-8")
+
+    assert any("covenant_of" in source for source in sources)
+    for checker in ([sys.executable, "-m", "mypy", "--strict"], [npx, "--yes", PYRIGHT, "--pythonpath", sys.executable]):
+        process = subprocess.run([*checker, "guide.py"], cwd=tmp_path, capture_output=True, text=True, check=False)
+        assert process.returncode == 0, process.stdout + process.stderr
+
+
+@pytest.mark.external
+def test_pyright_accepts_the_example_and_rejects_mistakes(npx, tmp_path):
     names = ("readme_model.py", "wrong_model.py", "police_plugin.py", "everyday_rules.py")
     for name in names:
         shutil.copy(EXAMPLES / name, tmp_path)

@@ -15,6 +15,8 @@ ROOT = Path(__file__).parents[2]
 PUBLISHED = ROOT / "specs" / "schema" / "v1"
 # Places that look narrower and are not, each with its reason.
 REVIEWED = {
+    "#/$defs/sheet/measures/propertyNames: pattern": "the letters Đ and đ were added",
+    "#/$defs/registrations/measures/propertyNames: pattern": "the letters Đ and đ were added",
     "#/$defs/violation/kind: minLength": "any text now; the pattern of an id asked for one character too",
     "#/$defs/violation/kind: pattern": "any text now, where it was an id",
     "#/$defs/criterion: oneOf": "one more way to write a criterion",

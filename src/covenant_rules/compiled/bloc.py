@@ -30,6 +30,7 @@ from covenant_rules.model.conditions import OVER_THE_YEAR
 from covenant_rules.model.terms import Combine, Dates
 from covenant_rules.text.added_fields import AddedFields, DeferredField, defer
 from covenant_rules.text.arguments import expect
+from covenant_rules.text.by_id import ById
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic, did_you_mean
 from covenant_rules.text.former import also_accepts, compiled_registration
 from covenant_rules.text.frozen import FrozenDict, frozen_dict
@@ -448,7 +449,7 @@ class Bloc(AddedFields):
 
     def at(self, stage: str) -> dict[str, Report]:
         """Return the reports of *stage* by unit."""
-        return {report.unit: report for report in self.reports if report.stage == stage}
+        return ById({report.unit: report for report in self.reports if report.stage == stage})
 
 
 def mark_as_loaded(bloc: Bloc, registry: object) -> None:

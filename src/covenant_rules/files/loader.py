@@ -176,8 +176,8 @@ def _stem(name: str) -> str:
 @overload
 def _part(name: str, given: None) -> None: ...
 @overload
-def _part(name: str, given: Part | Shape | Iterable[Values] | Frame) -> Path | Given: ...
-def _part(name: str, given: Part | Shape | Iterable[Values] | Frame | None) -> Path | Given | None:
+def _part(name: str, given: Part | Shape | Iterable[object] | Frame) -> Path | Given: ...
+def _part(name: str, given: Part | Shape | Iterable[object] | Frame | None) -> Path | Given | None:
     """Return a part of a bloc-year that was named, or given as it is."""
     if isinstance(given, str) and ("\n" in given or given.lstrip().startswith("{")):
         raise TypeError(
@@ -254,7 +254,7 @@ def load(
     *,
     registry: Registry | None = None,
     registrations: Part | Registrations | None = None,
-    reports: Part | Iterable[Values] | Frame | None = None,
+    reports: Part | Iterable[object] | Frame | None = None,
     awards: Part | Awards | None = None,
     links: Part | Links | None = None,
     sources: Mapping[str, GivenSource] | None = None,
@@ -293,7 +293,7 @@ def check(
     *,
     registry: Registry | None = None,
     registrations: Part | Registrations | None = None,
-    reports: Part | Iterable[Values] | Frame | None = None,
+    reports: Part | Iterable[object] | Frame | None = None,
     awards: Part | Awards | None = None,
     links: Part | Links | None = None,
     sources: Mapping[str, GivenSource] | None = None,
@@ -321,7 +321,7 @@ def check(
 def _files(
     path: Part | shapes.Covenant | Ready,
     registrations: Part | Registrations | None,
-    reports: Part | Iterable[Values] | Frame | None,
+    reports: Part | Iterable[object] | Frame | None,
     awards: Part | Awards | None,
 ) -> Files:
     """Return the parts of a bloc-year, whichever way each is given."""
@@ -833,7 +833,7 @@ def _digest(*texts: str) -> str:
     return f"sha256:{sha256(joined.encode()).hexdigest()}"
 
 
-def with_frame(bloc: Bloc, frame: Frame | Iterable[Values]) -> Bloc:
+def with_frame(bloc: Bloc, frame: Frame | Iterable[object]) -> Bloc:
     """Return *bloc* with the reports of a data frame, long or wide.
 
     Args:

@@ -55,7 +55,7 @@ class Given:
     """A part of a bloc-year that is no file on a disk; *name* is how diagnostics speak of it."""
 
     name: str
-    content: Text | Values | Iterable[Values] | Frame
+    content: Text | Values | Iterable[object] | Frame
     default: Default = None
 
     def __str__(self) -> str:
