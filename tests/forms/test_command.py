@@ -152,7 +152,7 @@ def test_excel_shows_what_a_cell_takes(folder, tmp_path):
     with_sign = typed.replace("F10", "ROUND(F10*100,9)")  # Excel holds 95% as 0.95
     assert number.formula1 == f"OR({typed},{with_sign})"
     assert number.prompt == "Từ 0 đến 100 %, nhiều nhất 2 số lẻ"
-    assert rules["Nội dung 1", "F11"].prompt == "Từ 0 đến 100 trường hợp, số nguyên"
+    assert rules["Nội dung 1", "F11"].prompt == "Từ 0 đến 100, số nguyên"
     assert rules["Nội dung 1", "F13"].formula1 == '"Có,Không"'
     levels = book[person.PASSPORT]
     assert rules["Nội dung 2", "F10"].formula1 == "'covenant-rules'!$U$1:$U$3"

@@ -5,6 +5,7 @@ from __future__ import annotations
 from fractions import Fraction
 from typing import TYPE_CHECKING
 
+from covenant_rules.account.mid_year import provisional
 from covenant_rules.compiled.printed_numbers import percentages
 from covenant_rules.output.terminal.printing import print_lines, print_table
 from covenant_rules.output.wording.changes import ChangeWording
@@ -26,7 +27,7 @@ def print_scenarios(console: Console, found: Scenarios, language: Language) -> N
     """Print in what share of the scenarios each unit has each rank, and each class by its points."""
     drawn = _say("whatif_every") if found.draws is None else _say("whatif_drawn", found.draws.seed)
     scenarios = Text.same("{}, {}").filled(_say("whatif_scenarios", len(found)), drawn)
-    print_lines(console, language, found.bloc.covenant.title, scenarios)
+    print_lines(console, language, provisional(found.bloc.covenant.title, found.stage), scenarios)
     wording = ChangeWording((found.bloc,))
     for assumption in found.assumptions:
         print_lines(console, language, Text.same("- {}").filled(wording.assumption(assumption)))
