@@ -244,3 +244,14 @@ def test_a_typed_target_is_registered_anew_next_year(figure, target, result):
     bloc = cr.load(covenant, registrations=signed, reports=[{"unit": "a", figure: result}])
     (unit,) = cr.next_year(bloc, "2")["registrations"]["units"]
     assert unit["slots"]["1.1"]["with"] == {"target": "registered"}
+
+
+@pytest.mark.parametrize("other", ["rate", "whole"])
+@pytest.mark.parametrize(("target", "count"), [("0.75", 1), ("0.75%", 0)])
+def test_a_fraction_in_a_frame_is_doubted_beside_any_other_body(other, target, count):
+    covenant, signed = year("targets", "rate", 75)
+    (neighbour,) = year("targets", other, 75)[1]["units"]
+    signed["units"].append({**neighbour, "unit": "b", "title": "B"})
+    frame = {"unit": ["a", "b"], "target:1.1.target": [target, "75"], "rate": [1, None]}
+    scores = cr.score(cr.load(covenant, registrations=signed), frame)
+    assert sum(warning.code in ("W319", "W503") for warning in scores.warnings) == count

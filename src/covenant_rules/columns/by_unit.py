@@ -16,6 +16,7 @@ from covenant_rules.columns.checks import replaced_target
 from covenant_rules.columns.layout import EXACT, TOTAL, VETOES, Layout, layout_of
 from covenant_rules.columns.names import MARKS, OF_A_NAME, Kind, Word
 from covenant_rules.columns.outcome import Outcome, Request, warn_of_absent_units
+from covenant_rules.columns.plausibility import percent_targets
 from covenant_rules.columns.ranking import GROUP, RANKED, BlocNumbers
 from covenant_rules.columns.results import folded_column, rounded_range
 from covenant_rules.columns.roll import FORM, ID, SIGNED, Roll
@@ -25,6 +26,7 @@ from covenant_rules.compiled.bloc import Bloc, Registration
 from covenant_rules.compiled.one_target import by_line
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiler.documents.in_memory import Given
+from covenant_rules.compiler.target_check import doubt_percent
 from covenant_rules.files.reports.builder import take_reports
 from covenant_rules.files.reports.consistency import NO_BLOC
 from covenant_rules.files.reports.mergers import CANNOT_BE_SCORED
@@ -35,6 +37,7 @@ from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.ends import MOST
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.ranges import EVERY
+from covenant_rules.formula.typed_numbers import has_percent_sign
 from covenant_rules.scoring.cards import scorecard_of
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.scorecard import Scorecard, Status
@@ -165,6 +168,11 @@ def _sign(
             member = evolve(member, ranked=member.ranked and bool(value))
         else:
             given[word.target] = (cell, value)
+        percent = percent_targets(roll.forms[form]).get(cell.measure)
+        if percent and value > 0 and not has_percent_sign(cell_text(cell.value)):
+            doubt = doubt_percent(*percent, value, member.unit, None)
+            if doubt is not None:
+                problems.append(evolve(doubt, span=cell.at))
     targets = dict(member.targets)
     replaced = {}
     for key, (cell, value) in by_line(roll.forms[form], given).items():

@@ -14,7 +14,8 @@ from covenant_rules.columns.evidence import AT, Evidence
 from covenant_rules.columns.names import Kind
 from covenant_rules.columns.roll import ID
 from covenant_rules.compiled.bloc import Bloc, Report
-from covenant_rules.compiled.covenant import Effect
+from covenant_rules.compiled.covenant import Covenant, Effect
+from covenant_rules.compiled.one_target import setting_names
 from covenant_rules.compiled.targets import targets_of
 from covenant_rules.compiler.target_check import doubt_percent
 from covenant_rules.compiler.target_doubts import Doubts
@@ -23,6 +24,7 @@ from covenant_rules.files.reports.outliers import USUAL_AMOUNT, USUAL_PERCENT, f
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.text.diagnostics import Diagnostic, Span
+from covenant_rules.text.memo import once_per_value
 
 MAX_SUSPECTS = 100  # of one measure; more are its custom, not a slip
 
@@ -102,20 +104,30 @@ class ScaleSample:
             )
 
 
-def doubted_targets(part: Evidence, chunk: pl.DataFrame) -> Iterator[Wrong]:
-    """Yield the doubts about the lowest and the highest per cent in each column of targets."""
-    for criterion in part.covenant.criteria:
+@once_per_value
+def percent_targets(covenant: Covenant) -> dict[str, tuple[Doubts, str]]:
+    """Return for each column that may give a target in per cent its doubts, and the id of its criterion."""
+    columns = {}
+    for criterion in covenant.criteria:
         for line in criterion.lines:
             # A bonus repeats the target of the standard points.
             for target in targets_of(line) if line.effect is Effect.AWARD else ():
-                name = f"{Kind.TARGET}:{line.id}.{target.setting}"
-                doubts = Doubts(target, part.covenant, criterion.ready)
-                if name not in chunk or not doubts.is_percent:
-                    continue
-                for at, unit, top in _extremes(part, chunk[name]):
-                    value = Fraction(top, part.scales[name])
-                    if warning := doubt_percent(doubts, criterion.id, value, unit, None):
-                        yield at, name, warning
+                doubts = Doubts(target, covenant, criterion.ready)
+                keys = setting_names(covenant).get((line.id, target.setting), ())
+                for key in keys if doubts.is_percent else ():
+                    columns[f"{Kind.TARGET}:{'.'.join(key)}"] = (doubts, criterion.id)
+    return columns
+
+
+def doubted_targets(part: Evidence, chunk: pl.DataFrame) -> Iterator[Wrong]:
+    """Yield the doubts about the lowest and the highest per cent in each column of targets."""
+    for name, (doubts, criterion) in percent_targets(part.covenant).items():
+        if name not in chunk:
+            continue
+        for at, unit, top in _extremes(part, chunk[name]):
+            value = Fraction(top, part.scales[name])
+            if warning := doubt_percent(doubts, criterion, value, unit, None):
+                yield at, name, warning
 
 
 def _extremes(part: Evidence, cells: pl.Series) -> list[tuple[int, str, int]]:
