@@ -9,6 +9,7 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 import covenant_rules as cr
+from covenant_rules import model as m
 
 QUOTIENTS = st.integers(2, 5000).flatmap(lambda whole: st.tuples(st.integers(1, whole), st.just(whole)))
 
@@ -77,7 +78,7 @@ def test_a_rate_on_its_target_meets_it(part, better, decimals):
 
 
 @pytest.mark.parametrize("better", ["higher", "lower"])
-@pytest.mark.parametrize("target", [100 / 3, Decimal(100) / 3, Decimal(repr(100 / 3)), "33.3333333333333333"], ids=repr)
+@pytest.mark.parametrize("target", [*forms(1, 3), "33,3333333333333333"], ids=repr)
 def test_a_computed_target_is_met_by_the_same_rate(target, better):
     covenant = with_target(target, better)
 
@@ -101,3 +102,19 @@ def test_a_large_sum_of_floats_is_forgiven_on_every_route():
     digits = "11999999999.999998"
 
     assert_earns(cr.covenant_of("Covenant", [criterion], measures={"x": money}), [float(digits), Decimal(digits), digits], 10)
+
+
+@pytest.mark.parametrize("better", ["higher", "lower"])
+def test_units_meet_the_computed_targets_of_their_slots(better):
+    rate = cr.Measure("Rate", "percent", low=0, high=100, decimals=15)
+    covenant = cr.covenant_of("Covenant", [cr.Criterion("1", "Task", 10, registered=m.Slot("pending"))], measures={"x": rate})
+    figures = [*forms(1, 3), *forms(1, 7)]
+    units = [
+        m.Registration(unit, f"Unit {unit}", slots={"1": m.Filling(title="Rate", rule="core.target_met", with_={"target": figure, "better": better}, from_={"actual": "x"})})
+        for unit, figure in enumerate(figures)
+    ]
+    rows = [{"unit": unit, "x": figure} for unit, figure in enumerate(figures)]
+
+    bloc = cr.load(covenant, registrations=m.Registrations("covenant", units), reports=rows)
+
+    assert {result.total for result in cr.score(bloc)} == {10}
