@@ -13,10 +13,11 @@ import tomllib
 from collections import Counter
 from functools import cache
 from pathlib import Path
+from random import Random
 
 import pytest
-from tests.mutation.changes import SOURCE, name_of
-from tests.mutation.judge import KEPT, LOOPED, LOST, NOTICED, SURVIVED, UNREACHED, Judge
+from tests.mutation.changes import SOURCE, changes_of, name_of
+from tests.mutation.judge import KEPT, LOOPED, LOST, NOTICED, SURVIVED, UNREACHED, Judge, diff_of
 
 # Each part of the library, with the tests that are about it.
 TESTS = {
@@ -45,6 +46,7 @@ def main() -> int:
     parser.add_argument("--markers", default="not external", help="which of these tests, as for pytest -m")
     parser.add_argument("--one-in", type=int, default=1, help="try a random sample, one change in so many")
     parser.add_argument("--seed", type=int, default=0, help="of the sample (default: 0)")
+    parser.add_argument("--draw", type=int, help="run nothing; print so many changes of the sample, to be made in the source")
     parser.add_argument("--show", action="store_true", help="run nothing; print what was not noticed and has no reason")
     parser.add_argument("--table", action="store_true", help="run nothing; print the figures")
     options = parser.parse_args()
@@ -54,6 +56,10 @@ def main() -> int:
             parser.error(f"there is no module {name_of(path)}")
     parts = dict.fromkeys(name.partition(".")[0] for name in options.modules)
     tests = options.tests or [folder for part in parts for folder in TESTS.get(part, [f"tests/{part}"])]
+    if options.draw:
+        for change in draw(paths, options.draw, options.one_in, options.seed):
+            print(f"{change.name}, line {change.first}\n{diff_of(change)}")
+        return 0
     if options.show:
         return _show(paths, options.only)
     if not options.table:
@@ -64,6 +70,12 @@ def main() -> int:
         if code != pytest.ExitCode.OK:
             return int(code)
     return _table(options.modules)
+
+
+def draw(paths: list[Path], count: int, one_in: int, seed: int) -> list:
+    """Return *count* random changes. A rule is traced on import, so only a change in its source takes effect."""
+    sample = [change for path in paths for change in changes_of(path, one_in, seed)]
+    return Random(seed).sample(sample, min(count, len(sample)))
 
 
 def _paths(name: str) -> list[Path]:

@@ -116,7 +116,7 @@ class Judge:
         records, jobs = [], []
         for change in changes_of(path, self.options.one_in, self.options.seed):
             record = known.get((change.where, change.after), {})
-            record.update(name=change.name, where=change.where, line=change.first, after=change.after, diff=_diff(change))
+            record.update(name=change.name, where=change.where, line=change.first, after=change.after, diff=diff_of(change))
             records.append(record)
             again = self.options.again or record.get("verdict") not in (NOTICED, LOOPED)
             if again and self.options.only in change.name:
@@ -246,6 +246,6 @@ def _digest(path: Path) -> str:
     return hashlib.sha256(path.read_bytes()).hexdigest()
 
 
-def _diff(change) -> str:
+def diff_of(change) -> str:
     lines = difflib.unified_diff(change.before.splitlines(), change.after.splitlines(), lineterm="", n=0)
     return "\n".join(line for line in list(lines)[2:] if not line.startswith("@@"))

@@ -80,7 +80,7 @@ class Meeting:
 
     def __init__(self, policy, units, method, year):
         self.policy = policy
-        self.facts = policy["facts"]
+        self.facts = policy.get("facts", {})
         self.units = units
         self.method = method
         self.year = year
@@ -152,11 +152,11 @@ class Meeting:
 
     def is_vetoed(self, who):
         by_covenant = who in self.units and self.units[who].is_vetoed
-        return by_covenant or any(self.meets(who, veto["when"], {}) for veto in self.policy["vetoes"])
+        return by_covenant or any(self.meets(who, veto["when"], {}) for veto in self.policy.get("vetoes", ()))
 
     def gone(self, award, ways=("stay", "move_up")):
         """Return the units that withdrew or were disqualified from *award*, under one of these *ways*."""
-        sections = {"withdrawn": self.policy["withdrawal"], "disqualified": self.policy["disqualification"]}
+        sections = {"withdrawn": self.policy.get("withdrawal"), "disqualified": self.policy.get("disqualification")}
         entries = [entry for section, way in sections.items() if way in ways for entry in self.facts.get(section, ())]
         return {entry["unit"] for entry in entries if entry["from"] in ("all", award)}
 

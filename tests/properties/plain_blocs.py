@@ -1,4 +1,4 @@
-"""Scores of drawn blocs, and the same blocs completed or written in another order."""
+"""Helpers of the laws of scores: they read the numbers of a bloc, complete it, or write it in another order."""
 
 from __future__ import annotations
 
@@ -158,3 +158,17 @@ def award_of(card, bloc):
     formulas = Formulas([whole(card.filled, evidence.participation.stated).sheet.award])
     (award,) = Evaluation(formulas, evidence).values()
     return award.exact
+
+
+def covenant_around(criterion, measures):
+    """Return a covenant of one criterion."""
+    return {
+        "covenant": "single",
+        "edition": "2026",
+        "title": "One criterion",
+        "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
+        "ranking": {"method": "dense", "precision": "exact", "ties": "shared"},
+        "when_missing": "pending",
+        "measures": measures,
+        "contents": [{"id": "1", "title": "Tasks", "points": criterion["points"], "criteria": [criterion]}],
+    }

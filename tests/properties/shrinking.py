@@ -1,5 +1,6 @@
 """Strategies that leave every single choice to Hypothesis, so that a failure shrinks to a small covenant."""
 
+from hypothesis import note
 from hypothesis import strategies as st
 
 from covenant_rules.testing.samples import Tape
@@ -15,7 +16,12 @@ class ChoiceTape(Tape):
         return self.random.randint(0, n - 1)
 
 
+TAPES = st.randoms(use_true_random=False).map(ChoiceTape)
+
+
 @st.composite
 def shrinking(draw, make):
-    """Return the strategy for the values that *make* builds from a tape."""
-    return make(ChoiceTape(draw(st.randoms(use_true_random=False))))
+    """Return the strategy for the values that *make* builds from a tape; a failure prints the value."""
+    value = make(draw(TAPES))
+    note(repr(value))
+    return value

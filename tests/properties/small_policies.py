@@ -43,6 +43,12 @@ def lower_limits(drawing, names):
     }
 
 
+def steps_without_bonus(drawing, names):
+    """Return an award for each whole point of the exact total without bonus."""
+    awards = [{"id": f"from-{n}", "title": f"From {n}", "when": [{"without_bonus": f">= {n}"}], "quota": NO_LIMIT} for n in range(10)]
+    return {"covenant": COVENANT["covenant"], "compare": "exact", "awards": awards}
+
+
 def conditions(drawing, names):
     """Return many awards without a quota: some for a rank, and others on any condition."""
     writer = PolicyWriter(drawing, COVENANT, names)

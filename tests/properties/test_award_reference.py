@@ -1,12 +1,17 @@
 """The engine gives the points, ranks, classes and awards that the plain reference gives."""
 
+from fractions import Fraction
+
 import pytest
-from hypothesis import given
+from attrs import evolve
+from hypothesis import assume, given
 from hypothesis import strategies as st
 from tests.properties.award_reference import rank_of
 from tests.properties.effort import never_few, seeded
-from tests.properties.small_policies import SUBJECTS
+from tests.properties.small_policies import SUBJECTS, steps_without_bonus
 from tests.properties.small_years import HIGHEST, small_years, states_of
+
+import covenant_rules as cr
 
 pytestmark = pytest.mark.slow
 
@@ -23,6 +28,24 @@ def test_ranks_classes_and_awards_follow_the_reference(subject, data):
     for name, measure in data.draw(st.lists(figures, min_size=1, max_size=2), label="late"):
         year = year.with_figures(name, **{measure: None})
     assert_within_the_completions(year)
+
+
+@seeded(never_few(100))
+@given(small_years(steps_without_bonus), st.sampled_from([Fraction(1, 2), Fraction(2)]))
+def test_a_scenarios_weight_counts_in_the_total_without_bonus(year, weight):
+    """Awards that are concluded from a scenario's scorecards rest on the weighted points."""
+    standings = cr.score(year.load())
+    assume(any(result.rank for result in standings))
+    scenario = cr.what_if(standings.bloc, [cr.Assumption("weight", "2", [weight])])
+    results = tuple(evolve(standings[name], card=scenario.cards[name][0]) for name in scenario.units)
+    conclusions = cr.conclude(evolve(standings, results=results))
+
+    meeting = year.reference()
+    for unit in meeting.units.values():
+        unit.numbers["without_bonus", ""] += (weight - 1) * unit.numbers["points", "2"]
+    (outcome,) = meeting.outcomes()
+    for name in scenario.units:
+        assert set(conclusions.of(name)) == {award for award, holders in outcome.items() if name in holders}
 
 
 def assert_as_the_reference(year):

@@ -5,6 +5,7 @@ from itertools import product
 
 import pytest
 from tests.differential.independent import RULES
+from tests.properties.plain_blocs import covenant_around
 from tests.support.years import core
 
 import covenant_rules as cr
@@ -39,7 +40,7 @@ SETTINGS = {
     "stepped": {"over": [0, 3], "first": [2], "step": [2], "each": [HALF]},
     "base_and_steps": {"base": [2], "threshold": [3], "step": [HALF, 2], "most": [5], **STEPS},
     "exceed_points": {"target": [0, 3], "per": [HALF, 2], **STEPS},
-    "exceed_relative": {"target": [4], "per": [25, 50], **STEPS},
+    "exceed_relative": {"target": [0, 4], "per": [25, 50], **STEPS},
     "grid": {"table": [{"< 1": {"< 2": 1, ">= 2": 2}, ">= 1": {"> 0": 3}, "otherwise": 4}]},
     "yes_no": {"yes": [5], "no": [-1, 2]},
     "levels": {"levels": [{"none": 1, "some": 2, "full": 5}]},
@@ -104,13 +105,4 @@ def values_around(edges, measure):
 def covenant_with(rule, settings, measures):
     sources = {key: f"own_{key}" for key in measures}
     criterion = {"id": "1.1", "title": "Rule", "points": POINTS, "rule": rule.id, "with": settings, "from": sources}
-    return {
-        "covenant": "edges",
-        "edition": "2026",
-        "title": "Edges",
-        "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
-        "ranking": {"method": "dense", "precision": "exact", "ties": "shared"},
-        "when_missing": "pending",
-        "measures": {sources[key]: {"title": f"Own {key}", **measure} for key, measure in measures.items()},
-        "contents": [{"id": "1", "title": "Tasks", "points": POINTS, "criteria": [criterion]}],
-    }
+    return covenant_around(criterion, {sources[key]: {"title": f"Own {key}", **measure} for key, measure in measures.items()})

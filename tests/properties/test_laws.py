@@ -24,7 +24,7 @@ from tests.properties.reference import rounded_at
 from tests.properties.shrinking import shrinking
 from tests.properties.small_years import HIGHEST, small_years, states_of
 from tests.support import strategies as some
-from tests.support.years import plain_bloc, plain_covenant
+from tests.support.years import load_plain, plain_year
 
 import covenant_rules as cr
 from covenant_rules.formula import tree
@@ -36,10 +36,10 @@ from covenant_rules.scoring.whole import open_symbols, whole
 
 pytestmark = pytest.mark.slow
 
-COVENANTS = shrinking(lambda tape: plain_covenant(tape, largest=2))
-ONE_UNIT = shrinking(lambda tape: plain_bloc(tape, units=1, largest=2, complete=True))
-TWO_UNITS = shrinking(lambda tape: plain_bloc(tape, units=2, largest=2, complete=True))
-LATE_UNIT = shrinking(lambda tape: pending(plain_bloc(tape, units=1, largest=2, complete=False)))
+ONE_UNIT = shrinking(lambda tape: plain_year(tape, units=1)).map(load_plain)
+TWO_UNITS = shrinking(lambda tape: plain_year(tape, units=2)).map(load_plain)
+LATE_UNIT = shrinking(lambda tape: plain_year(tape, units=1, complete=False)).map(load_plain).map(pending)
+COVENANTS = ONE_UNIT.map(lambda bloc: bloc.covenant)
 CONTESTS = small_years(small_policies.lower_limits)
 
 

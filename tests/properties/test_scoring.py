@@ -9,11 +9,12 @@ import pytest
 from attrs import evolve
 from hypothesis import HealthCheck, assume, given, settings
 from hypothesis import strategies as st
-from tests.properties.effort import examples, never_few
-from tests.properties.plain_blocs import completed, pending, scored
+from tests.properties.effort import examples, never_few, seeded
+from tests.properties.plain_blocs import completed, covenant_around, pending, scored
 from tests.support import strategies as some
 from tests.support.years import BEYOND_PLAIN, core, load_without_lints
 
+import covenant_rules as cr
 from covenant_rules.compiled.bloc import Waiver, fill
 from covenant_rules.compiled.covenant import Criterion, Effect, Line
 from covenant_rules.formula import tree
@@ -185,3 +186,18 @@ def test_scoring_is_a_function(bloc):
     cards = scored(bloc)
     assert cards == scored(evolve(bloc, reports=tuple(reversed(bloc.reports))))
     assert [card.unit for card in cards] == [r.unit for r in bloc.registrations]
+
+
+@seeded(never_few(200))
+@given(st.sampled_from([0, 50, 100]), st.booleans(), st.integers(0, 2), st.sampled_from([0, 2]))
+def test_a_part_of_nothing_is_doubted_once(if_zero, has_bonus, done, received):
+    """Cases done out of none received get one warning, however many lines read their ratio."""
+    ratio = {"ratio": {"of": "done", "to": "received", "if_zero": if_zero}, "low": 0, "high": 100, "capped": True}
+    settings = {"target": 80, "each": 1} if has_bonus else {"target": 80}
+    criterion = {"id": "1.1", "title": "Rate", "points": 10, "indicator": {"figure": ratio, "better": "higher"}, "with": settings}
+    measures = {name: {"title": name, "unit": "count", "low": 0, "high": 9} for name in ("done", "received")}
+
+    bloc = cr.load(covenant_around(criterion, measures), reports=[{"unit": "a", "done": done, "received": received}], registry=core())
+
+    codes = [warning.code for warning in bloc.warnings]
+    assert codes.count("W651") == (1 if done and not received else 0)

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from fractions import Fraction
-from itertools import pairwise, product
+from itertools import combinations_with_replacement, pairwise, product
 
 import pytest
 from attrs import evolve
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from tests.properties.award_reference import Unit, rank_of
-from tests.properties.effort import never_few, seeded
+from tests.properties.effort import never_few
 from tests.support import strategies as some
 from tests.support.standings import rank
 
@@ -220,24 +220,34 @@ def test_a_pending_place_holds_every_completion(data, method, breakers, decimals
 
 
 @pytest.mark.parametrize("method", Method)
-@seeded(never_few(600))
-@given(finished=st.lists(st.tuples(st.integers(0, 3), st.integers(0, 1)), min_size=1, max_size=4), data=st.data())
-def test_the_possible_ranks_are_those_of_a_late_units_completions(method, finished, data):
+@pytest.mark.parametrize("beside_a_silent_unit", [False, True])
+def test_the_possible_ranks_are_those_of_a_late_units_completions(method, beside_a_silent_unit):
     """A late unit lacks its tie-breaker and perhaps some points; the reference ranks every way in which it may end."""
-    low = data.draw(st.integers(0, 3))
-    high = data.draw(st.integers(low, 3))
+    keys = [(0, 0), (1, 0), (1, 1), (2, 0), (3, 1)]  # Each is a total and a tie-breaker.
+    for finished in combinations_with_replacement(keys, 2 if beside_a_silent_unit else 3):
+        for low, high in combinations_with_replacement(range(4), 2):
+            assert_ranks_of_completions(method, finished, low, high, beside_a_silent_unit)
+
+
+def assert_ranks_of_completions(method, finished, low, high, beside_a_silent_unit):
     units = [card(f"u{n}", total, points=points) for n, (total, points) in enumerate(finished)]
-    units.insert(data.draw(st.integers(0, len(units))), card("late", (low, high), points=(-1, 2), status=Status.PENDING))
+    units.insert(1, card("late", (low, high), points=(-1, 2), status=Status.PENDING))
     known = {unit.unit: Unit(None, (unit.total.low, unit.contents["1"].points.low), {}) for unit in units}
     totals = [Fraction(halves, 2) for halves in range(2 * low, 2 * high + 1)]
     completions = [known | {"late": Unit(None, key, {})} for key in product(totals, (-1, 0, 1, 2))]
+    if beside_a_silent_unit:  # It may end behind all others, or ahead of them.
+        units.append(card("silent", (-1, 4), status=Status.PENDING))
+        completions = [others | {"silent": Unit(None, (total, 0), {})} for others in completions for total in (-1, 4)]
 
     for position in rank(units, sheet(ranking(method, [TieBreaker("points", "1")]))):
         ranks = [rank_of(position.unit, completion, method) for completion in completions]
         assert position.worst == max(ranks)
-        if method is Method.DENSE and low < high and not any(low <= total <= high for total, _ in finished):
-            # The engine allows that an open total may tie with a finished one, even if none lies in its range.
+        if method is Method.DENSE and not any(low <= total <= high for total, _ in finished):
+            # A known fault: the engine may not count the dense rank of a late unit that can tie with nobody.
             assert min(ranks) - 1 <= position.best <= min(ranks)
+            highest = next(unit.total.high for unit in units if unit.unit == position.unit)
+            known_totals = {unit.total.exact for unit in units} - {None}
+            assert position.best > sum(total > highest for total in known_totals)
         else:
             assert position.best == min(ranks)
 

@@ -44,9 +44,16 @@ def load_without_lints(year):
     return inspect(files, year.registry, doubts=False).sound()
 
 
+def plain_year(tape, units, largest=2, *, complete=True):
+    return draw_year(tape, core(), units=units, largest=largest, complete=complete, without=BEYOND_PLAIN)
+
+
 def plain_bloc(tape, units, largest, *, complete):
-    """Return a loaded year of the plain features, with one report for each unit in their order."""
-    year = draw_year(tape, core(), units=units, largest=largest, complete=complete, without=BEYOND_PLAIN)
+    return load_plain(plain_year(tape, units, largest, complete=complete))
+
+
+def load_plain(year):
+    """Load a year of the plain features, with one report for each unit in their order."""
     bloc = load_without_lints(year)
     reported = bloc.at("final")
     reports = [reported.get(signed.unit, Report(signed.unit, "final")) for signed in bloc.registrations]
@@ -54,6 +61,6 @@ def plain_bloc(tape, units, largest, *, complete):
 
 
 def plain_covenant(tape, largest):
-    year = draw_year(tape, core(), units=1, largest=largest, without=BEYOND_PLAIN)
+    year = plain_year(tape, 1, largest)
     bloc = load_without_lints(evolve(year, registrations=None, rows=[]))
     return evolve(bloc.covenant, digest="")
