@@ -70,7 +70,7 @@ def test_a_borrowed_mark_is_named_in_exactly_the_cells_that_a_folder_warns_of(ma
 
 
 def test_vietnamese_numbers_are_read_as_a_column(monkeypatch):
-    monkeypatch.setattr(cells, "parse_value", None)
+    monkeypatch.setattr(cells, "_meaning", None)
     word = Word(Kind.MEASURE, "x", Quantity("money", decimals=1))
     column = cells.read_cells(pl.DataFrame({"x": ["95,5", "2.500", None, "1.234.567,8"]}), {"x": word}, lambda: ",")
     assert column.numbers["x"].to_list() == [955, 25_000, None, 12_345_678]
@@ -78,7 +78,7 @@ def test_vietnamese_numbers_are_read_as_a_column(monkeypatch):
 
 @pytest.mark.parametrize("kind", [str, float])
 def test_billions_of_any_precision_are_read_as_a_column(monkeypatch, kind):
-    monkeypatch.setattr(cells, "parse_value", None)
+    monkeypatch.setattr(cells, "_meaning", None)
     table = pl.DataFrame({"x": [kind("1007919003"), kind("2500000000.25"), kind("0.000001")]})
     column = cells.read_cells(table, {"x": Word(Kind.TARGET, "x", Quantity("money", decimals=None))}, lambda: None)
     assert column.numbers["x"].to_list() == [1007919003_000000, 2500000000_250000, 1]
