@@ -100,7 +100,7 @@ def test_only_a_bloc_that_gains_from_it_is_compiled(count, compiles, monkeypatch
     assert bool(calls) == compiles
 
 
-@pytest.mark.parametrize(("units", "requests", "functions"), [(300, 40, 0), (100, 100, 0), (300, 50, 2), (300, 300, 2)])
+@pytest.mark.parametrize(("units", "requests", "functions"), [(300, 15, 0), (100, 100, 0), (300, 50, 2), (300, 300, 2)])
 def test_single_reports_compile_checks_and_points_once_if_many_more_may_come(units, requests, functions, monkeypatch):
     calls = []
     compile_ = evaluation._compile

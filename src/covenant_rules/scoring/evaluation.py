@@ -25,9 +25,6 @@ if TYPE_CHECKING:
 MAX_STARTS = 128
 MANY_UNITS = 200  # compiling costs about as much as it saves on so many; measured
 FIRST_UNITS = 16  # that show which share of a bloc would gain from it
-# So many reports, brought one at a time, suggest that a program goes through its whole bloc.
-# `evaluate` has its own code before then.
-UNITS_IN_TURN = 44
 
 
 class Shortcut:
@@ -57,7 +54,8 @@ class Shortcut:
         self._complete[participation] += 1
         seen = self._complete[participation]
         if is_single_report(evidence):
-            first_units = UNITS_IN_TURN
+            # A program that has brought some reports in turn mostly goes through its whole bloc.
+            first_units = FIRST_UNITS
             units = len(evidence.bloc.registrations)
         else:
             first_units = self._first_units
