@@ -11,6 +11,7 @@ from covenant_rules.compiled.bloc import fill
 from covenant_rules.office.xlsx.covenant import bloc_workbook
 from covenant_rules.wording.methods import Method
 from covenant_rules.wording.slot_rules import indicator_text
+from tests.support import years
 from tests.support.slots import RELATIVE, covenant_with, one_slot, slot, year_of
 
 MONEY = {"m": {"title": "Thu", "unit": "money", "low": 0, "high": 10**13}}
@@ -134,3 +135,26 @@ def test_an_assigned_plan_is_signed_as_an_amount():
     shared = {**indicator, "with": {"target": "registered", "below": "proportion"}}
     for bloc in one_slot({**indicator, "with": {"target": 1200}}, figures), year_of(shared, [{"targets": {"1.1": {"target": 1200}}}], figures):
         assert (cr.score(bloc)["a"].total, codes(bloc)) == (90, [])
+
+
+def test_a_plan_is_known_under_a_sectors_own_rule():
+    assert codes(year_of(ready("military.training_programme", 24), [{}])) == ["W422"]
+
+
+@pytest.mark.parametrize(("limit", "told"), [("0.9", ["W319"]), ("0.9%", []), ("90", [])])
+def test_the_limits_of_a_units_own_table(limit, told):
+    filling = {"title": "Tỷ lệ (%)", "rule": "core.banded", "with": {"table": {f">= {limit}": 100, "otherwise": 0}}, "from": {"value": "m"}}
+    assert codes(year_of({"registered": {"unfilled": "pending"}}, [{"slots": {"1.1": filling}}], measures=RATE)) == told
+
+
+@pytest.mark.slow
+def test_every_signed_target_of_a_drawn_year_is_described():
+    signed = set()
+    described = set()
+    for seed in range(20):
+        bloc = years.load_without_lints(years.year_of(seed))
+        for unit in bloc.registrations:
+            signed.update((seed, unit.unit, *key) for key in unit.targets if key[1] == "target")
+            described.update((seed, unit.unit, one.line, one.setting) for one in cr.describe_targets(bloc, unit=unit.unit))
+    assert signed
+    assert signed <= described

@@ -67,7 +67,9 @@ def check_targets(
 ) -> Iterator[Diagnostic]:
     """Yield the doubts about the targets of *covenant* and *units*, which *document* and *signed* write."""
     for line in covenant.lines:
-        yield from _check_tables(line, document)
+        yield from _check_tables(line, document, document.places.items[line.id])
+    if signed is not None:
+        yield from _check_signed_tables(units, signed)
     numbers = list(_numbers(covenant, units))
     peers = _peers(numbers)
     told = set()
@@ -273,10 +275,24 @@ def _texts(value: Plain, path: PathKey) -> Iterator[tuple[PathKey, str]]:
         yield from _texts(part, (*path, key))
 
 
-def _check_tables(line: Line, document: Document) -> Iterator[Diagnostic]:
+def _check_signed_tables(units: Sequence[Registration], signed: Document) -> Iterator[Diagnostic]:
+    """Check the tables that units put into slots without a rule."""
+    with_tables: dict[Filling, list[Line]] = {}
+    for position, unit in enumerate(units):
+        for slot, filling in unit.slots.items():
+            if filling.shared not in with_tables:
+                with_tables[filling.shared] = list(filter(_tables, filling.shared.lines))
+            for line in with_tables[filling.shared]:
+                yield from _check_tables(line, signed, ("units", position, "slots", slot))
+
+
+def _tables(line: Line) -> dict[str, Table]:
+    return {name: table for name, table in line.bound.items() if isinstance(table, Table)}
+
+
+def _check_tables(line: Line, document: Document, around: PathKey) -> Iterator[Diagnostic]:
     """Name a table whose limits of a per cent are all fractions, so that everybody passes them."""
-    tables = {name: table for name, table in line.bound.items() if isinstance(table, Table)}
-    for setting, table in tables.items():
+    for setting, table in _tables(line).items():
         for column, name in enumerate(table.columns):
             quantity = line.sources[name].quantity
             if quantity.unit is not Unit.PERCENT:
@@ -285,8 +301,8 @@ def _check_tables(line: Line, document: Document) -> Iterator[Diagnostic]:
             most = max(limits, default=Fraction(0))
             if not MOSTLY <= most < 1 or not quantity.range.contains(most * WHOLE):
                 continue
-            path = (*document.places.items[line.id], "with", setting)
-            cells = _texts(_value_at(document, path), path)
-            if not any("%" in f"{keys[-1]}{text}" for keys, text in cells):
-                at = document.places.of(path, key=True)
+            texts = _texts(_value_at(document, around), around)
+            cells = (f"{path[-1]} {text}" for path, text in texts if setting in path)
+            if not any("%" in cell for cell in cells):
+                at = document.places.of((*around, "with", setting), key=True)
                 yield diagnostic(FIXED_FRACTION, at, line=line.id, value=most, meant=most * WHOLE)

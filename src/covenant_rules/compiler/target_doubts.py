@@ -158,8 +158,14 @@ class Doubts:
         # The lines that a slot's rule has made no longer show the sector's own target.
         declared = None if self.ready is None else self.covenant.ready.get(self.ready.id)
         indicator = None if declared is None else indicator_of(declared)
-        usual = None if indicator is None else indicator.defaults.get(TARGET)
-        return isinstance(usual, int) and usual >= NEARLY_ALL and self.target.direction > 0
+        if indicator is None or self.target.direction <= 0:
+            return False
+        match indicator.figure:
+            # The sector's own line may stop at 100 %, although its indicator is a per cent of a plan.
+            case {"ratio": _, "low": 0, "high": int(high)} if high > WHOLE:
+                return True
+        usual = indicator.defaults.get(TARGET)
+        return isinstance(usual, int) and usual >= NEARLY_ALL
 
 
 def _exceeds(larger: Node, times: int, smaller: Node) -> Node:
