@@ -6,11 +6,11 @@ The sound targets and the sizes of the wholes are model-labelled guesses at an o
 from fractions import Fraction
 
 import pytest
+from tests.support.slots import one_slot
 
 import covenant_rules as cr
 from covenant_rules.rules.ready import indicator_of
 from covenant_rules.text.language import exact_text
-from tests.support.slots import one_slot
 
 pytestmark = pytest.mark.slow
 
