@@ -9,10 +9,10 @@ from random import Random
 import polars as pl
 import pytest
 from attrs import evolve
+from tests.properties.effort import examples
 
 import covenant_rules as cr
 from covenant_rules.compiled.bloc import shared_covenant
-from tests.properties.effort import examples
 
 COVENANT = """
 covenant: own
