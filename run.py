@@ -30,6 +30,7 @@ PROPERTIES = (
     "core_rules",
     "invariants",
     "scoring",
+    "periods",
     "standing",
     "ledger",
     "formula",

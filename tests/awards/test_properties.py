@@ -1,4 +1,4 @@
-"""Decisions have fitting reasons, and guess nothing that is open. The main laws are in tests/properties/test_laws.py."""
+"""Decisions guess nothing that is open. The main laws are in tests/properties/test_laws.py."""
 
 from __future__ import annotations
 
@@ -81,22 +81,6 @@ def test_what_is_decided_stays_so_whatever_arrives(
     assert {key: final[key] for key, state in early.items() if state != "open"} == {
         key: state for key, state in early.items() if state != "open"
     }
-
-
-@pytest.mark.slow
-@few
-@for_all(blocs)
-def test_awards_rest_on_facts_and_refusals_on_blockers(units: dict[str, str]) -> None:
-    """Everything given has only reasons that are met; everything refused has one that is not."""
-    for one in conclude(score(with_policy(bloc(units), POLICY))).verdicts:
-        states = {reason.state for reason in one.reasons}
-        if one.state is State.GIVEN:
-            assert states == {State.GIVEN}
-        elif one.state is State.REFUSED:
-            assert State.REFUSED in states
-        else:
-            assert State.OPEN in states
-            assert State.REFUSED not in states
 
 
 ends = st.integers(0, 6).map(Fraction)

@@ -5,11 +5,13 @@ import re
 from pathlib import Path
 
 import pytest
+from tests.awards.blocs import given, scored
 
 import covenant_rules as cr
 from covenant_rules.cli import run
 from covenant_rules.compat.corrections import all_corrections, decisive_corrections
 from covenant_rules.records.record import read, write
+from covenant_rules.text.semantics import undoing
 
 HERE = Path(__file__).parent
 RELEASED = HERE.parent / "released"
@@ -45,6 +47,17 @@ def test_a_record_from_before_a_correction_names_it(correction):
 
 
 @pytest.mark.slow
+def test_a_replay_lets_another_spelling_of_a_violation_escape_as_it_once_did():
+    """The stored record of this correction shows only its other half, the word for no violation."""
+    standings = scored({"a": 90}, """
+awards: [{id: co, title: Flag, when: [{not: {violation: ky-luat}}], quota: {at_most: none}}]
+facts: {violations: [{unit: a, kind: Kỉ luật}]}
+""")
+    assert given(cr.conclude(standings), "co") == []
+    with undoing(["violations-by-name"]):
+        assert given(cr.conclude(standings), "co") == ["a"]
+
+
 def test_a_record_that_only_names_a_corrected_profile_verifies():
     """In 0.1.0 a procuracy without cases had 5 × 10 points, and three bonuses of 100 - 95."""
     verification = cr.verify((HERE / "profile-without-work.json").read_bytes())

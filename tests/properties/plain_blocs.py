@@ -8,6 +8,7 @@ from attrs import evolve
 from hypothesis import strategies as st
 from tests.properties.reference import round_by, rounded_at
 from tests.support import strategies as some
+from tests.support.years import core
 
 from covenant_rules.compiled.bloc import fill
 from covenant_rules.compiled.covenant import Content, Line
@@ -19,6 +20,8 @@ from covenant_rules.scoring.cards import score_units
 from covenant_rules.scoring.evaluation import Evaluation, Formulas
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.whole import whole
+from covenant_rules.testing.years.covenant import ROUNDING_MODES
+from covenant_rules.testing.years.year import BlocYear
 
 
 def scored(bloc):
@@ -172,3 +175,14 @@ def covenant_around(criterion, measures):
         "measures": measures,
         "contents": [{"id": "1", "title": "Tasks", "points": criterion["points"], "criteria": [criterion]}],
     }
+
+
+def year_of_rounded_parts(tape):
+    """Return a year whose award, bonus and penalty are rounded to whole points below a cap of the covenant."""
+    lines = [{effect: "core.full", "points": Fraction(1 + tape.below(16), 4)} for effect in ("award", "bonus", "penalty")]
+    covenant = covenant_around({"id": "1.1", "title": "Parts", "points": lines[0]["points"], "lines": lines}, {})
+    covenant["rounding"] = {"decimals": 0, "mode": tape.of(ROUNDING_MODES), "at": tape.of(("criterion", "content"))}
+    cap = tape.number(0, 2)
+    covenant["limits"] = tape.of(({"bonus": cap}, {"penalty": cap}, {"bonus": cap, "penalty": cap}, {"net": {"low": -cap, "high": cap}}))
+    registrations = {"covenant": covenant["covenant"], "units": [{"unit": "a", "title": "A"}]}
+    return BlocYear(covenant, registrations, None, [], [], core())

@@ -1,5 +1,6 @@
 """The engine gives the points, ranks, classes and awards that the plain reference gives."""
 
+import re
 from fractions import Fraction
 
 import pytest
@@ -8,10 +9,12 @@ from hypothesis import assume, given
 from hypothesis import strategies as st
 from tests.properties.award_reference import rank_of
 from tests.properties.effort import never_few, seeded
-from tests.properties.small_policies import SUBJECTS, steps_without_bonus
-from tests.properties.small_years import HIGHEST, small_years, states_of
+from tests.properties.small_policies import SUBJECTS, one_quota, steps_without_bonus
+from tests.properties.small_years import HIGHEST, draw_body, draw_small_year, small_years, states_of
 
 import covenant_rules as cr
+from covenant_rules.scoring.evaluation import MANY_UNITS
+from covenant_rules.testing.years.strategy import seeded_tape
 
 pytestmark = pytest.mark.slow
 
@@ -28,6 +31,29 @@ def test_ranks_classes_and_awards_follow_the_reference(subject, data):
     for name, measure in data.draw(st.lists(figures, min_size=1, max_size=2), label="late"):
         year = year.with_figures(name, **{measure: None})
     assert_within_the_completions(year)
+
+
+def test_a_large_bloc_follows_the_reference():
+    """Many units with the same indicator are scored by generated code, which small blocs never reach."""
+    tape = seeded_tape(0)
+    alike = {"better": "higher", "is_exempt": False, "since": "2026-01-01"}
+    bodies = {f"u{n}": evolve(draw_body(tape, ["East"]), **alike) for n in range(MANY_UNITS + 20)}
+    year = evolve(draw_small_year(tape, one_quota), bodies=bodies)
+    year.policy["awards"][0]["quota"]["ties"] = "all"
+    assert_as_the_reference(year)
+
+
+@seeded(never_few(100))
+@given(small_years(one_quota))
+def test_overlapping_groups_leave_their_places_open(year):
+    """If a unit belongs to two groups with quotas, the candidates of both wait, and nobody else does."""
+    year = evolve(year, bodies={name: evolve(body, bloc="East") for name, body in year.bodies.items()})
+    year.policy["facts"] = {"groups": {"north": ["a"], "south": ["a", "b"]}}
+    year.policy["awards"][0]["quota"] |= {"within": "group", "ties": "all"}
+
+    waiting = {who for (_, who), state in states_of(year.conclude()).items() if state == "open"}
+
+    assert waiting == {name for name in "ab" if not year.bodies[name].figures["scandals"]}
 
 
 @seeded(never_few(100))
@@ -59,6 +85,7 @@ def assert_as_the_reference(year):
     outcomes = meeting.outcomes()
     states = states_of(conclusions)
     assert_nothing_is_guessed(states, outcomes)
+    assert_reasons_fit(conclusions, meeting)
     for name in outcomes[0]:
         winners = [outcome[name] for outcome in outcomes]
         tied = set.union(*winners) - set.intersection(*winners)
@@ -85,6 +112,18 @@ def assert_nothing_is_guessed(states, outcomes):
     not_refused = {key for key, state in states.items() if state != "refused"}
     for outcome in outcomes:
         assert given_now <= {(name, who) for name, holders in outcome.items() for who in holders} <= not_refused
+
+
+def assert_reasons_fit(conclusions, meeting):
+    """Assert that each decision is as good as its worst reason, and that its words are whole and name the true rank."""
+    for verdict in conclusions.verdicts:
+        states = [reason.state for reason in verdict.reasons]
+        assert verdict.state == min(states, key=["refused", "open", "given"].index)
+        for said in (*verdict.reasons, *verdict.facts):
+            assert not re.search(r"\bNone\b|[{}]", said.says.vi + said.says.en)
+        for fact in verdict.facts:
+            if fact.what == "rank":
+                assert f"rank {rank_of(meeting.unit_of[fact.who], meeting.units, meeting.method)}" in fact.says.en
 
 
 def compared_total(result, year):

@@ -64,7 +64,7 @@ MEASURES = {
 }
 
 
-@pytest.mark.parametrize("name", [rule.removeprefix("core.") for rule in core().rules])
+@pytest.mark.parametrize("name", sorted({rule.removeprefix("core.") for rule in core().rules} | RULES.keys()))
 def test_a_core_rule_follows_its_formula_at_every_edge(name):
     assert name in RULES, "write the rule's formula in tests/differential/independent.py"
     rule = core()[f"core.{name}"]

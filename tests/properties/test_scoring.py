@@ -10,9 +10,16 @@ from attrs import evolve
 from hypothesis import HealthCheck, assume, given, settings
 from hypothesis import strategies as st
 from tests.properties.effort import examples, never_few, seeded
-from tests.properties.plain_blocs import completed, covenant_around, pending, scored
+from tests.properties.plain_blocs import (
+    completed,
+    covenant_around,
+    pending,
+    scored,
+    year_of_rounded_parts,
+)
+from tests.properties.shrinking import shrinking
 from tests.support import strategies as some
-from tests.support.years import BEYOND_PLAIN, core, load_without_lints
+from tests.support.years import BEYOND_PLAIN, core, load_plain, load_without_lints
 
 import covenant_rules as cr
 from covenant_rules.compiled.bloc import Waiver, fill
@@ -48,6 +55,13 @@ def test_a_plain_scorer_computes_the_same_figures(seed):
     years = (draw_year(seeded_tape(f"{seed}/{n}"), core(), without=BEYOND_PLAIN - {"figures", "parts"}) for n in count())
     year = next(year for year in years if "'outer'" in str(year.covenant["contents"]))
     assert_as_the_plain_scorer(load_without_lints(year), year.covenant["measures"])
+
+
+@seeded(never_few(300))
+@given(shrinking(year_of_rounded_parts))
+def test_a_plain_scorer_agrees_on_caps_above_rounded_points(year):
+    """Few drawn covenants round a bonus or a penalty and then cap it further up, so these all do."""
+    assert_as_the_plain_scorer(load_plain(year))
 
 
 def assert_as_the_plain_scorer(bloc, measures=None):
@@ -201,3 +215,15 @@ def test_a_part_of_nothing_is_doubted_once(if_zero, has_bonus, done, received):
 
     codes = [warning.code for warning in bloc.warnings]
     assert codes.count("W651") == (1 if done and not received else 0)
+
+
+@seeded(never_few(200))
+@given(st.sampled_from(["bonus", "penalty"]), st.integers(1, 3), st.integers(1, 3))
+def test_a_cap_is_doubted_just_when_it_cannot_be_reached(effect, most, cap):
+    lines = [{"award": "core.full"}, {effect: "core.per_case", "with": {"each": 1}, "from": {"count": "cases"}}]
+    criterion = {"id": "1.1", "title": "Cases", "points": 10, "lines": lines, "limits": {effect: cap}}
+    measures = {"cases": {"title": "Cases", "unit": "count", "low": 0, "high": most}}
+
+    bloc = cr.load(covenant_around(criterion, measures), registry=core())
+
+    assert any(warning.code in ("W307", "W308") for warning in bloc.warnings) == (most < cap)

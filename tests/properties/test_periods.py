@@ -1,0 +1,68 @@
+"""A year, a half-year or a span is the weighted mean of its periods, computed here by hand."""
+
+from fractions import Fraction
+from typing import NamedTuple
+
+import pytest
+from hypothesis import given
+from tests.properties.effort import never_few, seeded
+from tests.properties.plain_blocs import covenant_around
+from tests.properties.shrinking import shrinking
+from tests.support.years import core
+
+import covenant_rules as cr
+from covenant_rules.testing.years.year import report_row
+
+pytestmark = pytest.mark.slow
+
+DAYS = {"p1": ("01-01", "03-31"), "p2": ("04-01", "06-30"), "p3": ("07-01", "09-30"), "p4": ("10-01", "12-31")}
+SPANS = {None: list(DAYS), "h1": ["p1", "p2"], "h2": ["p3", "p4"], "p2..p4": ["p2", "p3", "p4"], "p3": ["p3"]}
+AGREED = 7
+
+
+class Quarter(NamedTuple):
+    """A quarter is `scored` by its cases, has `agreed` points for the content, or is spent on `leave`."""
+
+    weight: int
+    cases: int
+    kind: str
+
+
+def draw_quarters(tape):
+    return {name: Quarter(1 + tape.below(3), tape.below(11), tape.of(("scored", "agreed", "leave"))) for name in DAYS}
+
+
+@seeded(never_few(200))
+@given(shrinking(draw_quarters))
+def test_a_span_is_the_weighted_mean_of_the_periods_worked(quarters):
+    """A criterion adds nothing while its content has agreed points; if that is always so, it shows its own."""
+    bloc = load(quarters)
+    for span, names in SPANS.items():
+        card = cr.score(bloc, period=span)["a"].card
+        worked = [quarters[name] for name in names if quarters[name].kind != "leave"]
+        assert card.is_classified == bool(worked)
+        if not worked:
+            continue
+        weights = sum(quarter.weight for quarter in worked)
+        total = sum(quarter.weight * (AGREED if quarter.kind == "agreed" else quarter.cases) for quarter in worked)
+        shown = [quarter for quarter in worked if quarter.kind == "scored"] or worked
+        assert card.unrounded.exact == Fraction(total, weights)
+        assert card.criteria["1.1"].points.exact == Fraction(sum(quarter.weight * quarter.cases for quarter in shown), weights)
+
+
+def load(quarters):
+    criterion = {"id": "1.1", "title": "Cases", "points": 10, "rule": "core.per_case", "with": {"each": 1}, "from": {"count": "cases"}}
+    covenant = covenant_around(criterion, {"cases": {"title": "Cases", "unit": "count", "low": 0, "high": 10}})
+    covenant["periods"] = []
+    rows = []
+    for name, quarter in quarters.items():
+        first, last = DAYS[name]
+        valid = {"from": f"2026-{first}", "to": f"2026-{last}"}
+        covenant["periods"].append({"id": name, "title": name, "weight": quarter.weight, "valid": valid})
+        if quarter.kind == "leave":
+            rows.append(report_row("a", f"not_applicable:@{name}", "yes", "On leave"))
+        else:
+            rows.append(report_row("a", f"cases@{name}", str(quarter.cases)))
+        if quarter.kind == "agreed":
+            rows.append(report_row("a", f"agreed:1@{name}", str(AGREED), "By the meeting"))
+    return cr.load(covenant, reports=rows, registry=core())
