@@ -455,3 +455,18 @@ def test_a_report_that_is_late_is_a_fact_of_its_own() -> None:
         ("nộp ngày 16/11/2026, hạn 15/11/2026", "received on 2026-11-16, due 2026-11-15"),
         ("chưa nộp (hạn 15/11/2026)", "not received (due 2026-11-15)"),
     ]
+
+
+@pytest.mark.parametrize("points", [{"a": 90, "b": 90}, {"a": 90, "b": (None, 40)}], ids=["a tie", "a late rival"])
+def test_a_class_that_waits_for_a_higher_one_gives_that_as_its_reason(points) -> None:
+    policy = """
+vetoed: none
+classes:
+  - {id: tot, title: Good, points: ">= 80", quota: {at_most: 1, order: points, ties: undecided, unused: lost}, otherwise: yeu}
+  - {id: kha, title: Fair, points: "50 ..< 80"}
+  - {id: yeu, title: Weak, points: "< 50"}
+"""
+    verdict = concluded(points, policy).verdict("yeu", "a")
+
+    assert verdict.state == "open"
+    assert [reason.state for reason in verdict.reasons] == ["open"]

@@ -156,6 +156,11 @@ class Decision:
         if state is State.GIVEN and entered is State.REFUSED:
             yield Reason(phrase("put_down"), State.GIVEN, points)
             return
+        may_be_vetoed = who in self.evaluator.truth(VETOED).possible
+        if state is State.OPEN and entered is State.REFUSED and not may_be_vetoed:
+            # A higher class that is still open names this one under `otherwise`.
+            yield Reason(phrase("moved_down"), State.OPEN, points)
+            return
         yield self._entry(rule, who, entered, points)
         if entered is not State.REFUSED:
             yield from (self._condition(asked, who, "") for asked in rule.asks)
