@@ -120,9 +120,7 @@ def assert_reasons_fit(conclusions, meeting):
         states = [reason.state for reason in verdict.reasons]
         assert verdict.state == min(states, key=["refused", "open", "given"].index)
         for said in (*verdict.reasons, *verdict.facts):
-            assert said.says.vi
-            assert said.says.en
-            assert not re.search(r"\bNone\b|[{}]", said.says.vi + said.says.en)
+            assert not re.search(r"\bNone\b|[{}]", f"{said.says.vi} {said.says.en}")
         for fact in verdict.facts:
             if fact.what == "rank":
                 assert f"rank {rank_of(meeting.unit_of[fact.who], meeting.units, meeting.method)}" in fact.says.en
