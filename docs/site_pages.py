@@ -124,7 +124,7 @@ def rules() -> Iterator[tuple[str, str]]:
             f"[{name}](../forms/{name}.md)" for name in re.findall(r"R\d+", rule.doc)
         )
         examples = (
-            f"\nVí dụ đủ cả bảng điểm / Examples with a whole sheet: {served}.\n" if served else ""
+            f"\nVí dụ đủ cả bảng điểm / Examples with a whole covenant: {served}.\n" if served else ""
         )
         yield rule.id, f"# {rule.id}\n\n{told}{examples}"
 

@@ -1,8 +1,10 @@
 """Score emulation covenants (giao ước thi đua) exactly.
 
 >>> import covenant_rules as cr
->>> bloc = cr.load("specs/nghe-an/du-thao/2025")
->>> cr.score(bloc)["don-vi-b"].rank
+>>> late = cr.Criterion("late", "Late files", 10, rule="core.declining", with_={"each": 2})
+>>> covenant = cr.covenant_of("Covenant of 2026", [late])
+>>> rows = [{"unit": "a", "late": 3}, {"unit": "b", "late": 1}]
+>>> cr.score(cr.load(covenant, reports=rows))["b"].rank
 1
 
 PYTEST_DONT_REWRITE: without this word, pytest warns in a program that imported the package before it started.

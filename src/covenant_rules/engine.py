@@ -76,9 +76,14 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
         TypeError: the covenant is not loaded, or there is nothing to score.
 
     >>> import covenant_rules as cr
-    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
-    >>> cr.score(bloc)["don-vi-a"].total
-    Fraction(90, 1)
+    >>> late = cr.Criterion("late", "Late files", 10, rule="core.declining", with_={"each": 2})
+    >>> covenant = cr.covenant_of("Covenant of 2026", [late])
+    >>> rows = [{"unit": "a", "late": 3}, {"unit": "b", "late": 1}]
+    >>> result = cr.score(cr.load(covenant, reports=rows))["a"]
+    >>> result.rank, result.decimal
+    (2, Decimal('4.00'))
+    >>> result.card.score("late").points.exact
+    Fraction(4, 1)
     """
     if frame is None and isinstance(covenant, Bloc):
         if decimals is not None:

@@ -173,7 +173,7 @@ def evaluate(  # noqa: PLR0913  (keywords for each thing that is scored)
         what: a criterion, also a sector's ready one; or a covenant or a bloc, loaded or in any form that `load` takes.
         figures: the values by name, or a dataclass or pydantic model. A criterion without `from_` takes them
             under the names of its rule's parameters. A sector's measure may be named without the sector.
-            A mark such as `not_applicable:ID` stands among them as in a frame, and `note` may give its reason.
+            A special name such as `not_applicable:ID` stands among them as in a frame, and `note` may give its reason.
         unit: a registered unit, whose targets then count, and whose report the figures replace.
         stage: the reports of the other units, for a covenant that compares with them.
         measures: the measures of a criterion. Any other has the values that its rule takes; where the rule

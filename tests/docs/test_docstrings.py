@@ -28,6 +28,18 @@ def test_docstring_examples(name, monkeypatch):
     assert results.failed == 0
 
 
+@pytest.mark.parametrize("name", ["", "load", "score", "evaluate", "conclude"])
+def test_the_main_examples_run_outside_a_clone(name, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    package = importlib.import_module("covenant_rules")
+    value = getattr(package, name) if name else package
+
+    results = doctest.DocTestRunner(verbose=False).run(doctest.DocTestParser().get_doctest(value.__doc__, {}, name, None, 0))
+
+    assert results.attempted
+    assert not results.failed
+
+
 def needs_example(value):
     if inspect.isclass(value):
         return value.__module__.startswith("covenant_rules") and not issubclass(value, Exception | enum.Enum)

@@ -221,7 +221,7 @@ def test_a_target_of_bonus_and_penalty_alone_is_still_a_target():
     assert "2/3 units met the target, and 1 of them exceeded it." in paper(bloc)
     assert "Work: done: 210" in paper(bloc, "to-trinh.docx")
     covenant = paper(bloc, "giao-uoc.docx")
-    assert "+ Plus 1 point for each 2 % of that mark above 200, a part of a step counting for nothing" in covenant
+    assert "+ Plus 1 point for each 2 % of that threshold above 200, a part of a step counting for nothing" in covenant
     assert "Minus 1 point for each 2 below 200, a part of a step counting for nothing" in covenant
 
 

@@ -71,3 +71,12 @@ def test_the_form_of_the_head_keeps_its_file_name(tmp_path):
         "a.xlsx",
         "a-khoi-truong-khoi-pho-tham-dinh.xlsx",
     }
+
+
+def test_no_english_sentence_calls_a_covenant_a_sheet():
+    """Workbooks store the words of `worksheets.toml`, and `sheet` is also a command."""
+    catalogue = [path for path in TEXTS if path.suffix == ".toml" and path.name != "worksheets.toml"]
+    sentences = [sentence for path in catalogue for sentence in re.findall(r'\ben = "(.*?)"', path.read_text("utf-8"))]
+
+    assert sentences
+    assert [sentence for sentence in sentences if re.search(r"\bsheets?\b", re.sub(r"`.*?`|\{.*?\}", "", sentence))] == []

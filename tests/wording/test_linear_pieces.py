@@ -68,7 +68,7 @@ SAID = {  # the line, its measure and effect, and what a person would say of it
     ),
     "core.exceed_relative, with: {target: 20, per: 3, each: 1, better: lower, steps_of: whole}, from: {actual: x}": (
         {"effect": "bonus"}, "dưới 20%, cứ giảm 3% của mức đó cộng 1 điểm, phần lẻ không tính",
-        "plus 1 point for each 3 % of that mark below 20 %, a part of a step counting for nothing",
+        "plus 1 point for each 3 % of that threshold below 20 %, a part of a step counting for nothing",
     ),
     "core.graded, with: {step: 0.5}, from: {given: x}": (
         {"unit": "points, low: 0, high: 10, decimals: 1"}, "chấm từ 0 đến điểm chuẩn, theo bước 0,5 điểm",

@@ -78,7 +78,7 @@ def intake_growth(
 ) -> Amount:
     """Give *each* for every *per* cases, or per cent of the year before, accepted more than then.
 
-    For sheets that allow for a grown load of work; counted as in the growth of cases settled.
+    For covenants that allow for a grown load of work; counted as in the growth of cases settled.
     Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "so cùng kỳ thụ lý tăng 67 vụ, việc"; so 930 before.
     """
     return each * grown(now, before, counted_in) / per

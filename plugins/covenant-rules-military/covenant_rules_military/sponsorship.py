@@ -49,7 +49,7 @@ def sponsored_excess(
 ) -> Amount:
     """Give *each* for every *per* pupils, or per cent of the target, above it; parts of a step too.
 
-    A count is no share, so there are no percentage points: the sheet says whether "vượt 20" are
+    A count is no share, so there are no percentage points: the covenant says whether "vượt 20" are
     pupils (a target of 80) or per cent (of no whole number exactly; of 83 rounded).
     Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "100 em học sinh …, vượt 20% chỉ tiêu thi đua".
     """

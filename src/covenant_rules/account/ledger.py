@@ -48,7 +48,7 @@ class Entry(DeferredField):
     """One signed step of the account.
 
     Attributes:
-        id: stable between two ledgers of one sheet: the node or line, and the kind of the step.
+        id: stable between two ledgers of one covenant: the node or line, and the kind of the step.
         of: content, criterion and line that it belongs to, as far as it does.
         kind: what the step is: `award`, `bonus`, `penalty`, or the name of a cap, gate, waiver.
         points: what it adds; an interval while evidence is missing.

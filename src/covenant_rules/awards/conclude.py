@@ -169,9 +169,14 @@ def conclude(standings: Standings, policy: Policy | None = None) -> Conclusions:
         InferenceError: durable-rules finds other candidates.
 
     >>> import covenant_rules as cr
-    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
-    >>> cr.conclude(cr.score(bloc)).classes["don-vi-a"]
-    'xuat-sac'
+    >>> late = cr.Criterion("late", "Late files", 10, rule="core.declining", with_={"each": 2})
+    >>> covenant = cr.covenant_of("Covenant of 2026", [late])
+    >>> rows = [{"unit": "a", "late": 3}, {"unit": "b", "late": 1}]
+    >>> classes = [cr.ClassRule("good", "Good", ">= 8"), cr.ClassRule("fair", "Fair", "< 8")]
+    >>> awards = cr.Awards(covenant.covenant, "rounded", classes=classes)
+    >>> bloc = cr.load(covenant, reports=rows, awards=awards)
+    >>> cr.conclude(cr.score(bloc)).classes["b"]
+    'good'
     """
     expect(standings, Standings, "standings")
     chosen = policy or standings.bloc.awards

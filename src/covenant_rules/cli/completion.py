@@ -22,7 +22,7 @@ def schema_command(
 
     Example: covenant-rules schema --out covenant.schema.json
 
-    Put `# yaml-language-server: $schema=covenant.schema.json` into the first line of a sheet, and an
+    Put `# yaml-language-server: $schema=covenant.schema.json` into the first line of a covenant, and an
     editor such as VS Code (with its YAML extension) completes rules, settings and measures.
 
     Parameters

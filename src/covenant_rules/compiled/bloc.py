@@ -74,7 +74,7 @@ class Report(_FromFile):
         stated: points stated for a whole content or criterion, where its lines are not known.
         waivers: lifted penalties, by line.
         not_applicable: contents and criteria that do not apply to the unit, with the reason.
-        notes: remarks, by the measure or mark that they belong to.
+        notes: remarks, by the measure or special row that they belong to.
         places: the location of each of these, as `file:line`, by the name in the column of the measure.
         self_scores: the points that the unit gives itself, by criterion: no evidence, never counted.
         agreed: which of the *stated* points a meeting agreed on beyond what the covenant gives, and who decided.

@@ -280,9 +280,14 @@ def load(
         SpecError: with every error of all parts.
 
     >>> import covenant_rules as cr
-    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
-    >>> bloc.registrations[0].unit
-    'don-vi-a'
+    >>> late = cr.Criterion("late", "Late files", 10, rule="core.declining", with_={"each": 2})
+    >>> covenant = cr.covenant_of("Covenant of 2026", [late])
+    >>> rows = [{"unit": "a", "late": 3}, {"unit": "b", "late": 1}]
+    >>> bloc = cr.load(covenant, reports=rows)
+    >>> [registration.unit for registration in bloc.registrations]
+    ['a', 'b']
+    >>> [warning.message("en") for warning in bloc.warnings if warning.affects_results]
+    []
     """
     files = _with_links(_files(path, registrations, reports, awards), links, sources)
     return inspect(files, registry_for(path, registrations, given=registry)).sound()

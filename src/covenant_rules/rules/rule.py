@@ -60,7 +60,7 @@ class Rule(AddedFields):
     Attributes:
         id: `sector.rule`.
         edition: rises whenever the meaning of the rule changes.
-        formerly: ids under which older sheets know the rule.
+        formerly: ids under which older covenants know the rule.
         function: what its author wrote, for the kit alone: scoring never calls it.
         wording: how accounts say its figures, with the names of its numbers in braces.
         terms: how forms say that it scores, with the names of its settings in braces.
@@ -115,7 +115,7 @@ class Rule(AddedFields):
         return any(p.kind is ParameterKind.EVERY_EVIDENCE for p in self.parameters)
 
     def quantity_of(self, evidence: str) -> Quantity:
-        """Return the values of a piece of evidence; as many as a sheet names share one quantity."""
+        """Return the values of a piece of evidence; as many as a covenant names share one quantity."""
         known = {p.name: p.quantity for p in self.evidence}
         return known.get(evidence, self.evidence[0].quantity)
 

@@ -179,7 +179,7 @@ def questions(
         unit: a registered unit, or one that was merged into it; any id if the bloc has no units yet.
         language: the language of the rows.
         complete: whether the last page has an `extra` row for all else that a report can say: a period away, an
-            absent juror, marks for one period, agreed points, and measures that nothing asks this unit for.
+            absent juror, exemptions for one period, agreed points, and measures that nothing asks this unit for.
         stage: the stage of the reports. At `half_year` the form asks for the same months of last year.
 
     Raises:
