@@ -299,3 +299,13 @@ def test_a_million_rows_are_refused_unread(route):
     body = '{"rows": [' + "[]," * 10**6
 
     assert [problem["code"] for problem in Client().post(route, body, content_type="application/json").json()] == ["E108"]
+
+
+@pytest.mark.parametrize(("figures", "code"), [({"rate": 950}, "E156"), ({"zz": 1}, "E513")])
+def test_many_rows_are_refused_by_their_first_ones(figures, code, monkeypatch):
+    monkeypatch.setattr("covenant_rules.load", lambda **_: pytest.fail("all rows were read"))
+
+    problems = post("score", OBJECTS | {"rows": [{"unit": "xa-a", **figures}] * 20_000}).json()
+
+    assert problems[0]["code"] == code
+    assert len(problems) <= 100

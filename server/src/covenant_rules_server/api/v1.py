@@ -16,7 +16,7 @@ from ninja.security import HttpBearer
 from covenant_rules_server.api import v1_documents as documents
 from covenant_rules_server.api.common import make_api, remarks_of, warnings_of
 from covenant_rules_server.api.documents import Diagnostic, Failure
-from covenant_rules_server.api.v1_requests import ExactParser, load_arguments
+from covenant_rules_server.api.v1_requests import ExactParser, early_errors, load_arguments, load_year
 from covenant_rules_server.models import Audience, Publication, Token
 from covenant_rules_server.services.accounts import digest_of
 from covenant_rules_server.state.results import summary_of
@@ -41,19 +41,19 @@ class TokenAuth(HttpBearer):
 @api.post("/check", operation_id="check", response={200: list[Diagnostic], **FAILURES})
 def check(request: HttpRequest, year: documents.BlocYear) -> list[Json]:
     """Report all that is wrong with a bloc-year, or worth saying."""
-    return [diagnostic.to_dict() for diagnostic in cr.check(**load_arguments(year))]
+    return [diagnostic.to_dict() for diagnostic in early_errors(year) or cr.check(**load_arguments(year))]
 
 
 @api.post("/score", operation_id="score", response={200: documents.Results, **FAILURES})
 def score(request: HttpRequest, year: documents.BlocYear) -> Json:
     """Score every unit and rank them."""
-    return _results(cr.score(cr.load(**load_arguments(year)), stage=year.stage))
+    return _results(cr.score(load_year(year), stage=year.stage))
 
 
 @api.post("/explain", operation_id="explain", exclude_unset=True, response={200: documents.Explanation, **FAILURES})
 def explain(request: HttpRequest, year: documents.UnitOfYear) -> Json:
     """Account for every point of one unit."""
-    bloc = cr.load(**load_arguments(year))
+    bloc = load_year(year)
     result = cr.score(bloc, stage=year.stage)[year.unit]
     ledger = result.ledger
     account = ledger.to_dict(notes=year.notes)
@@ -82,7 +82,7 @@ def explain(request: HttpRequest, year: documents.UnitOfYear) -> Json:
 @api.post("/record", operation_id="record", response={200: documents.RecordText, **FAILURES})
 def record(request: HttpRequest, year: documents.Decision) -> Json:
     """Make the record of a decision, from which anybody can compute it again years later."""
-    bloc = cr.load(**load_arguments(year))
+    bloc = load_year(year)
     return {"record": cr.record(bloc, stage=year.stage, at=year.at, previous=year.previous).decode()}
 
 
