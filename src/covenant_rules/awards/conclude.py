@@ -35,7 +35,7 @@ from covenant_rules.model.policy import ALL, NEXT, AwardRule, ClassRule, Policy
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.arguments import expect
-from covenant_rules.text.by_id import ById
+from covenant_rules.text.by_id import ById, dump_as_dict
 from covenant_rules.text.diagnostics import Diagnostic
 from covenant_rules.text.language import environment_language
 from covenant_rules.text.names import UnitKey, key_text, unit_id
@@ -110,6 +110,7 @@ class Conclusions(AddedFields):
     @property
     def classes(self) -> Mapping[Any, str | None]:
         """The class of every unit; None where it has none, or where it is not decided."""
+        dump_as_dict()
         return ById(self._classes)  # callers have always had their own dict
 
     @cached_property

@@ -32,6 +32,7 @@ ANYONE = Registration(
     "-", Text.same("-")
 )  # has filled nothing, promised nothing, is active all year
 MAX_SITUATIONS = 4096
+MAX_NUMERATOR = 2**127 - 1
 # The columns of a roll.
 ID = "#unit"
 MEMBER = "#member"  # the number of the registration
@@ -51,6 +52,7 @@ class Roll:
         same: the targets that all registered alike, by symbol.
         table: a row for each registration, with its other targets.
         scales: the denominators of those.
+        fits: whether `table` could hold all targets; many unlike fractions have too large a denominator.
     """
 
     bloc: Bloc
@@ -60,6 +62,7 @@ class Roll:
     same: Mapping[str, Fraction]
     table: pl.DataFrame
     scales: Mapping[str, int]
+    fits: bool
     _situations: dict[tuple[int, tuple[str, ...]], Situation] = field(factory=dict)
 
     @property
@@ -167,6 +170,7 @@ def _build(bloc: Bloc) -> Roll:
     table = pl.DataFrame(rows, [ID, MEMBER, PEER, FORM, SIGNED], orient="row")
     same = {}
     scales = {}
+    fits = True
     signed = [all_targets(member) for member in members]
     for key in dict.fromkeys(key for numbers in signed for key in numbers):
         name = ":".join((Role.TARGET, *key))
@@ -176,10 +180,14 @@ def _build(bloc: Bloc) -> Roll:
             continue
         scale = lcm(*(target.denominator for target in targets if target is not None))
         tops = [None if t is None else t.numerator * scale // t.denominator for t in targets]
+        largest = max(map(abs, filter(None, tops)), default=0)
+        if largest > MAX_NUMERATOR:
+            fits = False
+            continue
         scales[name] = scale
-        is_wide = max(map(abs, filter(None, tops)), default=0) > LARGEST
+        is_wide = largest > LARGEST
         table = table.hstack([pl.Series(name, tops, pl.Int128 if is_wide else pl.Int64)])
     is_registered = bool(bloc.registrations)
     own = [vocabulary([form], registered=is_registered) for form in examples]
     known = own[0] if len(forms) == 1 else vocabulary(examples, registered=is_registered)
-    return Roll(bloc, forms, known, own, same, table, scales)
+    return Roll(bloc, forms, known, own, same, table, scales, fits)

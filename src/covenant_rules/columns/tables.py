@@ -138,6 +138,8 @@ def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
         NotPlainError: it has more than ids and figures.
         ReportError: the stage is not clear.
     """
+    if not roll.fits:
+        raise NotPlainError
     names = {name: normalise(name.strip()) for name in source.header}
     heads = tuple(names.values())
     words = _words_of(heads, roll.known)

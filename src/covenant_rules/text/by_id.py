@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import cache
 from typing import Any, TypeVar
 
 from covenant_rules.text.frozen import FrozenDict
@@ -37,3 +38,13 @@ class FrozenById(ById[V], FrozenDict[str, V]):
     """A `ById` that refuses to be changed."""
 
     __slots__ = ()
+
+
+@cache
+def dump_as_dict() -> None:
+    """Let PyYAML write a `ById` as the plain dict that earlier releases returned; it goes by the exact type."""
+    import yaml  # noqa: PLC0415  (most of the engine needs no YAML)
+
+    for dumper in (yaml.SafeDumper, yaml.Dumper):
+        # A dumper shares this table with its subclasses and with its twin in C.
+        dumper.yaml_representers[ById] = dumper.yaml_representers[dict]

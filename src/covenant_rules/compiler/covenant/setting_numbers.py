@@ -7,9 +7,13 @@ from collections.abc import Callable
 from fractions import Fraction
 
 from covenant_rules.compiler.documents.problems import PathKey, Problems
-from covenant_rules.formula.quantity import Quantity, as_decimal
+from covenant_rules.formula.quantity import SURE_DIGITS, Quantity, Unit, as_decimal
 from covenant_rules.text.diagnostics import NumberError
+from covenant_rules.text.semantics import undone
 
+# Fifteen digits tell all quotients apart whose divisors are at most this.
+MAX_DIVISOR = 10**6
+MAX_TYPED_DECIMALS = 9
 _USUAL = re.compile(r"[0-9]+(\.[0-9]{1,2})?")
 
 
@@ -22,7 +26,10 @@ def read_setting(
 ) -> Fraction | None:
     """Return the number within the limits of *quantity* that *text* writes, or None with the problem added."""
     if _USUAL.fullmatch(text) or _is_plain(text, quantity):
-        return problems.amount(text, quantity, path)
+        number = problems.amount(text, quantity, path)
+        if number is not None and 10**MAX_TYPED_DECIMALS % number.denominator:
+            return _meant_quotient(number, quantity)
+        return number
     with problems.taking(path):
         number = read_typed(text)
         # A target may lie between the values that a report can give, so only its range counts.
@@ -30,6 +37,17 @@ def read_setting(
             quantity.check(number)
         return number
     return None
+
+
+def _meant_quotient(number: Fraction, quantity: Quantity) -> Fraction:
+    """Return 200/3 for 66.6666666666667 where the result is an exact ratio, which would miss the rounded digits."""
+    is_exact_rate = quantity.unit is Unit.PERCENT and quantity.decimals is None
+    if not is_exact_rate or undone("computed-rate-fits-its-measure"):
+        return number
+    quotient = number.limit_denominator(MAX_DIVISOR)
+    if abs(quotient - number) * 10 ** (SURE_DIGITS - 1) <= abs(number):
+        return quotient
+    return number
 
 
 def _is_plain(text: str, quantity: Quantity) -> bool:
