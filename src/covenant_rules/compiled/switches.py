@@ -47,7 +47,8 @@ def in_period(node: Node, period: str | None) -> Node:
 
 
 def _named_at(period: str, node: Node) -> Node:
-    if not isinstance(node, Symbol):
+    # A scenario's assumed number, such as `?0`, is the same in every period.
+    if not isinstance(node, Symbol) or node.name.startswith("?"):
         return node
     role, key = role_of(node.name)
     if role is Role.BLOC:
