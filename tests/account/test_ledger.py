@@ -381,7 +381,7 @@ A
             10 × 0.25 = 2.5
             2.5 × 2/3 = 1 2/3
             0.5 + 1 2/3 = 2 1/6
-        put together as the covenant says                                   − 2 1/6
+        put together as the covenant says                                − 2 1/6
     1.2 Common: 7 1/3 of 10 points
         Award: Standard points                                               + 3
         Bonus: Whole bloc                                                + 4 1/3

@@ -142,7 +142,7 @@ def test_the_report_counts_who_reached_the_standard_that_applies(treatment, span
 
     assert overview.of_content(content).startswith("2/3 units reached the standard points (50).")
     assert ("1/3 units are exempt in part" in overview.of_content(content)) == (treatment != "rescale")
-    assert overview.of_criterion(content, content.criteria[0])[0].startswith("2/3 " if span == "h2" else "1/2 ")
+    assert overview.of_criterion(content, content.criteria[0]).summary.startswith("2/3 " if span == "h2" else "1/2 ")
 
 
 def test_a_criterion_whose_lines_are_out_of_force_triggers_no_veto():

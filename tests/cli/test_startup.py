@@ -17,14 +17,14 @@ assert main() == 0
 print(*sys.modules.keys() - before)
 """
 LIBRARIES = {"attr", "attrs", "cattrs", "cython_runtime", "pluggy", "typing_extensions", "yaml"}
-LAYERS = {"cli", "files", "formula", "plugin", "rules", "scoring", "model", "compiled", "compiler", "text", "version"}
+LAYERS = {"cli", "files", "formula", "plugin", "rules", "scoring", "model", "compiled", "compiler", "text", "version", "office"}
 OF_OTHER_FORMATS = ("xls", "docx", "ooxml", "ods_", "form_", "scoring_table", "html")
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "libraries", "layers", "max_modules"),
-    [("score", {"rich"}, {"output", "account"}, 215), ("check", set(), {"awards"}, 207)],
+    [("score", {"rich"}, {"output", "account"}, 230), ("check", set(), {"awards"}, 234)],
 )
 def test_modules_that_a_command_loads(command, libraries, layers, max_modules):
     process = subprocess.run(
@@ -38,6 +38,7 @@ def test_modules_that_a_command_loads(command, libraries, layers, max_modules):
     assert others.isdisjoint({"asyncio", "concurrent", "logging", "multiprocessing", "xml"})
     assert {name.split(".")[1] for name in own} <= LAYERS | layers
     assert [name for name in own if any(part in name for part in OF_OTHER_FORMATS)] == []
+    assert {name.split(".")[2] for name in own if ".office." in name} <= {"rule_review", "rule_text"}
     assert command == "check" or "covenant_rules.model.policy" not in own
     assert len(own) <= max_modules, "import where it is needed"
 

@@ -211,7 +211,7 @@ ODD_LINES = {
     ),
     "total beside the names": ("Cộng,,99,9,1,1,9", "W614", {}),
     "subtotal": ("II,Cụm 2,99,9,1,1,9\n1,Xã Mới,50,0,1,1,9", "W614", {"Xã Mới": "final"}),
-    "signature": (",Người lập biểu,,,,,\n,Lê Văn An,,,,,", "W614", {}),
+    "signature": (",Người lập biểu,,,,,\n,Lê Văn An,,,,,", None, {}),
     "post with figures": ("9,Giám đốc,50,0,1,1,9", None, {"Giám đốc": "final"}),
     "note on money": (",Ghi chú: số liệu tính bằng tỷ đồng,,,,,", "W625", {}),
     "short note on money": ("Ghi chú: số liệu tính bằng tỷ đồng", "W625", {}),
@@ -244,7 +244,7 @@ def verdicts(bloc, folder, count, odd_lines, header=HEADER):
 @pytest.mark.parametrize("oddity", ODD_LINES)
 def test_plain_rows_change_no_verdict_on_an_odd_one(bloc, oddity, tmp_path, monkeypatch):
     lines, warning, statuses = ODD_LINES[oddity]
-    warnings = {"W614", warning} if warning == "W625" else {warning} - {None}
+    warnings = {warning} - {None}
     for count in (3, 250):
         assert verdicts(bloc, tmp_path, count, lines) == (warnings, statuses)
 

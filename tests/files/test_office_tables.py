@@ -141,7 +141,7 @@ def test_workbooks_that_libreoffice_saved(name):
     bloc = load(path)
     first = {"ho_so": Fraction("95.5"), "thu": 1_500_000_000, "ngay": date(2026, 3, 5).toordinal(), "quy_che": 1}
     assert values(bloc) == {"a": first, "b": {"ho_so": 88, "thu": 88}}
-    assert [warning.code for warning in bloc.warnings] == ["W904", "W901"]
+    assert [warning.code for warning in bloc.warnings] == ["W904", "W424", "W901"]
     _, other = read_grids(path.read_bytes(), name)
     assert (other.hidden, other.text(1, 1), other.at(1, 2).problem.code) == (True, "1.10", "E918")
 

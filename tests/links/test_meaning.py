@@ -17,10 +17,10 @@ CUP = award("cup", {"group": "leaders"})
 
 
 def with_money(title, figure, **options):
-    """Return the parts of a year whose total is its one figure, a sum of money."""
+    """Return the parts of a year with one figure, a sum of money."""
     measures = {"x": {"title": title, "unit": "money", "low": 0, "high": 100, "decimals": 3}}
     values = parts({"a": figure}, measures=measures, **options)
-    rule = {"rule": "core.proportional", "with": {"target": 100, "exceed": "stop"}, "from": {"actual": "x"}}
+    rule = {"rule": "core.proportional", "with": {"target": 2, "exceed": "stop"}, "from": {"actual": "x"}}
     values["path"]["contents"][0]["criteria"][0].update(rule)
     return values
 

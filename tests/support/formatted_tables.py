@@ -33,6 +33,7 @@ contents:
       - {id: "1.1", title: Thu, points: 100, rule: core.proportional, with: {target: 90, exceed: stop}, from: {actual: m}}
 """
 MILLIONS = "title: Thu (triệu đồng), unit: money, low: -1000000000000, high: 1000000000000, decimals: 6"
+FAR_RESULT = "W424"  # The cells are of any size, whatever the target.
 OTHER_SCALE = "W655"  # random figures lie far apart
 LOOKS = ("plain", "bold", "struck", "raised")
 
@@ -79,7 +80,7 @@ def read_column(data, measure=MILLIONS):
 def _by_row(diagnostics):
     codes = {}
     for problem in diagnostics:
-        if problem.span and problem.span.sheet and problem.code != OTHER_SCALE:
+        if problem.span and problem.span.sheet and problem.code not in (OTHER_SCALE, FAR_RESULT):
             codes.setdefault(problem.span.line - 2, []).append(problem.code)
     return codes
 

@@ -29,7 +29,8 @@ _NOUNS = {
     Unit.AREA: "km²|km2|ki-lô-mét vuông",
     Unit.COUNT: (
         "vụ|vụ việc|việc|lần|lượt|người|trường hợp|hồ sơ|hộ|đơn|cuộc|mô hình|văn bản|báo cáo|bài"
-        "|tin|sáng kiến|công trình|lớp|buổi|đợt|cái|đối tượng|dự án|cơ sở|case|cases"
+        "|tin|sáng kiến|công trình|lớp|buổi|đợt|cái|đối tượng|dự án|cơ sở"
+        "|em|học sinh|em học sinh|cháu|thanh niên|case|cases"
     ),
     Unit.NUMBER: "số",
     Unit.DATE: "ngày tháng năm",

@@ -13,6 +13,7 @@ from covenant_rules.compiled.printed_numbers import points_text
 from covenant_rules.compiler.thresholds import Share, highest_threshold, reported_as_fractions
 from covenant_rules.files.reports.drafts import Draft
 from covenant_rules.files.tabular.cells import SELF_SCORE, Cell, Origin
+from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.mentioned_points import rates_titled_as_criteria
 from covenant_rules.files.tabular.plausibility import split_units, written_alike
 from covenant_rules.files.tabular.vocabulary import Vocabulary
@@ -125,6 +126,8 @@ def _like_points(highest: dict[str, tuple[Fraction, Cell]], covenant: Covenant) 
 def _says_per_cent(cell: Cell) -> bool:
     """Say whether a cell, its header, its measure's name or the `ĐVT` of its row has the per cent sign."""
     origin = cell.origin
+    if not isinstance(origin.grid, Grid):
+        return "%" in str(cell.value)
     texts = [str(cell.value)]
     if origin.header_row is not None:
         texts.append(origin.grid.merged_text(origin.header_row, cell.column))
