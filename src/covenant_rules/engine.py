@@ -55,8 +55,8 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
     """Score the units of a bloc, or every row of a data frame; exact and pure.
 
     Args:
-        covenant: a bloc with its reports; beside a *frame* a covenant, or a bloc for its covenant and what
-            its units signed.
+        covenant: a loaded bloc. With a *frame*, only its covenant and registrations are used, and a loaded
+            covenant will do.
         frame: evidence: any object with the Arrow PyCapsule interface (pandas, polars, pyarrow,
             duckdb), or a mapping from the names of columns to their values.
         stage: which reports, or which rows of a frame with a column `stage`, are scored.
@@ -82,7 +82,7 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
     >>> result = cr.score(cr.load(covenant, reports=rows))["a"]
     >>> result.rank, result.decimal
     (2, Decimal('4.00'))
-    >>> result.card.score("late").points.exact
+    >>> result.card.score("A").points.exact  # the content; a criterion's id works too
     Fraction(4, 1)
     """
     if frame is None and isinstance(covenant, Bloc):

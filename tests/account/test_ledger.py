@@ -389,7 +389,7 @@ A
             3 × 1/3 = 1
             5 × 2/3 = 3 1/3
             1 + 3 1/3 = 4 1/3
-The whole sheet: rounding                                             ≈ − 0.0481
+The whole covenant: rounding                                          ≈ − 0.0481
 
 Total: 12.1
 """

@@ -244,7 +244,7 @@ def verdicts(bloc, folder, count, odd_lines, header=HEADER):
 @pytest.mark.parametrize("oddity", ODD_LINES)
 def test_plain_rows_change_no_verdict_on_an_odd_one(bloc, oddity, tmp_path, monkeypatch):
     lines, warning, statuses = ODD_LINES[oddity]
-    warnings = {warning} - {None}
+    warnings = {"W614", warning} if warning == "W625" else {warning} - {None}
     for count in (3, 250):
         assert verdicts(bloc, tmp_path, count, lines) == (warnings, statuses)
 

@@ -16,11 +16,11 @@ LEADERS = {"leaders": {"from": "s", "take": "rank", "is": "1"}}
 CUP = award("cup", {"group": "leaders"})
 
 
-def with_money(title, figure, **options):
-    """Return the parts of a year with one figure, a sum of money."""
+def with_money(title, figure, target=100, **options):
+    """Return the parts of a year whose total is its one figure, a sum of money."""
     measures = {"x": {"title": title, "unit": "money", "low": 0, "high": 100, "decimals": 3}}
     values = parts({"a": figure}, measures=measures, **options)
-    rule = {"rule": "core.proportional", "with": {"target": 2, "exceed": "stop"}, "from": {"actual": "x"}}
+    rule = {"rule": "core.proportional", "with": {"target": target, "exceed": "stop"}, "from": {"actual": "x"}}
     values["path"]["contents"][0]["criteria"][0].update(rule)
     return values
 
@@ -36,15 +36,15 @@ def with_money(title, figure, **options):
     ],
 )
 def test_a_figure_is_converted_or_doubted(there, here, total, codes):
-    source = cr.load(**with_money(there, "0.05", year=2024))
-    bloc = cr.load(**with_money(here, None), links=links_to(take="figure", of="x"), sources={"s": source})
+    source = cr.load(**with_money(there, "0.05", target=2, year=2024))
+    bloc = cr.load(**with_money(here, None, target=2), links=links_to(take="figure", of="x"), sources={"s": source})
     assert (bloc.links.figures["a"]["x"].value, warned(bloc)) == (cr.Interval.of(total, total), codes)
 
 
 def test_a_limit_is_not_converted():
-    source = cr.load(**with_money("Thu (tỷ đồng)", "0.05", year=2024))
+    source = cr.load(**with_money("Thu (tỷ đồng)", "0.05", target=2, year=2024))
     links = {"sources": {"s": {}}, "groups": {"leaders": {"from": "s", "take": "figure", "of": "x", "is": "> 40"}}}
-    assert warned(cr.load(**with_money("Thu (triệu đồng)", 1, awards=[CUP]), links=links, sources={"s": source})) == ["W492"]
+    assert warned(cr.load(**with_money("Thu (triệu đồng)", 1, target=2, awards=[CUP]), links=links, sources={"s": source})) == ["W492"]
 
 
 @pytest.mark.parametrize(

@@ -277,6 +277,7 @@ def reported(folder, header, result):
         ("Thu", "triệu đồng", 4000, "Thu (tỷ đồng)", "3,2"),
         ("Thu", "Triệu đồng", "4 tỷ", "Thu", 3200),
         ("Tuần tra", "lượt", "1.200", "Tuần tra", 960),
+        ("Hỗ trợ", "đồng/em/tháng", "500000 đồng/em/tháng", "Hỗ trợ (đồng/em/tháng)", 400000),
     ],
 )
 def test_a_row_is_read_in_its_unit_and_scale(tmp_path, title, unit, target, header, result):

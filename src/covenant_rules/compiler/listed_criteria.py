@@ -35,7 +35,7 @@ def covenant_of(
 
     Args:
         title: what papers call the covenant.
-        criteria: what is scored. They stand in one content.
+        criteria: what is scored. They stand in one content, whose id is "A".
         combine: "mean" takes the mean of the criteria by their `weight`, and "best_of" the best of them,
             instead of their sum. They must then all have the same points.
         measures: the figures that you declare yourself, by id.

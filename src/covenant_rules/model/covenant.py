@@ -119,6 +119,8 @@ if TYPE_CHECKING:
 else:
     Limits = caps_shape("limits", CAPS)
     Net = get_args(attrs.fields(Limits).net.type)[0]
+    Limits.__doc__ = "The caps of a criterion, a content or the covenant, in points."
+    Net.__doc__ = "The limits of bonus less penalty."
 
 
 @frozen(field_transformer=freeze_items)

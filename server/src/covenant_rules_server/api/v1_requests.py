@@ -20,7 +20,23 @@ MANY_ROWS = 20_000
 FIRST_ROWS = 500
 # No later row can mend these errors: a refused value, and a missing, unknown or repeated name.
 SURE_ERRORS = frozenset(
-    {"E151", "E152", "E154", "E155", "E156", "E157", "E158", "E159", "E162", "E501", "E503", "E510", "E511", "E512", "E514"}
+    {
+        "E151",
+        "E152",
+        "E154",
+        "E155",
+        "E156",
+        "E157",
+        "E158",
+        "E159",
+        "E162",
+        "E501",
+        "E503",
+        "E510",
+        "E511",
+        "E512",
+        "E514",
+    }
 )
 UNKNOWN_MEASURE = "E513"
 PLAIN_FIELDS = {

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from itertools import chain
 
@@ -23,7 +24,7 @@ from covenant_rules.files.tabular.labels import (
     is_signature,
 )
 from covenant_rules.files.tabular.layout import Figures
-from covenant_rules.files.tabular.stray_money import check_stray_money
+from covenant_rules.files.tabular.stray_money import MONEY_UNIT, check_stray_money
 from covenant_rules.files.tabular.tables import Table, continued_tables, find_tables
 from covenant_rules.files.tabular.task_lists import task_cells
 from covenant_rules.files.tabular.unread_figures import holds_figures
@@ -222,13 +223,23 @@ def _skipped(table: Table, vocabulary: Vocabulary) -> Iterator[tuple[Text, Posit
                         word("files.skipped_column").filled(column_letters(column), _quoted(text)),
                         (row, column),
                     )
+    yield from _unread_rows(table, vocabulary)
+
+
+def _unread_rows(table: Table, vocabulary: Vocabulary) -> Iterator[tuple[Text, Position]]:
+    grid = table.grid
+    header = table.layout.header
     for row in sorted(table.skipped_rows, key=lambda row: (row < header.rows[0], row)):
         columns = grid.filled_columns(row)
         is_numbering = is_column_numbering([grid.text(row, column) for column in columns])
         # Under the header `unit`, a row `A, 1` may be a report as well.
         if is_numbering and not header.uses_ids:
             continue
-        if holds_figures(grid.values[row], vocabulary):
+        # Under the header, a note on the unit of money is not applied, although it bears on the figures.
+        is_note_on_money = row > table.header_end and any(
+            re.search(MONEY_UNIT, grid.text(row, column), re.IGNORECASE) for column in columns
+        )
+        if is_note_on_money or holds_figures(grid.values[row], vocabulary):
             text = " ".join(grid.text(row, column) for column in columns[:2])
             yield word("files.skipped_row").filled(row, _quoted(text)), (row, columns[0])
 

@@ -113,6 +113,10 @@ class SlotReader:
         """Return the title and the unit of an own indicator. A scale belongs in the title, where reports find it."""
         kind = counted_kind(unit.text)
         if kind is None:
+            # An amount for each person or month, such as `đồng/em/tháng`, is of the kind of its first word.
+            kind = counted_kind(unit.text.partition("/")[0])
+            if kind is not None:
+                return f"{title.text} ({unit.text})", str(kind)
             return title.text, self.value_of(unit, "unit")
         if multiplier_of(unit.text) in (1, title_scale(title.text)):
             return title.text, str(kind)
