@@ -215,4 +215,5 @@ def test_a_target_keeps_its_unit_of_measure_and_its_criterion_for_one_year(secre
     assert secretary.verified()["phuong-3"].card.criteria["1.2"].points.exact == 15
     secretary.change("setup/units/xa-tan-thanh", {"because": "mới lập"})
     assert "Vẫn không xếp hạng" in secretary.post("next-year").text
-    assert not Snapshot.of(Year.objects.get(edition="2027").final_round()).rules.registrations["phuong-3"].slots
+    (line,) = Snapshot.of(Year.objects.get(edition="2027").final_round()).rules.registrations["phuong-3"].slots["1.2"].lines
+    assert (line.title.vi, "target" in line.settings) == ("Thu (triệu đồng)", False)

@@ -44,7 +44,7 @@ TABLES = {
     "lines in a cell": (f'{HEAD}don-vi-1,final,n,5,"' + "\n" * SIZE, "E505"),
     # one thing without an end
     "a quote that is not closed": (f'{HEAD}don-vi-1,final,n,5,"' + "x,\n" * 600_000, "E505"),
-    "a number": (f"{HEAD}don-vi-1,final,n," + "9" * SIZE, "E505"),
+    "a number": (f"{HEAD}don-vi-1,final,n," + "9" * SIZE, "E576"),
 }
 
 OFFICE = "http://schemas.openxmlformats.org"

@@ -256,7 +256,8 @@ class Method:
     def _remarks(self, line: Line) -> Iterator[str]:
         if line.rule.id == GRADED and line.points == NO_MAXIMUM != self.criterion.points:
             yield say(f"reading.entered_{line.effect}", self.language)
-        if line.rule.id == GRADED and "step" in line.settings:
+        if line.rule.id == GRADED and line.settings.get("step", 0) * 100 >= 1:
+            # A finer step is what `import` writes where the table states none.
             yield self._say("in_steps", self._points(line.settings["step"]))
         if line.round_to is not None:
             mode = say(f"choices.rounding.mode.{self.covenant.rounding.mode}", self.language)

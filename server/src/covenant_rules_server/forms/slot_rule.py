@@ -50,7 +50,8 @@ def write_rule(node: dict[str, Any], typed: Mapping[str, Any], changed: Containe
     for name in ("below", "each"):
         if name in changed:
             put(rule, name, typed[name])
-    if "each" in rule and "below" not in rule and "with" not in slot:
+    # The default gives a miss nothing, which the office's words may contradict.
+    if "each" in rule and "below" not in rule and "with" not in slot and node.get("wording"):
         raise forms.ValidationError({"below": _("Đã có điểm thưởng thì chọn cả cách tính khi chưa đạt chỉ tiêu.")})
     if "each" in rule:
         for name in OF_THE_BONUS:
