@@ -108,7 +108,7 @@ def test_one_column_holds_the_target_of_all_lines_of_a_criterion(tmp_path):
     file = as_workbook(write(tmp_path / "2025", {"a": 40}, contents=contents), "--lang", "vi")
     book = openpyxl.load_workbook(file)
     units = book["Đơn vị"]
-    assert [units["M2"].value, units["N2"].value] == ["Chỉ tiêu 1.1: Thu", "Chỉ tiêu 1.10: Chi"]
+    assert [units["M2"].value, units["N2"].value] == [f"Chỉ tiêu {criterion}: Tỷ lệ, tính bằng %, tối thiểu" for criterion in ("1.1", "1.10")]
     for cell, value in {"M3": 80, "N2": "chi tieu 1.10 (%)", "N3": "62,5", "O2": "Chỉ tiêu 9", "O3": 1}.items():
         units[cell] = value
     book.save(file)

@@ -2,8 +2,8 @@
 
 import pytest
 
-# The awards, and the writers by which their result and the standings show themselves.
-MAX_MODULES = 16
+# The awards with the ranks, and the writers by which their result and the standings show themselves.
+MAX_MODULES = 17
 
 
 def reachable(imports, start):

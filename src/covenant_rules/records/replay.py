@@ -37,12 +37,13 @@ from covenant_rules.records.results import results_of
 from covenant_rules.records.sectors import applied_rules, needed_registry, store_sectors
 from covenant_rules.records.sources import store_extracts
 from covenant_rules.rules.registry import Registry
+from covenant_rules.scoring.cards import score_units
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import Diagnostic, SpecError, diagnostic
-from covenant_rules.text.semantics import SEMANTICS
+from covenant_rules.text.semantics import SEMANTICS, undoing
 from covenant_rules.version import engine
 
 SECTOR_NOT_GIVEN = "E739"
@@ -164,9 +165,19 @@ def _faithful_texts(bloc: Bloc, registry: Registry) -> tuple[dict[str, Json], Bl
                 return texts, reloaded
     texts[REPORTS] = reports_csv(bloc)
     reloaded = load_texts(texts, registry)
-    if not is_alike(bloc, reloaded):
+    if not is_alike(bloc, reloaded) and not _is_unmoved_pickle(bloc, reloaded, texts, registry):
         raise RecordError(diagnostic("E717"))
     return texts, reloaded
+
+
+def _is_unmoved_pickle(
+    kept: Bloc, reloaded: Bloc, texts: dict[str, Json], registry: Registry
+) -> bool:
+    """Say whether *kept* has formulas from before a correction that changes none of its scorecards."""
+    with undoing(["no-work-only-meets"]):
+        if not is_alike(kept, load_texts(texts, registry)):
+            return False
+    return all(score_units(kept, stage) == score_units(reloaded, stage) for stage in kept.stages)
 
 
 @frozen

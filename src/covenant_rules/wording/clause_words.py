@@ -327,10 +327,10 @@ class ClauseWords:
             else:
                 operands.append(self._formula(arg))
         text = operation_text(node, operands, self.language)
+        if node.op not in (Op.ROOT, Op.LOGARITHM):
+            return text
         low = range_of(node.args[0]).low
-        if node.op in (Op.ROOT, Op.LOGARITHM) and (
-            low is None or low < int(node.op is Op.LOGARITHM)
-        ):
+        if low is None or low < int(node.op is Op.LOGARITHM):
             return self._say("zero_unless_positive", text)
         return text
 

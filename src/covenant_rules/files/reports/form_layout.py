@@ -225,6 +225,7 @@ def pages(
     """
     known = Vocabulary.of(bloc).reporters
     deciding = _deciding(bloc)
+    inherited = _figures_of_successors(bloc)
     rule_texts: dict[object, RuleTexts] = {}
     same_months = same_months_figures(bloc.covenant) if is_half_year(stage) else set()
     forms = [
@@ -234,7 +235,7 @@ def pages(
             known[one],
             language,
             more.get(one, ()),
-            deciding,
+            list(dict.fromkeys([*deciding, *inherited.get(one, ())])),
             _linked(bloc, one, stage),
             same_months,
             rule_texts,
@@ -547,6 +548,24 @@ def figures_without_points(bloc: Bloc) -> set[str]:
     figures = set(deciding_figures(bloc))
     for measure in compared_in_slots(bloc):
         figures.update(measures_behind(measure, bloc.covenant))
+    return figures
+
+
+def _figures_of_successors(bloc: Bloc) -> dict[str, list[str]]:
+    """Return for each divided unit the figures of its successors' slots, since its form follows only one of them."""
+    covenant = bloc.covenant
+    figures: dict[str, list[str]] = {}
+    for successor in bloc.registrations:
+        for former in successor.shares:
+            lines = [line for filling in successor.slots.values() for line in filling.lines]
+            names = [
+                name
+                for line in lines
+                for name in _measures(line, covenant)
+                if name in covenant.measures
+            ]
+            keys = (at_period(name, period) for name in names for period in covenant.period_ids)
+            figures.setdefault(former, []).extend(keys)
     return figures
 
 
