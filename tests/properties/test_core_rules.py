@@ -40,7 +40,8 @@ SETTINGS = {
     "stepped": {"over": [0, 3], "first": [2], "step": [2], "each": [HALF]},
     "base_and_steps": {"base": [2], "threshold": [3], "step": [HALF, 2], "most": [5], **STEPS},
     "exceed_points": {"target": [0, 3], "per": [HALF, 2], **STEPS},
-    "exceed_relative": {"target": [0, 4], "per": [25, 50], **STEPS},
+    "exceed_relative": {"target": [4], "per": [25, 50], **STEPS},
+    "exceed_relative@2": {"target": [0, 4], "per": [25, 50], **STEPS},
     "grid": {"table": [{"< 1": {"< 2": 1, ">= 2": 2}, ">= 1": {"> 0": 3}, "otherwise": 4}]},
     "yes_no": {"yes": [5], "no": [-1, 2]},
     "levels": {"levels": [{"none": 1, "some": 2, "full": 5}]},
@@ -64,9 +65,9 @@ MEASURES = {
 }
 
 
-@pytest.mark.parametrize("name", sorted({rule.removeprefix("core.") for rule in core().rules} | RULES.keys()))
+@pytest.mark.parametrize("name", sorted({rule.removeprefix("core.") for rule in core().rules} | RULES.keys() | {"exceed_relative@2"}))
 def test_a_core_rule_follows_its_formula_at_every_edge(name):
-    assert name in RULES, "write the rule's formula in tests/differential/independent.py"
+    assert name.partition("@")[0] in RULES, "write the rule's formula in tests/differential/independent.py"
     rule = core()[f"core.{name}"]
     inputs = ["a", "b"] if rule.takes_every_evidence else [parameter.name for parameter in rule.evidence]
     measures = {key: MEASURES[rule.quantity_of(key).unit] for key in inputs}
@@ -77,7 +78,7 @@ def test_a_core_rule_follows_its_formula_at_every_edge(name):
         bloc = cr.load(covenant_with(rule, settings, measures), registry=core())
         for figures in reports:
             evidence = figures[inputs[0]] if len(inputs) == 1 else figures
-            expected = RULES[name](evidence, as_fractions(settings), Fraction(POINTS))
+            expected = RULES[name.partition("@")[0]](evidence, as_fractions(settings), Fraction(POINTS))
             result = cr.evaluate(bloc, {f"own_{key}": value for key, value in figures.items()})
             assert result.card.unrounded.exact == expected, (settings, figures)
 
@@ -104,5 +105,5 @@ def values_around(edges, measure):
 
 def covenant_with(rule, settings, measures):
     sources = {key: f"own_{key}" for key in measures}
-    criterion = {"id": "1.1", "title": "Rule", "points": POINTS, "rule": rule.id, "with": settings, "from": sources}
+    criterion = {"id": "1.1", "title": "Rule", "points": POINTS, "rule": f"core.{name}", "with": settings, "from": sources}
     return covenant_around(criterion, {sources[key]: {"title": f"Own {key}", **measure} for key, measure in measures.items()})

@@ -165,11 +165,12 @@ def _plugin(
     ready: list[Ready],
 ) -> Plugin:
     oldest_first = sorted(rules, key=lambda rule: (rule.id, rule.edition))
+    usual_last = reversed(oldest_first) if sector_id == "core" else oldest_first
     sector = LoadedSector(
         sector_id,
         title,
         origin,
-        rules=FrozenDict({rule.id: rule for rule in oldest_first}),
+        rules=FrozenDict({rule.id: rule for rule in usual_last}),
         measures=FrozenDict({measure.id: measure for measure in measures}),
         profiles=FrozenDict({profile.id: profile for profile in profiles}),
         editions=FrozenDict({edition_name(rule): rule for rule in oldest_first}),

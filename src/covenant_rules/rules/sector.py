@@ -471,7 +471,7 @@ class LoadedSector(AddedFields):
     """A sector whose rules are read and proved before anybody gets them.
 
     Attributes:
-        rules: every rule by its id, in its latest edition.
+        rules: every rule by its id, in its latest edition; a core rule in its first.
         editions: every edition of every rule, by `sector.rule@edition`.
         until: the last day of the bodies that the sector is for; None while they exist.
         ready: its ready criteria, conditions, quotas and scorecards, by id.
@@ -510,7 +510,11 @@ def load_sector(sector: Sector, origin: Origin, *, lazy: bool = False) -> Loaded
             problems.append(diagnostic("P102", name=rule_id))
             continue
         editions[name] = partial(draft.rule, rule_id, origin)
-        latest[rule_id] = max(draft.edition, latest.get(rule_id, draft.edition))
+        editions_so_far = (draft.edition, latest.get(rule_id, draft.edition))
+        # Stored covenants name the core rules without an edition, and keep their fingerprints.
+        latest[rule_id] = (
+            min(editions_so_far) if rule_id.startswith("core.") else max(editions_so_far)
+        )
         if lazy:
             continue
         try:

@@ -48,8 +48,7 @@ def with_bonus_rule(
         return ready
     optional = dict(ready.optional)
     core = scope.registry.sector("core")
-    latest = core.rules.get("core.exceed_relative") if core else None
-    if latest is not None and latest.edition > 1:
+    if core is not None and RELATIVE_FROM_ZERO in core.editions:
         optional[EACH] = {**bonus, "bonus": RELATIVE_FROM_ZERO}
     elif (_text(settings.get(TARGET)) or str(ready.defaults.get(TARGET))) == "0":
         # A record of 0.6.0 holds only the first edition, and gave such a ceiling no line of bonus.
