@@ -146,7 +146,7 @@ class Writer:
         late = {"sum": {"sent": 1, "due": -1}}
         rules = {
             "per_case": lambda: ({"each": each}, {"count": self.count()}),
-            "per_day": lambda: ({"each": each / 20}, {"days": self.of("day", late, "registration.days_late")}),
+            "per_day": lambda: ({"each": round(each / 20, 6)}, {"days": self.of("day", late, "registration.days_late")}),
             "if_any": lambda: ({"lose": each}, {"count": self.count()}),
             "stepped": lambda: (
                 {"over": self.of(50, 90), "first": each, "step": self.of(1, 5), "each": 0.05},

@@ -105,5 +105,5 @@ def values_around(edges, measure):
 
 def covenant_with(rule, settings, measures):
     sources = {key: f"own_{key}" for key in measures}
-    criterion = {"id": "1.1", "title": "Rule", "points": POINTS, "rule": f"core.{name}", "with": settings, "from": sources}
+    criterion = {"id": "1.1", "title": "Rule", "points": POINTS, "rule": f"{rule.id}@{rule.edition}", "with": settings, "from": sources}
     return covenant_around(criterion, {sources[key]: {"title": f"Own {key}", **measure} for key, measure in measures.items()})
