@@ -38,7 +38,7 @@ def test_modules_that_a_command_loads(command, libraries, layers, max_modules):
     assert others.isdisjoint({"asyncio", "concurrent", "logging", "multiprocessing", "xml"})
     assert {name.split(".")[1] for name in own} <= LAYERS | layers
     assert [name for name in own if any(part in name for part in OF_OTHER_FORMATS)] == []
-    assert {name.split(".")[2] for name in own if ".office." in name} <= {"rule_review", "rule_text"}
+    assert {name.split(".")[2] for name in own if ".office." in name} <= {"backups", "rule_review", "rule_text"}
     assert command == "check" or "covenant_rules.model.policy" not in own
     assert len(own) <= max_modules, "import where it is needed"
 
