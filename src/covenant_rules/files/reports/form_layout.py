@@ -45,6 +45,7 @@ from covenant_rules.model.terms import ALWAYS
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import ReportError
 from covenant_rules.text.language import Language, Text, number_text, say, word
+from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import UnitKey, unit_id
 from covenant_rules.text.reprs import brief_repr
 from covenant_rules.text.stages import FINAL, is_half_year
@@ -551,6 +552,7 @@ def figures_without_points(bloc: Bloc) -> set[str]:
     return figures
 
 
+@once_per_value
 def _figures_of_successors(bloc: Bloc) -> dict[str, list[str]]:
     """Return for each divided unit the figures of its successors' slots, since its form follows only one of them."""
     covenant = bloc.covenant
