@@ -111,10 +111,13 @@ def percent_targets(covenant: Covenant) -> dict[str, tuple[Doubts, str]]:
     for criterion in covenant.criteria:
         for line in criterion.lines:
             # A bonus repeats the target of the standard points.
-            for target in targets_of(line) if line.effect is Effect.AWARD else ():
+            if line.effect is not Effect.AWARD:
+                continue
+            for target in targets_of(line):
                 doubts = Doubts(target, covenant, criterion.ready)
-                keys = setting_names(covenant).get((line.id, target.setting), ())
-                for key in keys if doubts.is_percent else ():
+                if not doubts.is_percent:
+                    continue
+                for key in setting_names(covenant).get((line.id, target.setting), ()):
                     columns[f"{Kind.TARGET}:{'.'.join(key)}"] = (doubts, criterion.id)
     return columns
 

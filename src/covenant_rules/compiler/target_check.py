@@ -154,8 +154,10 @@ def _peers(numbers: Sequence[_Signed]) -> Mapping[Hashable, Sequence[Fraction]]:
     """Return the lowest and the highest target above 1 % for each figure that has one below it."""
     percents = [number for number in numbers if number.unit and number.doubts.is_percent]
     figures = {_figure_of(number) for number in percents if _is_below_one(number.value)}
+    if not figures:
+        return {}
     values = defaultdict(list)
-    for number in percents if figures else ():
+    for number in percents:
         if _figure_of(number) in figures and number.value > 1:
             values[_figure_of(number)].append(number.value)
     return {figure: (min(large), max(large)) for figure, large in values.items()}
