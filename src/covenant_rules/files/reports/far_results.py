@@ -7,9 +7,9 @@ from fractions import Fraction
 
 from attrs import frozen
 
-from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.compiled.covenant import Covenant, Criterion
 from covenant_rules.compiled.switches import Role, in_period, role_of
-from covenant_rules.compiled.targets import targets_of
+from covenant_rules.compiled.targets import Target, targets_of
 from covenant_rules.compiler.target_check import printed, target_name
 from covenant_rules.compiler.target_doubts import Doubts
 from covenant_rules.files.reports.locating import Locate, locate_any
@@ -35,24 +35,28 @@ class Comparison:
     is_far: Node
 
 
-@once_per_value
-def comparisons_of(covenant: Covenant) -> tuple[Comparison, ...]:
-    """Return the comparisons that some figures could fail."""
-    comparisons = {}
+def own_targets(covenant: Covenant) -> Iterator[tuple[Criterion, Target]]:
+    """Yield the targets that a unit's own figures are held against, each with its criterion."""
     for criterion in covenant.criteria:
         for line in criterion.lines:
             if any(role is Role.BLOC for role, _ in line.roles):
                 continue  # the figures of other units are no promise of this one
             for target in targets_of(line):
-                doubts = Doubts(target, covenant)
-                is_far = doubts.far_result()
-                if target.figure is None or range_of(is_far).exact is not None:
-                    continue
-                for period in covenant.period_ids:
-                    nodes = (
-                        in_period(node, period) for node in (target.figure, target.node, is_far)
-                    )
-                    comparisons[is_far, period] = Comparison(criterion.id, doubts, *nodes)
+                yield criterion, target
+
+
+@once_per_value
+def comparisons_of(covenant: Covenant) -> tuple[Comparison, ...]:
+    """Return the comparisons that some figures could fail."""
+    comparisons = {}
+    for criterion, target in own_targets(covenant):
+        doubts = Doubts(target, covenant)
+        is_far = doubts.far_result()
+        if target.figure is None or range_of(is_far).exact is not None:
+            continue
+        for period in covenant.period_ids:
+            nodes = (in_period(node, period) for node in (target.figure, target.node, is_far))
+            comparisons[is_far, period] = Comparison(criterion.id, doubts, *nodes)
     return tuple(comparisons.values())
 
 
