@@ -447,6 +447,7 @@ def test_rules(capsys, folder):
         in out
     )
     assert "core.full: Standard points\n  from: —\n  with: —\n" in out
+    assert "\npolice.clearance@1: " in out
     run(["rules"])
     assert "core.full: Đủ điểm chuẩn\n" in capsys.readouterr().out
 

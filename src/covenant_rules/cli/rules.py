@@ -15,6 +15,7 @@ from covenant_rules.formula.reading import Parameter
 from covenant_rules.formula.tree import Apply, Node, Op, Symbol, rewrite, symbols
 from covenant_rules.formula.words import describe
 from covenant_rules.office.covenant_xlsx.cell_syntax import choices
+from covenant_rules.rules.editions import lasting_name
 from covenant_rules.rules.loading import PluginStatus
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import Registry
@@ -99,7 +100,8 @@ def _list_all(sectors: Sequence[LoadedSector], registry: Registry, language: Lan
 def _rule_entry(rule: Rule, language: Language) -> str:
     evidence = ", ".join(parameter.name for parameter in rule.evidence) or "—"
     settings = ", ".join(parameter.name for parameter in rule.settings) or "—"
-    return f"{rule.id}: {rule.title.in_(language)}\n  from: {evidence}\n  with: {settings}\n"
+    heading = f"{lasting_name(rule)}: {rule.title.in_(language)}"
+    return f"{heading}\n  from: {evidence}\n  with: {settings}\n"
 
 
 def _search(
@@ -136,7 +138,7 @@ def _search(
     if rules:
         write(say("ready.rules_found", language) + "\n")
     for rule in rules:
-        write(f"  {rule.id}: {rule.title.in_(language)}\n")
+        write(f"  {lasting_name(rule)}: {rule.title.in_(language)}\n")
     write(f"\n{say('ready.page_hint', language, (found or rules)[0].id)}\n")
 
 

@@ -26,6 +26,7 @@ from covenant_rules.records.formulas import (
     store_formula,
 )
 from covenant_rules.records.record import MOST_NAMED, Json, canonical
+from covenant_rules.rules.editions import bare_names
 from covenant_rules.rules.loading import Plugin
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import Registry
@@ -165,15 +166,16 @@ def _plugin(
     ready: list[Ready],
 ) -> Plugin:
     oldest_first = sorted(rules, key=lambda rule: (rule.id, rule.edition))
-    usual_last = reversed(oldest_first) if sector_id == "core" else oldest_first
+    editions = {edition_name(rule): rule for rule in oldest_first}
+    meant = bare_names((rule.id, rule.edition) for rule in oldest_first)
     sector = LoadedSector(
         sector_id,
         title,
         origin,
-        rules=FrozenDict({rule.id: rule for rule in usual_last}),
+        rules=FrozenDict({rule_id: editions[name] for rule_id, name in meant.items()}),
         measures=FrozenDict({measure.id: measure for measure in measures}),
         profiles=FrozenDict({profile.id: profile for profile in profiles}),
-        editions=FrozenDict({edition_name(rule): rule for rule in oldest_first}),
+        editions=FrozenDict(editions),
         ready=FrozenDict({one.id: one for one in ready}),
     )
     return Plugin.of(sector)

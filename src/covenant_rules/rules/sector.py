@@ -20,6 +20,7 @@ from covenant_rules.formula.calling import as_meant
 from covenant_rules.formula.copying import is_of_the_library
 from covenant_rules.formula.quantity import NO_SUCH_CHOICE, Exact, Measure, Quantity, exact
 from covenant_rules.formula.source import keep_source
+from covenant_rules.rules.editions import bare_names
 from covenant_rules.rules.lazy import LazyRules
 from covenant_rules.rules.ready import Citation, Kind, Ready, check_ready, day_text
 from covenant_rules.rules.rule import Better, Origin, Rule, build
@@ -471,7 +472,7 @@ class LoadedSector(AddedFields):
     """A sector whose rules are read and proved before anybody gets them.
 
     Attributes:
-        rules: every rule by its id, in its latest edition; a core rule in its first.
+        rules: every rule by its id, in the edition that its bare name means.
         editions: every edition of every rule, by `sector.rule@edition`.
         until: the last day of the bodies that the sector is for; None while they exist.
         ready: its ready criteria, conditions, quotas and scorecards, by id.
@@ -502,7 +503,6 @@ def load_sector(sector: Sector, origin: Origin, *, lazy: bool = False) -> Loaded
         problems += check_ready(ready)
     problems += check_wholes(sector.id, sector.measures)
     editions: dict[str, Callable[[], Rule]] = {}
-    latest: dict[str, int] = {}
     for draft in sector.drafts:
         rule_id = f"{sector.id}.{draft.name}"
         name = f"{rule_id}@{draft.edition}"
@@ -510,11 +510,6 @@ def load_sector(sector: Sector, origin: Origin, *, lazy: bool = False) -> Loaded
             problems.append(diagnostic("P102", name=rule_id))
             continue
         editions[name] = partial(draft.rule, rule_id, origin)
-        editions_so_far = (draft.edition, latest.get(rule_id, draft.edition))
-        # Stored covenants name the core rules without an edition, and keep their fingerprints.
-        latest[rule_id] = (
-            min(editions_so_far) if rule_id.startswith("core.") else max(editions_so_far)
-        )
         if lazy:
             continue
         try:
@@ -523,7 +518,8 @@ def load_sector(sector: Sector, origin: Origin, *, lazy: bool = False) -> Loaded
             problems += error.diagnostics
     if problems:
         raise RuleError(problems)
-    rules = {rule_id: editions[f"{rule_id}@{edition}"] for rule_id, edition in latest.items()}
+    meant = bare_names((f"{sector.id}.{draft.name}", draft.edition) for draft in sector.drafts)
+    rules = {rule_id: editions[name] for rule_id, name in meant.items()}
     return LoadedSector(
         sector.id,
         _dated(Text(vi=sector.vi, en=sector.en), sector.until),

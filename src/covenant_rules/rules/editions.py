@@ -1,0 +1,33 @@
+"""Which edition of a rule a name means: `sector.rule@2` is pinned, and `sector.rule` is bare."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from covenant_rules.rules.rule import Rule
+
+
+def follows_newest(rule_id: str) -> bool:
+    """Say whether the bare name of a rule means its newest edition, and not its first."""
+    # Stored covenants name the core rules without an edition, and keep their fingerprints.
+    return not rule_id.startswith("core.")
+
+
+def bare_names(editions: Iterable[tuple[str, int]]) -> dict[str, str]:
+    """Return the pinned name that each bare name means, among these ids and *editions*.
+
+    >>> bare_names([("core.a", 1), ("core.a", 2), ("parks.b", 1), ("parks.b", 2)])
+    {'core.a': 'core.a@1', 'parks.b': 'parks.b@2'}
+    """
+    meant: dict[str, int] = {}
+    for rule_id, edition in editions:
+        choose = max if follows_newest(rule_id) else min
+        meant[rule_id] = choose(edition, meant.get(rule_id, edition))
+    return {rule_id: f"{rule_id}@{edition}" for rule_id, edition in meant.items()}
+
+
+def lasting_name(rule: Rule) -> str:
+    """Return the shortest name that will always mean this edition of *rule*."""
+    if rule.edition == 1 and not follows_newest(rule.id):
+        return rule.id
+    return f"{rule.id}@{rule.edition}"
