@@ -1,29 +1,35 @@
-"""A covenant from a list of criteria."""
+"""A covenant from a list of criteria or contents."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
 from fractions import Fraction
+from numbers import Real
 from typing import Any, Literal
+
+from attrs import evolve
 
 from covenant_rules import model
 from covenant_rules.compiler.lone_criterion import Declarer, on_usual_terms
+from covenant_rules.formula.quantity import ANY, as_decimal, number_from_text
 from covenant_rules.rules.registry import Registry, registry_for
 from covenant_rules.text.arguments import expect
+from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Text, word
 from covenant_rules.text.names import key_text
 
 
 def covenant_of(
     title: str | Text,
-    criteria: Iterable[model.Criterion],
+    criteria: Iterable[model.Criterion] | Iterable[model.Content],
     *,
     combine: model.Combine | Literal["sum", "mean", "best_of"] | None = None,
     measures: Mapping[str, model.Measure] | None = None,
     registry: Registry | None = None,
     **terms: Any,
 ) -> model.Covenant:
-    """Return a covenant that adds up *criteria*, on the usual terms.
+    """Return a covenant that adds up criteria or contents, on the usual terms.
 
     The total is rounded half up to two decimals, equal totals share a rank, and a missing figure leaves a range.
 
@@ -35,8 +41,8 @@ def covenant_of(
 
     Args:
         title: what papers call the covenant.
-        criteria: what is scored. They stand in one content, whose id is "A".
-        combine: "mean" takes the mean of the criteria by their `weight`, and "best_of" the best of them,
+        criteria: the contents, each with its criteria. Criteria alone are put into one content, whose id is "A".
+        combine: "mean" takes the mean of the listed items by their `weight`, and "best_of" the best of them,
             instead of their sum. They must then all have the same points.
         measures: the figures that you declare yourself, by id.
         registry: the rules that may be named, as for `load`.
@@ -50,23 +56,47 @@ def covenant_of(
     Fraction(4, 1)
     """
     if "contents" in terms:
-        raise TypeError("`covenant_of` makes one content; for `contents`, build a `model.Covenant`")
-    listed = list(criteria)
-    for criterion in listed:
-        expect(criterion, model.Criterion, "criteria[…]")
-
+        raise TypeError("pass the contents as the second argument of `covenant_of`")
+    listed: list[Any] = list(criteria)
     declared = {key_text(name): measure for name, measure in (measures or {}).items()}
     declarer = Declarer(registry_for(*listed, given=registry), declared)
-    listed = [declarer.with_own_figures(criterion) for criterion in listed]
+
+    if any(isinstance(item, model.Content) for item in listed):
+        contents = []
+        for content in listed:
+            expect(content, model.Content, "criteria[…]")
+            contents.append(evolve(content, criteria=_with_figures(content.criteria, declarer)))
+        return on_usual_terms(title, contents, declarer.measures, {"combine": combine, **terms})
+
+    listed = _with_figures(listed, declarer)
     points = _standard_points(listed, combine)
     content = model.Content(
         _content_id(listed), word("ledger.all_criteria"), points, listed, combine
     )
-    return on_usual_terms(title, content, declarer.measures, terms)
+    return on_usual_terms(title, [content], declarer.measures, terms)
+
+
+def _with_figures(criteria: Iterable[model.Criterion], declarer: Declarer) -> list[model.Criterion]:
+    declared = []
+    for criterion in criteria:
+        expect(criterion, model.Criterion, "criteria[…]")
+        declared.append(declarer.with_own_figures(criterion))
+    return declared
+
+
+def _readable_points(criteria: Iterable[model.Criterion]) -> Iterator[Fraction]:
+    """Yield the criteria's points, but no faulty ones: loading reports those with their location."""
+    for criterion in criteria:
+        points: object = criterion.points
+        if isinstance(points, Real):
+            yield criterion.points
+        else:
+            with suppress(CovenantError):
+                yield number_from_text(as_decimal(str(points), ANY))
 
 
 def _standard_points(criteria: Iterable[model.Criterion], combine: str | None) -> Fraction:
-    points = [criterion.points for criterion in criteria]
+    points = list(_readable_points(criteria))
     if combine not in (model.Combine.MEAN, model.Combine.BEST_OF):
         return sum(points, Fraction(0))
     if len(set(points)) > 1:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from typing import Any, TypeVar
 
@@ -34,16 +34,16 @@ def covenant_around(
         ((name, measure),) = declarer.measures.items()
         declarer.measures[name] = evolve(measure, title=criterion.title)
     content = model.Content("_", criterion.title, criterion.points, [criterion])
-    return on_usual_terms(criterion.title, content, declarer.measures, {"covenant": "criterion"})
+    return on_usual_terms(criterion.title, [content], declarer.measures, {"covenant": "criterion"})
 
 
 def on_usual_terms(
     title: str | Text,
-    content: model.Content,
+    contents: Sequence[model.Content],
     measures: dict[str, model.Measure],
     terms: Mapping[str, Any],
 ) -> model.Covenant:
-    """Return a covenant of one content; *terms* replace the usual ones."""
+    """Return a covenant of *contents*; *terms* replace the usual ones."""
     chosen: dict[str, Any] = {
         "covenant": "covenant",
         "edition": "1",
@@ -51,7 +51,7 @@ def on_usual_terms(
         **model.USUAL,
         **terms,
     }
-    return model.Covenant(title=title, contents=[content], measures=measures or None, **chosen)
+    return model.Covenant(title=title, contents=contents, measures=measures or None, **chosen)
 
 
 @frozen

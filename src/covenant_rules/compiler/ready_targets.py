@@ -32,7 +32,7 @@ def describe_indicator(ready: Ready, registry: Registry) -> TargetDescription | 
         with_={TARGET: to_plain(REGISTERED), "better": to_plain(indicator.better)},
         from_={"actual": to_plain(indicator.figure)},
     )
-    shape = on_usual_terms(ready.title, model.Content("_", ready.title, 1, [criterion]), {}, {})
+    shape = on_usual_terms(ready.title, [model.Content("_", ready.title, 1, [criterion])], {}, {})
     scope = LineScope(registry, Problems(Places(ready.id, ())), when_missing=shape.when_missing)
     covenant = sheet(shape, scope)
     if covenant is None:

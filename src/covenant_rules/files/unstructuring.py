@@ -53,7 +53,8 @@ def unstructure(value: object) -> object:
         return to_rule_name(value)
     if isinstance(value, COMPILED):
         raise TypeError(
-            f"this {type(value).__name__} is loaded already; build one with `covenant_rules.model`, "
+            f"this {type(value).__name__} is loaded already; add rows with `with_frame(bloc, rows)`, "
+            "build one with `covenant_rules.model`, "
             "or get its definition back with `model.read(model.Covenant, bloc)`"
         )
     if not attrs.has(type(value)):

@@ -157,19 +157,19 @@ class MarkReader:
         covenant = self.vocabulary.covenant
         period = next((period for period in covenant.periods if period.mark == name), None)
         if period is not None and period.valid == ALWAYS:
-            self.problems.append(diagnostic(PERIOD_WITHOUT_DATES, cell.named, period=period.id))
+            self.problems.append(diagnostic(PERIOD_WITHOUT_DATES, cell.at, period=period.id))
             return
         if period is None and self._without_period(name) not in covenant.jurors:
             node = self._node(cell, name)
             if node is None:
                 return
             if node.not_applicable is None:
-                self.problems.append(diagnostic(EXEMPTION_NOT_FORESEEN, cell.named, node=node.id))
+                self.problems.append(diagnostic(EXEMPTION_NOT_FORESEEN, cell.at, node=node.id))
                 return
         if cell.note:
             draft.not_applicable[name] = cell.note
         else:
-            self.problems.append(diagnostic(NO_REASON, cell.named, node=name))
+            self.problems.append(diagnostic(NO_REASON, cell.at, node=name))
 
     def _invalid(self, cell: Cell, name: str, draft: Draft) -> None:
         measures = self.vocabulary.measures
@@ -179,12 +179,12 @@ class MarkReader:
                 diagnostic(UNKNOWN_MEASURE, cell.named, measure=name[:80], suggestion=near)
             )
         elif not cell.note:
-            self.problems.append(diagnostic(NO_REASON, cell.named, node=name))
+            self.problems.append(diagnostic(NO_REASON, cell.at, node=name))
         else:
             for line in self._lines(draft):
                 if line.when_invalid is None and self._without_period(name) in line.measures:
                     self.problems.append(
-                        diagnostic(REJECTION_NOT_FORESEEN, cell.named, measure=name, line=line.id)
+                        diagnostic(REJECTION_NOT_FORESEEN, cell.at, measure=name, line=line.id)
                     )
             draft.invalid[name] = cell.note
 
