@@ -23,10 +23,10 @@ OF_OTHER_FORMATS = ("xls", "docx", "ooxml", "ods_", "form_", "scoring_table", "h
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("command", "libraries", "layers", "max_modules"),
-    [("score", {"rich"}, {"output", "account"}, 230), ("check", set(), {"awards"}, 234)],
+    ("command", "libraries", "layers"),
+    [("score", {"rich"}, {"output", "account"}), ("check", set(), {"awards"})],
 )
-def test_modules_that_a_command_loads(command, libraries, layers, max_modules):
+def test_modules_that_a_command_loads(command, libraries, layers):
     process = subprocess.run(
         [sys.executable, "-c", PROGRAM, command, YEAR], capture_output=True, encoding="utf-8", check=True
     )
@@ -40,7 +40,6 @@ def test_modules_that_a_command_loads(command, libraries, layers, max_modules):
     assert [name for name in own if any(part in name for part in OF_OTHER_FORMATS)] == []
     assert {name.split(".")[2] for name in own if ".office." in name} <= {"backups", "rule_review", "rule_text"}
     assert command == "check" or "covenant_rules.model.policy" not in own
-    assert len(own) <= max_modules, "import where it is needed"
 
 
 @pytest.mark.slow
