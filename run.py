@@ -31,6 +31,7 @@ PROPERTIES = (
     "invariants",
     "scoring",
     "periods",
+    "own_targets",
     "standing",
     "ledger",
     "formula",

@@ -9,7 +9,7 @@ from hypothesis import assume, given
 from hypothesis import strategies as st
 from tests.properties.award_reference import rank_of
 from tests.properties.effort import never_few, seeded
-from tests.properties.small_policies import SUBJECTS, one_quota, steps_without_bonus
+from tests.properties.small_policies import NO_LIMIT, SUBJECTS, one_quota, steps_without_bonus
 from tests.properties.small_years import HIGHEST, draw_body, draw_small_year, small_years, states_of
 
 import covenant_rules as cr
@@ -31,6 +31,26 @@ def test_ranks_classes_and_awards_follow_the_reference(subject, data):
     for name, measure in data.draw(st.lists(figures, min_size=1, max_size=2), label="late"):
         year = year.with_figures(name, **{measure: None})
     assert_within_the_completions(year)
+
+
+@seeded(never_few(200))
+@given(small_years(one_quota), st.booleans())
+def test_a_veto_on_a_named_condition_spares_the_exempt(year, is_negated):
+    """Missing a meeting is a veto, whether the condition names the fault or its absence."""
+    year = evolve(year, bodies=year.bodies | {"exempt": evolve(year.bodies["a"], is_exempt=True)})
+    band = "< 100"
+    veto = {"holds": "meetings"}
+    if is_negated:
+        band = ">= 100"
+        veto = {"not": veto}
+    year.policy["conditions"] = [{"id": "meetings", "title": "Meetings", "when": [{"percent": {"of": "1.2", "is": band}}]}]
+    year.policy["vetoes"] = [{"id": "absent", "title": "Absent", "when": [veto]}]
+    year.policy["awards"][0]["quota"] = NO_LIMIT
+    conclusions = year.conclude()
+
+    for name, body in year.bodies.items():
+        attended = body.is_exempt or body.figures["meetings"] == HIGHEST["meetings"]
+        assert bool(conclusions.of(name)) == (attended and not body.figures["scandals"])
 
 
 def test_a_large_bloc_follows_the_reference():

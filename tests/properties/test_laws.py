@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from itertools import permutations
+from operator import attrgetter
 
 import pytest
 from attrs import evolve
@@ -20,7 +21,7 @@ from tests.properties.plain_blocs import (
     reordered,
     scored,
 )
-from tests.properties.reference import rounded_at
+from tests.properties.reference import round_by, rounded_at
 from tests.properties.shrinking import shrinking
 from tests.properties.small_years import HIGHEST, small_years, states_of
 from tests.support import strategies as some
@@ -112,15 +113,22 @@ def test_parts_add_up(covenant, data):
 def test_a_total_is_rounded_once(bloc):
     """The total is the exact total rounded once, and is not rounded again if the covenant rounds its parts."""
     (card,) = scored(bloc)
+    rounding = bloc.covenant.rounding
+    assume(card.unrounded.exact != round_by(card.unrounded.exact, rounding.decimals, rounding.mode))
     assert card.total.exact == rounded_at(bloc.covenant, Stage.TOTAL, card.unrounded.exact)
 
 
-@seeded(never_few(200))
+@pytest.mark.parametrize("moved", ["total", "rank", "card.vetoes"])
+@seeded(never_few(100))
 @given(CONTESTS, st.sampled_from(list(HIGHEST)))
-def test_doing_better_never_costs(year, measure):
+def test_doing_better_never_costs(moved, year, measure):
     """A better figure costs no points, rank, class or award, where the covenant only ever asks for better."""
     year = evolve(year, ranking=year.ranking | {"tie_breakers": []})  # One of them prefers fewer meetings.
+    if moved == "rank":  # Beside its twin, a unit's rank turns on one step.
+        year = evolve(year, bodies=year.bodies | {"b": year.bodies["a"]})
     before, after = (version.conclude() for version in year.worse_and_better("a", measure))
+    value_of = attrgetter(moved)
+    assume(value_of(before.standings["a"]) != value_of(after.standings["a"]))
     classes = ["poor", "fair", "good"]
 
     assert after.standings["a"].total >= before.standings["a"].total
@@ -156,6 +164,7 @@ def test_the_order_of_units_changes_no_award(year, data):
 def test_a_range_holds_every_completion(bloc, data):
     """Whatever the missing figures turn out to be, the total and each part end within the range that was shown."""
     for before, after in zip(scored(bloc), scored(completed(data, bloc, 1)), strict=True):
+        assume(before.total.low != before.total.high)
         assert after.total.within(before.total)
         assert after.unrounded.within(before.unrounded)
         for key, score in {**after.contents, **after.criteria}.items():

@@ -21,7 +21,7 @@ AGREED = 7
 
 
 class Quarter(NamedTuple):
-    """A quarter is `scored` by its cases, has `agreed` points for the content, or is spent on `leave`."""
+    """A quarter is `scored` by its cases, has `agreed` points for the content, is `exempt` from it, or is spent on `leave`."""
 
     weight: int
     cases: int
@@ -29,13 +29,13 @@ class Quarter(NamedTuple):
 
 
 def draw_quarters(tape):
-    return {name: Quarter(1 + tape.below(3), tape.below(11), tape.of(("scored", "agreed", "leave"))) for name in DAYS}
+    return {name: Quarter(1 + tape.below(3), tape.below(11), tape.of(("scored", "agreed", "exempt", "leave"))) for name in DAYS}
 
 
 @seeded(never_few(200))
 @given(shrinking(draw_quarters))
 def test_a_span_is_the_weighted_mean_of_the_periods_worked(quarters):
-    """A criterion adds nothing while its content has agreed points; if that is always so, it shows its own."""
+    """A criterion adds nothing while its content is agreed or exempt; if that is always so, it shows its own."""
     bloc = load(quarters)
     for span, names in SPANS.items():
         card = cr.score(bloc, period=span)["a"].card
@@ -44,15 +44,18 @@ def test_a_span_is_the_weighted_mean_of_the_periods_worked(quarters):
         if not worked:
             continue
         weights = sum(quarter.weight for quarter in worked)
-        total = sum(quarter.weight * (AGREED if quarter.kind == "agreed" else quarter.cases) for quarter in worked)
+        total = sum(quarter.weight * {"agreed": AGREED, "exempt": 10}.get(quarter.kind, quarter.cases) for quarter in worked)
         shown = [quarter for quarter in worked if quarter.kind == "scored"] or worked
-        assert card.unrounded.exact == Fraction(total, weights)
+        assert card.unrounded.exact == Fraction(total, weights) + 1
         assert card.criteria["1.1"].points.exact == Fraction(sum(quarter.weight * quarter.cases for quarter in shown), weights)
 
 
 def load(quarters):
     criterion = {"id": "1.1", "title": "Cases", "points": 10, "rule": "core.per_case", "with": {"each": 1}, "from": {"count": "cases"}}
     covenant = covenant_around(criterion, {"cases": {"title": "Cases", "unit": "count", "low": 0, "high": 10}})
+    covenant["contents"][0]["not_applicable"] = "full"
+    # With a second content, an exempt quarter still counts as worked.
+    covenant["contents"].append({"id": "2", "title": "Given", "points": 1, "criteria": [{"id": "2.1", "title": "Given", "points": 1, "rule": "core.full"}]})
     covenant["periods"] = []
     rows = []
     for name, quarter in quarters.items():
@@ -65,4 +68,6 @@ def load(quarters):
             rows.append(report_row("a", f"cases@{name}", str(quarter.cases)))
         if quarter.kind == "agreed":
             rows.append(report_row("a", f"agreed:1@{name}", str(AGREED), "By the meeting"))
+        if quarter.kind == "exempt":
+            rows.append(report_row("a", f"not_applicable:1@{name}", "yes", "No such work"))
     return cr.load(covenant, reports=rows, registry=core())

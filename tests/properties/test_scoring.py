@@ -19,7 +19,7 @@ from tests.properties.plain_blocs import (
 )
 from tests.properties.shrinking import shrinking
 from tests.support import strategies as some
-from tests.support.years import BEYOND_PLAIN, core, load_plain, load_without_lints
+from tests.support.years import BEYOND_PLAIN, core, load_plain, load_without_lints, plain_year
 
 import covenant_rules as cr
 from covenant_rules.compiled.bloc import Waiver, fill
@@ -61,6 +61,18 @@ def test_a_plain_scorer_computes_the_same_figures(seed):
 @given(shrinking(year_of_rounded_parts))
 def test_a_plain_scorer_agrees_on_caps_above_rounded_points(year):
     """Few drawn covenants round a bonus or a penalty and then cap it further up, so these all do."""
+    assert_as_the_plain_scorer(load_plain(year))
+
+
+@seeded(examples(300))
+@given(shrinking(lambda tape: plain_year(tape, units=1)))
+def test_a_plain_scorer_agrees_on_an_empty_slot(year):
+    """A complete year fills all its slots, so these get one more that counts as zero."""
+    criteria = year.covenant["contents"][0]["criteria"]
+    slot = {key: value for key, value in criteria[0].items() if key in ("points", "weight")}
+    slot |= {"id": "empty", "title": "Empty", "registered": {"unfilled": "zero"}}
+    assume(slot["points"])
+    criteria.append(slot)
     assert_as_the_plain_scorer(load_plain(year))
 
 
