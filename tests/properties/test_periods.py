@@ -4,10 +4,11 @@ from fractions import Fraction
 from typing import NamedTuple
 
 import pytest
-from hypothesis import given
+from hypothesis import assume, given
 from tests.properties.effort import never_few, seeded
 from tests.properties.plain_blocs import covenant_around
 from tests.properties.shrinking import shrinking
+from tests.properties.small_policies import NO_LIMIT
 from tests.support.years import core
 
 import covenant_rules as cr
@@ -50,7 +51,21 @@ def test_a_span_is_the_weighted_mean_of_the_periods_worked(quarters):
         assert card.criteria["1.1"].points.exact == Fraction(sum(quarter.weight * quarter.cases for quarter in shown), weights)
 
 
-def load(quarters):
+@seeded(never_few(200))
+@given(shrinking(draw_quarters))
+def test_a_criterion_is_judged_by_the_periods_in_which_it_was_scored(quarters):
+    """Its share of the standard leaves out the quarters in which its content was agreed or exempt."""
+    scored = [quarter for quarter in quarters.values() if quarter.kind == "scored"]
+    assume(scored)
+    mean = Fraction(sum(quarter.weight * quarter.cases for quarter in scored), sum(quarter.weight for quarter in scored))
+    steps = [{"id": f"from-{n}", "title": f"From {n}", "when": [{"percent": {"of": "1.1", "is": f">= {10 * n}"}}], "quota": NO_LIMIT} for n in range(1, 11)]
+
+    bloc = load(quarters, awards={"covenant": "single", "compare": "exact", "awards": steps})
+
+    assert len(cr.conclude(cr.score(bloc)).of("a")) == int(mean)
+
+
+def load(quarters, awards=None):
     criterion = {"id": "1.1", "title": "Cases", "points": 10, "rule": "core.per_case", "with": {"each": 1}, "from": {"count": "cases"}}
     covenant = covenant_around(criterion, {"cases": {"title": "Cases", "unit": "count", "low": 0, "high": 10}})
     covenant["contents"][0]["not_applicable"] = "full"
@@ -70,4 +85,4 @@ def load(quarters):
             rows.append(report_row("a", f"agreed:1@{name}", str(AGREED), "By the meeting"))
         if quarter.kind == "exempt":
             rows.append(report_row("a", f"not_applicable:1@{name}", "yes", "No such work"))
-    return cr.load(covenant, reports=rows, registry=core())
+    return cr.load(covenant, reports=rows, awards=awards, registry=core())
