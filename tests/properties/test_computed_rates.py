@@ -10,8 +10,11 @@ from hypothesis import strategies as st
 
 import covenant_rules as cr
 from covenant_rules import model as m
+from covenant_rules.formula.quantity import fitted
 
-QUOTIENTS = st.integers(2, 5000).flatmap(lambda whole: st.tuples(st.integers(1, whole), st.just(whole)))
+QUOTIENTS = st.integers(2, 5000).flatmap(
+    lambda whole: st.tuples(st.integers(1, whole), st.just(whole))
+)
 
 
 def forms(part, whole, scale=100):
@@ -22,7 +25,14 @@ def forms(part, whole, scale=100):
     texts = [repr(number), f"{number:.17g}", repr(number).replace(".", ","), f"{of_postgresql:f}"]
     # A person may mean thousands by three decimals.
     texts = [text for text in texts if text[-4:-3] not in (".", ",")]
-    return [number, decimal, of_postgresql, Decimal(repr(number)), Fraction(part * scale, whole), *texts]
+    return [
+        number,
+        decimal,
+        of_postgresql,
+        Decimal(repr(number)),
+        Fraction(part * scale, whole),
+        *texts,
+    ]
 
 
 def totals(covenant, figure):
@@ -38,7 +48,9 @@ def totals(covenant, figure):
         routes["frame"] = cr.score(cr.load(covenant, reports=frame))["a"].total
         routes["columns"] = cr.score(bloc.covenant, frame).table["total"][0]
     if isinstance(figure, str):
-        routes["csv"] = cr.score(cr.load(covenant, reports=f"unit;x\na;{figure}\n".encode()))["a"].total
+        routes["csv"] = cr.score(cr.load(covenant, reports=f"unit;x\na;{figure}\n".encode()))[
+            "a"
+        ].total
     return routes
 
 
@@ -49,8 +61,14 @@ def assert_earns(covenant, figures, points):
 
 
 def with_target(target, better="higher", decimals=None):
-    criterion = cr.Criterion("x", "Rate", 10, rule="core.target_met", with_={"target": target, "better": better})
-    measures = {} if decimals is None else {"x": cr.Measure("Rate", "percent", low=0, high=100, decimals=decimals)}
+    criterion = cr.Criterion(
+        "x", "Rate", 10, rule="core.target_met", with_={"target": target, "better": better}
+    )
+    measures = (
+        {}
+        if decimals is None
+        else {"x": cr.Measure("Rate", "percent", low=0, high=100, decimals=decimals)}
+    )
     return cr.covenant_of("Covenant", [criterion], measures=measures)
 
 
@@ -62,7 +80,10 @@ def with_target(target, better="higher", decimals=None):
 @example((2, 3), 100)
 def test_a_quotient_earns_its_points_on_every_route(quotient, scale):
     part, whole = quotient
-    covenant = cr.covenant_of("Covenant", [cr.Criterion("x", "Rate", 100, rule="core.achievement", with_={"target": scale})])
+    covenant = cr.covenant_of(
+        "Covenant",
+        [cr.Criterion("x", "Rate", 100, rule="core.achievement", with_={"target": scale})],
+    )
     hundredths = (20000 * part + whole) // (2 * whole)
 
     assert_earns(covenant, forms(part, whole, scale), Fraction(hundredths, 100))
@@ -92,25 +113,140 @@ def test_declared_decimals_hold(figure):
     assert "E157" in [problem.code for problem in problems]
 
 
-def test_an_exact_figure_that_resembles_a_float_stays_exact_in_a_record():
-    assert_earns(with_target(58), [Fraction("57.99999999999999")], 0)
+@pytest.mark.parametrize(
+    ("digits", "points"),
+    [
+        ("57.9999999999999", 10),
+        ("57.999999999999990", 10),
+        ("57.99999999999", 0),
+        ("57.999999999", 0),
+    ],
+)
+def test_the_value_decides_and_not_its_spelling(digits, points):
+    assert_earns(
+        with_target(58), [digits, float(digits), Decimal(digits), Fraction(digits)], points
+    )
+
+
+@pytest.mark.parametrize("decimals", [None, 2])
+def test_a_difference_on_its_target_meets_it(decimals):
+    assert_earns(with_target(0.8, decimals=decimals), [9.35 - 8.55, repr(9.35 - 8.55)], 10)
+
+
+QUANTITIES = st.builds(
+    cr.Quantity,
+    st.sampled_from(["percent", "number"]),
+    decimals=st.sampled_from([None, 0, 2, 10, 15, 18]),
+)
+FRACTIONS = st.fractions(-100, 100, max_denominator=100_000)
+NOISE = st.integers(-3000, 3000).map(lambda count: Fraction(count, 10**15))
+
+
+@given(QUANTITIES, st.integers(-(10**15) + 1, 10**15 - 1), st.integers(0, 9))
+def test_a_typed_number_is_never_moved(quantity, digits, decimals):
+    typed = Fraction(digits, 10**decimals)
+
+    assert fitted(typed, quantity) == typed
+
+
+@given(QUANTITIES, FRACTIONS, st.lists(NOISE, min_size=2, max_size=6))
+# This fraction lies within the noise of a number that a person could type.
+@example(
+    cr.Quantity("number", decimals=15), Fraction(10, 99_999), [Fraction(-5, 10**14), Fraction(0)]
+)
+def test_reading_keeps_the_order_and_is_final(quantity, fraction, noises):
+    numbers = sorted([round(fraction, 9), *(round(fraction, 16) + noise for noise in noises)])
+    values = [fitted(number, quantity) for number in numbers]
+
+    assert [fitted(value, quantity) for value in values] == values
+    # With ten decimals, a number beside one that fits is no figure at all.
+    allowed = [value for value in values if quantity.decimals != 10 or round(value, 10) == value]
+    assert allowed == sorted(allowed)
+
+
+@given(st.integers(0, 10_000), st.integers(0, 10_000), st.sampled_from([2, 15, None]))
+def test_a_difference_of_two_rates_is_exact(before, after, decimals):
+    fall = before / 100 - after / 100
+    quantity = cr.Quantity("percent", decimals=decimals)
+
+    assert {quantity.accept(form) for form in (fall, repr(fall), Decimal(fall))} == {
+        Fraction(before - after, 100)
+    }
+
+
+def test_a_scale_does_not_enlarge_the_noise():
+    money = cr.Measure("Revenue", "money", low=0, high=10**12)
+    criterion = cr.Criterion(
+        "x", "Revenue", 10, rule="core.target_met", with_={"target": 8 * 10**8, "better": "higher"}
+    )
+
+    assert_earns(
+        cr.covenant_of("Covenant", [criterion], measures={"x": money}), [f"{99.35 - 98.55} tỷ"], 10
+    )
+
+
+@pytest.mark.parametrize(("part", "whole"), [(2, 3), (11, 12), (123_457, 999_983)])
+@pytest.mark.parametrize(("fewer", "points"), [(0, 10), (1, 0)])
+def test_two_counts_meet_their_computed_rate_on_every_route(part, whole, fewer, points):
+    counts = {name: cr.Measure(name, "count", low=0, high=10**7) for name in ("done", "due")}
+    rate = {"ratio": {"of": "done", "to": "due", "if_zero": 100}, "low": 0, "high": 100}
+    criterion = cr.Criterion(
+        "1",
+        "Rate",
+        10,
+        rule="core.target_met",
+        with_={"target": "registered", "better": "higher"},
+        from_={"actual": rate},
+    )
+    covenant = cr.covenant_of("Covenant", [criterion], measures=counts)
+    row = {"unit": "a", "done": part - fewer, "due": whole}
+    for target in forms(part, whole):
+        units = [{"unit": "a", "title": "A", "targets": {"1": {"target": target}}}]
+        bloc = cr.load(
+            covenant, registrations={"covenant": "covenant", "units": units}, reports=[row]
+        )
+        assert cr.verify(cr.record(bloc)).standings["a"].total == points, repr(target)
+        if not isinstance(target, Fraction):
+            frame = pl.DataFrame([{**row, "target:1.target": target}])
+            assert cr.score(bloc.covenant, frame).table["total"][0] == points, repr(target)
 
 
 def test_a_large_sum_of_floats_is_forgiven_on_every_route():
     money = cr.Measure("Revenue", "money", low=0, high=10**12)
-    criterion = cr.Criterion("x", "Revenue", 10, rule="core.target_met", with_={"target": 12 * 10**9, "better": "higher"})
+    criterion = cr.Criterion(
+        "x", "Revenue", 10, rule="core.target_met", with_={"target": 12 * 10**9, "better": "higher"}
+    )
     digits = "11999999999.999998"
 
-    assert_earns(cr.covenant_of("Covenant", [criterion], measures={"x": money}), [float(digits), Decimal(digits), digits], 10)
+    assert_earns(
+        cr.covenant_of("Covenant", [criterion], measures={"x": money}),
+        [float(digits), Decimal(digits), digits],
+        10,
+    )
 
 
 @pytest.mark.parametrize("better", ["higher", "lower"])
 def test_units_meet_the_computed_targets_of_their_slots(better):
     rate = cr.Measure("Rate", "percent", low=0, high=100, decimals=15)
-    covenant = cr.covenant_of("Covenant", [cr.Criterion("1", "Task", 10, registered=m.Slot("pending"))], measures={"x": rate})
+    covenant = cr.covenant_of(
+        "Covenant",
+        [cr.Criterion("1", "Task", 10, registered=m.Slot("pending"))],
+        measures={"x": rate},
+    )
     figures = [*forms(1, 3), *forms(1, 7)]
     units = [
-        m.Registration(unit, f"Unit {unit}", slots={"1": m.Filling(title="Rate", rule="core.target_met", with_={"target": figure, "better": better}, from_={"actual": "x"})})
+        m.Registration(
+            unit,
+            f"Unit {unit}",
+            slots={
+                "1": m.Filling(
+                    title="Rate",
+                    rule="core.target_met",
+                    with_={"target": figure, "better": better},
+                    from_={"actual": "x"},
+                )
+            },
+        )
         for unit, figure in enumerate(figures)
     ]
     rows = [{"unit": unit, "x": figure} for unit, figure in enumerate(figures)]

@@ -29,13 +29,8 @@ from covenant_rules.files.tabular.cells import LARGEST_CELL
 from covenant_rules.files.tabular.grid import cell_text
 from covenant_rules.files.tabular.marks import is_clear_answer, parse_mark
 from covenant_rules.files.tabular.values import may_be_thousands, parse_points
-from covenant_rules.formula.quantity import (
-    GROUP,
-    SURE_DIGITS,
-    TYPED_DECIMALS,
-    Unit,
-    unmistakable_text,
-)
+from covenant_rules.formula.computed_numbers import SURE_DIGITS, TYPED_DECIMALS
+from covenant_rules.formula.quantity import GROUP, PLAIN_DECIMALS, Unit, unmistakable_text
 from covenant_rules.text import language
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import Diagnostic, NumberError, diagnostic
@@ -340,7 +335,7 @@ def _numbers(cells: pl.Series, unit: Unit, decimals: int) -> pl.Series | None:
         return _from_floats(cells, decimals)
     if isinstance(kind, pl.Decimal):
         digits = cells.to_physical()
-        plain_decimals = min(kind.scale, decimals, TYPED_DECIMALS)
+        plain_decimals = min(kind.scale, decimals, PLAIN_DECIMALS)
         if kind.scale > plain_decimals:
             finer = pl.Series([10 ** (kind.scale - plain_decimals)], dtype=pl.Int128)
             digits = only(digits // finer, (digits % finer).cast(pl.Boolean).not_())
@@ -373,20 +368,22 @@ def _decimals_from_text(cells: pl.Series, decimals: int) -> pl.Series:
         whole = cells.cast(pl.Int64, strict=False)
         if whole.null_count() == cells.null_count():
             return _shifted(whole, decimals)
-    is_plain = cells.str.contains(rf"^-?[0-9]{{1,{DIGITS}}}(\.[0-9]{{1,{decimals}}})?$")
+    typed = min(decimals, TYPED_DECIMALS)
+    is_plain = cells.str.contains(rf"^-?[0-9]{{1,{DIGITS}}}(\.[0-9]{{1,{typed}}})?$")
     if decimals < GROUP:  # floats are parsed twice as fast, and have room for so few decimals
         return _nearest(only(cells, is_plain).cast(pl.Float64), 10**decimals)
     is_plain &= ~cells.str.contains(MAY_BE_THOUSANDS)
-    if decimals > TYPED_DECIMALS:  # A longer text may be a printed float.
+    if decimals > PLAIN_DECIMALS:  # A longer text may be a printed float.
         is_plain &= cells.str.len_bytes() <= SURE_DIGITS + 1
     exact = only(cells, is_plain).cast(pl.Decimal(scale=decimals), strict=False)
     return exact.to_physical().cast(pl.Int64, strict=False)
 
 
 def _from_floats(cells: pl.Series, decimals: int) -> pl.Series:
-    numbers = _nearest(cells, 10**decimals)
+    typed = min(decimals, TYPED_DECIMALS)
+    numbers = _shifted(_nearest(cells, 10**typed), decimals - typed)
     # The larger a float, the fewer of its decimals are sure: a billion has five.
-    for fewer in reversed(range(decimals)):
+    for fewer in reversed(range(typed)):
         if numbers.null_count() == cells.null_count():
             break
         numbers = numbers.fill_null(_shifted(_nearest(cells, 10**fewer), decimals - fewer))

@@ -39,7 +39,8 @@ from covenant_rules.files.tabular.cells import (
 )
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.values import parse_value
-from covenant_rules.formula.quantity import STATED_POINTS, SWITCH, Quantity
+from covenant_rules.formula.computed_numbers import SURE_DIGITS
+from covenant_rules.formula.quantity import STATED_POINTS, SWITCH, Quantity, fitted
 from covenant_rules.formula.tree import symbols
 from covenant_rules.formula.units_of_measure import title_scale
 from covenant_rules.model.terms import ALWAYS
@@ -98,9 +99,18 @@ class Word:
 
     def number(self, cell: object, decimal_mark: str | None = None) -> Fraction:
         """Return the figure or the target in a cell that is not blank, or raise NumberError."""
-        if self.unit is not None and isinstance(cell, str):
-            cell = self.unit.read(cell, decimal_mark)
-        return parse_value(cell, self.quantity, title=self.title, decimal_mark=decimal_mark)
+        if self.unit is None:
+            return parse_value(cell, self.quantity, title=self.title, decimal_mark=decimal_mark)
+        if isinstance(cell, str):
+            target = self.unit.read(cell, decimal_mark)
+        else:
+            # A target may be finer than its figure, but where that is rounded, both are rounded alike.
+            decimals = self.unit.quantity.decimals or 0
+            quantity = evolve(self.quantity, decimals=decimals if decimals >= SURE_DIGITS else None)
+            target = parse_value(cell, quantity, title=self.title, decimal_mark=decimal_mark)
+            target = fitted(target, self.unit.quantity)
+        self.quantity.check(target)
+        return target
 
     @property
     def target(self) -> tuple[str, str]:

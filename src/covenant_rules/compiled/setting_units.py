@@ -10,7 +10,8 @@ from attrs import evolve, frozen
 
 from covenant_rules.compiled.covenant import Computed, Source
 from covenant_rules.formula.amounts import compound_amount, split_amount
-from covenant_rules.formula.quantity import IN_WORDS, SURE_DIGITS, Measure, Quantity, Unit, fitted
+from covenant_rules.formula.computed_numbers import SURE_DIGITS
+from covenant_rules.formula.quantity import IN_WORDS, Measure, Quantity, Unit, fitted
 from covenant_rules.formula.tree import Symbol
 from covenant_rules.formula.typed_numbers import OTHER_UNIT_OF_MEASURE, has_percent_sign, read_typed
 from covenant_rules.formula.units_of_measure import states_denomination, title_scale
@@ -62,7 +63,8 @@ class SettingUnit:
                 diagnostic(OTHER_UNIT_OF_MEASURE, value=number, written=unit, unit=quantity.name)
             )
         # A program's `Fraction` is written as a ratio.
-        is_computed_ratio = "/" in text and (quantity.decimals or 0) >= SURE_DIGITS
+        takes_ratio = quantity.unit in RATES or (quantity.decimals or 0) >= SURE_DIGITS
+        is_computed_ratio = "/" in text and takes_ratio
         if decimal_mark is not None or is_computed_ratio:
             quantity = evolve(quantity, decimals=None)  # A target may be finer than its figure.
         value = read_typed(text, quantity, self.title or "", decimal_mark=decimal_mark)

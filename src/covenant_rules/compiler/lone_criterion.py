@@ -12,7 +12,8 @@ from covenant_rules import model
 from covenant_rules.compiled.bloc import FACTS
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.printed_numbers import ENDLESS_FIGURE
-from covenant_rules.formula.quantity import IN_WORDS, SURE_DIGITS, Quantity, Unit
+from covenant_rules.formula.computed_numbers import SURE_DIGITS
+from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit
 from covenant_rules.model.values import python_values
 from covenant_rules.rules.registry import Registry, registry_for
 from covenant_rules.rules.rule import Rule

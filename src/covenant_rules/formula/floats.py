@@ -6,7 +6,7 @@ import math
 from decimal import Decimal
 from fractions import Fraction
 
-from covenant_rules.formula.quantity import SURE_DIGITS
+from covenant_rules.formula.computed_numbers import SURE_DIGITS
 
 # Each bound is set so that about one arbitrary float in ten thousand passes it, or fewer.
 SHORT_DIGITS = 12

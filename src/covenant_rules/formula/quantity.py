@@ -20,6 +20,7 @@ from typing import Any
 
 from attrs import evolve, field, frozen
 
+from covenant_rules.formula.computed_numbers import SURE_DIGITS, meant_fraction, sure_digits
 from covenant_rules.formula.interval import NOTHING, Interval
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.cut_names import level_once_called
@@ -75,10 +76,10 @@ _COMMA = re.compile(r"[+-]?[0-9]+,[0-9]+", re.ASCII)
 _GROUPED = re.compile(r"[+-]?[1-9][0-9]{0,2}[.,][0-9]{3}", re.ASCII)
 GROUP = 3  # digits between two separators of thousands
 LONGEST_NUMBER = 40
-SURE_DIGITS = 15  # of a decimal number that every float keeps
-# A number with more decimals than this was computed, and not typed.
-TYPED_DECIMALS = 6
-_LONG_DECIMAL = re.compile(rf"-?[0-9]{{1,16}}\.[0-9]{{{TYPED_DECIMALS + 1},21}}(e-[0-9]{{2}})?")
+# So many decimals count in a number of any length, such as an exact sum of đồng.
+PLAIN_DECIMALS = 6
+DIGITS_BEFORE_TRACE = 13  # only a run of zeros or nines behind them is the trace of a sum
+_LONG_DECIMAL = re.compile(rf"-?[0-9]{{1,16}}\.[0-9]{{{PLAIN_DECIMALS + 1},21}}(e-[0-9]{{2}})?")
 
 Exact = int | str | Decimal | Fraction
 
@@ -134,6 +135,15 @@ def exact(value: object) -> Fraction:
     raise NumberError(diagnostic("E151", value=repr(value)[:LONGEST_NUMBER]))
 
 
+def given_number(value: object) -> Fraction:
+    """Return `exact` of a program's number, which may also be a float."""
+    if isinstance(value, float):
+        value = shortest_decimal(value)
+    elif isinstance(value, Decimal) and undone("computed-number-is-its-fraction"):
+        value = meant_decimal(value)
+    return exact(value)
+
+
 def shortest_decimal(value: float) -> Decimal:
     """Return the decimal that *value* stands for: the one of fewest digits, and at most 15.
 
@@ -147,6 +157,8 @@ def shortest_decimal(value: float) -> Decimal:
 
 def without_float_noise(text: str) -> str:
     """Return the digits that a program printed for a float as that float is read; other text is unchanged.
+
+    It serves exponents, and numbers such as points and weights. For figures and targets `fitted` decides.
 
     >>> without_float_noise(str(29 / 50 * 100)), without_float_noise("57.9999999")
     ('58', '57.9999999')
@@ -302,8 +314,15 @@ class Quantity:
         Raises:
             NumberError: the text is no value of this quantity; the message says why.
         """
-        value = fitted(self.read(text), self)
-        self.check(value)
+        return self._allowed(self.read(text))
+
+    def _allowed(self, number: Fraction) -> Fraction:
+        value = fitted(number, self)
+        try:
+            self.check(value)
+        except NumberError:
+            self.check(number)  # the error quotes what was given
+            return number
         return value
 
     def read(self, text: str) -> Fraction:
@@ -352,8 +371,8 @@ class Quantity:
     def accept(self, value: object) -> Fraction:
         """Return the value of a cell of a spreadsheet or a data frame.
 
-        A computed number is read to 15 significant digits, and must then fit the decimals of the
-        quantity. A quantity of 15 or more decimals rounds it to those.
+        A computed number is read as the simple fraction that it stands for, and must then fit the
+        decimals of the quantity. A quantity of 15 or more decimals rounds it to those.
 
         Raises:
             NumberError: the cell holds no value of this quantity.
@@ -364,13 +383,7 @@ class Quantity:
             value = value.toordinal() if self.unit is Unit.DATE else str(value)
         elif isinstance(value, bool) and self.unit is Unit.YES_NO:
             value = int(value)
-        elif isinstance(value, float):
-            value = shortest_decimal(value)
-        elif isinstance(value, Decimal):
-            value = meant_decimal(value)
-        number = fitted(exact(value), self)
-        self.check(number)
-        return number
+        return self._allowed(given_number(value))
 
     @property
     def name(self) -> Text:
@@ -434,17 +447,47 @@ class Quantity:
 
 
 def fitted(number: Fraction, quantity: Quantity) -> Fraction:
-    """Return the value of *quantity* that a computed *number* stands for, or *number* if there is none.
+    """Return what *number* means as a figure or a target of *quantity*, whether or not that is allowed.
 
-    Floats, databases and `Decimal` each end a quotient at another digit. All of them are cut to the
-    digits that a float keeps, so that a rate does not depend on who divided.
+    Every route passes here. A second pass changes nothing, so a stored value is read as it was scored.
 
     >>> fine, coarse = Quantity("percent", decimals=15), Quantity("percent", decimals=1)
-    >>> float(fitted(Fraction(200, 3), fine)), fitted(Fraction(200, 3), coarse)
+    >>> float(fitted(Fraction(200, 3), fine)), fitted(Fraction("66.6666666666667"), coarse)
     (66.6666666666667, Fraction(200, 3))
     """
     decimals = quantity.decimals
-    if decimals is None or 10 ** max(decimals, TYPED_DECIMALS) % number.denominator == 0:
+    is_plain = 10**PLAIN_DECIMALS % number.denominator == 0
+    if is_plain and (decimals is None or 10**decimals % number.denominator == 0):
+        return number
+    if undone("computed-number-is-its-fraction"):
+        return _formerly_fitted(number, quantity)
+    if abs(number) >= 10**SURE_DIGITS:
+        return number
+    sure = sure_digits(number)
+    if is_plain:
+        return sure if sure == sure_digits(number, DIGITS_BEFORE_TRACE) else number
+    if decimals is not None and decimals >= SURE_DIGITS:
+        return round(sure_digits(meant_fraction(round(sure, decimals))), decimals)
+    meant = meant_fraction(sure, is_exact_rate=quantity.unit is Unit.PERCENT)
+    for value in (meant, sure):
+        if decimals is not None and 10**decimals % value.denominator == 0:
+            return value
+    # A quotient that is given as one was not rounded by anybody.
+    return number if decimal_places(number) is None else meant
+
+
+def scaled(number: Fraction, factor: Fraction) -> Fraction:
+    """Return *number* in another scale, such as đồng for billions, without enlarging its noise."""
+    product = number * factor
+    if factor <= 1 or product.denominator == 1:
+        return product
+    return fitted(number, ANY) * factor
+
+
+def _formerly_fitted(number: Fraction, quantity: Quantity) -> Fraction:
+    """Return `fitted` for the records of 0.7.0 and before."""
+    decimals = quantity.decimals
+    if decimals is None or 10 ** max(decimals, PLAIN_DECIMALS) % number.denominator == 0:
         return number
     if undone("computed-rate-fits-its-measure"):
         return number

@@ -11,9 +11,10 @@ from fractions import Fraction
 from math import ceil, floor, gcd
 from typing import Any, Protocol
 
+from covenant_rules.formula.computed_numbers import SURE_DIGITS
 from covenant_rules.formula.lowering import COUNT, Shape, lower
 from covenant_rules.formula.program import BeyondError, Code, Program, Step
-from covenant_rules.formula.quantity import IN_WORDS, SURE_DIGITS, SWITCH, Quantity, Unit
+from covenant_rules.formula.quantity import IN_WORDS, SWITCH, Quantity, Unit
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Node, Symbol
 

@@ -11,6 +11,7 @@ from covenant_rules.formula.quantity import (
     IN_WORDS,
     Quantity,
     Unit,
+    scaled,
     unmistakable_text,
     without_float_noise,
 )
@@ -38,9 +39,10 @@ def read_typed(
     """
     if quantity.unit in IN_WORDS:
         return quantity.read(clean_text(text))
-    # A float may be printed with an exponent, or with a unit behind it.
+    # A small float is printed with an exponent.
     digits, own_unit = split_amount(without_float_noise(text))
-    digits = without_float_noise(digits)
+    if undone("computed-number-is-its-fraction"):
+        digits = without_float_noise(digits)
     readings = readings_of(digits)
     if not readings or "rưỡi" in own_unit.casefold():
         return _read_words(clean_text(text), quantity, title)
@@ -52,7 +54,7 @@ def read_typed(
         if not is_in_dong:
             raise
         number = max(readings.values(), key=abs)  # the đồng has no thousandths
-    return number * factor
+    return scaled(number, factor)
 
 
 def has_percent_sign(text: str) -> bool:

@@ -9,10 +9,11 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve
 
-from covenant_rules.formula.quantity import IN_WORDS, Quantity
+from covenant_rules.formula.quantity import IN_WORDS, Quantity, fitted
 from covenant_rules.formula.reading import Shape
 from covenant_rules.formula.table import EVERYTHING, MOST_PROBES, Band, Row, Table, Values, coverage
 from covenant_rules.text.language import Language, Text
+from covenant_rules.text.semantics import undone
 
 if TYPE_CHECKING:
     from covenant_rules.compiler.documents.problems import PathKey, Problems
@@ -156,7 +157,9 @@ def _decision(
 
 def _band(text: str, path: PathKey, quantity: Quantity, problems: Problems) -> Band | None:
     with problems.taking(path, key=True):
-        return Band.parse(text, quantity.read)
+        if undone("computed-number-is-its-fraction"):
+            return Band.parse(text, quantity.read)
+        return Band.parse(text, lambda limit: fitted(quantity.read(limit), quantity))
     return None
 
 

@@ -7,13 +7,11 @@ from collections.abc import Callable
 from fractions import Fraction
 
 from covenant_rules.compiler.documents.problems import PathKey, Problems
-from covenant_rules.formula.quantity import SURE_DIGITS, Quantity, Unit, as_decimal
+from covenant_rules.formula.computed_numbers import MAX_RATE_DIVISOR, SURE_DIGITS, TYPED_DECIMALS
+from covenant_rules.formula.quantity import Quantity, Unit, as_decimal
 from covenant_rules.text.diagnostics import NumberError
 from covenant_rules.text.semantics import undone
 
-# Fifteen digits tell all quotients apart whose divisors are at most this.
-MAX_DIVISOR = 10**6
-MAX_TYPED_DECIMALS = 9
 _USUAL = re.compile(r"[0-9]+(\.[0-9]{1,2})?")
 
 
@@ -27,8 +25,8 @@ def read_setting(
     """Return the number within the limits of *quantity* that *text* writes, or None with the problem added."""
     if _USUAL.fullmatch(text) or _is_plain(text, quantity):
         number = problems.amount(text, quantity, path)
-        if number is not None and 10**MAX_TYPED_DECIMALS % number.denominator:
-            return _meant_quotient(number, quantity)
+        if number is not None and undone("computed-number-is-its-fraction"):
+            return _former_quotient(number, quantity)
         return number
     with problems.taking(path):
         number = read_typed(text)
@@ -39,12 +37,14 @@ def read_setting(
     return None
 
 
-def _meant_quotient(number: Fraction, quantity: Quantity) -> Fraction:
-    """Return 200/3 for 66.6666666666667 where the result is an exact ratio, which would miss the rounded digits."""
+def _former_quotient(number: Fraction, quantity: Quantity) -> Fraction:
+    """Return 200/3 for 66.6666666666667 in just those targets for which 0.7.0 did so."""
+    if 10**TYPED_DECIMALS % number.denominator == 0:
+        return number
     is_exact_rate = quantity.unit is Unit.PERCENT and quantity.decimals is None
     if not is_exact_rate or undone("computed-rate-fits-its-measure"):
         return number
-    quotient = number.limit_denominator(MAX_DIVISOR)
+    quotient = number.limit_denominator(MAX_RATE_DIVISOR)
     if abs(quotient - number) * 10 ** (SURE_DIGITS - 1) <= abs(number):
         return quotient
     return number

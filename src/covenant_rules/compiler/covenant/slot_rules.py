@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from covenant_rules.compiler.covenant.setting_numbers import read_setting
 from covenant_rules.formula.amounts import compound_amount, readings_of, split_amount
+from covenant_rules.formula.computed_numbers import sure_digits
 from covenant_rules.formula.quantity import ANY, STATED_POINTS, unmistakable_text
 from covenant_rules.formula.typed_numbers import has_percent_sign, read_typed
 from covenant_rules.formula.units_of_measure import is_unit_of_measure
@@ -25,6 +26,7 @@ from covenant_rules.rules.indicators import (
 )
 from covenant_rules.rules.ready import Ready, scored_by, shared_name
 from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.language import decimal_places
 from covenant_rules.text.semantics import undone
 
 if TYPE_CHECKING:
@@ -81,6 +83,8 @@ def _checked_number(name: str, text: str, path: PathKey, problems: Problems) -> 
         return None
     if number is None or (len(problems.found) > before and undone("slot-keeps-doubted-number")):
         return None
+    if "/" not in digits and decimal_places(number) is None:
+        number = sure_digits(number)  # a quotient takes no unit, and each figure finds it again
     if has_percent_sign(text):
         return f"{unmistakable_text(number)}%"
     return f"{unmistakable_text(number)} {unit}".strip()

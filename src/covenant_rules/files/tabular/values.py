@@ -21,11 +21,15 @@ from covenant_rules.files.tabular.scaled_numbers import ScaledNumber
 from covenant_rules.formula.amounts import readings_of, split_amount
 from covenant_rules.formula.quantity import (
     ANY,
+    DIGITS_BEFORE_TRACE,
     IN_WORDS,
     LONGEST_NUMBER,
     STATED_POINTS,
     Quantity,
     Unit,
+    fitted,
+    given_number,
+    scaled,
     shortest_decimal,
     unmistakable_text,
 )
@@ -41,6 +45,7 @@ from covenant_rules.formula.units_of_measure import (
 from covenant_rules.text.diagnostics import Diagnostic, NumberError, diagnostic
 from covenant_rules.text.language import Text
 from covenant_rules.text.memo import Remembered
+from covenant_rules.text.semantics import undone
 
 READ_AS_DISPLAYED = "W163"
 DAY_NUMBER = "E167"
@@ -49,7 +54,6 @@ UNIT_NOT_APPLIED = "W169"
 DATE_FOR_NUMBER = "E920"
 TIME_OF_DAY = "E921"
 
-_DIGITS_BEFORE_TRACE = 13
 _REMEMBERED_NUMBERS = 2**14  # of one quantity; a percentage with two decimals has 10,001
 _PLAIN_ANSWERS = {
     **dict.fromkeys(("1", "có", "True"), Fraction(1)),
@@ -107,16 +111,17 @@ def parse_value(
 
 
 def is_written_float(text: str) -> bool:
-    """Say whether *text* is how a program writes a float that a person would write shorter.
+    """Say whether *text* is how a program writes a whole number, which may stand for an answer or a level.
 
     >>> is_written_float("1.0"), is_written_float("56.99999999999999"), is_written_float("1.000")
     (True, True, False)
     """
     if not _FLOAT.fullmatch(text) or repr(float(text)) != text:
         return False
+    if not undone("computed-number-is-its-fraction"):
+        return fitted(Fraction(text), Quantity(Unit.NUMBER)).denominator == 1
     meant = shortest_decimal(float(text))
-    # Only a run of zeros or nines is the trace of a sum; other digits may have been typed.
-    has_trace = meant != Decimal(text) and len(meant.as_tuple().digits) <= _DIGITS_BEFORE_TRACE
+    has_trace = meant != Decimal(text) and len(meant.as_tuple().digits) <= DIGITS_BEFORE_TRACE
     return has_trace or text.endswith(".0")
 
 
@@ -284,7 +289,7 @@ def _parse_typed(value: object, quantity: Quantity, factor: Fraction) -> Fractio
         value = f"{Decimal(str(value)).normalize():f}"  # the level called 1, not the second one
     elif is_level and isinstance(value, UUID | Enum):
         value = str(value)
-    return quantity.accept(value if factor == 1 else ANY.accept(value) * factor)
+    return quantity.accept(value if factor == 1 else scaled(given_number(value), factor))
 
 
 def _parse_cell_number(value: CellNumber, quantity: Quantity, factor: Fraction) -> Fraction:
@@ -295,7 +300,7 @@ def _parse_cell_number(value: CellNumber, quantity: Quantity, factor: Fraction) 
     digits = (
         value.displayed if factor == 1 and is_read_as_displayed(value, quantity) else value.shown
     )
-    return quantity.accept(Fraction(digits) * factor)
+    return quantity.accept(scaled(Fraction(digits), factor))
 
 
 def is_read_as_displayed(value: CellNumber, quantity: Quantity) -> bool:

@@ -11,7 +11,8 @@ from attrs import astuple, evolve, frozen
 
 from covenant_rules.files.tabular.grid import BadCell, CellDuration, CellNumber
 from covenant_rules.files.tabular.scaled_numbers import ScaledNumber
-from covenant_rules.formula.quantity import ANSWERS, SURE_DIGITS, shortest_decimal
+from covenant_rules.formula.computed_numbers import SURE_DIGITS
+from covenant_rules.formula.quantity import ANSWERS, shortest_decimal
 from covenant_rules.formula.units_of_measure import is_unit_of_measure, multiplier_of
 from covenant_rules.office.readers.display import LEFT_OUT, READ_AS_SCALED, Remarked
 from covenant_rules.text.language import exact_text

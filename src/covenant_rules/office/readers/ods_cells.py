@@ -12,7 +12,8 @@ from xml.etree.ElementTree import Element
 from attrs import evolve
 
 from covenant_rules.files.tabular.grid import BadCell
-from covenant_rules.formula.quantity import GROUP, LONGEST_NUMBER, SURE_DIGITS, shortest_decimal
+from covenant_rules.formula.computed_numbers import SURE_DIGITS
+from covenant_rules.formula.quantity import GROUP, LONGEST_NUMBER, shortest_decimal
 from covenant_rules.office.readers.display import (
     PLAIN,
     UNSEEN,

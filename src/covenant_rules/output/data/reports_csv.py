@@ -23,7 +23,7 @@ from covenant_rules.files.tabular.cells import (
 )
 from covenant_rules.files.tabular.csv_reader import DIGITS
 from covenant_rules.formula.quantity import (
-    TYPED_DECIMALS,
+    PLAIN_DECIMALS,
     Quantity,
     Unit,
     day_text,
@@ -80,6 +80,6 @@ def spelt(value: Fraction | str | None, quantity: Quantity | None) -> str:
             return quantity.names[int(value)]
         case Unit.YES_NO:
             return YES if value else "không"
-    if quantity.decimals is None or 10**TYPED_DECIMALS % value.denominator:
+    if quantity.decimals is None or 10**PLAIN_DECIMALS % value.denominator:
         return unmistakable_text(value)
     return exact_text(value)
