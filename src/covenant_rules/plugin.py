@@ -44,8 +44,9 @@ from covenant_rules.formula.number import AnyNumber as _AnyNumber
 from covenant_rules.formula.quantity import ANY, POINTS, Measure, Quantity
 from covenant_rules.formula.reading import Like, Shape, TableOver, Within, Yield
 from covenant_rules.formula.table import Band, Row, Table
+from covenant_rules.rules.hooks import hookimpl
 from covenant_rules.rules.ready import Citation, Ready, percent_of
-from covenant_rules.rules.sector import Profile, Sector, hookimpl
+from covenant_rules.rules.sector import Profile, Sector
 
 Points = Annotated[_AnyNumber, POINTS, Yield.WITHIN_STANDARD]
 Amount = Annotated[_AnyNumber, POINTS, Yield.NOT_NEGATIVE]

@@ -47,10 +47,10 @@ def loaded_by(statement):
     ("statement", "heavy"),
     [
         ("import covenant_rules", HEAVY),
-        ("from covenant_rules.plugin import Sector", HEAVY),
+        ("from covenant_rules.plugin import Sector", HEAVY - {"pluggy"}),
         (
             "import covenant_rules; covenant_rules.load, covenant_rules.score",
-            HEAVY - {"yaml", "cattrs"},
+            HEAVY - {"yaml", "cattrs", "pluggy"},
         ),
     ],
     ids=["package", "plugin", "load and score"],

@@ -32,16 +32,8 @@ def test_a_whole_plugin_in_20_lines():
     assert rule.points("17.5", target=15, points=10) == Fraction(25, 3)
 
 
-def test_the_hook_mark_is_what_pluggy_expects():
-    """The mark set by hand equals that of pluggy's own marker."""
-    import pluggy
+def test_the_hook_mark_takes_the_options_of_pluggy(install):
+    source = PLUGIN.read_text(encoding="utf-8").replace("police", "wards")
+    install("wards", source.replace("@hookimpl", "@hookimpl(tryfirst=True)"))
 
-    def covenant_rules_sector():
-        return None
-
-    def other():
-        return None
-
-    pluggy.HookimplMarker("covenant_rules")(other)
-    plugin.hookimpl(covenant_rules_sector)
-    assert covenant_rules_sector.covenant_rules_impl == other.covenant_rules_impl
+    assert "wards.response_time" in Registry.discover()

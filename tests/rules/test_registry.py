@@ -309,6 +309,14 @@ def test_broken_metadata(install):
     assert all(p.status is not PluginStatus.LOADED for p in found)
 
 
+def test_two_spellings_of_a_package_are_one_beside_a_broken_package(install):
+    install("other", "", points="[console_scripts]\nno entry point\n")
+    for package in ("My_Plug", "my.plug"):
+        install("wards", HEALTHY.format(id="wards"), package=package)
+
+    assert Registry.discover().sector("wards") is not None
+
+
 SHEET = """
 contents:
   - id: "1"

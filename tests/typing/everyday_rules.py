@@ -72,6 +72,7 @@ def worded(share: Share, /) -> Signed:
     return "ten" if share else 0  # type: ignore[return-value]
 
 
+Quantity("level", names=["fair", "good"])
 capped(90, points=10)
 capped(90.5, points=0.5)
 halved(Number(90), points=Fraction(10))

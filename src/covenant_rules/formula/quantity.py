@@ -7,7 +7,7 @@ mean either; a yes/no, a level and a date are numbers too, with their own spelli
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from decimal import Context, Decimal
 from enum import StrEnum
@@ -254,7 +254,7 @@ def _ratio(written: str) -> Fraction:
     return value
 
 
-def _normalised(names: tuple[str, ...]) -> tuple[str, ...]:
+def _normalised(names: Iterable[str]) -> tuple[str, ...]:
     return tuple(map(normalise, names))
 
 
@@ -441,8 +441,9 @@ class Quantity:
         for x in inside:
             down, up = floor(x / grain), ceil(x / grain)
             found |= {down, up, down + 1, up - 1}
-        least = min(found) if self.low is None else ceil(self.low / grain)
-        most = max(found) if self.high is None else floor(self.high / grain)
+        ends = self.range
+        least = min(found) if ends.low is None else ceil(ends.low / grain)
+        most = max(found) if ends.high is None else floor(ends.high / grain)
         return [n * grain for n in sorted(found) if least <= n <= most]
 
 

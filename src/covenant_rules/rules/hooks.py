@@ -4,8 +4,11 @@ from __future__ import annotations
 
 import pluggy
 
-from covenant_rules.rules.sector import PROJECT, Sector
+from covenant_rules.rules.sector import Sector
 
+PROJECT = "covenant_rules"
+
+hookimpl = pluggy.HookimplMarker(PROJECT)
 hookspec = pluggy.HookspecMarker(PROJECT)
 
 

@@ -8,6 +8,7 @@ may have other threads.
 from __future__ import annotations
 
 import os
+import re
 import signal
 import sys
 from collections.abc import Callable
@@ -23,6 +24,7 @@ from types import FrameType
 from attrs import evolve, field, frozen
 
 from covenant_rules.formula.places import instruction_place
+from covenant_rules.rules.hooks import sectors_of
 from covenant_rules.rules.lazy import LazyRules
 from covenant_rules.rules.rule import Origin, Rule
 from covenant_rules.rules.sector import API, LoadedSector, Sector, load_sector
@@ -178,7 +180,8 @@ def _one_by_one(group: str) -> tuple[list[EntryPoint], list[Plugin]]:
     points, broken, seen = list[EntryPoint](), list[Plugin](), set[str]()
     for package in distributions():
         try:
-            name = package.name  # of several versions on the path the first one counts
+            # Of several versions on the path the first one counts, however each spells its name.
+            name = re.sub(r"[-_.]+", "-", package.name or "").lower()
             points += [] if name in seen else package.entry_points.select(group=group)
             seen.add(name)
         except Exception as error:  # noqa: BLE001
@@ -374,7 +377,5 @@ _proved = lru_cache(maxsize=100)(load_sector)  # a process reads and proves each
 
 def ask_hook(claim: Claim) -> object:
     """Import one plugin and call its hook."""
-    from covenant_rules.rules.hooks import sectors_of  # noqa: PLC0415  (covenants without plugins need no pluggy)
-
     answers = sectors_of(claim.load(), claim.name)
     return answers[0] if len(answers) == 1 else answers

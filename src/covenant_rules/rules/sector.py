@@ -33,28 +33,11 @@ from covenant_rules.text.language import Text, word
 from covenant_rules.text.reprs import brief_repr
 
 API = 1
-PROJECT = "covenant_rules"
 HOOK = "covenant_rules_sector"
 IDENTIFIER = re.compile(r"[a-z][a-z0-9_]*", re.ASCII)
 
 P = ParamSpec("P")
 R = TypeVar("R")
-F = TypeVar("F", bound=Callable[..., object])
-
-
-def hookimpl(function: F) -> F:
-    """Mark *function* as the implementation of the hook `covenant_rules_sector`.
-
-    It does what pluggy's marker does, without importing pluggy.
-
-    >>> tourism = Sector("tourism", vi="Du lịch", en="Tourism")
-    >>> @hookimpl
-    ... def covenant_rules_sector():
-    ...     return tourism
-    """
-    off = ("wrapper", "hookwrapper", "optionalhook", "tryfirst", "trylast")
-    setattr(function, f"{PROJECT}_impl", {**dict.fromkeys(off, False), "specname": None})
-    return function
 
 
 @frozen
