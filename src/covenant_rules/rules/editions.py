@@ -26,6 +26,11 @@ def bare_names(editions: Iterable[tuple[str, int]]) -> dict[str, str]:
     return {rule_id: f"{rule_id}@{edition}" for rule_id, edition in meant.items()}
 
 
+def has_moved(name: str, rule: Rule) -> bool:
+    """Say whether *name*, which finds *rule* today, may once have found an earlier edition."""
+    return "@" not in name and rule.edition != 1 and follows_newest(rule.id)
+
+
 def lasting_name(rule: Rule) -> str:
     """Return the shortest name that will always mean this edition of *rule*."""
     if rule.edition == 1 and not follows_newest(rule.id):

@@ -39,6 +39,7 @@ from covenant_rules.formula.tree import Constant, Node, Symbol
 from covenant_rules.model import covenant as shapes
 from covenant_rules.model.terms import ALWAYS, REGISTERED, Combine, NotApplicable, Unknown
 from covenant_rules.model.values import Scalar
+from covenant_rules.rules.editions import has_moved
 from covenant_rules.rules.indicators import LEADER_RULE
 from covenant_rules.rules.rule import POINTS_SETTING, Rule, keeps
 from covenant_rules.text.diagnostics import CovenantError, did_you_mean
@@ -148,6 +149,8 @@ class LineScope:
             rule = self.registry[name]
             if name.partition("@")[0] in rule.formerly:
                 self.problems.add("W204", path, name=name, rule=rule.id)
+            if has_moved(name, rule):
+                self.problems.add("W205", path, rule=rule.id, edition=rule.edition)
             found = self.problems.found
             found.extend([warning for warning in rule.reading.warnings if warning not in found])
             return rule
