@@ -252,14 +252,14 @@ def test_the_kit_holds_terms_against_the_formula(terms, failure, monkeypatch):
     assert [message.partition(";")[0] for message in found] == ([failure] if failure else [])
 
 
-def test_the_kit_finds_an_account_without_a_reason(monkeypatch):
+def test_the_kit_asks_for_no_terms_where_an_account_has_no_advice(monkeypatch):
     registry = library()
     ready = registry.ready("library.standard")
     monkeypatch.setattr(told_checks, "registry_with", lambda _: registry)
     assert not list(told_checks.told(subject("core"), ready))
     monkeypatch.setattr(told_checks, "requirement_of", lambda *_: None)
 
-    assert "does not say what was missed" in next(told_checks.told(subject("core"), ready))
+    assert not list(told_checks.told(subject("core"), ready))
 
 
 @pytest.mark.parametrize("committed", [{}, {LAST_CHECK: "K18"}])

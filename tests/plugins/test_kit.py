@@ -90,13 +90,13 @@ def kit_tests(environment):
 
 
 def test_one_line_under_pytest(kit_tests):
-    """`conformance` is rules × 15 tests; expected failures are strict, reasoned, and name a check."""
+    """`conformance` is rules × 15 tests, and one of the sector; expected failures are strict, reasoned, and name a check."""
     said = kit_tests.stdout
     assert kit_tests.returncode != 0
-    assert outcomes(said, "healthy") == {"PASSED": 2 * 15}
-    assert outcomes(said, "fault") == {"PASSED": 14, "FAILED": 1}
-    assert outcomes(said, "expected") == {"PASSED": 15}
-    assert outcomes(said, "strict") == {"PASSED": 13, "FAILED": 2}
+    assert outcomes(said, "healthy") == {"PASSED": 2 * 15 + 1}
+    assert outcomes(said, "fault") == {"PASSED": 15, "FAILED": 1}
+    assert outcomes(said, "expected") == {"PASSED": 16}
+    assert outcomes(said, "strict") == {"PASSED": 14, "FAILED": 2}
     assert "K02 wrong_way.share (words): expected to fail, but passed" in said
     for module, reason in {
         "no_reason": "the expected failure `K07 wrong_way.share` has no reason",
@@ -175,8 +175,8 @@ def test_strict_mode_and_a_faulty_neighbour(environment):
     assert check(environment, "parks", "--commit", **strict)[0] == 0
 
 
-def test_a_raised_edition_is_a_new_fingerprint(environment):
-    """A changed formula is refused with the old edition, and accepted with a raised one."""
+def test_a_published_edition_stays_as_it_is(environment):
+    """A changed formula is refused with the old edition, and the old edition must stay."""
     source = FAULTY / "silent_change.py"
     environment.install("silent_change", source, change=("/ 100 / 2", "/ 100"))
     assert check(environment, "silent_change", "--commit")[0] == 0
@@ -184,7 +184,9 @@ def test_a_raised_edition_is_a_new_fingerprint(environment):
     code, _, done = check(environment, "silent_change", "--commit")
     assert (code, "raise `edition`" in done.stdout + done.stderr) == (1, True)
     environment.install("silent_change", source, change=('en="Share"', 'en="Share", edition=2'))
-    assert check(environment, "silent_change", "--commit")[0] == 0
+    code, _, done = check(environment, "silent_change", "--commit")
+    assert (code, "@1` is gone" in done.stderr) == (1, True)
+    assert check(environment, "silent_change")[1].startswith("K19 failed")
 
 
 def test_k06_sees_a_wrong_column(monkeypatch):

@@ -67,17 +67,6 @@ def test_titles_and_the_order_of_keys_may_change():
     assert message(changed, "police.clearance") == ""
 
 
-def test_a_changed_computed_measure_changes_what_uses_it():
-    found = subject("military")
-    measure = found.sector.measures["military.fitness_class_of_tested"]
-    other = found.sector.measures["military.fitness_class_of_passed"]
-    measures = {**found.sector.measures, measure.id: evolve(measure, computed=other.computed)}
-    changed = evolve(found, sector=evolve(found.sector, measures=measures))
-
-    assert "another id" in message(changed, "military.unit_fitness_of_tested")
-    assert message(changed, "military.unit_fitness_of_passed") == ""
-
-
 def test_a_new_definition_must_be_committed(monkeypatch):
     found = subject("police")
     others = {name: mark for name, mark in found.committed.items() if "wanted" not in name}
@@ -88,7 +77,7 @@ def test_a_new_definition_must_be_committed(monkeypatch):
 
 def test_a_plugin_from_before_these_fingerprints_passes_and_is_told(monkeypatch):
     found = subject("police")
-    of_rules = {name: mark for name, mark in found.committed.items() if "@" in name}
+    of_rules = {name: mark for name, mark in found.committed.items() if "@" in name and " " not in name}
     monkeypatch.setattr(Subject, "committed", of_rules)
 
     assert message(found, "police.wanted") == ""
@@ -105,7 +94,8 @@ def test_a_new_check_binds_a_plugin_only_after_its_next_commit(monkeypatch, tmp_
     def planned():
         return max(check.code for check, _ in kit._plan(found))
 
-    for code, before in (("K19", "K18"), ("K20", "K19")):
+    kit.commit(found)
+    for code, before in (("K20", "K19"), ("K21", "K20")):
         monkeypatch.setattr(kit, "READY_CHECKS", (*kit.READY_CHECKS, Check(code, READY_CHECKS[0].run)))
         assert planned() == before
         kit.commit(found)

@@ -170,7 +170,7 @@ def check_command(
     Parameters
     ----------
     commit
-        First accept the formulas as they are: write their fingerprints beside the module.
+        First accept the definitions as they are: write their fingerprints beside the module.
     """
     try:
         from covenant_rules.testing import kit  # noqa: PLC0415  (an extra)
@@ -189,7 +189,8 @@ def check_command(
     except ConformanceFailure as error:
         if isinstance(error.__cause__, CovenantError):  # told with its places, not retold in a line
             raise PluginError(error.__cause__.diagnostics) from error
-        raise PluginError(diagnostic("P152", reason=str(error)[:500])) from error
+        reasons = [diagnostic("P152", reason=line[:500]) for line in str(error).splitlines()]
+        raise PluginError(reasons) from error
     if as_json:
         outcomes = [
             {"check": o.check.code, "rule": o.rule.id, "verdict": o.verdict, "message": o.message}

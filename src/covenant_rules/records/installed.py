@@ -5,10 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from covenant_rules.records.record import Record, cut
-from covenant_rules.records.sectors import as_written, written_ready
+from covenant_rules.rules.definitions import definitions_of
 from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.rule import Rule
-from covenant_rules.rules.sector import LoadedSector
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic
 from covenant_rules.version import engine
 
@@ -47,8 +46,8 @@ def compare_sectors(record: Record, embedded: Registry, registry: Registry) -> I
             continue
         recorded = record.parts["plugins"].get(sector.id, "?")
         installed = package_of(registry, sector.id)
-        definitions = _definitions(original)
-        for name, definition in _definitions(sector).items():
+        definitions = definitions_of(original)
+        for name, definition in definitions_of(sector).items():
             rule = sector.editions.get(name)
             original_rule = original.editions.get(name)
             if rule and original_rule and rule.fingerprint != original_rule.fingerprint:
@@ -60,46 +59,9 @@ def compare_sectors(record: Record, embedded: Registry, registry: Registry) -> I
                     stated=rule.fingerprint,
                     found=original_rule.fingerprint,
                 )
-            elif definition != definitions.get(name):
+            elif not definition.is_written_like(definitions.get(name)):
                 code = NOT_OF_THIS_VERSION if recorded == installed else CHANGED_SINCE
                 yield diagnostic(code, name=cut(name), recorded=recorded, installed=installed)
-
-
-def _definitions(sector: LoadedSector) -> dict[str, object]:
-    """Return what bears on results besides the formulas, by the name of each rule, measure and profile."""
-    definitions: dict[str, object] = {}
-    for name, rule in sector.editions.items():
-        definitions[name] = (
-            rule.parameters,
-            rule.reading.promise,
-            rule.reading.result,
-            rule.formerly,
-        )
-    for name, measure in sector.measures.items():
-        definitions[name] = (
-            measure.quantity,
-            measure.merge,
-            repr(_without_caps(as_written(measure.computed))),
-        )
-    for name, profile in sector.profiles.items():
-        # As text, since the order of a table's rows counts.
-        definitions[f"profile: {sector.id}.{name}"] = repr(_without_caps(as_written(profile.slots)))
-    for name, ready in sector.ready.items():
-        written = written_ready(ready)
-        parts = _without_caps([written.definition, written.defaults, written.optional])
-        source = ready.source
-        cited = (str(source), source.read, source.since, source.until)
-        definitions[f"use: {name}"] = (repr(parts), ready.points, cited)
-        if ready.indicator:  # one that an earlier release loaded has none
-            definitions[f"indicator: {name}"] = repr(written.indicator)
-    return definitions
-
-
-def _without_caps(written: object) -> object:
-    """Return a definition without `capped`, which `percent_of` has written since 0.4, in older plugins too."""
-    if isinstance(written, Mapping):
-        return {key: _without_caps(inner) for key, inner in written.items() if key != "capped"}
-    return [_without_caps(inner) for inner in written] if isinstance(written, list) else written
 
 
 def missing_rules(

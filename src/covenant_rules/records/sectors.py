@@ -26,6 +26,7 @@ from covenant_rules.records.formulas import (
     store_formula,
 )
 from covenant_rules.records.record import MOST_NAMED, Json, canonical
+from covenant_rules.rules.definitions import as_written
 from covenant_rules.rules.editions import bare_names
 from covenant_rules.rules.loading import Plugin
 from covenant_rules.rules.ready import Ready
@@ -194,7 +195,7 @@ def store_sectors(registry: Registry) -> Json:
             tuple(map(_store_rule, sector.editions.values())),
             tuple(evolve(m, computed=as_written(m.computed)) for m in sector.measures.values()),
             tuple(evolve(p, slots=tuple(as_written(p.slots))) for p in sector.profiles.values()),
-            tuple(map(written_ready, sector.ready.values())),
+            tuple(map(_written_ready, sector.ready.values())),
         )
         stored[sector.id] = _converter().unstructure(stored_sector)
     restored = restore_sectors(stored)
@@ -208,16 +209,7 @@ def _fingerprints(registry: Registry) -> dict[str, str]:
     return {name: rule.fingerprint for sector in sectors for name, rule in sector.editions.items()}
 
 
-def as_written(value: object) -> Json:
-    """Return the slots of a profile as the loader sees them, with every scalar as its text."""
-    if isinstance(value, Mapping):
-        return {str(key): as_written(inner) for key, inner in value.items()}
-    if isinstance(value, list | tuple):
-        return [as_written(inner) for inner in value]
-    return str(value).lower() if isinstance(value, bool) else str(value)
-
-
-def written_ready(ready: Ready) -> Ready:
+def _written_ready(ready: Ready) -> Ready:
     """Return a ready definition as the loader sees it, without its worked cases."""
     return evolve(
         ready,

@@ -19,7 +19,6 @@ import numpy as np
 from attrs import evolve, frozen
 
 from covenant_rules.columns.program import ColumnProgram
-from covenant_rules.compat.former_tracing import had_fingerprint
 from covenant_rules.formula.direction import Direction, direction
 from covenant_rules.formula.levels import NEVER_FOUND
 from covenant_rules.formula.lowering import Shape, lower
@@ -33,6 +32,7 @@ from covenant_rules.formula.words import spoken, steps_of
 from covenant_rules.rules.registry import CORE
 from covenant_rules.rules.rule import Better, Rule, build, keeps
 from covenant_rules.rules.sector import IDENTIFIER
+from covenant_rules.testing.published import Publication
 from covenant_rules.testing.samples import Call, quantity_of, samples, written
 from covenant_rules.testing.schemas import disagreements
 from covenant_rules.testing.subject import Subject, beside_broken, elsewhere, forbidden_imports
@@ -315,17 +315,9 @@ def isolated(subject: Subject, rule: Rule) -> Failures:
 
 
 def stable(subject: Subject, rule: Rule) -> Failures:
-    """Check that the committed fingerprint is that of the rule, unless its edition rose."""
-    if subject.name == CORE:
-        return
-    name, known = f"{rule.id}@{rule.edition}", subject.committed
-    if name not in known:
-        yield (
-            f"`{name}` has no committed fingerprint; when the rule is meant as it is, run"
-            f" `covenant-rules plugins check {subject.name} --commit`"
-        )
-    elif not had_fingerprint(rule, known[name]):
-        yield f"the formula of `{name}` changed: raise its edition, or undo the change"
+    """Check that the rule is the committed one."""
+    if subject.name != CORE:
+        yield from Publication(subject).faults([f"{rule.id}@{rule.edition}"])
 
 
 def _shown(call: Call) -> str:

@@ -4,47 +4,58 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Iterator, Mapping
-from typing import Any
 
 from attrs import frozen
 
-from covenant_rules.compat.former_tracing import had_fingerprint
+from covenant_rules.rules.definitions import INDICATOR, USE
 from covenant_rules.rules.ready import Ready
+from covenant_rules.rules.registry import CORE
 from covenant_rules.rules.rule import Rule
+from covenant_rules.rules.sector import LoadedSector
 from covenant_rules.testing.checks import CHECKS, Check, directed, may_move_either_way
+from covenant_rules.testing.published import Publication
 from covenant_rules.testing.ready_checks import READY_CHECKS, READY_IS_STABLE, predates_fingerprints
-from covenant_rules.testing.ready_fingerprints import READY, ready_fingerprints
-from covenant_rules.testing.subject import (
-    LAST_CHECK,
-    ConformanceFailure,
-    Subject,
-    fingerprints,
-    subject,
-)
+from covenant_rules.testing.ready_fingerprints import READY
+from covenant_rules.testing.subject import LAST_CHECK, ConformanceFailure, Subject, subject
 from covenant_rules.text.language import Language, Text, say, word
 
 NO_FAILURES: Mapping[str, str] = {}
 # These releases did not write their last check into `fingerprints.json`.
 LAST_CHECK_OF_0_3 = "K16"
 LAST_CHECK_OF_0_4 = "K18"
+# Until 0.7 these refused a pinned rule, and right words without `terms`.
+EASED_IN_0_8 = ("K15", "K17", "K18")
+
+Checked = Rule | Ready | LoadedSector
 
 
-def _checked_name(check: Check, rule: Rule | Ready) -> str:
+def _all_else_is_kept(found: Subject, sector: LoadedSector) -> Iterator[str]:
+    """Check the definitions that K15 does not meet: measures, profiles, older editions and all that is gone."""
+    met = {f"{rule.id}@{rule.edition}" for rule in sector.rules.values()}
+    met.update(kind + name for kind in (USE, INDICATOR) for name in sector.ready)
+    publication = Publication(found)
+    return publication.faults(name for name in publication.names if name not in met)
+
+
+SECTOR_IS_STABLE = Check("K19", _all_else_is_kept)
+
+
+def _checked_name(check: Check, rule: Checked) -> str:
     # K15 is also run on the rule of the same id.
     kind = READY if check is READY_IS_STABLE else ""
     return f"{kind}{rule.id}"
 
 
-def _failure_name(check: Check, rule: Rule | Ready) -> str:
+def _failure_name(check: Check, rule: Checked) -> str:
     return f"{check.code} {_checked_name(check, rule)}"
 
 
 @frozen
 class Outcome:
-    """One check of one rule or ready criterion: what it found, and whether it was expected to find something."""
+    """One check of a rule, ready definition or sector: what it found, and whether it was expected to find something."""
 
     check: Check
-    rule: Rule | Ready
+    rule: Checked
     message: str
     expected: bool
 
@@ -111,9 +122,12 @@ class Conformance:
         if spared:
             waiting = say("ready.spared", language, ", ".join(spared), sector.id)
             closing = f"{waiting}\n{closing}"
+        bad = [outcome for outcome in self.outcomes if outcome.is_bad]
+        if any(outcome.check is SECTOR_IS_STABLE for outcome in bad):
+            closing = f"{closing}\n{say('ready.not_as_committed', language)}"
         if not sector.ready:
             return closing
-        failed = sum(outcome.is_bad for outcome in self.outcomes if outcome.check not in CHECKS)
+        failed = sum(isinstance(outcome.rule, Ready) for outcome in bad)
         cases = sum(len(ready.cases) for ready in sector.ready.values())
         lines = [say("ready.conformance", language, len(sector.ready), cases, failed), closing]
         if predates_fingerprints(self.subject):
@@ -122,7 +136,7 @@ class Conformance:
 
 
 def check_one(
-    found: Subject, check: Check, rule: Rule | Ready, expected: Mapping[str, str] = NO_FAILURES
+    found: Subject, check: Check, rule: Checked, expected: Mapping[str, str] = NO_FAILURES
 ) -> Outcome:
     """Run one check of one rule; *expected* names failures that are known, with their reasons."""
     try:
@@ -135,8 +149,11 @@ def check_one(
     return Outcome(check, rule, "; ".join(messages), is_expected)
 
 
-def _failed_wrongly_before(found: Subject, check: Check, rule: Rule | Ready) -> bool:
-    """Say whether the author may expect this failure only because the kit of 0.4.0 took a penalty for a gain."""
+def _failed_wrongly_before(found: Subject, check: Check, rule: Checked) -> bool:
+    """Say whether the author may expect this failure only because the kit of the last `--commit` was wrong."""
+    if check.code in EASED_IN_0_8:
+        return bool(found.committed.get(LAST_CHECK, "") < SECTOR_IS_STABLE.code)
+    # The kit of 0.4.0 took a penalty for a gain.
     is_penalty = check.run is directed and isinstance(rule, Rule) and may_move_either_way(rule)
     return is_penalty and LAST_CHECK not in found.committed
 
@@ -152,19 +169,21 @@ def run(name: str, *, expected_failures: Mapping[str, str] = NO_FAILURES) -> Con
     return Conformance(found, tuple(outcomes))
 
 
-def _plan(found: Subject) -> Iterator[tuple[Check, Rule | Ready]]:
+def _plan(found: Subject) -> Iterator[tuple[Check, Checked]]:
     """Yield the checks that the kit had at the plugin's last `--commit`; a newer one fails no released plugin."""
     implied = LAST_CHECK_OF_0_3 if predates_fingerprints(found) else LAST_CHECK_OF_0_4
     last = found.committed.get(LAST_CHECK, implied)
     return ((check, rule) for check, rule in _every_check(found) if check.code <= last)
 
 
-def _every_check(found: Subject) -> Iterator[tuple[Check, Rule | Ready]]:
-    """Yield each check with each rule, or each ready definition, that it is for."""
+def _every_check(found: Subject) -> Iterator[tuple[Check, Checked]]:
+    """Yield each check with each rule, ready definition or sector that it is for."""
     for rule in found.sector.rules.values():
         yield from ((check, rule) for check in CHECKS)
     for ready in found.sector.ready.values():
         yield from ((check, ready) for check in (READY_IS_STABLE, *READY_CHECKS))
+    if found.name != CORE:
+        yield SECTOR_IS_STABLE, found.sector
 
 
 def _subject(name: str, expected: Mapping[str, str]) -> Subject:
@@ -205,7 +224,7 @@ def conformance(
     ]
 
     @pytest.mark.parametrize(("check", "rule"), cases)
-    def test(check: Check, rule: Rule | Ready) -> None:
+    def test(check: Check, rule: Checked) -> None:
         outcome = check_one(found, check, rule, expected_failures)
         if outcome.is_bad:
             told = outcome.message or outcome.verdict
@@ -217,24 +236,17 @@ def conformance(
 def commit(found: Subject) -> str:
     """Write the fingerprints of a sector beside its module, and return the path.
 
-    A rule whose formula changed without a raised edition, or a changed ready definition, is refused once the
-    package has been released, that is from version 1 on; before that its author may still change it.
-
     Raises:
-        ConformanceFailure: a committed rule of the same edition has another formula, or a ready definition changed.
+        ConformanceFailure: the package has reached version 1, and a committed definition changed or is gone.
     """
-    known = found.committed
-    now = fingerprints(found.sector) | ready_fingerprints(found.sector)
-    changed = [name for name, mark in now.items() if known.get(name, mark) != mark]
-    rules = found.sector.editions
-    changed = [n for n in changed if n not in rules or not had_fingerprint(rules[n], known[n])]
-    released = found.sector.origin.version[:1] in set("123456789")
-    if changed and released:
-        raise ConformanceFailure(
-            f"K15 stable: {', '.join(changed)} changed: raise `edition` of a rule,"
-            " give a ready definition another id, or undo the change"
-        )
-    text: dict[str, Any] = dict(sorted((known | now).items()))
-    text[LAST_CHECK] = max(check.code for check in (*CHECKS, *READY_CHECKS))
-    found.file.write_text(json.dumps(text, indent=2) + "\n", encoding="utf-8")
+    publication = Publication(found)
+    changes = list(filter(None, map(publication.change, publication.names)))
+    if changes and found.is_released:
+        way_out = f"if it was never published, delete its lines in `{found.file.name}`"
+        raise ConformanceFailure("\n".join(f"K15 stable: {one}; {way_out}" for one in changes))
+    entries = publication.entries()
+    entries[LAST_CHECK] = max(check.code for check in (*CHECKS, *READY_CHECKS, SECTOR_IS_STABLE))
+    # With a line for each, a diff shows which definitions a release adds.
+    lines = [f"  {json.dumps(key)}: {json.dumps(entry)}" for key, entry in entries.items()]
+    found.file.write_text("{\n" + ",\n".join(lines) + "\n}\n", encoding="utf-8")
     return str(found.file)

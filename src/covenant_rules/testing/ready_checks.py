@@ -14,10 +14,12 @@ from covenant_rules.engine import score
 from covenant_rules.evaluation import evaluate
 from covenant_rules.files.loader import load
 from covenant_rules.formula.quantity import exact
+from covenant_rules.rules.definitions import INDICATOR, USE
 from covenant_rules.rules.ready import Kind, Ready
 from covenant_rules.rules.registry import Registry
 from covenant_rules.testing.checks import Check
-from covenant_rules.testing.ready_fingerprints import READY, fingerprints_of
+from covenant_rules.testing.published import PUBLISHED, Publication
+from covenant_rules.testing.ready_fingerprints import READY
 from covenant_rules.testing.subject import Subject, registry_with
 from covenant_rules.testing.told_checks import stated, told
 from covenant_rules.testing.worked_cases import COVENANT, Case, points_of, row_of
@@ -29,22 +31,13 @@ CASE_KEYS = ("says", "figures", "with", "points", "of", "gives")
 
 def predates_fingerprints(subject: Subject) -> bool:
     """Say whether no ready definition has a committed fingerprint, as in a plugin written for 0.3."""
-    return not any(name.startswith(READY) for name in subject.committed)
+    return not any(name.startswith((READY, PUBLISHED)) for name in subject.committed)
 
 
 def unchanged(subject: Subject, ready: Ready) -> Iterator[str]:
-    """Check that the committed fingerprint is that of the ready definition."""
-    if predates_fingerprints(subject):
-        return
-    marks = fingerprints_of(ready, subject.sector)
-    committed = subject.committed
-    if any(committed.get(name, mark) != mark for name, mark in marks.items()):
-        yield "the ready definition changed: give the new one another id, or undo the change"
-    elif not marks.keys() <= committed.keys():
-        yield (
-            "it has no committed fingerprint; when it is meant as it is, run"
-            f" `covenant-rules plugins check {subject.name} --commit`"
-        )
+    """Check that the ready definition is the committed one."""
+    if not predates_fingerprints(subject):
+        yield from Publication(subject).faults([USE + ready.id, INDICATOR + ready.id])
 
 
 def worked(subject: Subject, ready: Ready) -> Iterator[str]:

@@ -1,22 +1,77 @@
-"""Fingerprints of ready definitions: hashes of all in them that bears on a result.
+"""The fingerprints that releases 0.4 to 0.7 committed for ready definitions.
 
-A covenant names a ready definition without an edition, so a changed one needs a new id.
+They bind a plugin until its next `--commit`, which replaces them by those of `meanings.py`.
 """
 
 from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Mapping
+from itertools import islice, product
+from typing import Any
+
+from attrs import evolve
 
 from covenant_rules.formula.words import fingerprint
+from covenant_rules.rules.definitions import INDICATOR, USE
 from covenant_rules.rules.ready import Ready
+from covenant_rules.rules.rule import Rule
 from covenant_rules.rules.sector import LoadedSector
+from covenant_rules.testing.meanings import NAMING_A_RULE
 
 READY = "ready: "  # before the id, which a rule may have too
-INDICATOR = "indicator: "
 # Words for people, and whether a share beyond its limits is scored or refused.
 WITHOUT_POINTS = ("title", "source", "wording", "capped")
 SETTINGS = "with"
+MOST_SPELLINGS = 1024  # ten rules in one definition, each pinned or not
+
+
+def former_key(name: str) -> str:
+    """Return the key under which those releases committed the definition *name*."""
+    return name.replace(USE, READY)
+
+
+def had_ready_fingerprint(key: str, committed: str, sector: LoadedSector) -> bool:
+    """Say whether the definition *key* had that fingerprint, maybe before its rules were pinned or renamed."""
+    ready = sector.ready[key.removeprefix(READY).removeprefix(INDICATOR)]
+    if fingerprints_of(ready, sector)[key] == committed:
+        return True
+    parts = _essence([ready.definition, ready.optional, ready.indicator])
+    known = {**sector.rules, **sector.editions}
+    texts = _texts([parts, _reached(parts, sector)])
+    applied = {name: known[name] for name in texts if name in known}
+    choices = [_spellings(rule, sector) for rule in applied.values()]
+    for spellings in islice(product(*choices), MOST_SPELLINGS):
+        names = dict(zip(applied, spellings, strict=True))
+        bare = {names[name]: rule for name, rule in applied.items() if "@" not in names[name]}
+        measures = {
+            name: evolve(measure, computed=_respelt(measure.computed, names))
+            for name, measure in sector.measures.items()
+        }
+        former_sector = evolve(sector, rules={**sector.rules, **bare}, measures=measures)
+        former_ready = evolve(
+            ready,
+            definition=_respelt(ready.definition, names),
+            optional=_respelt(ready.optional, names),
+            indicator=_respelt(ready.indicator, names),
+        )
+        if fingerprints_of(former_ready, former_sector)[key] == committed:
+            return True
+    return False
+
+
+def _spellings(rule: Rule, sector: LoadedSector) -> list[str]:
+    ids = [rule.id, *sector.rules[rule.id].formerly]
+    return [*ids, *(f"{rule_id}@{rule.edition}" for rule_id in ids)]
+
+
+def _respelt(part: Any, names: Mapping[str, str], key: object = None) -> Any:
+    """Return the *part* of a definition that stands under *key*, with other *names* for its rules."""
+    if isinstance(part, Mapping):
+        return {name: _respelt(inner, names, name) for name, inner in part.items()}
+    if isinstance(part, list | tuple):
+        return [_respelt(inner, names) for inner in part]
+    return names.get(part, part) if key in NAMING_A_RULE else part
 
 
 def ready_fingerprints(sector: LoadedSector) -> dict[str, str]:

@@ -7,6 +7,7 @@ import os
 import subprocess
 import sys
 import tempfile
+import tomllib
 from collections.abc import Mapping
 from functools import cache
 from importlib import import_module
@@ -16,7 +17,7 @@ from typing import Any
 
 from attrs import frozen
 
-from covenant_rules.rules.loading import Claim, Plugin, PluginStatus, find_claims
+from covenant_rules.rules.loading import GROUP, Claim, Plugin, PluginStatus, find_claims
 from covenant_rules.rules.registry import ALLOWED, CORE, Registry
 from covenant_rules.rules.rule import Origin
 from covenant_rules.rules.sector import HOOK, LoadedSector, Sector, load_sector
@@ -54,12 +55,27 @@ class Subject:
         return Path(str(self.module.__file__)).with_name(FINGERPRINTS)
 
     @property
-    def committed(self) -> dict[str, str]:
-        """The fingerprints that the author committed, by rule and edition; empty where there are none."""
+    def committed(self) -> dict[str, Any]:
+        """What the author committed; empty where there is no such file."""
         if not self.file.is_file():
             return {}
-        found = json.loads(self.file.read_text(encoding="utf-8"))
-        return {str(rule): str(mark) for rule, mark in found.items()}
+        return dict(json.loads(self.file.read_text(encoding="utf-8")))
+
+    @property
+    def is_released(self) -> bool:
+        """Whether its package has reached version 1."""
+        versions = (self.sector.origin.version, self._source_version())
+        return any(version.startswith(tuple("123456789")) for version in versions)
+
+    def _source_version(self) -> str:
+        """Return the version in its `pyproject.toml`, which an editable install does not follow."""
+        for folder in self.file.parents:
+            file = folder / "pyproject.toml"
+            if file.is_file():
+                project = tomllib.loads(file.read_text(encoding="utf-8")).get("project", {})
+                is_own = self.name in project.get("entry-points", {}).get(GROUP, {})
+                return str(project.get("version", "")) if is_own else ""
+        return ""
 
 
 def fingerprints(sector: LoadedSector) -> dict[str, str]:

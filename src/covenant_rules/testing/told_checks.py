@@ -1,4 +1,4 @@
-"""K17 and K18: whoever loses points by a ready criterion is told why, and its form states the thresholds."""
+"""K17 and K18: the advice in an account is true, and hand-written `terms` state the thresholds."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ _NUMBER = re.compile(r"\d+(?:[.,]\d+)*(?:/\d+)?")
 
 
 def told(subject: Subject, ready: Ready) -> Iterator[str]:
-    """Check that the account of each worked case under its standard points says what was missed, and truly."""
+    """Check that the account of each worked case under its standard points gives true advice."""
     for number, bloc in _worked_blocs(subject, ready):
         (criterion,) = bloc.covenant.criteria
         card = score(bloc)[UNIT].card
@@ -46,16 +46,6 @@ def told(subject: Subject, ready: Ready) -> Iterator[str]:
             is_bound = LAST_CHECK in subject.committed
             if is_bound and not _is_borne_out(requirement, points, bloc, reload):
                 yield f"case {number} does not earn more with the figures that its account asks for"
-        elif _needs_terms(bloc.covenant):
-            yield f"the account of case {number} does not say what was missed; give its rule `terms`"
-
-
-def _needs_terms(covenant: Covenant) -> bool:
-    """Say whether only `terms` can tell what was missed; the account of a core rule shows its working."""
-    lines = _applied(covenant)
-    if any(line.rule.terms for line in lines):
-        return False
-    return not all(line.rule.id.startswith("core.") for line in lines)
 
 
 def _is_borne_out(
@@ -82,11 +72,11 @@ def _is_borne_out(
 
 
 def stated(subject: Subject, ready: Ready) -> Iterator[str]:
-    """Check that the form of each worked case names every threshold, in both languages."""
+    """Check that the form of each worked case names every threshold of a rule with `terms`, in both languages."""
     for number, bloc in _worked_blocs(subject, ready):
         for language in get_args(Language):
             numbers = _numbers_on_form(bloc, language)
-            for line in _applied(bloc.covenant):
+            for line in _lines_with_terms(bloc.covenant):
                 unnamed = _unnamed_thresholds(line, numbers)
                 if unnamed:
                     shown = ", ".join(map(exact_text, sorted(unnamed)))
@@ -122,8 +112,9 @@ def _load_case(subject: Subject, ready: Ready, case: Case, changes: Mapping[str,
     )
 
 
-def _applied(covenant: Covenant) -> list[Line]:
-    return [*covenant.lines, *applications_in(covenant.lines, covenant)]
+def _lines_with_terms(covenant: Covenant) -> list[Line]:
+    lines = [*covenant.lines, *applications_in(covenant.lines, covenant)]
+    return [line for line in lines if line.rule.terms]
 
 
 def _numbers_on_form(bloc: Bloc, language: Language) -> set[Fraction]:

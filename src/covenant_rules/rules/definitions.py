@@ -1,0 +1,126 @@
+"""All in a sector that bears on results, besides its formulas.
+
+`verify` compares this list with that of a record, and the conformance kit with that of the last release.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, Literal
+
+from attrs import frozen
+
+from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.quantity import Measure, Quantity
+from covenant_rules.formula.reading import Parameter
+from covenant_rules.rules.ready import Ready
+from covenant_rules.rules.rule import Rule
+from covenant_rules.rules.sector import LoadedSector
+
+USE = "use: "  # before the id, which a measure may have too
+INDICATOR = "indicator: "
+PROFILE = "profile: "
+
+
+@frozen
+class Definition:
+    """An edition of a rule, a measure, a profile, a ready definition or its indicator.
+
+    Attributes:
+        parts: what it says, `as_written`. Plugins store a hash of them, so their shape is fixed.
+        limits: the range of a measure. Those of a rule are among its parts, as they are in its formula.
+        notes: what a record holds too, though it changes no points.
+    """
+
+    kind: Literal["rule", "measure", "profile", "ready"]
+    parts: Any
+    limits: Interval | None = None
+    notes: tuple[object, ...] = ()
+
+    def is_written_like(self, other: Definition | None) -> bool:
+        """Say whether both are equal in the order of their keys too, which counts in a table."""
+        return other is not None and self == other and repr(self.parts) == repr(other.parts)
+
+
+def definitions_of(sector: LoadedSector) -> dict[str, Definition]:
+    """Return the definitions of *sector*, by the names that messages give them."""
+    definitions = {name: rule_definition(rule) for name, rule in sector.editions.items()}
+    for name, measure in sector.measures.items():
+        definitions[name] = _measure_definition(measure)
+    for name, profile in sector.profiles.items():
+        slots = _without_caps(as_written(profile.slots))
+        definitions[f"{PROFILE}{sector.id}.{name}"] = Definition("profile", slots)
+    for name, ready in sector.ready.items():
+        definitions[USE + name] = _ready_definition(ready)
+        if ready.indicator:  # one that an earlier release loaded has none
+            definitions[INDICATOR + name] = Definition("ready", as_written(ready.indicator))
+    return definitions
+
+
+def rule_definition(rule: Rule) -> Definition:
+    """Return what *rule* takes and gives."""
+    parts: list[object] = [rule.reading.promise, *map(_parameter_parts, rule.parameters)]
+    if rule.reading.result is not None:
+        parts.append(_quantity_parts(rule.reading.result))
+    return Definition("rule", as_written(parts), notes=rule.formerly)
+
+
+def _parameter_parts(parameter: Parameter) -> list[object]:
+    within = parameter.within
+    table = parameter.table
+    return [
+        parameter.name,
+        parameter.kind,
+        _quantity_parts(parameter.quantity),
+        parameter.like,
+        None if within is None else [within.high, within.step],
+        None if table is None else [table.shape, table.evidence],
+        parameter.choices,
+        parameter.default,
+    ]
+
+
+def _quantity_parts(quantity: Quantity) -> list[object]:
+    return [
+        quantity.unit,
+        quantity.low,
+        quantity.high,
+        quantity.decimals,
+        quantity.step,
+        quantity.names,
+    ]
+
+
+def _measure_definition(measure: Measure) -> Definition:
+    unlimited = measure.quantity.within(None, None)
+    parts = [_quantity_parts(unlimited), measure.merge, measure.computed]
+    return Definition("measure", _without_caps(as_written(parts)), measure.quantity.range)
+
+
+def _ready_definition(ready: Ready) -> Definition:
+    parts = [
+        ready.kind,
+        ready.definition,
+        {"with": ready.defaults},
+        list(ready.optional.items()),
+        ready.points,
+    ]
+    source = ready.source
+    cited = (str(source), source.read, source.since, source.until)
+    return Definition("ready", _without_caps(as_written(parts)), notes=cited)
+
+
+def as_written(value: object) -> Any:
+    """Return part of a definition as the loader sees it, with every scalar as its text."""
+    if isinstance(value, Mapping):
+        return {str(key): as_written(inner) for key, inner in value.items()}
+    if isinstance(value, list | tuple):
+        return [as_written(inner) for inner in value]
+    return str(value).lower() if isinstance(value, bool) else str(value)
+
+
+def _without_caps(written: object) -> object:
+    """Return a definition without `capped`, which `percent_of` has written since 0.4, in older plugins too."""
+    if isinstance(written, Mapping):
+        return {key: _without_caps(inner) for key, inner in written.items() if key != "capped"}
+    return [_without_caps(inner) for inner in written] if isinstance(written, list) else written

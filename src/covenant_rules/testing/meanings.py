@@ -1,0 +1,103 @@
+"""What `fingerprints.json` keeps of a definition: its meaning, whatever its titles and the names of its rules."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from fractions import Fraction
+from typing import Any
+
+from attrs import field, frozen
+
+from covenant_rules.compiled.covenant import Effect
+from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.words import fingerprint
+from covenant_rules.rules.definitions import Definition
+from covenant_rules.rules.registry import Registry
+
+NAMING_A_RULE = ("rule", *Effect)
+_FOR_PEOPLE = ("title", "source", "wording")
+# The keys under these are the author's own names, which may be `source` or `bonus`.
+_BY_NAME = ("from", "measures")
+
+
+@frozen
+class Meaning:
+    """The meaning of a definition.
+
+    Attributes:
+        fingerprint: the hash of all that can never change.
+        rules: the rules that it applies. They are kept apart, since they may be pinned or renamed.
+        limits: the range of a measure, which may grow.
+    """
+
+    fingerprint: str
+    rules: Sequence[str] = ()
+    limits: Interval | None = None
+
+    @classmethod
+    def of(cls, definition: Definition, registry: Registry) -> Meaning:
+        """Return the meaning of *definition*, with its rules as it names them."""
+        reader = _EssenceReader(registry)
+        essence = reader.read(definition.parts)
+        return cls(fingerprint(json.dumps(essence)), reader.rules, definition.limits)
+
+    @classmethod
+    def from_json(cls, stored: Mapping[str, Any]) -> Meaning:
+        """Return the meaning that `to_json` wrote."""
+        limits = _parse_range(stored["limits"]) if "limits" in stored else None
+        return cls(stored["fingerprint"], stored.get("rules", ()), limits)
+
+    def to_json(self, registry: Registry) -> dict[str, Any]:
+        """Return it with each rule pinned to the edition that *registry* finds."""
+        stored: dict[str, Any] = {"fingerprint": self.fingerprint}
+        if self.rules:
+            stored["rules"] = [pinned(name, registry) for name in self.rules]
+        if self.limits is not None:
+            stored["limits"] = _range_text(self.limits)
+        return stored
+
+
+def pinned(name: str, registry: Registry) -> str:
+    """Return today's `sector.rule@edition` of the rule *name*; an unknown name stays."""
+    if name not in registry:
+        return name
+    rule = registry[name]
+    return f"{rule.id}@{rule.edition}"
+
+
+@frozen
+class _EssenceReader:
+    """Reads a definition without its words for people, and takes out the *rules* that it names."""
+
+    registry: Registry
+    rules: list[str] = field(factory=list)
+
+    def read(self, part: object) -> object:
+        if isinstance(part, list):
+            return [self.read(inner) for inner in part]
+        if isinstance(part, dict):
+            keys = sorted(part.keys() - _FOR_PEOPLE)
+            return {key: self._read_value(key, part[key]) for key in keys}
+        return part
+
+    def _read_value(self, key: str, value: object) -> object:
+        if isinstance(value, dict) and key == "with":
+            # The rows of a table keep their order, since the first that fits counts.
+            return dict(sorted(value.items()))
+        if isinstance(value, dict) and key in _BY_NAME:
+            return {name: self.read(value[name]) for name in sorted(value)}
+        is_name = key in NAMING_A_RULE and isinstance(value, str) and "." in value
+        if is_name and value in self.registry:
+            self.rules.append(str(value))
+            return None
+        return self.read(value)
+
+
+def _range_text(ends: Interval) -> str:
+    return "..".join("" if end is None else str(end) for end in (ends.low, ends.high))
+
+
+def _parse_range(text: str) -> Interval:
+    low, _, high = text.partition("..")
+    return Interval(Fraction(low) if low else None, Fraction(high) if high else None)

@@ -1,0 +1,192 @@
+"""What was published keeps its meaning: a sector is compared with its `fingerprints.json`, in both directions."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from functools import cached_property
+from typing import Any
+
+from attrs import evolve, frozen
+
+from covenant_rules.compat.former_tracing import had_fingerprint
+from covenant_rules.formula.interval import Interval
+from covenant_rules.rules.definitions import (
+    INDICATOR,
+    USE,
+    Definition,
+    definitions_of,
+    rule_definition,
+)
+from covenant_rules.rules.editions import has_moved
+from covenant_rules.rules.indicators import EACH
+from covenant_rules.rules.loading import Plugin
+from covenant_rules.rules.ready import indicator_of
+from covenant_rules.rules.registry import Registry
+from covenant_rules.testing.meanings import Meaning, pinned
+from covenant_rules.testing.ready_fingerprints import former_key, had_ready_fingerprint
+from covenant_rules.testing.subject import Subject
+
+PUBLISHED = "published "  # before the name of a definition in the file
+_NEW_EDITION = "restore it, and raise `edition` on a copy of its function whose name ends in `_`"
+_NEW_ID = "restore it, and give the changed one another id"
+
+
+@frozen
+class Publication:
+    """The definitions of a sector, as they were committed and as they are."""
+
+    subject: Subject
+
+    @property
+    def names(self) -> list[str]:
+        """The name of every definition that was committed or is declared."""
+        return list(dict.fromkeys([*self._meanings, *self._definitions]))
+
+    def faults(self, names: Iterable[str]) -> Iterator[str]:
+        """Yield what the kit objects to in these definitions, each with its remedy."""
+        command = f"`covenant-rules plugins check {self.subject.name} --commit`"
+        uncommitted = []
+        for name in names:
+            change = self.change(name)
+            if change and self.subject.is_released:
+                yield change
+            elif change:
+                yield f"{change} (before version 1, {command} accepts the change)"
+            elif name in self._definitions and not self._is_committed(name):
+                uncommitted.append(f"`{name}`")
+            else:
+                yield from self._unpinned(name)
+        if uncommitted:
+            yield f"no committed fingerprint for {', '.join(uncommitted)}: run {command}"
+
+    def change(self, name: str) -> str | None:
+        """Return how the definition *name* has lost its committed meaning, if it has."""
+        definition = self._definition(name)
+        if definition is None:
+            return _gone(name) if name in self._meanings else None
+        if name in self._committed and definition.kind == "rule":
+            is_same = had_fingerprint(self._registry[name], self._committed[name])
+            if not is_same:
+                return f"the formula or the quantities of `{name}` changed: {_NEW_EDITION}"
+        if name in self._meanings:
+            return self._change_of_meaning(name, definition)
+        if self._is_late_indicator(name):
+            return f"`{name}` is new, and changes its criterion: give it to one with another id"
+        key = former_key(name)
+        if definition.kind == "ready" and key in self._committed:
+            is_same = had_ready_fingerprint(key, self._committed[key], self.subject.sector)
+            if not is_same:
+                return (
+                    f"`{name}` changed: pin its rules to the editions that they had, or {_NEW_ID}"
+                )
+        return None
+
+    def entries(self) -> dict[str, Any]:
+        """Return what `--commit` writes. A rule stands under its former ids too, which must stay."""
+        names = {*self._meanings, *self._definitions}
+        for name in self.subject.sector.editions:
+            names.update(self._former_names(name))
+        entries: dict[str, Any] = {}
+        for name in names:
+            definition = self._definition(name)
+            if definition is None:
+                continue
+            meaning = Meaning.of(definition, self._registry)
+            entries[PUBLISHED + name] = meaning.to_json(self._registry)
+            if definition.kind == "rule":
+                entries[name] = self._registry[name].fingerprint
+        return dict(sorted(entries.items()))
+
+    @cached_property
+    def _committed(self) -> Mapping[str, Any]:
+        return self.subject.committed
+
+    @cached_property
+    def _meanings(self) -> Mapping[str, Meaning]:
+        """The committed meanings; a file from before 0.8 has none."""
+        return {
+            key.removeprefix(PUBLISHED): Meaning.from_json(stored)
+            for key, stored in self._committed.items()
+            if key.startswith(PUBLISHED)
+        }
+
+    @cached_property
+    def _definitions(self) -> Mapping[str, Definition]:
+        return definitions_of(self.subject.sector)
+
+    @cached_property
+    def _registry(self) -> Registry:
+        sector = self.subject.sector
+        installed = Registry.discover(strict=False).plugins
+        others = [plugin for plugin in installed if plugin.sector != sector.id]
+        return Registry((Plugin.of(sector), *others))
+
+    def _definition(self, name: str) -> Definition | None:
+        """Return what a covenant finds under *name* today, which may be a renamed rule."""
+        if "@" in name and name in self._registry:
+            return rule_definition(self._registry[name])
+        return self._definitions.get(name)
+
+    def _former_names(self, name: str) -> list[str]:
+        rule_id, _, edition = name.partition("@")
+        return [f"{former}@{edition}" for former in self.subject.sector.rules[rule_id].formerly]
+
+    def _is_committed(self, name: str) -> bool:
+        if name in self._meanings or former_key(name) in self._committed:
+            return True
+        if self._definitions[name].kind != "rule":
+            return False
+        formers = (former for former in self._former_names(name) if former in self._committed)
+        return any(self.change(former) is None for former in formers)
+
+    def _change_of_meaning(self, name: str, definition: Definition) -> str | None:
+        before = self._meanings[name]
+        now = Meaning.of(definition, self._registry)
+        if now.fingerprint != before.fingerprint:
+            if definition.kind == "rule":
+                return f"the parameters or the result of `{name}` changed: {_NEW_EDITION}"
+            return f"`{name}` changed: {_NEW_ID}"
+        for old_name, new_name in zip(before.rules, now.rules, strict=True):
+            old_rule = pinned(old_name, self._registry)
+            new_rule = pinned(new_name, self._registry)
+            if old_rule != new_rule:
+                return f'`{name}` now applies `{new_rule}`: write "{old_rule}" in its place'
+        if before.limits is None or now.limits is None:
+            return None
+        return _change_of_limits(name, before.limits, now.limits)
+
+    def _is_late_indicator(self, name: str) -> bool:
+        """Say whether a published criterion got an indicator that replaces its line's, or steers its bonus."""
+        ready_id = name.removeprefix(INDICATOR)
+        if not name.startswith(INDICATOR) or USE + ready_id not in self._meanings:
+            return False
+        before = evolve(self.subject.sector.ready[ready_id], indicator={})
+        return indicator_of(before) is not None or EACH in before.optional
+
+    def _unpinned(self, name: str) -> Iterator[str]:
+        """Yield the bare names for which users would get a warning that only the author can end."""
+        if name not in self._meanings or name not in self._definitions:
+            return
+        for written in Meaning.of(self._definitions[name], self._registry).rules:
+            if has_moved(written, self._registry[written]):
+                rule = pinned(written, self._registry)
+                yield f'`{name}` names `{written}` without an edition: write "{rule}" in its place'
+
+
+def _gone(name: str) -> str:
+    if "@" in name:
+        remedy = "declare that edition again, or name its id under `formerly` of the renamed rule"
+    elif name.startswith(USE):
+        remedy = "declare it again, and retire it with `until` in its source"
+    else:
+        remedy = "declare it again under that id"
+    return f"`{name}` is gone: {remedy}"
+
+
+def _change_of_limits(name: str, before: Interval, now: Interval) -> str | None:
+    if not before.within(now):
+        return f"`{name}` has narrower limits: allow {before} again"
+    # Only of a figure that starts at 0 does scoring know that 0 means no work.
+    if before.low == 0 and now.low != 0:
+        return f"`{name}` no longer starts at 0: {_NEW_ID}"
+    return None
