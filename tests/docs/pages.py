@@ -226,6 +226,9 @@ def merged(old, new):
             lines[first.lineno - 1 : same[0].end_lineno] = text
         elif same:
             lines[_first(same[0]) - 1 : same[0].end_lineno] = text
+        elif isinstance(node, ast.ImportFrom):
+            first_import = next(n for n in body if isinstance(n, ast.ImportFrom))
+            lines[first_import.lineno - 1 : first_import.lineno - 1] = text
         else:
             hook = next(n for n in body if _name(n) == "covenant_rules_sector")
             lines[_first(hook) - 1 : _first(hook) - 1] = [*text, "", ""]

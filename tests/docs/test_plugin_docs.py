@@ -16,6 +16,7 @@ from covenant_rules.output import formats
 from covenant_rules.plugin import Sector
 from covenant_rules.rules.loading import GROUP, PluginStatus
 from covenant_rules.testing.checks import CHECKS
+from covenant_rules.testing.kit import SECTOR_IS_STABLE
 from covenant_rules.testing.ready_checks import READY_CHECKS
 from covenant_rules.text.diagnostics import catalogue
 
@@ -235,7 +236,7 @@ def test_statuses_and_variables_are_documented():
 
 def test_the_page_names_only_codes_and_checks_that_exist():
     assert set(re.findall(r"\b[PW]\d{3}\b", REFERENCE)) <= set(catalogue())
-    assert max(re.findall(r"\bK\d\d\b", REFERENCE)) == max(check.code for check in (*CHECKS, *READY_CHECKS))
+    assert max(re.findall(r"\bK\d\d\b", REFERENCE)) == max(check.code for check in (*CHECKS, *READY_CHECKS, SECTOR_IS_STABLE))
 
 
 # The list of diagnostics
