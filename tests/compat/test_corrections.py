@@ -25,8 +25,8 @@ RECORDS = {
     "rescale-whole-content": RELEASED / "666de8e/records/corrected-rescale-whole-content.json",
     **{path.stem: path for path in HERE.glob("corrections/*.json")},
 }
-# This changes what is taken from a source. A record holds what was taken, so it verifies as it is: see tests/links.
-IN_SOURCES = {"vetoes-follow-links"}
+# These change what is taken from a source or a workbook. A record holds what was taken, so it verifies as it is: see tests/links.
+IN_SOURCES = {"vetoes-follow-links", "merged-label-is-no-unit"}
 
 
 @pytest.mark.slow
@@ -132,3 +132,9 @@ def test_a_record_whose_computed_numbers_moved_without_effect_verifies():
     verification = cr.verify((HERE / "computed-numbers-without-effect.json").read_bytes())
 
     assert verification.standings["a"].total == 10
+
+
+def test_a_record_that_ranked_a_merged_label_verifies_as_decided():
+    verification = cr.verify((HERE / "merged-label-as-unit.json").read_bytes())
+
+    assert verification.standings["Chỉ số cao nhất"].rank == 1

@@ -142,6 +142,23 @@ def split_unit(header: str) -> tuple[str, str]:
     return header, ""
 
 
+def last_brackets(title: str) -> str:
+    """Return what stands in the brackets that end a title, where any unit of measure may be stated.
+
+    >>> last_brackets("Trồng rừng (ha)"), last_brackets("Trồng rừng")
+    ('ha', '')
+    """
+    match = _BRACKETED.fullmatch(title) if title.endswith((")", "]")) else None
+    return match[2].strip() if match else ""
+
+
+def with_unit(title: str, unit: str) -> str:
+    """Return *title* with *unit* in brackets, unless it ends so already."""
+    if last_brackets(title).casefold() == unit.casefold():
+        return title
+    return f"{title} ({unit})"
+
+
 def money_unit(title: str) -> str:
     """Return the unit of money that a title or remark states; several stay a list, which fits no measure.
 
@@ -194,6 +211,8 @@ def conversion_factor(unit: str, quantity: Quantity, title: str) -> Fraction | N
     is_money = Unit.MONEY in kinds and money_unit(title)
     if not noun or quantity.unit in kinds or is_in_title or is_counted or is_money:
         return Fraction(scale, title_scale(title))
+    if quantity.unit is Unit.NUMBER and unit == last_brackets(title) and not kinds:
+        return Fraction(1)  # a sign such as ‰
     return None
 
 

@@ -63,7 +63,7 @@ def _lookalikes(table: Table, vocabulary: Vocabulary) -> Mapping[str, set[str]]:
         return _lookalike_columns(layout, vocabulary)
     if layout.header.uses_ids:
         return {}
-    names = _texts_under(table, MEASURE) - _foreign_names(table, vocabulary)
+    names = _measure_names(table, vocabulary) - _foreign_names(table, vocabulary)
     return _resemblances({name: (name,) for name in names}, layout.header, vocabulary)
 
 
@@ -209,6 +209,8 @@ def _measures_in_rows(
     for row, values, (unit, stage, period, bloc) in rows_with_facts(table, vocabulary, problems):
         name = cell_text(values[roles[MEASURE] - 1])
         listed_unit = _listed_unit(table, values, listed_unit)
+        if listed_unit:
+            name = vocabulary.full_name(name, listed_unit)
         if name in foreign:
             table.skipped_rows.append(row)
             continue
@@ -243,12 +245,28 @@ def _foreign_names(table: Table, vocabulary: Vocabulary) -> set[str]:
     """Return the indicators of an office's table that are like no measure that the table lacks."""
     if table.layout.header.uses_ids:
         return set()
-    names = _texts_under(table, MEASURE)
+    names = _measure_names(table, vocabulary)
     absent = absent_measures([vocabulary.measure(name) or "" for name in names], vocabulary)
     unknown = [name for name in names if name and not vocabulary.keys(name)]
     if len(unknown) > MAX_FOREIGN_NAMES:
         return set()
     return {name for name in unknown if is_total(name) or not resembles(name, absent)}
+
+
+def _measure_names(table: Table, vocabulary: Vocabulary) -> set[str]:
+    roles = table.layout.roles
+    if UNIT_OF_MEASURE not in roles:
+        return _texts_under(table, MEASURE)
+    written = {(table.grid.text(row, roles[MEASURE]), unit) for row, unit in listed_units(table)}
+    return {vocabulary.full_name(name, unit) for name, unit in written}
+
+
+def listed_units(table: Table) -> Iterator[tuple[int, str]]:
+    """Yield each row with what its column of units of measure says."""
+    unit = ""
+    for row, values in table.read_rows():
+        unit = _listed_unit(table, values, unit)
+        yield row, unit
 
 
 def _listed_unit(table: Table, values: Sequence[object], above: str) -> str:

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from itertools import product
 from numbers import Number
 
 from attrs import frozen
@@ -126,16 +127,32 @@ def _name_columns(
         task = next(iter(labelled(TASK, MEASURE)), None)
     others = [column for column in [*labelled(MEASURE), *unlabelled] if column != unit]
     measure = None if task else exact.get(MEASURE) or best(others, vocabulary.keys)
+    beside = None
+    if measure is None and not task:
+        pairs = product(others, labelled(UNIT_OF_MEASURE, UNIT))
+        measure, beside = _measures_with_units(grid, pairs, sample, vocabulary)
     if unit is None:
         named = [
             column
             for column in unit_columns
-            if not (measure and best([column], _as_unit_of_measure))
+            if column != beside and not (measure and best([column], _as_unit_of_measure))
         ]
         # Where units come from the file, their names say more than their codes.
         unit = min(named, key=lambda column: texts[column].lower().startswith("mã"), default=None)
     columns = {UNIT: unit, MEASURE: measure, TASK: task}
     return {role: column for role, column in columns.items() if column is not None}
+
+
+def _measures_with_units(
+    grid: Grid, pairs: Iterable[tuple[int, int]], sample: Sequence[int], vocabulary: Vocabulary
+) -> tuple[int, int] | tuple[None, None]:
+    """Return the first of the *pairs* of columns that holds a measure's name and its unit, such as `ha`."""
+    for names, units in pairs:
+        for row in sample:
+            name = grid.text(row, names)
+            if vocabulary.full_name(name, grid.text(row, units)) != name:
+                return names, units
+    return None, None
 
 
 def _lists_names(grid: Grid, row: int, vocabulary: Vocabulary) -> bool:

@@ -24,6 +24,7 @@ from covenant_rules.files.tabular.labels import (
     is_signature,
 )
 from covenant_rules.files.tabular.layout import Figures
+from covenant_rules.files.tabular.other_units import check_other_units
 from covenant_rules.files.tabular.stray_money import MONEY_UNIT, check_stray_money
 from covenant_rules.files.tabular.tables import Table, continued_tables, find_tables
 from covenant_rules.files.tabular.task_lists import task_cells
@@ -78,6 +79,8 @@ def file_cells(
         elif grid.sheet and any(holds_figures(row, vocabulary) for row in grid.values.values()):
             problems.append(diagnostic(SKIPPED_WORKSHEET, grid.span(1, 1), sheet=grid.sheet.name))
     problems += check_stray_money(tables, vocabulary)
+    for table in chain(*tables.values()):
+        problems += check_other_units(table, vocabulary)
 
 
 def _tables_by_grid(grids: Sequence[Grid], vocabulary: Vocabulary) -> dict[Grid, list[Table]]:
@@ -126,7 +129,9 @@ def _no_table(grids: Sequence[Grid], shown: str, vocabulary: Vocabulary) -> Diag
             near = did_you_mean(UNIT, header)
             return diagnostic(MISSING_COLUMN, grid.span(row, 1), column=UNIT, suggestion=near)
     titles = [measure.title for measure in vocabulary.covenant.measures.values()]
-    return diagnostic(NO_TABLE, Span(shown, 1, 1), measures=Text.joined("; ", titles[:3]))
+    measures = Text.joined("; ", titles[:3])
+    node = next(iter(vocabulary.covenant.nodes), "1")
+    return diagnostic(NO_TABLE, Span(shown, 1, 1), measures=measures, node=node)
 
 
 def _cells(

@@ -12,9 +12,10 @@ from covenant_rules.files.tabular.captions import read_caption
 from covenant_rules.files.tabular.cells import MEASURE, TASK, UNIT
 from covenant_rules.files.tabular.doubtful_units import rows_of_units, with_columns_of_units
 from covenant_rules.files.tabular.grid import MERGED_CELL, BadCell, Grid, Position, cell_text
-from covenant_rules.files.tabular.headers import header_at, is_figure
+from covenant_rules.files.tabular.headers import SAMPLE_ROWS, header_at, is_figure
 from covenant_rules.files.tabular.labels import (
     ROW_NUMBER,
+    UNIT_OF_MEASURE,
     column_role,
     is_column_numbering,
     is_signature,
@@ -187,13 +188,31 @@ def _take_doubtful_units(table: Table, vocabulary: Vocabulary) -> None:
             if label_kind(figures.unit) is Label.DOUBTFUL:
                 table.doubtful_units[figures.unit] = (table.header_end, column)
         return
-    skipped = [row for row in table.skipped_rows if row > table.header_end]
+    under_header = (row for row in table.skipped_rows if row > table.header_end)
+    skipped = [row for row in under_header if not _is_merged_label(table, row)]
     if rows := rows_of_units(table.grid, table.layout, table.rows, skipped, vocabulary):
         table.rows = sorted([*table.rows, *rows])
         table.skipped_rows = [row for row in table.skipped_rows if row not in rows]
         column = table.layout.roles[UNIT]
         for row in sorted(rows):
             table.doubtful_units.setdefault(table.grid.merged_text(row, column), (row, column))
+
+
+def _is_merged_label(table: Table, row: int) -> bool:
+    """Say whether the name in a row also covers a column in which units have their number or rank."""
+    grid = table.grid
+    column = table.layout.roles.get(UNIT)
+    if column is None or not grid.merged or undone("merged-label-is-no-unit"):
+        return False
+    anchor = grid.anchors.get((row, column))
+    if anchor is None:
+        return False
+    nearby = [*table.rows[-1:], *range(row + 1, row + SAMPLE_ROWS)]
+    for other in {anchor[1], column + 1} - {column, *table.layout.value_columns}:
+        is_covered = grid.anchors.get((row, other)) == anchor
+        if is_covered and any(is_figure(grid.value(near, other)) for near in nearby):
+            return True
+    return False
 
 
 def _first_layout(
@@ -271,10 +290,16 @@ class _RowSorter:
         name = self.grid.merged_text(row, self.column)
         if name not in self.known_names:
             matches = self.vocabulary.units if self.role == UNIT else self.vocabulary.keys
-            if not matches(name) or self._numbers_columns(row):
+            if not matches(self._full_name(name, row)) or self._numbers_columns(row):
                 return False
             self.known_names.add(name)
         return True
+
+    def _full_name(self, name: str, row: int) -> str:
+        column = self.table.layout.roles.get(UNIT_OF_MEASURE)
+        if self.role != MEASURE or column is None:
+            return name
+        return self.vocabulary.full_name(name, self.grid.merged_text(row, column))
 
     def may_be_header(self, row: int) -> bool:
         name = self.grid.text(row, self.column)
@@ -310,7 +335,7 @@ class _RowSorter:
         )
         if is_rule or self._may_be_total(name, first) or self._numbers_columns(row):
             return False
-        if self._heads_group(row):
+        if self._heads_group(row) or _is_merged_label(self.table, row):
             return False
         if any(map(is_figure, self._each_value(row))):
             if name and not self.is_under_table:

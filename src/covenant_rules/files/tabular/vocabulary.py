@@ -16,10 +16,11 @@ from covenant_rules.compiled.switches import at_period
 from covenant_rules.files.tabular.cells import MARKS
 from covenant_rules.files.tabular.values import plain_number_parser
 from covenant_rules.formula.quantity import Measure, Unit
-from covenant_rules.formula.units_of_measure import split_unit
+from covenant_rules.formula.units_of_measure import split_unit, with_unit
 from covenant_rules.text.language import Text
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import NameIndex, clean_name
+from covenant_rules.text.semantics import undone
 from covenant_rules.text.unit_names import MAX_NAME_LENGTH, UnitNames, undecorated
 
 _WITH_PERIOD = re.compile(r"(.+)(?:@|, | [-–] | \()([^@()]+)\)?")
@@ -138,6 +139,13 @@ class Vocabulary:
         if parts and period:
             return tuple(at_period(measure, period) for measure in self._measures_titled(parts[1]))
         return ()
+
+    def full_name(self, name: str, unit_of_measure: str) -> str:
+        """Return *name* with the unit of measure beside it, where only the two together find a measure."""
+        if not name or not unit_of_measure or self.measure(name) or undone("name-with-its-unit"):
+            return name
+        joined = with_unit(name, unit_of_measure)
+        return joined if self.measure(joined) else name
 
     def unit_of_measure(self, name: str) -> str:
         """Return the unit of measure that the name of a measure states in brackets."""

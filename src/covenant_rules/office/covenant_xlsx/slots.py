@@ -9,13 +9,16 @@ from attrs import frozen
 
 from covenant_rules.compiler.documents.problems import PathKey
 from covenant_rules.files.tabular.grid import Box
-from covenant_rules.formula.quantity import Quantity
+from covenant_rules.files.tabular.headers import is_figure
+from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.typed_numbers import read_typed
 from covenant_rules.formula.units_of_measure import (
+    conversion_factor,
     counted_kind,
     multiplier_of,
     states_denomination,
     title_scale,
+    with_unit,
 )
 from covenant_rules.office.covenant_xlsx.review import criteria_with_paths
 from covenant_rules.office.covenant_xlsx.typed_rules import replaced_lines
@@ -117,12 +120,25 @@ class SlotReader:
             kind = counted_kind(unit.text.partition("/")[0])
             if kind is not None:
                 return f"{title.text} ({unit.text})", str(kind)
-            return title.text, self.value_of(unit, "unit")
+            return self._with_any_unit(title, unit)
         if multiplier_of(unit.text) in (1, title_scale(title.text)):
             return title.text, str(kind)
         if states_denomination(title.text):
             raise SpecError(diagnostic(OTHER_UNIT, unit.span, title=title.text))
         return f"{title.text} ({unit.text})", str(kind)
+
+    def _with_any_unit(self, title: Box, unit: Box) -> tuple[str, str]:
+        """Return the chosen kind of unit, or else a plain number whose title has the word, such as `ha`."""
+        try:
+            return title.text, self.value_of(unit, "unit")
+        except SpecError:
+            if is_figure(unit.value):
+                raise  # the target has slipped into this column
+        if conversion_factor(unit.text, Quantity(Unit.PERCENT), "") == 1:
+            return title.text, str(Unit.PERCENT)
+        if title_scale(title.text) not in (1, multiplier_of(unit.text)):
+            raise SpecError(diagnostic(OTHER_UNIT, unit.span, title=title.text))
+        return with_unit(title.text, unit.text), str(Unit.NUMBER)
 
     def _measure(self, title: str, unit: str, cells: Cells) -> str:
         """Return the id of the measure with this *title*, which is declared if it is new."""

@@ -1,0 +1,161 @@
+"""A target may count anything, and the foot of a ranking holds no units."""
+
+import io
+import json
+
+import openpyxl
+import pytest
+
+import covenant_rules as cr
+from covenant_rules import model as m
+from covenant_rules.cli import run
+
+HEADER = ["Đơn vị", "Chỉ tiêu", "ĐVT", "Kết quả"]
+AN = "Xã An Lạc"
+BINH = "Xã Bình Sơn"
+
+
+def workbook(*rows, merged=()):
+    book = openpyxl.Workbook()
+    for row in rows:
+        book.active.append(row)
+    for cells in merged:
+        book.active.merge_cells(cells)
+    file = io.BytesIO()
+    book.save(file)
+    return file.getvalue()
+
+
+def covenant(title):
+    criterion = cr.Criterion(
+        "x", "Việc được giao", 100, rule="core.achievement", with_={"target": 50}
+    )
+    return cr.covenant_of(
+        "Giao ước",
+        [criterion],
+        measures={"x": cr.Measure(title, "number", low=0, high=10**6, decimals=2)},
+    )
+
+
+def outcome(bloc):
+    return {result.unit: result.total for result in cr.score(bloc)}, [
+        one.code for one in bloc.warnings if one.affects_results
+    ]
+
+
+@pytest.mark.parametrize("unit", ["tấn", "‰", "m3", "giường bệnh", "USD", "tạ/ha"])
+def test_a_name_is_found_with_its_unit(unit):
+    terms = covenant(f"Sản lượng ({unit})")
+    in_rows = workbook(HEADER, [AN, "Sản lượng", unit, 40], [BINH, "Sản lượng", "nt", 45])
+    in_columns = workbook(["Chỉ tiêu", "Đơn vị", AN, BINH], ["1. Sản lượng", unit.upper(), 40, 45])
+
+    for file in (in_rows, in_columns):
+        assert outcome(cr.load(terms, reports=file)) == ({AN: 80, BINH: 90}, [])
+
+
+@pytest.mark.parametrize(
+    ("own", "written", "codes"),
+    [
+        ("tấn", "tạ", ["W636"]),
+        ("nghìn tấn", "tấn", ["W636"]),
+        ("‰", "%", ["W636"]),
+        ("tấn", "Tấn", []),
+        ("tấn", None, []),
+        ("giường bệnh", "giường", []),
+        ("năm trước", "tấn", []),
+    ],
+)
+def test_another_unit_is_told_and_not_converted(own, written, codes):
+    title = f"Sản lượng ({own})"
+    for file in (
+        workbook(HEADER, [AN, title, written, 40]),
+        workbook(["Đơn vị", "ĐVT", title], [AN, written, 40]),
+    ):
+        assert outcome(cr.load(covenant(title), reports=file)) == ({AN: 80}, codes)
+
+
+def test_a_short_name_in_another_unit_is_not_read():
+    file = workbook(HEADER, [AN, "Sản lượng", "tấn", 40], [BINH, "Sản lượng", "tạ", 450])
+
+    assert outcome(cr.load(covenant("Sản lượng (tấn)"), reports=file)) == ({AN: 80}, ["W614"])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "unit", "target", "title"),
+    [
+        ("Trồng rừng", "ha", "50 ha", "Trồng rừng (ha)"),
+        ("Trồng rừng (ha)", "ha", 50, "Trồng rừng (ha)"),
+        ("Xuất khẩu", "triệu USD", 50, "Xuất khẩu (triệu USD)"),
+        ("Giảm sinh", "‰", "50‰", "Giảm sinh (‰)"),
+        ("Giải ngân", "phần trăm", "50%", "Giải ngân"),
+    ],
+)
+def test_the_workbook_takes_any_unit(tmp_path, name, unit, target, title):
+    slot = cr.Criterion(
+        "1", "Việc được giao", 100, registered=m.Slot("pending", with_={"below": "proportion"})
+    )
+    (tmp_path / "covenant.yaml").write_text(
+        m.to_yaml(cr.covenant_of("Giao ước", [slot])), encoding="utf-8"
+    )
+    (tmp_path / "registrations.yaml").write_text(
+        json.dumps({"covenant": "covenant", "units": [{"unit": "a", "title": AN}]}),
+        encoding="utf-8",
+    )
+    assert run(["sheet", str(tmp_path), "--out", str(tmp_path / "empty.xlsx"), "--lang", "vi"]) == 0
+    book = openpyxl.load_workbook(tmp_path / "empty.xlsx")
+    sheet = book["Chỉ tiêu đăng ký"]
+    typed = {
+        "slot.indicator": name,
+        "slot.unit": unit,
+        "slot.better": "càng cao càng tốt",
+        "slot.target": target,
+    }
+    for key in sheet[1]:
+        if key.value in typed:
+            sheet.cell(3, key.column, typed[key.value])
+    book.save(tmp_path / "filled.xlsx")
+
+    bloc = cr.load(
+        (tmp_path / "filled.xlsx").read_bytes(), reports=workbook(HEADER, [AN, name, unit, 37.5])
+    )
+
+    assert outcome(bloc) == ({"a": 75}, [])
+    assert [measure.title.vi for measure in bloc.covenant.measures.values()] == [title]
+
+
+@pytest.mark.parametrize("first", ["STT", "Thứ hạng"])
+@pytest.mark.parametrize("label", ["Chỉ số cao nhất", "Điểm chuẩn", "Toàn vùng"])
+@pytest.mark.parametrize("place", [1, 3])
+def test_a_label_merged_across_the_numbers_is_no_unit(first, label, place):
+    rows = [[first, "Đơn vị", "Sản lượng"], [1, AN, 45], [2, BINH, 40]]
+    rows.insert(place, [label, None, 49])
+
+    bloc = cr.load(
+        covenant("Sản lượng"), reports=workbook(*rows, merged=[f"A{place + 1}:B{place + 1}"])
+    )
+
+    assert outcome(bloc) == ({AN: 90, BINH: 80}, ["W614"])
+    assert any(label in warning.message("vi") for warning in bloc.warnings)
+
+
+def test_a_unit_stays_without_its_number_or_in_a_wide_column():
+    unnumbered = workbook(["STT", "Đơn vị", "Sản lượng"], [1, AN, 45], [None, BINH, 40])
+    wide = workbook(
+        ["STT", "Đơn vị", None, "Sản lượng"],
+        [1, AN, None, 45],
+        [2, BINH, None, 40],
+        merged=["B1:C1", "B2:C2", "B3:C3"],
+    )
+
+    for file in (unnumbered, wide):
+        assert outcome(cr.load(covenant("Sản lượng"), reports=file)) == ({AN: 90, BINH: 80}, [])
+
+
+def test_a_summary_of_points_is_shown_a_header_that_works():
+    terms = covenant("Sản lượng")
+    header = f"points:{terms.contents[0].id}"
+    with pytest.raises(cr.SpecError, match=f"(?s)E905.*`{header}`"):
+        cr.load(terms, reports=workbook(["Đơn vị", "Giao ước"], [AN, 96]))
+
+    assert cr.score(cr.load(terms, reports=workbook(["Đơn vị", header], [AN, 96])))[AN].total == 96
