@@ -455,9 +455,10 @@ def test_rules(capsys, folder):
 def test_one_rule_is_told(capsys):
     """A rule says what it takes, in which units and limits, what it computes, and what its author wrote."""
     assert run(["rules", "core.declining", "--lang", "en"]) == 0
-    sector, _, *told = capsys.readouterr().out.splitlines()
+    sector, _, example, general = capsys.readouterr().out.split("\n\n")
     assert sector == "core: Common rules"
-    assert told == [
+    assert "faults = 3 earns 4 points." in example
+    assert general.splitlines()[1:] == [
         "  from: count (any)",
         "  with: each (points, 0..…)",
         "  points = a. Here a is the least of b and the standard; b is the greatest of the standard − each × count and 0",

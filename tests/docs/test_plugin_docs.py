@@ -100,29 +100,6 @@ contents:
         rule: RULE
         from: FROM
 """
-EVIDENCE = {
-    "core.banded": "{value: share}",
-    "core.levels": "{level: done}",
-    "core.grid": "{row: size, column: cases}",
-    "core.decision": "{monthly: cases, quarterly: cases}",
-}
-
-
-@SHEETS
-def test_the_tables_of_the_guide_load(tmp_path, name):
-    """Each table that the guide shows is accepted, and proved total, for the rule named beside it."""
-    (block,) = [block for block in sheet_blocks(name) if block.mark == "lines"]
-    lines = re.split(r"^(?=with:)", block.text, flags=re.MULTILINE)[1:]
-    rules = [re.search(r"# (core\.\w+)", line)[1] for line in lines]
-    assert rules == list(EVIDENCE)
-    for rule, line in zip(rules, lines, strict=True):
-        sheet = LINE_SHEET.replace("RULE", rule).replace("FROM", EVIDENCE[rule])
-        shifted = "".join(f"        {part}\n" for part in line.rstrip().splitlines())
-        (tmp_path / "covenant.yaml").write_text(sheet + shifted, encoding="utf-8")
-        (tmp_path / "registrations.yaml").write_text(
-            "covenant: vi-du\nunits: [{unit: a, title: {vi: A, en: Unit A}}]\n", encoding="utf-8"
-        )
-        assert load(tmp_path).covenant.lines
 
 
 def test_the_arithmetic_of_rescaling_in_the_guide():

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.options import Lang
 from covenant_rules.cli.ready_pages import form_lines, ready_heading, ready_lines, target_lines
+from covenant_rules.cli.rule_examples import RuleExample, examples_of
 from covenant_rules.cli.screen import CLEAN, fitted, language_of, show, write
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.formula.quantity import ANY, Quantity
@@ -75,8 +76,24 @@ def _show_one(name: str, registry: Registry, language: Language) -> None:
         write("\n")
     rule = registry[name]
     sector = registry.sectors[rule.id.partition(".")[0]]
-    told = (f"{sector.id}: {sector.title.in_(language)}", *rule_lines(rule, language))
-    write(fitted("\n".join([*told, *_workbook_names(rule, language)]) + "\n"))
+    write(f"{sector.id}: {sector.title.in_(language)}\n")
+    example = examples_of({rule.id: rule}).get(rule.id)
+    if example is not None:
+        _show_example(example, language)
+    lines = [*rule_lines(rule, language), *_workbook_names(rule, language)]
+    write(fitted("\n".join(lines) + "\n"))
+
+
+def _show_example(example: RuleExample, language: Language) -> None:
+    # The YAML is not fitted to the terminal, so that it can be copied.
+    write("\n" + "\n".join(example.yaml(language)) + "\n\n")
+    lines = [
+        say("examples.says", language),
+        *(f"  {line}" for line in example.words(language)),
+        say("examples.results", language),
+        *(f"  {case.text(language)}" for case in example.cases),
+    ]
+    write(fitted("\n".join(lines) + "\n\n"))
 
 
 def _list_all(sectors: Sequence[LoadedSector], registry: Registry, language: Language) -> None:
@@ -148,6 +165,12 @@ def _is_found(query: str, name: str, title: Text) -> bool:
 
 def rule_lines(rule: Rule, language: Language) -> Iterator[str]:
     """Yield what a rule takes and does: evidence, settings, formulas, and what its author wrote of it."""
+    yield from formula_lines(rule, language)
+    yield from (f"  {line}".rstrip() for line in rule.doc.splitlines())
+
+
+def formula_lines(rule: Rule, language: Language) -> Iterator[str]:
+    """Yield a rule's fingerprint, its parameters and its general formulas."""
     yield f"{rule.id}@{rule.edition}  {rule.title.in_(language)}  {rule.fingerprint}"
     for parameter in (*rule.evidence, *rule.settings):
         key = "from" if parameter.is_evidence else "with"
@@ -155,7 +178,6 @@ def rule_lines(rule: Rule, language: Language) -> Iterator[str]:
     for words in rule.reading.formulas:  # one for each choice of words
         chosen = f"{', '.join(words)}: " if words else ""
         yield f"  {chosen}{_in_clauses(rule, words, language)}"
-    yield from (f"  {line}".rstrip() for line in rule.doc.splitlines())
 
 
 def _in_clauses(rule: Rule, chosen: tuple[str, ...], language: Language) -> str:
