@@ -73,7 +73,7 @@ def test_its_own_tests_pass_in_its_folder(written):
     """Its author runs pytest at once: fifteen checks of one rule, four of its ready criterion, two cases."""
     done = run(sys.executable, "-m", "pytest", *QUIET, cwd=written[0], PYTHONPATH=str(written[0]))
     assert done.returncode == 0, done.stdout
-    assert "21 passed" in done.stdout
+    assert "22 passed" in done.stdout
 
 
 def test_a_rule_is_at_most_twenty_lines(tmp_path):
@@ -144,4 +144,4 @@ def test_from_wheels_in_a_fresh_environment(written, elsewhere, tmp_path):
     assert found["tourism"] == ("loaded", "covenant-rules-tourism", 1)
     done = run(python, "-m", "pytest", *QUIET, cwd=tmp_path)
     assert done.returncode == 0, done.stdout + done.stderr
-    assert "21 passed" in done.stdout
+    assert "22 passed" in done.stdout

@@ -249,3 +249,11 @@ def test_a_failure_that_was_expected_for_terms_may_pass_until_the_next_commit(re
     assert kit.check_one(*arguments).is_bad
     commit_as_0_7_did(plugin)
     assert not kit.check_one(*arguments).is_bad
+
+
+def test_a_level_needs_no_limits(release):
+    settings = {"levels": {"own": 2, "world": 6}}
+    criterion = cr.model.Criterion("1", "Grade", 10, rule="core.levels", with_=settings, from_={"level": "works.grade"})
+    registry = cr.Registry.of(release({}).author)
+
+    assert cr.evaluate(criterion, {"works.grade": "world"}, registry=registry).points == 6
