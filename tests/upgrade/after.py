@@ -1,0 +1,123 @@
+"""After the upgrade: today's code opens what a release stored, and goes on with it."""
+
+from contextlib import contextmanager
+
+from attrs import define, field
+from tests.upgrade import routes
+
+import covenant_rules as cr
+from covenant_rules.compat.corrections import corrections_since, decisive_corrections
+from covenant_rules.records.record import first_difference
+from covenant_rules.text.semantics import undoing
+
+
+@define
+class Outcome:
+    """What came of one year: the steps that were tried, why some failed, and the corrections that changed it."""
+
+    steps: list[str] = field(factory=list)
+    failures: dict[str, str] = field(factory=dict)
+    corrections: set[str] = field(factory=set)
+
+    @contextmanager
+    def step(self, name):
+        self.steps.append(name)
+        try:
+            yield
+        except cr.CovenantError as error:
+            first = next(one for one in error.diagnostics if one.severity is cr.Severity.ERROR)
+            self.failures[name] = f"{first.code} {first.message('en')}"
+        except Exception as error:
+            self.failures[name] = f"{type(error).__name__} {error}"
+
+
+def check_case(case, semantics):
+    """Return the outcome of the year in *case*, which a release with these *semantics* stored."""
+    outcome = Outcome()
+    decided = routes.read_json(case / routes.ANSWERS)["decided"]
+    records = {}
+    for path in sorted((case / routes.RECORDS).glob("*.json")):
+        route, stage = path.stem.split(".")
+        with outcome.step(f"verify {route} {stage}"):
+            verification = cr.verify(path.read_bytes())
+            outcome.corrections.update(verification.corrections)
+            if not verification.corrections:
+                _expect(decided[route][stage], routes.decisions(verification.standings))
+            records[stage] = path.read_bytes()
+    for route, before in decided.items():
+        bloc = None
+        with outcome.step(f"open {route}"):
+            bloc = _open(case, route, before, semantics, outcome)
+        if bloc is None:
+            continue
+        stage = routes.stages_of(bloc)[-1]
+        with outcome.step(f"record {route}"):
+            _record_again(bloc, stage, records.get(stage))
+        if route == "folder" and "final" in records and not bloc.links.extracts:
+            with outcome.step("go on"):
+                _go_on(bloc, records["final"])
+    return outcome
+
+
+def _open(case, route, before, semantics, outcome):
+    """Return the bloc of a route if it decides as *before*, or as corrected; None if a correction refuses it."""
+    try:
+        bloc = routes.ROUTES[route](case)
+        today = routes.decisions_by_stage(bloc)
+    except cr.CovenantError:
+        # A correction may refuse a year, but not merely one of the files in which it is stored.
+        if _decided(case, "folder", []) is None and _is_corrected(
+            case, route, before, semantics, outcome
+        ):
+            return None
+        raise
+    if today != before and not _is_corrected(case, route, before, semantics, outcome):
+        _expect(before, today)
+    return bloc
+
+
+def _is_corrected(case, route, before, semantics, outcome):
+    """Say whether undoing the later corrections brings back the decisions, and note those that it takes."""
+    later = corrections_since(semantics)
+    known = [correction for correction in later if correction.name in outcome.corrections]
+
+    def reproduces(corrections):
+        return _decided(case, route, corrections) == before
+
+    if known and reproduces(known):
+        return True
+    if not reproduces(later):
+        return False
+    outcome.corrections.update(
+        correction.name for correction in decisive_corrections(later, reproduces)
+    )
+    return True
+
+
+def _decided(case, route, undone):
+    try:
+        with undoing(correction.name for correction in undone):
+            return routes.decisions_by_stage(routes.ROUTES[route](case))
+    except cr.CovenantError:
+        return None
+
+
+def _record_again(bloc, stage, previous):
+    record = cr.record(bloc, stage=stage, previous=previous)
+    verification = cr.verify(record, previous=previous)
+    _expect(routes.decisions(cr.score(bloc, stage=stage)), routes.decisions(verification.standings))
+
+
+def _go_on(bloc, record):
+    """Start the next year on the old record, as the server does."""
+    parts = cr.next_year(bloc, "2027")
+    sources = {"last-year": record} if parts["links"] else None
+    cr.score(cr.load(parts.pop("covenant"), **parts, sources=sources))
+
+
+def _expect(before, today):
+    difference = first_difference(before, today)
+    if difference is not None:
+        raise AssertionError(
+            f"{' '.join(difference.path)} was {difference.recorded}, and is {difference.recomputed}"
+        )

@@ -1,0 +1,90 @@
+"""The ways to open a stored year, and what it decides. Every release runs this same program."""
+
+import json
+import pickle
+
+import covenant_rules as cr
+
+YEAR = "year"
+ROWS = "rows.json"
+FORM = "form.xlsx"
+WORKBOOK = "workbook"
+PICKLE = "bloc.pickle"
+NEXT_YEAR = "next-year"
+RECORDS = "records"
+ANSWERS = "answers.json"
+
+
+def from_folder(case):
+    return cr.load(case / YEAR)
+
+
+def from_rows(case):
+    return cr.load(case / YEAR, reports=read_json(case / ROWS))
+
+
+def from_form(case):
+    return cr.load(case / YEAR, reports=case / FORM)
+
+
+def from_workbook(case):
+    return cr.load(case / WORKBOOK)
+
+
+def from_pickle(case):
+    return pickle.loads((case / PICKLE).read_bytes())
+
+
+def from_next_year(case):
+    return cr.load(case / NEXT_YEAR)
+
+
+ROUTES = {
+    "folder": from_folder,
+    "rows": from_rows,
+    "form": from_form,
+    "workbook": from_workbook,
+    "pickle": from_pickle,
+    "next-year": from_next_year,
+}
+
+
+def stages_of(bloc):
+    return list(bloc.stages) or ["final"]
+
+
+def decisions_by_stage(bloc):
+    return {stage: decisions(cr.score(bloc, stage=stage)) for stage in stages_of(bloc)}
+
+
+def decisions(standings):
+    """Return the points, rank, class and awards of each unit, as JSON."""
+    units = {}
+    for result in standings:
+        card = result.card
+        units[card.unit] = {
+            "criteria": {name: _ends(score.points) for name, score in card.criteria.items()},
+            "total": _ends(card.total),
+            "rank": result.standing.rank,
+        }
+    if standings.bloc.awards is not None:
+        conclusions = cr.conclude(standings)
+        for name, unit in units.items():
+            unit["class"] = conclusions.classes.get(name)
+            unit["awards"] = sorted(conclusions.of(name))
+    return units
+
+
+def _ends(points):
+    if points is None:
+        return None
+    return f"{points.low}..{points.high}"
+
+
+def read_json(path):
+    return json.loads(path.read_text("utf-8"))
+
+
+def write_json(path, value):
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(json.dumps(value, ensure_ascii=False, indent=1), "utf-8")

@@ -1,0 +1,73 @@
+"""Choosing the years of a trial, and having an earlier release store them."""
+
+import json
+import shutil
+from random import Random
+from typing import get_args
+
+from tests.upgrade import releases, routes
+
+import covenant_rules as cr
+from covenant_rules.testing.years.drawing import Feature
+from covenant_rules.testing.years.strategy import draw_year, seeded_tape
+
+DRAWS_FOR_A_YEAR = 60  # the first releases know few of today's keys
+
+
+def write_cases(release, code, folder, *, years=0, words=None, one_in=1, seed=0):
+    """Let *release*, unpacked in *code*, write a folder for each year; return why it refused the others.
+
+    Args:
+        years: how many drawn years it shall take.
+        words: parts of the names of the ready years; all of them if empty, and none if None.
+        one_in: the share of the ready years that is tried.
+    """
+    refused = {}
+    with releases.start(release, code, "tests.upgrade.before") as process:
+
+        def offer(case):
+            print(case, file=process.stdin, flush=True)
+            refusal = json.loads(process.stdout.readline())
+            if refusal:
+                refused[case.name] = refusal
+                shutil.rmtree(case, ignore_errors=True)
+            return not refusal
+
+        for name in _chosen(json.loads(process.stdout.readline()), words, one_in, seed):
+            offer(folder / name)
+        taken = 0
+        for number in range(seed, seed + years * DRAWS_FOR_A_YEAR):
+            case = folder / f"drawn-{number}"
+            _write_drawn(case, number)
+            taken += offer(case)
+            if taken == years:
+                break
+    return refused
+
+
+def _chosen(ways_by_definition, words, one_in, seed):
+    if words is None:
+        return []
+    names = [
+        f"{definition}+{way}" for definition, ways in ways_by_definition.items() for way in ways
+    ]
+    if words:
+        names = [name for name in names if any(word in name for word in words)]
+    return [name for name in names if Random(f"{seed}/{name}").randrange(one_in) == 0]
+
+
+def _write_drawn(case, seed):
+    dice = Random(f"options/{seed}")
+    features = get_args(Feature)
+    is_linked = dice.random() < 0.2
+    year = draw_year(
+        seeded_tape(seed),
+        dice.choice([cr.Registry.of(), cr.Registry.discover()]),
+        complete=dice.random() < 0.7,
+        without=dice.sample(features, dice.choice([0, 0, len(features) // 2, len(features) - 1])),
+        largest=dice.choice([1, 2, 2]),
+        linked=is_linked,
+        mid_year=not is_linked and dice.random() < 0.25,
+    )
+    year.write(case / routes.YEAR)
+    routes.write_json(case / routes.ROWS, year.reports)
