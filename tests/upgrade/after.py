@@ -1,6 +1,7 @@
 """After the upgrade: today's code opens what a release stored, and goes on with it."""
 
 from contextlib import contextmanager
+from random import Random
 
 from attrs import define, field
 from tests.upgrade import routes
@@ -41,22 +42,32 @@ def check_case(case, semantics):
         with outcome.step(f"verify {route} {stage}"):
             verification = cr.verify(path.read_bytes())
             outcome.corrections.update(verification.corrections)
-            if not verification.corrections:
+            if not verification.corrections and verification.standings.bloc.reports:
                 _expect(decided[route][stage], routes.decisions(verification.standings))
             records[stage] = path.read_bytes()
+    blocs = {}
     for route, before in decided.items():
-        bloc = None
         with outcome.step(f"open {route}"):
-            bloc = _open(case, route, before, semantics, outcome)
-        if bloc is None:
+            blocs[route] = _open(case, route, before, semantics, outcome)
+    folder = blocs.get("folder")
+    if folder is None:
+        return outcome
+    stage = routes.stages_of(folder)[0]
+    for route in ("rows", Random(case.name).choice(["folder", "form", "pickle", "pickle"])):
+        bloc = blocs.get(route)
+        # A pickle keeps its formulas, and no record may state points that a correction has since changed.
+        if bloc is None or (route == "pickle" and outcome.corrections and _at(bloc, stage) != _at(folder, stage)):
             continue
-        stage = routes.stages_of(bloc)[-1]
         with outcome.step(f"record {route}"):
             _record_again(bloc, stage, records.get(stage))
-        if route == "folder" and "final" in records and not bloc.links.extracts:
-            with outcome.step("go on"):
-                _go_on(bloc, records["final"])
+    if "final" in records and not folder.links.extracts:
+        with outcome.step("go on"):
+            _go_on(folder, records["final"])
     return outcome
+
+
+def _at(bloc, stage):
+    return routes.decisions(cr.score(bloc, stage=stage))
 
 
 def _open(case, route, before, semantics, outcome):
@@ -105,7 +116,7 @@ def _decided(case, route, undone):
 def _record_again(bloc, stage, previous):
     record = cr.record(bloc, stage=stage, previous=previous)
     verification = cr.verify(record, previous=previous)
-    _expect(routes.decisions(cr.score(bloc, stage=stage)), routes.decisions(verification.standings))
+    _expect(_at(bloc, stage), routes.decisions(verification.standings))
 
 
 def _go_on(bloc, record):

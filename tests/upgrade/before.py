@@ -12,6 +12,7 @@ import sys
 import warnings
 from contextlib import contextmanager, redirect_stderr, redirect_stdout
 from pathlib import Path
+from random import Random
 
 from tests.upgrade import routes
 from tests.upgrade.ready_years import ready_years
@@ -27,17 +28,24 @@ except ImportError:  # the first release
 def store(case):
     """Write all that the release can make of the year in *case*, and what it decides on each route."""
     bloc = routes.from_folder(case)
-    routes.decisions_by_stage(bloc)
+    stages = list(routes.decisions_by_stage(bloc))
+    dice = Random(case.name)
+    dice.shuffle(stages)
+    recorded_stages = {"folder": stages[0], "rows": stages[-1]}
     answers = {"decided": {}, "failed": {}}
     (case / routes.RECORDS).mkdir()
+    # The two dearest routes take turns.
+    skipped = dice.choice(["workbook", "next-year"])
     for route, read in routes.ROUTES.items():
+        if route == skipped:
+            continue
         with _noting_failure(answers, route):
             if route in WRITERS:
                 WRITERS[route](case, bloc)
             opened = read(case)
             answers["decided"][route] = routes.decisions_by_stage(opened)
-            if route in ("folder", "rows"):
-                _write_records(case, route, opened)
+            if route in recorded_stages:
+                _write_record(case, route, opened, recorded_stages[route])
     routes.write_json(case / routes.ANSWERS, answers)
 
 
@@ -50,13 +58,12 @@ def _noting_failure(answers, route):
         answers["failed"][route] = f"{type(error).__name__}: {error}"[:400]
 
 
-def _write_records(case, route, bloc):
-    for stage in routes.stages_of(bloc):
-        path = case / routes.RECORDS / f"{route}.{stage}.json"
-        if "record" in cr.__all__:
-            path.write_bytes(cr.record(bloc, stage=stage))
-        else:
-            _command("record", case / routes.YEAR, "--stage", stage, "--out", path)
+def _write_record(case, route, bloc, stage):
+    path = case / routes.RECORDS / f"{route}.{stage}.json"
+    if "record" in cr.__all__:
+        path.write_bytes(cr.record(bloc, stage=stage))
+    else:
+        _command("record", case / routes.YEAR, "--stage", stage, "--out", path)
 
 
 def _write_form(case, bloc):

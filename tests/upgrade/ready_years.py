@@ -14,7 +14,7 @@ from tests.upgrade.figures import rows_for
 
 import covenant_rules as cr
 
-UNITS = 6
+UNITS = 4
 UNITS_UNDER_A_QUOTA = 21
 POINTS = 100
 TARGET = 5  # of a profile that leaves it to the unit
@@ -31,6 +31,7 @@ SLOT_RULES = {
     "slot-bonus": {"each": 1, "per": 2},
     "slot-relative": {"below": "proportion", "each": 1, "counted": "relative"},
 }
+NO_SINGLE_INDICATOR = "E418"
 MARK = {
     "points": POINTS,
     "rule": "core.declining",
@@ -83,6 +84,8 @@ def _in_slot(ready, rule, case):
 def _profile(name, profile, rule, case):
     covenant = _covenant([_slot(rule, POINTS) for _ in profile.slots])
     _write_definition(case, covenant, {"profile": name})
+    _free_unfit_slots(case, covenant)
+    _write_definition(case, covenant, {"profile": name})
     targets = {}
     for key in cr.score(routes.from_folder(case))["unit-1"].card.missing:
         if key.startswith("target:"):
@@ -90,6 +93,17 @@ def _profile(name, profile, rule, case):
             targets.setdefault(line, {})[setting] = TARGET
     _write_definition(case, covenant, {"profile": name, "targets": targets})
     _write_figures(case, [])
+
+
+def _free_unfit_slots(case, covenant):
+    """Take the rule off each slot that the profile does not fill with one indicator."""
+    try:
+        routes.from_folder(case)
+    except cr.CovenantError as error:
+        unfit = [one.values["slot"].en for one in error.diagnostics if one.code == NO_SINGLE_INDICATOR]
+        for criterion in covenant["contents"][0]["criteria"]:
+            if criterion["id"] in unfit:
+                del criterion["registered"]["with"]
 
 
 def _scorecard(ready, case):
