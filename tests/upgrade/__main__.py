@@ -17,7 +17,7 @@ from tempfile import TemporaryDirectory
 from tests.upgrade import routes
 from tests.upgrade.after import check_case
 from tests.upgrade.releases import LAST, RELEASES, NoHistoryError, is_ci
-from tests.upgrade.writing import write_cases
+from tests.upgrade.writing import is_named, write_cases
 
 
 def main(arguments=None):
@@ -69,7 +69,7 @@ def _write(options, code, folder):
 def _check(folder, words):
     cases = [path.parent for path in sorted(folder.rglob(routes.ANSWERS))]
     if words:
-        cases = [case for case in cases if any(word in case.name for word in words)]
+        cases = [case for case in cases if is_named(case.name, words)]
     steps = Counter()
     corrections = Counter()
     failed = 0

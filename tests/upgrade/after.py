@@ -56,7 +56,9 @@ def check_case(case, semantics):
     for route in ("rows", Random(case.name).choice(["folder", "form", "pickle", "pickle"])):
         bloc = blocs.get(route)
         # A pickle keeps its formulas, and no record may state points that a correction has since changed.
-        if bloc is None or (route == "pickle" and outcome.corrections and _at(bloc, stage) != _at(folder, stage)):
+        if bloc is None or (
+            route == "pickle" and outcome.corrections and _at(bloc, stage) != _at(folder, stage)
+        ):
             continue
         with outcome.step(f"record {route}"):
             _record_again(bloc, stage, records.get(stage))

@@ -100,7 +100,9 @@ def _free_unfit_slots(case, covenant):
     try:
         routes.from_folder(case)
     except cr.CovenantError as error:
-        unfit = [one.values["slot"].en for one in error.diagnostics if one.code == NO_SINGLE_INDICATOR]
+        unfit = [
+            one.values["slot"].en for one in error.diagnostics if one.code == NO_SINGLE_INDICATOR
+        ]
         for criterion in covenant["contents"][0]["criteria"]:
             if criterion["id"] in unfit:
                 del criterion["registered"]["with"]

@@ -2,6 +2,7 @@
 
 import json
 import shutil
+from fnmatch import fnmatch
 from random import Random
 from typing import get_args
 
@@ -45,6 +46,10 @@ def write_cases(release, code, folder, *, years=0, words=None, one_in=1, seed=0)
     return refused
 
 
+def is_named(name, words):
+    return any(fnmatch(name, f"*{word}*") for word in words)
+
+
 def _chosen(ways_by_definition, words, one_in, seed):
     if words is None:
         return []
@@ -52,7 +57,7 @@ def _chosen(ways_by_definition, words, one_in, seed):
         f"{definition}+{way}" for definition, ways in ways_by_definition.items() for way in ways
     ]
     if words:
-        names = [name for name in names if any(word in name for word in words)]
+        names = [name for name in names if is_named(name, words)]
     return [name for name in names if Random(f"{seed}/{name}").randrange(one_in) == 0]
 
 

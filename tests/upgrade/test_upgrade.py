@@ -1,0 +1,40 @@
+"""The share of the upgrade trial that CI runs; `python -m tests.upgrade --help` tells of more."""
+
+import pytest
+from tests.upgrade import releases, routes
+from tests.upgrade.after import check_case
+from tests.upgrade.releases import LAST, RELEASES
+from tests.upgrade.writing import write_cases
+
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::DeprecationWarning")]
+
+FIRST_WITH_SLOT_RULES = "3bc47237"
+
+
+def sound_cases(release, folder, **choice):
+    """Let *release* store the chosen years, check that none fails today, and return their folders."""
+    try:
+        write_cases(release, folder / "code", folder / "cases", **choice)
+    except releases.NoHistoryError as error:
+        if releases.is_ci():
+            raise
+        pytest.skip(str(error))
+    cases = sorted((folder / "cases").iterdir())
+    outcomes = {case.name: check_case(case, RELEASES[release]) for case in cases}
+
+    assert {name: outcome.failures for name, outcome in outcomes.items() if outcome.failures} == {}
+    steps = {step for outcome in outcomes.values() for step in outcome.steps}
+    assert {"verify folder final", "record rows", "go on", *(f"open {route}" for route in routes.ROUTES)} <= steps
+    return cases
+
+
+def test_drawn_years_are_left_alone(tmp_path):
+    assert len(sound_cases(LAST, tmp_path, years=30)) == 30
+
+
+def test_ready_definitions_are_left_alone(tmp_path):
+    assert len(sound_cases(LAST, tmp_path, words=[], one_in=8)) > 60
+
+
+def test_profiles_are_left_alone_by_the_corrections_of_their_lines(tmp_path):
+    assert len(sound_cases(FIRST_WITH_SLOT_RULES, tmp_path, words=["profile-*+slot-proportion"])) > 10
