@@ -153,7 +153,8 @@ OF_FORM = {
     ),
     "a number beside the table": (lambda book: book["Nội dung 1"].__setitem__("M10", 7), ["E913 Nội dung 1!M10"]),
     "a number in a heading": (lambda book: book["Nội dung 1"].__setitem__("F9", 7), ["E913 Nội dung 1!F9"]),
-    "a printed target changed": (lambda book: book["Nội dung 1"].__setitem__("D10", "60 %"), ["E914 Nội dung 1!D10"]),
+    "a printed target changed": (lambda book: book["Nội dung 1"].__setitem__("D10", "60 %"), ["W279 Nội dung 1!D10"]),
+    "printed points changed": (lambda book: book["Nội dung 1"].__setitem__("C9", 77), ["E914 Nội dung 1!C9"]),
     # cells
     "a formula": (put("ho_so", "=90+5"), [f"E917 {HO_SO}"]),
     "a formula in the notes": (put("ho_so", "=1+1", NOTE), ["E917 Nội dung 1!I10"]),

@@ -11,6 +11,7 @@ from covenant_rules.compiled.covenant import Computed
 from covenant_rules.compiled.links import LinkedValue
 from covenant_rules.formula.quantity import Measure
 from covenant_rules.formula.tree import Apply, Node, Op, arrange
+from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.rule import Rule
 from covenant_rules.text.language import Text
 
@@ -30,6 +31,9 @@ def is_alike(kept: Any, loaded: Any, *, is_ours: bool = False) -> bool:
         return False
     elif isinstance(kept, Apply):
         return _unlabelled(kept) == _unlabelled(loaded)
+    elif isinstance(kept, Ready):
+        # Its lines are compared where they are used. The unused ones vary with the editions at hand.
+        return bool(kept.id == loaded.id)
     elif isinstance(kept, Text):
         return is_ours
     elif isinstance(kept, tuple) and len(kept) == len(loaded):

@@ -14,6 +14,7 @@ from typing import TypeAlias
 
 from attrs import evolve, frozen
 
+from covenant_rules.compat.corrections import corrections_since
 from covenant_rules.compiled.bloc import Bloc, is_as_loaded
 from covenant_rules.files.loader import GivenSource
 from covenant_rules.output.data.reports_csv import reports_csv
@@ -37,7 +38,6 @@ from covenant_rules.records.results import results_of
 from covenant_rules.records.sectors import applied_rules, needed_registry, store_sectors
 from covenant_rules.records.sources import store_extracts
 from covenant_rules.rules.registry import Registry
-from covenant_rules.scoring.cards import score_units
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.added_fields import AddedFields
@@ -126,7 +126,7 @@ def make(
         texts: dict[str, Json] = dict(bloc.texts)
         reloaded = bloc
     else:
-        texts, reloaded = _faithful_texts(bloc, needed)
+        texts, reloaded = _faithful_texts(bloc, needed, stage)
     standings = score(reloaded, stage=stage)
     rules = applied_rules(reloaded)
     plugins = {sector: package_of(registry, sector) for sector in needed.sectors}
@@ -147,7 +147,9 @@ def make(
     return readable(found)
 
 
-def _faithful_texts(bloc: Bloc, registry: Registry) -> tuple[dict[str, Json], Bloc]:
+def _faithful_texts(
+    bloc: Bloc, registry: Registry, stage: str | None
+) -> tuple[dict[str, Json], Bloc]:
     """Return texts that load to *bloc*, and what they load to.
 
     The file of reports is kept as it was where it says just these reports. Those of any other source, and those
@@ -165,19 +167,23 @@ def _faithful_texts(bloc: Bloc, registry: Registry) -> tuple[dict[str, Json], Bl
                 return texts, reloaded
     texts[REPORTS] = reports_csv(bloc)
     reloaded = load_texts(texts, registry)
-    if not is_alike(bloc, reloaded) and not _is_unmoved_pickle(bloc, reloaded, texts, registry):
-        raise RecordError(diagnostic("E717"))
-    return texts, reloaded
+    if is_alike(bloc, reloaded):
+        return texts, reloaded
+    if _is_of_an_earlier_release(bloc, texts, registry):
+        kept_results = results_of(score(bloc, stage=stage))
+        if kept_results == results_of(score(reloaded, stage=stage)):
+            return texts, reloaded
+    raise RecordError(diagnostic("E717"))
 
 
-def _is_unmoved_pickle(
-    kept: Bloc, reloaded: Bloc, texts: dict[str, Json], registry: Registry
-) -> bool:
-    """Say whether *kept* has formulas from before a correction that changes none of its scorecards."""
-    with undoing(["no-work-only-meets"]):
-        if not is_alike(kept, load_texts(texts, registry)):
-            return False
-    return all(score_units(kept, stage) == score_units(reloaded, stage) for stage in kept.stages)
+def _is_of_an_earlier_release(kept: Bloc, texts: dict[str, Json], registry: Registry) -> bool:
+    """Say whether *kept*, such as a pickle, is what *texts* loaded to before some corrections."""
+    for semantics in reversed(range(1, SEMANTICS)):
+        later = [correction.name for correction in corrections_since(semantics)]
+        with undoing(later), suppress(SpecError):
+            if is_alike(kept, load_texts(texts, registry)):
+                return True
+    return False
 
 
 @frozen

@@ -165,18 +165,29 @@ class _Replay:
     def run(self) -> Reproduction:
         today = self._attempt([])
         if today.matches:
-            return Reproduction(tuple(self._check_rules(today)), today.standings)
+            return self._with_same_results(today)
         attempts = [today]
-        for semantics in claimed_semantics(self.record):
-            corrections = corrections_since(semantics)
-            if not corrections:
-                continue
-            earlier = self._attempt(corrections)
+        for earlier, corrections in self._earlier_attempts():
             if earlier.matches:
                 return self._explain(earlier, today, corrections)
             attempts.append(earlier)
         closest = min(attempts, key=self._distance)
         return Reproduction((*self._check_rules(closest), *self._describe_failure(closest)))
+
+    def _earlier_attempts(self) -> Iterator[tuple[_Attempt, list[Correction]]]:
+        for semantics in claimed_semantics(self.record):
+            corrections = corrections_since(semantics)
+            if corrections:
+                yield self._attempt(corrections), corrections
+
+    def _with_same_results(self, today: _Attempt) -> Reproduction:
+        """Check the rules. A correction may add or drop a line, and leave all results as they were."""
+        problems = tuple(self._check_rules(today))
+        if problems:
+            for earlier, _ in self._earlier_attempts():
+                if earlier.matches and not tuple(self._check_rules(earlier)):
+                    return Reproduction((), earlier.standings)
+        return Reproduction(problems, today.standings)
 
     def _distance(self, attempt: _Attempt) -> tuple[bool, int]:
         """Order failed attempts, so that the difference which is named is not one that a correction explains."""

@@ -1,7 +1,7 @@
 """A filled form as cells of a report: found by its hidden ids, nothing guessed, nothing dropped.
 
 A hidden sheet, the passport of the form, says for which covenant of which edition it was made. Every row is
-held against the row that would be printed now. Points and targets must agree; a title may have been reworded.
+held against the row that would be printed now. Points must agree; another title or target gets a warning.
 """
 
 from __future__ import annotations
@@ -361,7 +361,8 @@ class _Reader:
                 self.reworded.append((box, expected))
                 continue
             # A target is shown, not asked for. Another scale of its figure shows in the title.
-            if index == TARGET and self.passport.digest != self.bloc.covenant.digest:
+            # Even for the same covenant, another release may have printed other targets.
+            if index == TARGET:
                 self._problem(
                     OTHER_TARGET, box, row=_name(texts), old=box.text or "—", new=expected or "—"
                 )
