@@ -22,30 +22,51 @@ from tests.support.diagnostic_cases import CASES
 import covenant_rules as cr
 from covenant_rules.cli import run
 from covenant_rules.cli.app import COMMANDS, application
-from covenant_rules.cli.rules import ready_lines, rule_lines
+from covenant_rules.cli.rule_examples import RuleExample, examples_of
+from covenant_rules.cli.rules import formula_lines, ready_lines
 from covenant_rules.files.loader import check
+from covenant_rules.rules.ready import Ready
+from covenant_rules.rules.rule import Rule
 from covenant_rules.text.diagnostics import Diagnostic, catalogue, render
-from covenant_rules.text.language import Language
+from covenant_rules.text.language import Language, say
 
 ROOT = Path(__file__).parents[1]
 FORMS = ROOT / "specs" / "rule-forms"
 LANGUAGES: tuple[Language, ...] = ("vi", "en")
+LANGUAGE_NAMES = {"vi": "Tiếng Việt", "en": "English"}
 
 
 def write(folder: Path) -> None:
     """Write every page into *folder*, and a list for each kind."""
+    registry = cr.Registry.discover()
+    sectors = registry.sectors.values()
+    tables = {
+        "rules": [_titles_table(sector.title, sector.rules) for sector in sectors],
+        "ready": [_titles_table(sector.title, sector.ready) for sector in sectors],
+    }
     for kind, (title, pages) in {
         "diagnostics": ("Thông báo / Diagnostics", dict(diagnostics())),
         "forms": ("Dạng quy tắc / Rule forms", dict(forms())),
-        "rules": ("Quy tắc / Rules", dict(rules())),
-        "ready": ("Tiêu chí mẫu / Ready criteria", dict(ready())),
+        "rules": ("Quy tắc / Rules", dict(rules(registry))),
+        "ready": ("Tiêu chí mẫu / Ready criteria", dict(ready(registry))),
         "commands": ("Lệnh / Commands", dict(commands())),
         "keys": ("Khóa / Keys", {language: key_tables.page(language) for language in LANGUAGES}),
     }.items():
         _replace(folder / kind, pages)
-        names = "\n".join(f"- [{name}]({name}.md)" for name in pages)
+        links = [f"- [{name}]({name}.md)" for name in pages]
+        names = "\n".join(tables.get(kind, links))
         text = f"# {title}\n\n{names}\n"
         (folder / kind / "index.md").write_text(text, encoding="utf-8")
+
+
+def _titles_table(sector: cr.Text, entries: Mapping[str, Rule | Ready]) -> str:
+    """Return a sector's section of a list, or nothing if it has no entries."""
+    if not entries:
+        return ""
+    lines = [f"## {sector.vi} / {sector.en}\n", "| mã / id | tên / title |", "|---|---|"]
+    for name, entry in entries.items():
+        lines.append(f"| [`{name}`]({name}.md) | {entry.title.vi}<br>{entry.title.en} |")
+    return "\n".join(lines) + "\n"
 
 
 def _replace(folder: Path, pages: Mapping[str, str]) -> None:
@@ -116,25 +137,41 @@ def forms() -> Iterator[tuple[str, str]]:
         yield name, "\n".join(parts)
 
 
-def rules() -> Iterator[tuple[str, str]]:
-    """Yield a page for each installed rule, as `covenant-rules rules` tells it, with the forms that it serves."""
-    for rule in cr.Registry.discover().rules.values():
-        told = "\n".join(fenced("\n".join(rule_lines(rule, language))) for language in LANGUAGES)
-        served = ", ".join(
-            f"[{name}](../forms/{name}.md)" for name in re.findall(r"R\d+", rule.doc)
-        )
-        examples = (
-            f"\nVí dụ đủ cả bảng điểm / Examples with a whole covenant: {served}.\n" if served else ""
-        )
-        yield rule.id, f"# {rule.id}\n\n{told}{examples}"
+def rules(registry: cr.Registry) -> Iterator[tuple[str, str]]:
+    """Yield a page for each installed rule: any example, its author's description, and last its formula."""
+    examples = examples_of(registry.rules)
+    for rule in registry.rules.values():
+        parts = [f"# {rule.id}\n", f"{rule.title.vi} / {rule.title.en}\n"]
+        if rule.id in examples:
+            parts += [_example_section(examples[rule.id], language) for language in LANGUAGES]
+        # A description names the rule forms that use the rule, such as R5.
+        parts.append(re.sub(r"\bR\d+\b", r"[\g<0>](../forms/\g<0>.md)", rule.doc) + "\n")
+        parts.append("## Tham số và công thức / Parameters and formula\n")
+        parts += [fenced("\n".join(formula_lines(rule, language))) for language in LANGUAGES]
+        yield rule.id, "\n".join(parts)
 
 
-def ready() -> Iterator[tuple[str, str]]:
-    """Yield a page for each ready criterion, condition, quota and scorecard of the installed sectors."""
-    for sector in cr.Registry.discover().sectors.values():
+def _example_section(example: RuleExample, language: Language) -> str:
+    paragraphs = [
+        f"## {LANGUAGE_NAMES[language]}",
+        fenced("\n".join(example.yaml(language)), "yaml"),
+        say("examples.says", language),
+        "> " + "<br>".join(example.words(language)),
+        say("examples.results", language),
+        "\n".join(f"- {case.text(language)}" for case in example.cases),
+    ]
+    return "\n\n".join(paragraphs) + "\n"
+
+
+def ready(registry: cr.Registry) -> Iterator[tuple[str, str]]:
+    """Yield a page for each ready criterion, condition, quota and scorecard, as the terminal shows it."""
+    for sector in registry.sectors.values():
         for name, definition in sector.ready.items():
-            told = (fenced("\n".join(ready_lines(definition, language))) for language in LANGUAGES)
-            yield name, f"# {name}\n\n" + "\n".join(told)
+            parts = [f"# {name}\n"]
+            for language in LANGUAGES:
+                parts.append(f"## {definition.title.in_(language)}\n")
+                parts.append(fenced("\n".join(ready_lines(definition, language, registry))))
+            yield name, "\n".join(parts)
 
 
 def commands() -> Iterator[tuple[str, str]]:
