@@ -5,9 +5,11 @@ from __future__ import annotations
 
 import inspect
 import re
+from collections import ChainMap
 from importlib import import_module
 from typing import Any
 
+import attrs
 from docutils.nodes import Node
 from sphinx.addnodes import pending_xref
 from sphinx.util.docutils import SphinxDirective
@@ -15,6 +17,17 @@ from sphinx.util.docutils import SphinxDirective
 BEFORE_NAPOLEON = 400
 AFTER_NAPOLEON = 600
 HIDDEN_COLON = "\N{FULLWIDTH COLON}"
+# The private aliases of annotations, in the names that a reader knows.
+PLAIN_TYPES = {
+    "Items": "Sequence",
+    "Some": "Sequence",
+    "Id": "str",
+    "Condition": "Measured | Marked | Held | Not | AllOf | AnyOf | OfUnit",
+    "Part": "str | PathLike | bytes | Readable | Mapping",
+    "GivenSource": "Bloc | Standings | bytes | Mapping | str | PathLike",
+    "shapes.Covenant": "covenant_rules.model.Covenant",
+}
+GENERIC_PARAMETER = re.compile(r"(?P<name>\w+): (?:[\w.~]*Iterable\[[\w.~]*\bT\]|[\w.~]*\bT\b)")
 
 
 class Names(SphinxDirective):
@@ -56,17 +69,34 @@ def mend_fields(
         lines[index] = joined.replace(HIDDEN_COLON, ":")
 
 
+def show_real_types(
+    _app: Any, _kind: str, _name: str, value: Any, _options: Any, signature: str | None, result: Any
+) -> tuple[str, Any] | None:
+    """Give a parameter its field's type where attrs took the `T` of a converter, and spell out aliases."""
+    if not signature:
+        return None
+    if attrs.has(value):
+        declared = ChainMap(*map(inspect.get_annotations, value.__mro__))
+        signature = GENERIC_PARAMETER.sub(
+            lambda generic: f"{generic['name']}: {declared[generic['name']]}", signature
+        )
+    return re.sub(r"[\w.]+", lambda name: PLAIN_TYPES.get(name[0], name[0]), signature), result
+
+
 def link_loaded_classes(_app: Any, page: Node) -> None:
     """Say which class a bare annotation means, where the model has one of the same name."""
     for link in page.findall(pending_xref):
         is_ambiguous = link.get("reftarget") in ("Covenant", "Registration")
         if is_ambiguous and link.get("py:module") != "covenant_rules.model":
             link["reftarget"] = f"covenant_rules.{link['reftarget']}"
+        if link.get("reftarget") == "Measure" and link.get("py:module") == "covenant_rules.model":
+            link["reftarget"] = "covenant_rules.Measure"
 
 
 def setup(app: Any) -> None:
     """Register the directive and the mends."""
     app.add_directive("names", Names)
+    app.connect("autodoc-process-signature", show_real_types)
     app.connect("doctree-read", link_loaded_classes)
     app.connect("autodoc-process-docstring", hide_colons, priority=BEFORE_NAPOLEON)
     app.connect("autodoc-process-docstring", mend_fields, priority=AFTER_NAPOLEON)

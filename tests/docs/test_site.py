@@ -104,3 +104,27 @@ def test_no_field_of_the_reference_is_garbled(site):
 
     assert "best/worst – the places that are still possible" in text
     assert re.findall(r".{30}(?:Type:|:ivar|:param|PYTEST_|\w,\) –).{30}", text) == []
+
+
+@pytest.mark.external
+def test_signatures_show_real_types(site):
+    text = text_of(site / "api/model.html") + text_of(site / "api/scoring.html")
+
+    assert "contents: Sequence[Content]" in text
+    assert re.findall(r"\w+: (?:Iterable\[T|T|Part|Some|Items)\b", text) == []
+
+
+@pytest.mark.external
+def test_a_core_rule_shows_its_example_before_its_fingerprint(site):
+    text = text_of(site / "generated/rules/core.towards_target.html")
+
+    assert text.index("with: {target: 80") < text.index("60 earns 7.5 points") < text.index("fp:")
+
+
+@pytest.mark.external
+def test_a_ready_criterion_is_listed_by_title_and_told_in_words(site):
+    page = text_of(site / "generated/ready/police.clearance.html")
+
+    assert "Offences cleared up" in text_of(site / "generated/ready/index.html")
+    for shown in ("The target: ", "75 % or more: 10 points", "The figures asked for:"):
+        assert shown in page

@@ -43,6 +43,24 @@ class Election:
 class Awards:
     """A whole `awards.yaml`.
 
+    Attributes:
+        covenant: the id of its covenant.
+        compare: whether limits are compared with the `rounded` or the `exact` total.
+        source: the document that it rests on.
+        classes: the classes, the best one first.
+        vetoed: the class of a vetoed unit, or `none` for no class.
+        vetoes: conditions that exclude a unit from every award.
+        unclassified: the cases in which a unit gets no class.
+        conditions: named conditions, which others can refer to.
+        awards: the awards, each with its conditions and its quota.
+        elections: the offices that a ballot fills.
+        ballots: the ballots, and how their votes count.
+        reports: the reports that are due, with their dates.
+        shares: the share of non-leaders among the people awarded.
+        withdrawal: whether lower units move up when a unit withdraws.
+        disqualification: whether lower units move up when a unit is disqualified.
+        facts: the events of the year, such as violations and votes.
+
     >>> from covenant_rules import model
     >>> classes = [model.ClassRule("dat", "Đạt", ">= 50"), model.ClassRule("kem", "Kém", "< 50")]
     >>> awards = model.Awards("khoi-xa", model.Compare.ROUNDED, classes=classes)

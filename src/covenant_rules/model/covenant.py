@@ -177,6 +177,30 @@ class Measure(AddedFields):
 class Line:
     """One rule applied to evidence, or a group of lines (`best_of`, `mean`, `sum`).
 
+    Give exactly one of the first seven fields. A rule is given by name or as a function.
+
+    Attributes:
+        award: a rule that earns the criterion's points.
+        bonus: a rule whose amount is added.
+        penalty: a rule whose amount is subtracted.
+        veto: a rule that excludes the unit from awards if it gives more than zero.
+        best_of: lines of one effect, of which the largest amount counts.
+        mean: lines of one effect, whose weighted mean counts.
+        sum: lines of one effect, which are added.
+        id: its name for targets and waivers; by default `1.2/1` is the first line of criterion 1.2.
+        title: what forms and accounts call it.
+        points: the standard points that its rule uses; by default the criterion's.
+        with_: the settings of the rule, such as a target.
+        from_: the measure for each figure that the rule takes.
+        round_to: the step to which its amount is rounded.
+        at_most: the cap on its amount.
+        only_if: `full` if the criterion must have its standard points, or the id of a line that must be met.
+        when_missing: what a missing figure counts.
+        when_invalid: what a rejected figure counts.
+        weight: its weight in a mean.
+        valid: its days; it counts only for units that existed on one of them.
+        source: the provision that it rests on.
+
     >>> import covenant_rules as cr
     >>> late = cr.Line(penalty="core.per_case", with_={"each": 2}, from_={"count": "late"})
     """
@@ -396,7 +420,24 @@ class Covenant:
 
 @frozen(field_transformer=freeze_items)
 class Filling(AddedFields):
-    """What a unit registered for one slot; a single line may be written flat."""
+    """What a unit registered for one slot; a single line may be written flat.
+
+    Attributes:
+        title: what the unit's form and account call the criterion.
+        rule: the rule that awards the slot's points, by name or as a function.
+        with_: the target and any other settings.
+        from_: the measure for each figure that the rule takes.
+        round_to: the step to which the rule's points are rounded.
+        lines: several lines, instead of one *rule*.
+        combine: how several awards give the points.
+        when_missing: what a missing figure counts.
+        when_invalid: what a rejected figure counts.
+        use: a sector's ready criterion, instead of a *rule*.
+        indicator: a figure of your own that is scored against the target in *with_*.
+
+    >>> from covenant_rules import model
+    >>> cleared = model.Filling(use="police.clearance", with_={"target": 75})
+    """
 
     title: Text | None = field(default=None, converter=to_optional_text)
     rule: RuleName | None = field(default=None, converter=to_rule_name)
@@ -415,7 +456,27 @@ class Filling(AddedFields):
 
 @frozen(field_transformer=freeze_items)
 class Registration:
-    """One unit with what it signed."""
+    """One unit with what it signed.
+
+    Attributes:
+        unit: its id, which its reports repeat.
+        title: its name on papers.
+        ranked: False for a unit that is scored but takes no rank.
+        because: the reason why it is not ranked.
+        signed: the day on which it registered.
+        profile: a sector's predefined fillings of the slots.
+        slots: its filling of each slot, by the criterion's id.
+        targets: the settings that the covenant leaves `registered`, by the line's id and the setting's name.
+        active: the days on which it existed.
+        merged_from: the ids of the units that were merged into it.
+        former_names: the names of those units, by id.
+        shares: the per cent that it took over of each divided unit, by id.
+        bloc: the bloc within which it is ranked, where a covenant scores several.
+        post: a person's post, or the posts by the period in which each begins.
+
+    >>> from covenant_rules import model
+    >>> police = model.Registration("cong-an", "Công an tỉnh", targets={"1.1": {"target": 75}})
+    """
 
     unit: Id = field(metadata=LASTS)
     title: Text = field(converter=to_text, metadata=LASTS)

@@ -138,6 +138,9 @@ class Diagnostic:
     The first letter of a code tells what it is about: `E` a covenant, registration or report,
     `W` the same but only a warning, `P` a plugin.
 
+    Its *span* is the location, if it has one: a `file` with a `line` and a `column`, counted from 1.
+    For values that a program gave, `span.path` leads to the value, such as `contents[0].points`.
+
     >>> import covenant_rules as cr
     >>> problem = cr.check({})[0]
     >>> problem.code, problem.message("en")

@@ -150,6 +150,10 @@ class Row:
 class Page:
     """One page of a form. *content* is None on the last page, which holds the special cases.
 
+    Each of its *rows* has the texts `number`, `title`, `points`, `target` and `how` to print. A row whose
+    `is_asked` is true takes a value, which is reported under its `key`. Its `quantity` gives the unit and
+    the limits of that value, or is None for a text or a choice.
+
     >>> import covenant_rules as cr
     >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
     >>> cr.questions(bloc, "don-vi-a")[0].content.id
