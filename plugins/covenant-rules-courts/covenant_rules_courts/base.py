@@ -30,6 +30,8 @@ Missed = Literal["nothing", "proportion"]
 CountedIn = Literal["cases", "percent"]
 
 
+# Other plugins may call these helpers. They keep `when` and `maximum`, since branches here could
+# change the fingerprints of those plugins' rules. In a new rule, write `if` and `max`.
 def share(part: Number, whole: Number, *, if_none: int) -> Number:
     """Return *part* of *whole* in per cent, at most 100; *if_none* where there was nothing to do."""
     return clamp(100 * ratio(part, whole, if_zero=Fraction(if_none, 100)), 0, 100)

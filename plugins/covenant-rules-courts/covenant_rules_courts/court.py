@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points, clamp, maximum, when
+from covenant_rules.plugin import Amount, Points, clamp
 from covenant_rules_courts.base import (
     Count,
     CountedIn,
@@ -99,7 +99,7 @@ def quashed(
     so với quy định"; so the ceiling is 1,16.
     """
     if above == "nothing":
-        return when(quashed_share <= ceiling, points, 0)
+        return points if quashed_share <= ceiling else 0
     return points * clamp((2 * ceiling - quashed_share) / ceiling, 0, 1)
 
 
@@ -117,7 +117,7 @@ def quashed_margin(
     court sector; relatively, 0,39 is 66 per cent under it.
     Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "bị hủy chỉ chiếm 0,39% , giảm 0,77% so với quy định".
     """
-    return each * maximum(ceiling - quashed_share, 0) / per
+    return each * max(ceiling - quashed_share, 0) / per
 
 
 @courts.rule(

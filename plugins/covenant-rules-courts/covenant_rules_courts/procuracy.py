@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points, equals, when
+from covenant_rules.plugin import Amount, Points
 from covenant_rules_courts.base import (
     Count,
     CountedIn,
@@ -127,7 +127,9 @@ def no_overdue(overdue: Count, /, *, points: Points) -> Points:
 
     Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "không có vụ án, vụ việc nào quá thời hạn giải quyết".
     """
-    return when(equals(overdue, 0), points, 0)
+    if overdue == 0:
+        return points
+    return 0
 
 
 @courts.rule(
@@ -140,7 +142,9 @@ def no_stay(stayed: Count, /, *, points: Points) -> Points:
 
     Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "không có vụ án, bị can nào phải đình chỉ do không phạm tội".
     """
-    return when(equals(stayed, 0), points, 0)
+    if stayed == 0:
+        return points
+    return 0
 
 
 @courts.rule(vi="Không có bị cáo Tòa án tuyên không phạm tội", en="No acquittal", better="lower")
@@ -149,4 +153,6 @@ def no_acquittal(acquitted: Count, /, *, points: Points) -> Points:
 
     Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "không có bị cáo nào Tòa án tuyên không phạm tội".
     """
-    return when(equals(acquitted, 0), points, 0)
+    if acquitted == 0:
+        return points
+    return 0

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points, maximum, minimum
+from covenant_rules.plugin import Amount, Points
 from covenant_rules_districts.sector import (
     Count,
     Excess,
@@ -27,7 +27,7 @@ def new_countryside(
 
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "nâng tổng số lên 49/118 xã, chiếm 41,5%".
     """
-    return points * minimum(rate(recognised, communes) / target, 1)
+    return points * min(rate(recognised, communes) / target, 1)
 
 
 @districts.rule(
@@ -38,7 +38,7 @@ def new_countryside_added(recognised: Count, before: Count, /, *, each: Value) -
 
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "từ đầu năm đến nay đã công nhận thêm 9 xã nông thôn mới".
     """
-    return each * maximum(recognised - before, 0)
+    return each * max(recognised - before, 0)
 
 
 @districts.rule(
@@ -59,7 +59,7 @@ def cultural_hamlets(achieved: Rate, /, *, target: RateTarget, points: Points) -
     Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "tỷ lệ ấp đạt chuẩn văn hoá có 4/5 huyện đạt và vượt chỉ
     tiêu kế hoạch".
     """
-    return points * minimum(achieved / target, 1)
+    return points * min(achieved / target, 1)
 
 
 @districts.rule(

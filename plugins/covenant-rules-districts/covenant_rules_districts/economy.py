@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points, clamp, minimum, when
+from covenant_rules.plugin import Amount, Points, clamp
 from covenant_rules_districts.sector import (
     Count,
     Money,
@@ -25,7 +25,7 @@ def budget_revenue(collected: Money, plan: Money, /, *, points: Points) -> Point
 
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "Tổng thu ngân sách ước đạt 57,75% dự toán".
     """
-    return points * minimum(completion(collected, plan), 1)
+    return points * min(completion(collected, plan), 1)
 
 
 @districts.rule(
@@ -78,7 +78,9 @@ def disbursement(
 
     Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "có 4/5 đơn vị đạt từ 80% trở lên".
     """
-    return when(rate(disbursed, allocated) >= target, points, 0)
+    if rate(disbursed, allocated) >= target:
+        return points
+    return 0
 
 
 @districts.rule(
@@ -103,7 +105,7 @@ def retail(sold: Money, plan: Money, /, *, points: Points) -> Points:
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "tổng mức bán lẻ hàng hóa và doanh thu dịch vụ ước đạt 50,16%
     kế hoạch".
     """
-    return points * minimum(completion(sold, plan), 1)
+    return points * min(completion(sold, plan), 1)
 
 
 @districts.rule(vi="Tăng mức bán lẻ so với cùng kỳ", en="Growth of retail sales", better="higher")
@@ -121,7 +123,7 @@ def exports(exported: Money, plan: Money, /, *, points: Points) -> Points:
 
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "Tổng kim ngạch xuất khẩu ước đạt 51,71% kế hoạch".
     """
-    return points * minimum(completion(exported, plan), 1)
+    return points * min(completion(exported, plan), 1)
 
 
 @districts.rule(vi="Tăng kim ngạch xuất khẩu", en="Growth of exports", better="higher")
@@ -139,7 +141,7 @@ def imports(imported: Money, plan: Money, /, *, points: Points) -> Points:
 
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "tổng kim ngạch nhập khẩu ước đạt đạt 74% kế hoạch".
     """
-    return points * minimum(completion(imported, plan), 1)
+    return points * min(completion(imported, plan), 1)
 
 
 @districts.rule(vi="Giảm kim ngạch nhập khẩu", en="Fall of imports", better="lower")
@@ -158,7 +160,7 @@ def visitors(received: Count, plan: Count, /, *, points: Points) -> Points:
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "3,83 triệu lượt, đạt 54,1% kế hoạch"; "khách quốc tế 308 ngàn
     lượt, đạt 71,8%".
     """
-    return points * minimum(completion(received, plan), 1)
+    return points * min(completion(received, plan), 1)
 
 
 @districts.rule(vi="Tăng lượt khách du lịch", en="Growth of visitors", better="higher")

@@ -4,18 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, Literal
 
-from covenant_rules.plugin import (
-    Amount,
-    Number,
-    Points,
-    Quantity,
-    all_of,
-    any_of,
-    equals,
-    maximum,
-    minimum,
-    when,
-)
+from covenant_rules.plugin import Amount, Number, Points, Quantity, all_of, any_of
 from covenant_rules_districts.sector import (
     Count,
     RateTarget,
@@ -52,14 +41,15 @@ def traffic(  # noqa: PLR0913  (three measures of two years)
     Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "huyện Gò Quao và An Biên giảm tai nạn giao thông cả 3
     tiêu chí so năm 2016".
     """
-    pairs = (
-        (accidents, accidents_before),
-        (deaths, deaths_before),
-        (injuries, injuries_before),
-    )
+    pairs = ((accidents, accidents_before), (deaths, deaths_before), (injuries, injuries_before))
+    # `all` and `or` give the same points, but not the formula whose fingerprint records hold.
     if none_left == "met":
-        return when(all_of(*(any_of(a < b, equals(a, 0)) for a, b in pairs)), points, 0)
-    return when(all_of(*(a < b for a, b in pairs)), points, 0)
+        all_fell = all_of(*(any_of(now < before, now == 0) for now, before in pairs))
+    else:
+        all_fell = all(now < before for now, before in pairs)
+    if all_fell:
+        return points
+    return 0
 
 
 @districts.rule(vi="Số tai nạn giảm được", en="Fewer of a traffic measure", better="lower")
@@ -68,7 +58,7 @@ def traffic_fewer(now: Count, before: Count, /, *, each: Value) -> Amount:
 
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "101 vụ (giảm 10 vụ), … bị thương 65 người, (giảm 12 người)".
     """
-    return each * maximum(before - now, 0)
+    return each * max(before - now, 0)
 
 
 @districts.rule(vi="Số tai nạn tăng thêm", en="More of a traffic measure")
@@ -77,7 +67,7 @@ def traffic_more(now: Count, before: Count, /, *, each: Value) -> Amount:
 
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "làm chết 73 người (tăng 14 người)".
     """
-    return each * maximum(now - before, 0)
+    return each * max(now - before, 0)
 
 
 @districts.rule(vi="Bảo đảm công tác quốc phòng", en="Defence ensured", better="higher")
@@ -109,7 +99,9 @@ def mass_organisations(good: Count, /, *, organisations: AtLeastOne, points: Poi
     Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "cả 7 tổ chức chính trị- xã hội đạt từ loại tốt trở
     lên".
     """
-    return when(good >= organisations, points, 0)
+    if good >= organisations:
+        return points
+    return 0
 
 
 @districts.rule(
@@ -120,7 +112,7 @@ def party_bases(strong: Count, bases: Count, /, *, target: RateTarget, points: P
 
     Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "thi đua xây dựng cơ sở đảng trong sạch, vững mạnh".
     """
-    return points * minimum(rate(strong, bases) / target, 1)
+    return points * min(rate(strong, bases) / target, 1)
 
 
 @districts.rule(vi="Cơ sở đảng yếu kém", en="Weak party bases")
@@ -143,4 +135,4 @@ def policies_in_time(in_time: Count, received: Count, /, *, points: Points) -> P
     Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "triển khai kịp thời các chủ trương, nghị quyết của
     Đảng, pháp luật của Nhà nước".
     """
-    return points * minimum(completion(in_time, received), 1)
+    return points * min(completion(in_time, received), 1)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points, all_of, equals, maximum, minimum, when
+from covenant_rules.plugin import Amount, Points
 from covenant_rules_districts.sector import Count, Rate, RateTarget, Value, districts, rate
 
 
@@ -25,8 +25,9 @@ def dropout(
     Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "giảm tỷ lệ trẻ em bỏ học bậc tiểu học và trung học cơ
     sở … theo kế hoạch".
     """
-    kept = all_of(primary <= primary_at_most, lower_secondary <= lower_secondary_at_most)
-    return when(kept, points, 0)
+    if primary <= primary_at_most and lower_secondary <= lower_secondary_at_most:
+        return points
+    return 0
 
 
 @districts.rule(vi="Trường đạt chuẩn quốc gia", en="Schools of national standard", better="higher")
@@ -37,7 +38,7 @@ def standard_schools(
 
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "có 232 trường đạt chuẩn quốc gia, đạt 34,52%".
     """
-    return points * minimum(rate(standard, schools) / target, 1)
+    return points * min(rate(standard, schools) / target, 1)
 
 
 @districts.rule(
@@ -48,7 +49,7 @@ def standard_schools_added(standard: Count, before: Count, /, *, each: Value) ->
 
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "tăng 31 trường so với năm học trước".
     """
-    return each * maximum(standard - before, 0)
+    return each * max(standard - before, 0)
 
 
 @districts.rule(
@@ -60,7 +61,7 @@ def green_schools(green: Count, schools: Count, /, *, target: RateTarget, points
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "602 đơn vị, trường học đạt chuẩn xanh - sạch - đẹp và an toàn,
     … 87,75%".
     """
-    return points * minimum(rate(green, schools) / target, 1)
+    return points * min(rate(green, schools) / target, 1)
 
 
 @districts.rule(
@@ -78,7 +79,9 @@ def universal_primary(reached: Count, communes: Count, /, *, points: Points) -> 
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "có 145/145 xã, phường, thị trấn đạt chuẩn quốc gia về phổ cập
     giáo dục tiểu học".
     """
-    return when(reached >= communes, points, 0)
+    if reached >= communes:
+        return points
+    return 0
 
 
 @districts.rule(
@@ -89,4 +92,6 @@ def no_epidemic(outbreaks: Count, /, *, points: Points) -> Points:
 
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "khống chế kịp thời không để dịch bệnh xảy ra trên diện rộng".
     """
-    return when(equals(outbreaks, 0), points, 0)
+    if outbreaks == 0:
+        return points
+    return 0

@@ -41,6 +41,8 @@ Excess = Literal["relative", "points"]
 MOST_OF_A_PLAN = 100_000  # per cent; a plan may be passed many times over
 
 
+# Other plugins may call these helpers. They keep `maximum`, since branches here could
+# change the fingerprints of those plugins' rules. In a new rule, write `if` and `max`.
 def completion(actual: Number, plan: Number) -> Number:
     """Return actual / plan; where no plan was given there is nothing to miss, so it counts as met."""
     return ratio(actual, plan, if_zero=1)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points, clamp, maximum, minimum, when
+from covenant_rules.plugin import Amount, Points, clamp
 from covenant_rules_districts.sector import (
     Count,
     Excess,
@@ -29,7 +29,7 @@ def jobs(found: Count, plan: Count, /, *, points: Points) -> Points:
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "giải quyết việc làm cho 19.972 lượt người lao động đạt 57,06%
     kế hoạch".
     """
-    return points * minimum(completion(found, plan), 1)
+    return points * min(completion(found, plan), 1)
 
 
 @districts.rule(
@@ -62,7 +62,7 @@ def jobs_added(found: Count, before: Count, /, *, per: Step, each: Value) -> Amo
 
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "tăng 3.604 lượt lao động so cùng kỳ".
     """
-    return each * maximum(found - before, 0) / per
+    return each * max(found - before, 0) / per
 
 
 @districts.rule(vi="Giảm tỷ lệ hộ nghèo", en="Reduction of poverty", better="lower")
@@ -88,7 +88,7 @@ def poverty_reduction_excess(
     "Vượt" is relative to the target reduction, as all excesses of the document are.
     Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "có 4/5 huyện vượt chỉ tiêu trên giao".
     """
-    return each * (100 * maximum(before - now - target, 0) / target) / per
+    return each * (100 * max(before - now - target, 0) / target) / per
 
 
 @districts.rule(
@@ -104,7 +104,9 @@ def health_insurance_coverage(
     Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "tỷ lệ tham gia bảo hiểm y tế toàn dân trong toàn Cụm
     đạt trên 70%".
     """
-    return when(rate(insured, population) > above, points, 0)
+    if rate(insured, population) > above:
+        return points
+    return 0
 
 
 @districts.rule(
@@ -118,7 +120,7 @@ def health_insurance(coverage: Rate, /, *, target: RateTarget, points: Points) -
     Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "có 3/5 đơn vị trong Cụm đạt và vượt chỉ tiêu trên
     giao".
     """
-    return points * minimum(coverage / target, 1)
+    return points * min(coverage / target, 1)
 
 
 @districts.rule(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Points, equals, when
+from covenant_rules.plugin import Points
 from covenant_rules_military.base import Below, Count, CountTarget, military, reached
 
 
@@ -30,4 +30,6 @@ def border_order(incidents: Count, /, *, points: Points) -> Points:
 
     Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "giữ vững trật tự an toàn xã hội trên địa bàn".
     """
-    return when(equals(incidents, 0), points, 0)
+    if incidents == 0:
+        return points
+    return 0

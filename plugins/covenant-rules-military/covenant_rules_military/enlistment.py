@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points, when
+from covenant_rules.plugin import Amount, Points
 from covenant_rules_military.base import (
     Below,
     PercentagePoints,
@@ -71,4 +71,6 @@ def handover(well_held: YesNo, /, *, points: Points) -> Points:
 
     Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "tổ chức tốt lễ giao, nhận quân".
     """
-    return when(well_held > 0, points, 0)
+    if well_held > 0:
+        return points
+    return 0

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points, equals, when
+from covenant_rules.plugin import Amount, Points
 from covenant_rules_military.base import Below, Count, Value, military, reached, share
 
 
@@ -30,7 +30,9 @@ def readiness(breaches: Count, /, *, points: Points) -> Points:
 
     Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "duy trì nghiêm nền nếp huấn luyện, sẵn sàng chiến đấu".
     """
-    return when(equals(breaches, 0), points, 0)
+    if breaches == 0:
+        return points
+    return 0
 
 
 @military.rule(

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 from typing import Literal
 
-from covenant_rules.plugin import Citation, Measure, Number, Points, Quantity
+from covenant_rules.plugin import Citation, Measure, Points, Quantity
 from covenant_rules_military.base import Count, CountTarget, military
 from covenant_rules_military.measures import CASES
 
@@ -26,9 +26,9 @@ def reserve_strength(
     """Give the standard for full strength with 10 to 15 % spare; *above* says what more than 15 % counts as."""
     share = 100 * (spare / established)
     if placed < established or share < LEAST_SPARE:
-        return Number(0)
+        return 0
     if above == "missed" and share > MOST_SPARE:
-        return Number(0)
+        return 0
     return points
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points, all_of, when
+from covenant_rules.plugin import Amount, Points
 from covenant_rules_military.base import (
     EVERYONE,
     Below,
@@ -43,7 +43,9 @@ def training(passing: Share, good: Share, /, *, target: ShareTarget, points: Poi
     lệ khá, giỏi đạt 80%"; they imply a target of 75 for people. Circular 151/2018 counted test subjects, and
     asked 75 of a soldier but 70 of a unit: see the ready criteria `soldier_training` and `unit_training`.
     """
-    return when(all_of(passing >= EVERYONE, good >= target), points, 0)
+    if passing >= EVERYONE and good >= target:
+        return points
+    return 0
 
 
 @military.rule(
@@ -56,7 +58,9 @@ def training(passing: Share, good: Share, /, *, target: ShareTarget, points: Poi
 )
 def good_if_all_pass(passing: Share, good: Share, /) -> Share:
     """Return the share of good and very good results, or 0 where somebody failed; both in per cent."""
-    return when(passing >= EVERYONE, good, 0)
+    if passing >= EVERYONE:
+        return good
+    return 0
 
 
 @military.rule(

@@ -4,17 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from covenant_rules.plugin import (
-    Amount,
-    Number,
-    Points,
-    Quantity,
-    clamp,
-    equals,
-    maximum,
-    ratio,
-    when,
-)
+from covenant_rules.plugin import Amount, Number, Points, Quantity, clamp, ratio
 from covenant_rules_police.base import (
     Below,
     Count,
@@ -126,7 +116,9 @@ def crime(now: Count, before: Count, /, *, drop: Share, points: Points) -> Point
     Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "giảm được 117 vụ phạm pháp hình sự so năm trước" (met);
     Thi đua 6 tháng của Kiên Giang (18/07/2018), "xảy ra 497 vụ, tăng 44 vụ" (not met).
     """
-    return when(100 * now <= (100 - drop) * before, points, 0)
+    if 100 * now <= (100 - drop) * before:
+        return points
+    return 0
 
 
 @police.rule(
@@ -162,7 +154,7 @@ def crime_drop(
     Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "giảm được 117 vụ"; 867 now, so 984 before.
     """
     if counted_in == "cases":
-        return each * maximum(before - now, 0) / per
+        return each * max(before - now, 0) / per
     return each * 100 * clamp(1 - ratio(now, before, if_zero=1), 0, 1) / per
 
 
@@ -179,8 +171,8 @@ def crime_rise(
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "xảy ra 497 vụ, tăng 44 vụ so với cùng kỳ"; so 453 before.
     """
     if counted_in == "cases":
-        return each * maximum(now - before, 0) / per
-    return each * 100 * maximum(ratio(now, before, if_zero=1) - 1, 0) / per
+        return each * max(now - before, 0) / per
+    return each * 100 * max(ratio(now, before, if_zero=1) - 1, 0) / per
 
 
 @police.rule(
@@ -210,7 +202,9 @@ def no_organised_crime(groups: Count, /, *, points: Points) -> Points:
 
     Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "không để phát sinh tội phạm có tổ chức, băng, nhóm tội phạm".
     """
-    return when(equals(groups, 0), points, 0)
+    if groups == 0:
+        return points
+    return 0
 
 
 @police.rule(
@@ -223,4 +217,6 @@ def no_hot_spots(spots: Count, /, *, points: Points) -> Points:
 
     Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "không để tồn tại tụ điểm tệ nạn xã hội phức tạp".
     """
-    return when(equals(spots, 0), points, 0)
+    if spots == 0:
+        return points
+    return 0

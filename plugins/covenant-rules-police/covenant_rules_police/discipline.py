@@ -80,7 +80,7 @@ def regulations_kept(
         return points * criticised / 100
     if rate < NO_TITLE:
         return points * lowered / 100
-    return Number(0)
+    return 0
 
 
 breaches = police.measure(

@@ -6,7 +6,7 @@ from datetime import date
 from fractions import Fraction
 from typing import Literal
 
-from covenant_rules.plugin import Citation, Number, Points, Quantity, percent_of
+from covenant_rules.plugin import Citation, Points, Quantity, percent_of
 from covenant_rules_police.base import YES_NO, Count, CountTarget, Share, YesNo, police
 from covenant_rules_police.measures import CASES
 
@@ -86,7 +86,7 @@ def drill_passed(
     attended = every_subject and attendance >= LEAST_ATTENDANCE
     if attended and theory and practice_passed >= PRACTICE_NEEDED[post] * practice:
         return points
-    return Number(0)
+    return 0
 
 
 _practice = police.measure(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points, equals, when
+from covenant_rules.plugin import Amount, Points
 from covenant_rules_police.base import Below, Count, CountTarget, Value, police, reached
 
 
@@ -17,7 +17,9 @@ def protection(incidents: Count, /, *, points: Points) -> Points:
     Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "đảm bảo tuyệt đối an toàn Đoàn các đồng chí lãnh đạo Đảng,
     Nhà nước về thăm, làm việc và tham dự các sự kiện chính trị của tỉnh".
     """
-    return when(equals(incidents, 0), points, 0)
+    if incidents == 0:
+        return points
+    return 0
 
 
 @police.rule(

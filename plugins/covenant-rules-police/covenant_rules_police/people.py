@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from covenant_rules.plugin import Number, Points, Quantity, when
+from covenant_rules.plugin import Number, Points, Quantity
 from covenant_rules_police.base import Below, Share, ShareTarget, police, reached
 
 Place = Annotated[Number, Quantity("number", low=1)]
@@ -43,4 +43,6 @@ def national_rank(place: Place, /, *, within: Place, points: Points) -> Points:
     Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "xếp thứ nhất toàn quốc về chỉ tiêu kích hoạt tài khoản định
     danh điện tử", "một trong 2 đơn vị đứng đầu toàn quốc về tiến độ".
     """
-    return when(place <= within, points, 0)
+    if place <= within:
+        return points
+    return 0

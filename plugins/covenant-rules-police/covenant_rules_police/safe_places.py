@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from covenant_rules.plugin import Citation, Measure, Number, Points, ratio
+from covenant_rules.plugin import Citation, Measure, Points, ratio
 from covenant_rules_police.base import YES_NO, Count, YesNo, police
 from covenant_rules_police.measures import CASES
 
@@ -67,13 +67,13 @@ def commune_is_safe(  # noqa: PLR0913, PLR0917  (the conditions of the article)
 ) -> Points:
     """Give the standard where all four clauses of Article 5 hold."""
     if not prepared or models < 1:
-        return Number(0)
+        return 0
     if not policies or events > 0 or not prevention:
-        return Number(0)
+        return 0
     if not police_effective or disciplined > 0:
-        return Number(0)
+        return 0
     if registered < places or 100 * ratio(recognised, places, if_zero=1) < LEAST_SHARE:
-        return Number(0)
+        return 0
     return points
 
 
@@ -105,13 +105,13 @@ def office_is_safe(  # noqa: PLR0913, PLR0917  (the conditions of the article)
 ) -> Points:
     """Give the standard where all five clauses of Article 6 hold."""
     if not prepared or models < 1:
-        return Number(0)
+        return 0
     if not policies or events > 0:
-        return Number(0)
+        return 0
     if not guards_good or warned > 0:
-        return Number(0)
+        return 0
     if 100 * ratio(divisions_good, divisions, if_zero=1) < LEAST_SHARE:
-        return Number(0)
+        return 0
     return points
 
 
