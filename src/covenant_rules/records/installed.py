@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from covenant_rules.records.record import Record, cut
-from covenant_rules.rules.definitions import definitions_of
+from covenant_rules.records.spelling import comparable_definitions
 from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.rule import Rule
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic
@@ -46,8 +46,10 @@ def compare_sectors(record: Record, embedded: Registry, registry: Registry) -> I
             continue
         recorded = record.parts["plugins"].get(sector.id, "?")
         installed = package_of(registry, sector.id)
-        definitions = definitions_of(original)
-        for name, definition in definitions_of(sector).items():
+        # A record lacks the rules of those slots of a profile that its units replaced.
+        rules = {**original.rules, **sector.rules}
+        definitions = comparable_definitions(original, rules)
+        for name, definition in comparable_definitions(sector, rules).items():
             rule = sector.editions.get(name)
             original_rule = original.editions.get(name)
             if rule and original_rule and rule.fingerprint != original_rule.fingerprint:

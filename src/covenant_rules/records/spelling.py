@@ -1,0 +1,44 @@
+"""One spelling of a sector's definitions, so that `verify` does not take a tidied plugin for a changed one."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from attrs import evolve
+
+from covenant_rules.rules.definitions import Definition, definitions_of
+from covenant_rules.rules.editions import lasting_name
+from covenant_rules.rules.indicators import TARGET
+from covenant_rules.rules.ready import PLACEHOLDER, Ready
+from covenant_rules.rules.rule import Rule
+from covenant_rules.rules.sector import LoadedSector
+
+
+def comparable_definitions(
+    sector: LoadedSector, rules: Mapping[str, Rule]
+) -> dict[str, Definition]:
+    """Return the definitions of *sector*, with plain indicators written out and the bare names of *rules* pinned."""
+    ready = {name: written_out(one) for name, one in sector.ready.items()}
+    definitions = definitions_of(evolve(sector, ready=ready))
+    return {name: evolve(one, parts=_pinned(one.parts, rules)) for name, one in definitions.items()}
+
+
+def written_out(ready: Ready) -> Ready:
+    """Return an indicator that has at most a target with the line that means the same; others stay as they are."""
+    indicator = ready.indicator
+    is_plain = indicator.keys() - {TARGET} == {"figure", "better"}
+    if not is_plain or ready.definition.get("lines") or ready.optional or ready.points is not None:
+        return ready
+    settings = {TARGET: indicator.get(TARGET, PLACEHOLDER + TARGET), "better": indicator["better"]}
+    line = {"award": "core.target_met", "with": settings, "from": {"actual": indicator["figure"]}}
+    return evolve(ready, definition={**ready.definition, "lines": [line]})
+
+
+def _pinned(part: object, rules: Mapping[str, Rule]) -> object:
+    if isinstance(part, dict):
+        return {key: _pinned(inner, rules) for key, inner in part.items()}
+    if isinstance(part, list):
+        return [_pinned(inner, rules) for inner in part]
+    if isinstance(part, str) and part in rules:
+        return lasting_name(rules[part])
+    return part
