@@ -6,11 +6,12 @@ from pathlib import Path
 import pytest
 from attrs import evolve
 
+from covenant_rules.records.spelling import written_out
 from covenant_rules.rules.registry import Registry
 from covenant_rules.testing import kit
 from covenant_rules.testing.checks import Check
 from covenant_rules.testing.ready_checks import READY_CHECKS, READY_IS_STABLE
-from covenant_rules.testing.ready_fingerprints import ready_fingerprints
+from covenant_rules.testing.ready_fingerprints import had_ready_fingerprint
 from covenant_rules.testing.subject import Subject, subject
 from covenant_rules.text.language import Text
 
@@ -28,16 +29,19 @@ def message(found, name):
 
 def test_the_definitions_of_the_last_release_are_unchanged():
     """`--commit` cannot accept a change of these, since it does not write this file."""
-    now = {}
-    for sector in Registry.discover().sectors.values():
-        now |= ready_fingerprints(sector)
+    sectors = {}
+    for name, sector in Registry.discover().sectors.items():
+        # Some were released with the one line that their indicator now stands for.
+        sectors[name] = evolve(sector, ready={one.id: written_out(one) for one in sector.ready.values()})
 
     assert len(RELEASED) == 167
     corrected = {  # by the new rules of their bonus
         "ready: oversight.complaints": "fp:f7eb0f5e8d31e534",
         "ready: oversight.recovered": "fp:7e8a7dd2d54445c6",
     }
-    assert {name: now.get(name) for name in RELEASED} == RELEASED | corrected
+    for key, fingerprint in (RELEASED | corrected).items():
+        sector = sectors[key.removeprefix("ready: ").partition(".")[0]]
+        assert had_ready_fingerprint(key, fingerprint, sector), key
 
 
 @pytest.mark.parametrize(

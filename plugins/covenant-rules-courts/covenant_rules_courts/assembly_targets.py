@@ -7,7 +7,9 @@ gives its own.
 from __future__ import annotations
 
 from covenant_rules.plugin import Citation, Measure, Ready, percent_of
+from covenant_rules_courts import _released_lines
 from covenant_rules_courts.base import courts
+from covenant_rules_courts.enforcement import recovered_money
 from covenant_rules_courts.measures import CASES, DONG
 
 COURTS_2025 = Citation("Báo cáo công tác Tòa án năm 2025 trước Quốc hội", read="press")
@@ -28,14 +30,6 @@ def _settlement(kind: str, *, vi: str, en: str, reported_target: int) -> Ready:
         en=f"Share of {en.lower()} settled",
         source=COURTS_2025,
         indicator={"figure": percent_of(settled, accepted, if_zero=100), "better": "higher"},
-        lines=[
-            {
-                "award": "courts.settlement",
-                "with": {"target": "$target", "below": "$below"},
-                "from": {"settled": settled, "received": accepted},
-            }
-        ],
-        defaults={"below": "nothing"},
         cases=[
             {
                 "figures": {accepted: 100, settled: count},
@@ -44,6 +38,7 @@ def _settlement(kind: str, *, vi: str, en: str, reported_target: int) -> Ready:
             }
             for count, points in ((reported_target, 10), (reported_target - 1, 0))
         ],
+        **_released_lines.settlement_of_kind(settled, accepted),
     )
 
 
@@ -83,18 +78,6 @@ quashed_or_amended = courts.criterion(
         "figure": percent_of({"sum": {_quashed: 1, _amended: 1}}, _decided, if_zero=0),
         "better": "lower",
     },
-    lines=[
-        {
-            "award": "courts.quashed",
-            "with": {"ceiling": "$ceiling", "above": "$above"},
-            "from": {
-                "quashed_share": percent_of(
-                    {"sum": {_quashed: 1, _amended: 1}}, _decided, if_zero=0
-                )
-            },
-        }
-    ],
-    defaults={"above": "nothing"},
     reading={
         "vi": "Chỉ tiêu ngành tính trên số vụ, việc đã giải quyết: ghi số ấy làm số bản án, quyết định đã ban hành.",
         "en": "The official target is a share of the cases settled: report those as the judgments and decisions given.",
@@ -111,6 +94,7 @@ quashed_or_amended = courts.criterion(
             "gives": 0,
         },
     ],
+    **_released_lines.QUASHED_OR_AMENDED,
 )
 
 _enforceable = _count("enforceable", "Số việc có điều kiện thi hành", "Cases that can be enforced")
@@ -125,18 +109,11 @@ cases_enforced = courts.criterion(
     en="Cases enforced, of those that can be enforced",
     source=ENFORCEMENT_2025,
     indicator={"figure": percent_of(_finished, _enforceable, if_zero=100), "better": "higher"},
-    lines=[
-        {
-            "award": "courts.judgments_enforced",
-            "with": {"target": "$target", "below": "$below"},
-            "from": {"enforced": percent_of(_finished, _enforceable, if_zero=100)},
-        }
-    ],
-    defaults={"below": "nothing"},
     cases=[
         {"figures": _NATION_2025, "with": {"target": "84.25"}, "gives": 10},
         {"figures": _NATION_2025, "with": {"target": "84.26"}, "gives": 0},
     ],
+    **_released_lines.CASES_ENFORCED,
 )
 
 _money = courts.measure(
@@ -152,20 +129,10 @@ money_enforced = courts.criterion(
     vi="Tỷ lệ thi hành xong về tiền, trong số có điều kiện thi hành",
     en="Money recovered, of that which can be enforced",
     source=ENFORCEMENT_2025,
-    indicator={
-        "figure": percent_of("courts.money_recovered", "courts.money_enforceable", if_zero=100),
-        "better": "higher",
-    },
-    lines=[
-        {
-            "award": "courts.money_recovered",
-            "with": {"target": "$target", "below": "$below"},
-            "from": {"recovered": "courts.money_recovered", "due": _money},
-        }
-    ],
-    defaults={"below": "nothing"},
+    indicator={"figure": percent_of(recovered_money, _money, if_zero=100), "better": "higher"},
     cases=[
         {"figures": {"money_recovered": 150, _money: 267}, "with": {"target": "51.9"}, "gives": 10},
         {"figures": {"money_recovered": 138, _money: 267}, "with": {"target": "51.9"}, "gives": 0},
     ],
+    **_released_lines.MONEY_ENFORCED,
 )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 
 from covenant_rules.plugin import Citation, percent_of
-from covenant_rules_courts import sources
+from covenant_rules_courts import _released_lines, sources
 from covenant_rules_courts.base import courts
 from covenant_rules_courts.measures import CASES
 
@@ -24,7 +24,7 @@ conciliated = courts.measure(
     merge="sum",
     part_of=assigned,
 )
-RATE = {"actual": percent_of(conciliated, assigned, if_zero=0)}
+_share = percent_of(conciliated, assigned, if_zero=0)
 
 mediator = courts.criterion(
     "mediator",
@@ -42,7 +42,7 @@ mediator = courts.criterion(
             "en": "the 70 % for a certificate of merit",
         },
     ),
-    lines=[{"award": "core.target_met", "with": {"target": 70, "better": "higher"}, "from": RATE}],
+    indicator={"figure": _share, "better": "higher", "target": 70},
     reading={
         "vi": "70 % là mức để một Hòa giải viên được tặng Giấy khen, không phải chỉ tiêu của Tòa án.",
         "en": "70 % earns one mediator a certificate. It is no target for a court.",
@@ -58,7 +58,7 @@ conciliation = courts.criterion(
     vi="Tỷ lệ hòa giải, đối thoại thành",
     en="Share of cases conciliated",
     source=sources.NAM_DINH_2023,
-    lines=[{"award": "core.achievement", "with": {"target": "$target"}, "from": RATE}],
+    indicator={"figure": _share, "better": "higher", "below": "proportion"},
     cases=[
         {
             "figures": {"conciliation_assigned": 40, "conciliated": 18},
@@ -66,4 +66,8 @@ conciliation = courts.criterion(
             "gives": "7.5",
         }
     ],
+    **_released_lines.in_proportion(_share),
 )
+
+# No criterion needs this, but programs may import it.
+RATE = {"actual": _share}

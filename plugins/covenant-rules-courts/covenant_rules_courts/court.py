@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points, clamp
+from covenant_rules.plugin import Amount, Points, clamp, percent_of
+from covenant_rules_courts import _released_lines, sources
 from covenant_rules_courts.base import (
     Count,
     CountedIn,
@@ -17,6 +18,83 @@ from covenant_rules_courts.base import (
     passed,
     reached,
     share,
+)
+from covenant_rules_courts.measures import CASES
+
+accepted = courts.measure(
+    "accepted", CASES, vi="Số vụ, việc Tòa án thụ lý", en="Court cases accepted", merge="sum"
+)
+settled = courts.measure(
+    "settled",
+    CASES,
+    vi="Số vụ, việc Tòa án giải quyết",
+    en="Court cases settled",
+    merge="sum",
+    part_of=accepted,
+)
+settlement_criterion = courts.criterion(
+    "settlement",
+    vi="Tỷ lệ giải quyết các loại vụ, việc",
+    en="Court cases settled",
+    source=sources.BLOC_2017,
+    indicator={"figure": percent_of(settled, accepted, if_zero=100), "better": "higher"},
+    cases=[{"figures": {"settled": 887, "accepted": 997}, "with": {"target": 88}, "gives": 10}],
+    **_released_lines.SETTLEMENT,
+)
+
+accepted_before = courts.measure(
+    "accepted_before",
+    CASES,
+    vi="Số vụ, việc Tòa án thụ lý năm trước",
+    en="Court cases accepted the year before",
+    merge="sum",
+)
+courts.measure(
+    "settled_before",
+    CASES,
+    vi="Số vụ, việc Tòa án giải quyết năm trước",
+    en="Court cases settled the year before",
+    merge="sum",
+    part_of=accepted_before,
+)
+
+judgments_reviewed = courts.measure(
+    "judgments_reviewed",
+    CASES,
+    vi="Số bản án làm căn cứ tính án bị hủy",
+    en="Judgments of which the quashed are a share",
+    merge="sum",
+)
+judgments_quashed = courts.measure(
+    "judgments_quashed",
+    CASES,
+    vi="Số bản án bị hủy",
+    en="Judgments quashed",
+    merge="sum",
+    part_of=judgments_reviewed,
+)
+quashed_criterion = courts.criterion(
+    "quashed",
+    vi="Tỷ lệ án bị hủy",
+    en="Judgments quashed",
+    source=sources.BLOC_2017,
+    indicator={
+        "figure": percent_of(judgments_quashed, judgments_reviewed, if_zero=0),
+        "better": "lower",
+    },
+    reading={
+        "vi": "Mức 1,16 % của năm 2017 chỉ tính án bị hủy do lỗi chủ quan. Với mức ấy, chỉ báo cáo số án này.",
+        "en": "The ceiling of 1.16 % of 2017 counts only judgments quashed for a subjective fault. "
+        "Under that ceiling, report only those.",
+    },
+    cases=[
+        {
+            "figures": {"judgments_quashed": 39, "judgments_reviewed": 10000},
+            "with": {"ceiling": "1.16", "each": 1},
+            "gives": "10.77",
+        }
+    ],
+    **_released_lines.QUASHED,
 )
 
 

@@ -6,7 +6,6 @@ The circular says how the rate is counted. It sets no ceiling, so the covenant g
 from __future__ import annotations
 
 from datetime import date
-from typing import Any
 
 from covenant_rules.plugin import Citation, Measure, percent_of
 from covenant_rules_courts.base import courts
@@ -41,35 +40,31 @@ def _count(name: str, vi: str, en: str) -> Measure:
     return courts.measure(name, CASES, vi=vi, en=en, merge="sum")
 
 
-def _line(returned: Measure, old: Measure, new: Measure) -> dict[str, Any]:
-    rate = percent_of(returned, {"sum": {old: 1, new: 1}}, if_zero=0)
-    settings = {"target": "$target", "better": "lower"}
-    return {"award": "core.target_met", "with": settings, "from": {"actual": rate}}
-
-
+_procuracy_returned = _count(
+    "procuracy_returned",
+    "Số vụ Viện kiểm sát trả hồ sơ có căn cứ",
+    "Cases that the procuracy returned with grounds",
+)
+_concluded_old = _count(
+    "concluded_old",
+    "Số vụ đề nghị truy tố cũ chưa giải quyết",
+    "Old cases proposed for prosecution",
+)
+_concluded_new = _count(
+    "concluded_new", "Số vụ đề nghị truy tố mới", "New cases proposed for prosecution"
+)
 _NINE_OF_150 = {"procuracy_returned": 9, "concluded_old": 10, "concluded_new": 140}
 returned_by_procuracy = courts.criterion(
     "returned_by_procuracy",
     vi="Tỷ lệ Viện kiểm sát trả hồ sơ để điều tra bổ sung",
     en="Files returned by the procuracy",
     source=_circular("điểm a khoản 3 Điều 14"),
-    lines=[
-        _line(
-            _count(
-                "procuracy_returned",
-                "Số vụ Viện kiểm sát trả hồ sơ có căn cứ",
-                "Cases that the procuracy returned with grounds",
-            ),
-            _count(
-                "concluded_old",
-                "Số vụ đề nghị truy tố cũ chưa giải quyết",
-                "Old cases proposed for prosecution",
-            ),
-            _count(
-                "concluded_new", "Số vụ đề nghị truy tố mới", "New cases proposed for prosecution"
-            ),
-        )
-    ],
+    indicator={
+        "figure": percent_of(
+            _procuracy_returned, {"sum": {_concluded_old: 1, _concluded_new: 1}}, if_zero=0
+        ),
+        "better": "lower",
+    },
     reading=COUNTING,
     cases=[
         {
@@ -82,23 +77,27 @@ returned_by_procuracy = courts.criterion(
     ],
 )
 
+_court_returned = _count(
+    "court_returned",
+    "Số vụ Tòa án trả hồ sơ có căn cứ",
+    "Cases that the court returned with grounds",
+)
+_prosecuted_old = _count(
+    "prosecuted_old", "Số vụ truy tố cũ chưa giải quyết", "Old cases prosecuted"
+)
+_prosecuted_new = _count("prosecuted_new", "Số vụ truy tố mới", "New cases prosecuted")
 _FIVE_OF_100 = {"court_returned": 5, "prosecuted_old": 10, "prosecuted_new": 90}
 returned_by_court = courts.criterion(
     "returned_by_court",
     vi="Tỷ lệ Tòa án trả hồ sơ để điều tra bổ sung",
     en="Files returned by the court",
     source=_circular("điểm b khoản 3 Điều 14"),
-    lines=[
-        _line(
-            _count(
-                "court_returned",
-                "Số vụ Tòa án trả hồ sơ có căn cứ",
-                "Cases that the court returned with grounds",
-            ),
-            _count("prosecuted_old", "Số vụ truy tố cũ chưa giải quyết", "Old cases prosecuted"),
-            _count("prosecuted_new", "Số vụ truy tố mới", "New cases prosecuted"),
-        )
-    ],
+    indicator={
+        "figure": percent_of(
+            _court_returned, {"sum": {_prosecuted_old: 1, _prosecuted_new: 1}}, if_zero=0
+        ),
+        "better": "lower",
+    },
     reading=COUNTING,
     cases=[
         {

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points
+from covenant_rules.plugin import Amount, Points, percent_of
+from covenant_rules_courts import _released_lines, sources
 from covenant_rules_courts.base import (
     Count,
     CountedIn,
@@ -16,6 +17,125 @@ from covenant_rules_courts.base import (
     fallen,
     passed,
     reached,
+)
+from covenant_rules_courts.measures import CASES
+
+cases = courts.measure(
+    "cases",
+    CASES,
+    vi="Số vụ án Viện kiểm sát thụ lý",
+    en="Cases accepted by the procuracy",
+    merge="sum",
+)
+cases_resolved = courts.measure(
+    "cases_resolved",
+    CASES,
+    vi="Số vụ án Viện kiểm sát giải quyết",
+    en="Cases resolved by the procuracy",
+    merge="sum",
+    part_of=cases,
+)
+resolution_criterion = courts.criterion(
+    "resolution",
+    vi="Tỷ lệ giải quyết án",
+    en="Cases resolved",
+    source=sources.BLOC_2017,
+    indicator={"figure": percent_of(cases_resolved, cases, if_zero=100), "better": "higher"},
+    cases=[
+        {
+            "figures": {"cases_resolved": 9755, "cases": 10000},
+            "with": {"target": 95, "each": 1},
+            "gives": "12.55",
+        }
+    ],
+    **_released_lines.RESOLUTION,
+)
+
+courts.measure(
+    "cases_before",
+    CASES,
+    vi="Số vụ án Viện kiểm sát thụ lý năm trước",
+    en="Cases of the procuracy the year before",
+    merge="sum",
+)
+
+prosecutions = courts.measure(
+    "prosecutions", CASES, vi="Số quyết định truy tố", en="Prosecutions decided", merge="sum"
+)
+prosecutions_in_time = courts.measure(
+    "prosecutions_in_time",
+    CASES,
+    vi="Số quyết định truy tố đúng hạn",
+    en="Prosecutions decided in time",
+    merge="sum",
+    part_of=prosecutions,
+)
+prosecution_on_time_criterion = courts.criterion(
+    "prosecution_on_time",
+    vi="Quyết định truy tố đúng hạn",
+    en="Prosecutions in time",
+    source=sources.BLOC_2017,
+    indicator={
+        "figure": percent_of(prosecutions_in_time, prosecutions, if_zero=100),
+        "better": "higher",
+    },
+    cases=[
+        {
+            "figures": {"prosecutions_in_time": 94, "prosecutions": 100},
+            "with": {"target": 95},
+            "gives": 0,
+        },
+        {
+            "figures": {"prosecutions_in_time": 95, "prosecutions": 100},
+            "with": {"target": 95},
+            "gives": 10,
+        },
+    ],
+    **_released_lines.PROSECUTION_ON_TIME,
+)
+
+accused = courts.measure(
+    "accused", CASES, vi="Số bị can bị truy tố", en="Accused charged", merge="sum"
+)
+accused_rightly = courts.measure(
+    "accused_rightly",
+    CASES,
+    vi="Số bị can truy tố đúng tội",
+    en="Accused charged with the right offence",
+    merge="sum",
+    part_of=accused,
+)
+right_charges_criterion = courts.criterion(
+    "right_charges",
+    vi="Truy tố bị can đúng tội",
+    en="Right charges",
+    source=sources.BLOC_2017,
+    indicator={"figure": percent_of(accused_rightly, accused, if_zero=100), "better": "higher"},
+    cases=[
+        {
+            "figures": {"accused_rightly": 100, "accused": 100},
+            "with": {"target": 95, "each": 1},
+            "gives": 15,
+        }
+    ],
+    **_released_lines.RIGHT_CHARGES,
+)
+
+overdue = courts.measure(
+    "overdue",
+    CASES,
+    vi="Số vụ án, vụ việc quá thời hạn giải quyết",
+    en="Cases past their time limit",
+    merge="sum",
+)
+no_overdue_criterion = courts.criterion(
+    "no_overdue",
+    vi="Không có vụ án quá thời hạn giải quyết",
+    en="No case overdue",
+    source=sources.NAM_DINH_2023,
+    indicator={"figure": overdue, "better": "lower", "target": 0},
+    cases=[{"figures": {"overdue": 0}, "gives": 10}, {"figures": {"overdue": 1}, "gives": 0}],
+    **_released_lines.NO_OVERDUE,
 )
 
 
@@ -156,3 +276,31 @@ def no_acquittal(acquitted: Count, /, *, points: Points) -> Points:
     if acquitted == 0:
         return points
     return 0
+
+
+stayed = courts.measure(
+    "stayed",
+    CASES,
+    vi="Số vụ án, bị can đình chỉ do không phạm tội",
+    en="Cases or accused stayed for innocence",
+    merge="sum",
+)
+acquitted = courts.measure(
+    "acquitted",
+    CASES,
+    vi="Số bị cáo Tòa án tuyên không phạm tội",
+    en="Defendants acquitted",
+    merge="sum",
+)
+no_innocent_prosecuted = courts.criterion(
+    "no_innocent_prosecuted",
+    vi="Không đình chỉ, không tuyên do không phạm tội",
+    en="No innocent prosecuted",
+    source=sources.NAM_DINH_2023,
+    combine="mean",
+    lines=[
+        {"award": no_stay, "from": {"stayed": stayed}},
+        {"award": no_acquittal, "from": {"acquitted": acquitted}},
+    ],
+    cases=[{"figures": {"stayed": 1, "acquitted": 0}, "gives": 5}],
+)

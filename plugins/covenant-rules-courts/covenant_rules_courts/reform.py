@@ -6,22 +6,22 @@ The article prints no figures for them, so each is a count against the covenant'
 from __future__ import annotations
 
 from covenant_rules.plugin import Ready
-from covenant_rules_courts import sources
+from covenant_rules_courts import _released_lines, sources
 from covenant_rules_courts.base import courts
 from covenant_rules_courts.measures import CASES
 
 
-def _counted(name: str, *, vi: str, en: str) -> Ready:
+def _counted(name: str, *, vi: str, en: str, reading: dict[str, str] | None = None) -> Ready:
     count = courts.measure(name, CASES, vi=f"Số {vi}", en=f"Number of {en}", merge="sum")
     return courts.criterion(
         name,
         vi=vi.capitalize(),
         en=en.capitalize(),
         source=sources.NAM_DINH_2023,
-        lines=[
-            {"award": "core.achievement", "with": {"target": "$target"}, "from": {"actual": count}}
-        ],
+        indicator={"figure": count, "better": "higher", "below": "proportion"},
+        reading=reading,
         cases=[{"figures": {count: 15}, "with": {"target": 20}, "gives": "7.5"}],
+        **_released_lines.in_proportion(count),
     )
 
 
@@ -35,4 +35,16 @@ adversarial_hearings = _counted(
     "adversarial_hearings",
     vi="phiên tòa đạt yêu cầu về tranh tụng",
     en="hearings with full adversarial argument",
+    reading={
+        "vi": "Chỉ số này do thư viện đặt ra; bài báo chỉ nêu việc nâng cao chất lượng tranh tụng.",
+        "en": "This indicator is the library's own; the article only speaks of better adversarial argument.",
+    },
+)
+
+courts.measure(
+    "movements",
+    CASES,
+    vi="Số phong trào, chuyên đề thi đua đã tổ chức",
+    en="Emulation movements held",
+    merge="sum",
 )

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points
+from covenant_rules.plugin import Amount, Points, Quantity, percent_of
+from covenant_rules_districts import _released_lines, sources
+from covenant_rules_districts.measures import FEW
 from covenant_rules_districts.sector import (
     Count,
     Excess,
@@ -14,6 +16,70 @@ from covenant_rules_districts.sector import (
     districts,
     over,
     rate,
+)
+
+communes = districts.measure("communes", FEW, vi="Số xã", en="Communes", merge="sum")
+communes_recognised = districts.measure(
+    "communes_recognised",
+    FEW,
+    vi="Số xã đạt chuẩn nông thôn mới",
+    en="New-countryside communes",
+    merge="sum",
+    part_of=communes,
+)
+new_countryside_criterion = districts.criterion(
+    "new_countryside",
+    vi="Phong trào thi đua xây dựng nông thôn mới",
+    en="New countryside",
+    source=sources.CLUSTER_2017,
+    indicator={
+        "figure": percent_of(communes_recognised, communes, if_zero=100),
+        "better": "higher",
+        "below": "proportion",
+    },
+    cases=[
+        {"figures": {"communes_recognised": 3, "communes": 10}, "with": {"target": 60}, "gives": 5}
+    ],
+    **_released_lines.NEW_COUNTRYSIDE,
+)
+
+districts.measure(
+    "communes_recognised_before",
+    FEW,
+    vi="Số xã nông thôn mới đầu kỳ",
+    en="Communes recognised before",
+    merge="sum",
+)
+districts.measure(
+    "new_countryside_met",
+    Quantity("count", low=0, high=19),
+    vi="Số tiêu chí nông thôn mới đã đạt",
+    en="New-countryside criteria met",
+)
+
+hamlets = districts.measure("hamlets", FEW, vi="Số ấp", en="Hamlets", merge="sum")
+hamlets_cultural = districts.measure(
+    "hamlets_cultural",
+    FEW,
+    vi="Số ấp đạt chuẩn văn hóa",
+    en="Cultural hamlets",
+    merge="sum",
+    part_of=hamlets,
+)
+cultural_hamlets_criterion = districts.criterion(
+    "cultural_hamlets",
+    vi="Tỷ lệ ấp đạt chuẩn văn hóa",
+    en="Cultural hamlets",
+    source=sources.CLUSTER_2017,
+    indicator={
+        "figure": percent_of(hamlets_cultural, hamlets, if_zero=100),
+        "better": "higher",
+        "below": "proportion",
+    },
+    cases=[
+        {"figures": {"hamlets_cultural": 36, "hamlets": 50}, "with": {"target": 90}, "gives": 8}
+    ],
+    **_released_lines.CULTURAL_HAMLETS,
 )
 
 

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points, clamp
+from covenant_rules.plugin import Amount, Points, clamp, percent_of
+from covenant_rules_districts import _released_lines, sources
+from covenant_rules_districts.measures import MONEY, PEOPLE
 from covenant_rules_districts.sector import (
+    MOST_OF_A_PLAN,
     Count,
     Money,
     Percent,
@@ -14,6 +17,142 @@ from covenant_rules_districts.sector import (
     districts,
     fall,
     rate,
+)
+
+budget_collected = districts.measure(
+    "budget_collected",
+    MONEY,
+    vi="Thu ngân sách (triệu đồng)",
+    en="Budget collected (million VND)",
+    merge="sum",
+)
+budget_plan = districts.measure(
+    "budget_plan",
+    MONEY,
+    vi="Kế hoạch thu (triệu đồng)",
+    en="Budget planned (million VND)",
+    merge="sum",
+)
+budget_revenue_criterion = districts.criterion(
+    "budget_revenue",
+    vi="Tổng thu ngân sách trên địa bàn",
+    en="Budget revenue",
+    source=sources.CLUSTER_2017,
+    indicator={
+        "figure": percent_of(budget_collected, budget_plan, if_zero=100, at_most=MOST_OF_A_PLAN),
+        "better": "higher",
+        "target": 100,
+        "below": "proportion",
+    },
+    cases=[
+        {"figures": {"budget_collected": 120, "budget_plan": 100}, "with": {"each": 1}, "gives": 12}
+    ],
+    **_released_lines.BUDGET_REVENUE,
+)
+
+districts.measure(
+    "budget_before",
+    MONEY,
+    vi="Thu ngân sách cùng kỳ (triệu đồng)",
+    en="Budget before (million VND)",
+    merge="sum",
+)
+
+capital_disbursed = districts.measure(
+    "capital_disbursed",
+    MONEY,
+    vi="Vốn đã giải ngân (triệu đồng)",
+    en="Capital disbursed (million VND)",
+    merge="sum",
+)
+capital_allocated = districts.measure(
+    "capital_allocated",
+    MONEY,
+    vi="Vốn được giao (triệu đồng)",
+    en="Capital allocated (million VND)",
+    merge="sum",
+)
+disbursement_criterion = districts.criterion(
+    "disbursement",
+    vi="Tỷ lệ giải ngân vốn xây dựng cơ bản trên địa bàn",
+    en="Capital spending disbursed",
+    source=sources.CLUSTER_2017,
+    indicator={
+        "figure": percent_of(
+            capital_disbursed, capital_allocated, if_zero=100, at_most=MOST_OF_A_PLAN
+        ),
+        "better": "higher",
+    },
+    cases=[
+        {
+            "figures": {"capital_disbursed": 80, "capital_allocated": 100},
+            "with": {"target": 80},
+            "gives": 10,
+        }
+    ],
+    **_released_lines.DISBURSEMENT,
+)
+
+districts.measure(
+    "gross_product",
+    MONEY,
+    vi="Tổng sản phẩm (triệu đồng)",
+    en="Gross product (million VND)",
+    merge="sum",
+)
+districts.measure(
+    "gross_product_before",
+    MONEY,
+    vi="Tổng sản phẩm cùng kỳ (triệu đồng)",
+    en="Product before (million VND)",
+    merge="sum",
+)
+districts.measure(
+    "retail_sold",
+    MONEY,
+    vi="Bán lẻ và dịch vụ (triệu đồng)",
+    en="Retail sold (million VND)",
+    merge="sum",
+)
+districts.measure(
+    "retail_plan",
+    MONEY,
+    vi="Kế hoạch bán lẻ (triệu đồng)",
+    en="Retail planned (million VND)",
+    merge="sum",
+)
+districts.measure(
+    "exported", MONEY, vi="Xuất khẩu (triệu đồng)", en="Exported (million VND)", merge="sum"
+)
+districts.measure(
+    "exports_plan",
+    MONEY,
+    vi="Kế hoạch xuất khẩu (triệu đồng)",
+    en="Exports planned (million VND)",
+    merge="sum",
+)
+districts.measure(
+    "imported", MONEY, vi="Nhập khẩu (triệu đồng)", en="Imported (million VND)", merge="sum"
+)
+districts.measure(
+    "imports_plan",
+    MONEY,
+    vi="Kế hoạch nhập khẩu (triệu đồng)",
+    en="Imports planned (million VND)",
+    merge="sum",
+)
+districts.measure(
+    "visitors_received", PEOPLE, vi="Tổng lượt khách du lịch", en="Visitors", merge="sum"
+)
+districts.measure(
+    "visitors_plan", PEOPLE, vi="Kế hoạch lượt khách du lịch", en="Visitors planned", merge="sum"
+)
+districts.measure(
+    "visitors_before",
+    PEOPLE,
+    vi="Lượt khách cùng kỳ",
+    en="Visitors in the same period",
+    merge="sum",
 )
 
 

@@ -5,6 +5,8 @@ from __future__ import annotations
 from typing import Annotated, Literal
 
 from covenant_rules.plugin import Amount, Number, Points, Quantity, all_of, any_of
+from covenant_rules_districts import sources
+from covenant_rules_districts.measures import FEW, YES_NO
 from covenant_rules_districts.sector import (
     Count,
     RateTarget,
@@ -16,6 +18,47 @@ from covenant_rules_districts.sector import (
 )
 
 AtLeastOne = Annotated[Number, Quantity("count", low=1)]
+
+districts.measure(
+    "organisations_good",
+    Quantity("count", low=0, high=7),
+    vi="Số tổ chức chính trị - xã hội từ loại tốt",
+    en="Mass organisations rated good or better",
+)
+party_bases_all = districts.measure(
+    "party_bases_all", FEW, vi="Số tổ chức cơ sở đảng", en="Party bases", merge="sum"
+)
+districts.measure(
+    "party_bases_strong",
+    FEW,
+    vi="Số cơ sở đảng trong sạch, vững mạnh",
+    en="Strong party bases",
+    merge="sum",
+    part_of=party_bases_all,
+)
+districts.measure(
+    "party_bases_weak",
+    FEW,
+    vi="Số cơ sở đảng yếu kém",
+    en="Party bases that are weak",
+    merge="sum",
+    part_of=party_bases_all,
+)
+policies_received = districts.measure(
+    "policies_received",
+    FEW,
+    vi="Số văn bản phải triển khai",
+    en="Policies and laws received",
+    merge="sum",
+)
+districts.measure(
+    "policies_done_in_time",
+    FEW,
+    vi="Số văn bản triển khai kịp thời",
+    en="Policies done in time",
+    merge="sum",
+    part_of=policies_received,
+)
 
 
 @districts.rule(
@@ -136,3 +179,89 @@ def policies_in_time(in_time: Count, received: Count, /, *, points: Points) -> P
     Đảng, pháp luật của Nhà nước".
     """
     return points * min(completion(in_time, received), 1)
+
+
+accidents = districts.measure(
+    "accidents", FEW, vi="Số vụ tai nạn giao thông", en="Traffic accidents", merge="sum"
+)
+accidents_before = districts.measure(
+    "accidents_before",
+    FEW,
+    vi="Số vụ tai nạn năm trước",
+    en="Accidents in the year before",
+    merge="sum",
+)
+deaths = districts.measure(
+    "deaths", FEW, vi="Số người chết vì tai nạn giao thông", en="Deaths in traffic", merge="sum"
+)
+deaths_before = districts.measure(
+    "deaths_before", FEW, vi="Số người chết năm trước", en="Deaths in the year before", merge="sum"
+)
+injuries = districts.measure(
+    "injuries", FEW, vi="Số người bị thương vì tai nạn", en="Injuries in traffic", merge="sum"
+)
+injuries_before = districts.measure(
+    "injuries_before",
+    FEW,
+    vi="Số người bị thương năm trước",
+    en="Injuries in the year before",
+    merge="sum",
+)
+traffic_criterion = districts.criterion(
+    "traffic",
+    vi="Giảm tai nạn giao thông cả 3 tiêu chí",
+    en="Traffic accidents: all three measures",
+    source=sources.CLUSTER_2017,
+    lines=[
+        {
+            "award": traffic,
+            "with": {"none_left": "$none_left"},
+            "from": {
+                "accidents": accidents,
+                "accidents_before": accidents_before,
+                "deaths": deaths,
+                "deaths_before": deaths_before,
+                "injuries": injuries,
+                "injuries_before": injuries_before,
+            },
+        }
+    ],
+    defaults={"none_left": "met"},
+    cases=[
+        {
+            "figures": {
+                "accidents": 8,
+                "accidents_before": 10,
+                "deaths": 3,
+                "deaths_before": 4,
+                "injuries": 5,
+                "injuries_before": 6,
+            },
+            "gives": 10,
+        }
+    ],
+)
+
+defence_ensured = districts.measure(
+    "defence_ensured", YES_NO, vi="Quốc phòng được bảo đảm", en="Defence is ensured"
+)
+defence_criterion = districts.criterion(
+    "defence",
+    vi="Công tác quốc phòng",
+    en="Defence",
+    source=sources.CLUSTER_2017,
+    lines=[{"award": defence, "with": {}, "from": {"ensured": defence_ensured}}],
+    cases=[{"figures": {"defence_ensured": True}, "gives": 10}],
+)
+
+security_ensured = districts.measure(
+    "security_ensured", YES_NO, vi="An ninh được bảo đảm", en="Security is ensured"
+)
+security_criterion = districts.criterion(
+    "security",
+    vi="Công tác an ninh",
+    en="Security",
+    source=sources.CLUSTER_2017,
+    lines=[{"award": security, "with": {}, "from": {"ensured": security_ensured}}],
+    cases=[{"figures": {"security_ensured": False}, "gives": 0}],
+)

@@ -3,7 +3,55 @@
 from __future__ import annotations
 
 from covenant_rules.plugin import Amount, Points
+from covenant_rules_districts import sources
+from covenant_rules_districts.measures import FEW, RATE
 from covenant_rules_districts.sector import Count, Rate, RateTarget, Value, districts, rate
+
+districts.measure(
+    "communes_universal",
+    FEW,
+    vi="Số xã đạt phổ cập tiểu học",
+    en="Communes with universal education",
+    merge="sum",
+)
+schools = districts.measure("schools", FEW, vi="Số trường học", en="Schools", merge="sum")
+districts.measure(
+    "schools_standard",
+    FEW,
+    vi="Số trường đạt chuẩn quốc gia",
+    en="Schools of national standard",
+    merge="sum",
+    part_of=schools,
+)
+districts.measure(
+    "schools_standard_before",
+    FEW,
+    vi="Số trường đạt chuẩn năm trước",
+    en="Such schools a year before",
+    merge="sum",
+)
+schools_and_units = districts.measure(
+    "schools_and_units",
+    FEW,
+    vi="Số đơn vị, trường học",
+    en="Educational units and schools",
+    merge="sum",
+)
+districts.measure(
+    "schools_green",
+    FEW,
+    vi="Số trường xanh - sạch - đẹp",
+    en="Green and clean schools",
+    merge="sum",
+    part_of=schools_and_units,
+)
+districts.measure(
+    "outbreaks",
+    FEW,
+    vi="Số lần dịch bệnh diện rộng",
+    en="Widespread outbreaks of disease",
+    merge="sum",
+)
 
 
 @districts.rule(
@@ -95,3 +143,37 @@ def no_epidemic(outbreaks: Count, /, *, points: Points) -> Points:
     if outbreaks == 0:
         return points
     return 0
+
+
+dropout_primary = districts.measure(
+    "dropout_primary", RATE, vi="Tỷ lệ bỏ học tiểu học", en="Drop-out, primary"
+)
+dropout_lower_secondary = districts.measure(
+    "dropout_lower_secondary",
+    RATE,
+    vi="Tỷ lệ bỏ học trung học cơ sở",
+    en="Drop-out, lower secondary",
+)
+dropout_criterion = districts.criterion(
+    "dropout",
+    vi="Giảm tỷ lệ trẻ em bỏ học bậc tiểu học và trung học cơ sở",
+    en="School drop-out",
+    source=sources.CLUSTER_2017,
+    lines=[
+        {
+            "award": dropout,
+            "with": {
+                "primary_at_most": "$primary_at_most",
+                "lower_secondary_at_most": "$lower_secondary_at_most",
+            },
+            "from": {"primary": dropout_primary, "lower_secondary": dropout_lower_secondary},
+        }
+    ],
+    cases=[
+        {
+            "figures": {"dropout_primary": 1, "dropout_lower_secondary": 2},
+            "with": {"primary_at_most": 1, "lower_secondary_at_most": 2},
+            "gives": 10,
+        }
+    ],
+)

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points, clamp
+from covenant_rules.plugin import Amount, Points, clamp, percent_of
+from covenant_rules_districts import _released_lines, sources
+from covenant_rules_districts.measures import PEOPLE, RATE
 from covenant_rules_districts.sector import (
+    MOST_OF_A_PLAN,
     Count,
     Excess,
     Percent,
@@ -17,6 +20,96 @@ from covenant_rules_districts.sector import (
     districts,
     over,
     rate,
+)
+
+jobs_found = districts.measure(
+    "jobs_found",
+    PEOPLE,
+    vi="Số lượt lao động được giải quyết việc làm",
+    en="Jobs found",
+    merge="sum",
+)
+jobs_plan = districts.measure(
+    "jobs_plan", PEOPLE, vi="Kế hoạch giải quyết việc làm", en="Jobs planned", merge="sum"
+)
+jobs_criterion = districts.criterion(
+    "jobs",
+    vi="Giải quyết việc làm cho lao động",
+    en="Jobs",
+    source=sources.CLUSTER_2017,
+    indicator={
+        "figure": percent_of(jobs_found, jobs_plan, if_zero=100, at_most=MOST_OF_A_PLAN),
+        "better": "higher",
+        "target": 100,
+        "below": "proportion",
+    },
+    cases=[{"figures": {"jobs_found": 900, "jobs_plan": 1000}, "gives": 9}],
+    **_released_lines.JOBS,
+)
+
+districts.measure(
+    "jobs_before",
+    PEOPLE,
+    vi="Số lượt việc làm cùng kỳ",
+    en="Jobs found in the same period",
+    merge="sum",
+)
+
+poverty_rate_before = districts.measure(
+    "poverty_rate_before",
+    RATE,
+    vi="Tỷ lệ hộ nghèo đầu năm",
+    en="Poverty rate at the start of the year",
+)
+poverty_rate = districts.measure("poverty_rate", RATE, vi="Tỷ lệ hộ nghèo", en="Poverty rate")
+poverty_reduction_criterion = districts.criterion(
+    "poverty_reduction",
+    vi="Giảm tỷ lệ hộ nghèo",
+    en="Reduction of poverty",
+    source=sources.CLUSTER_2017,
+    indicator={
+        "figure": {"sum": {poverty_rate_before: 1, poverty_rate: -1}},
+        "better": "higher",
+        "counted": "relative",
+        "below": "proportion",
+    },
+    cases=[
+        {
+            "figures": {"poverty_rate": 7, "poverty_rate_before": 8},
+            "with": {"target": 2},
+            "gives": 5,
+        }
+    ],
+    **_released_lines.POVERTY_REDUCTION,
+)
+
+population = districts.measure("population", PEOPLE, vi="Dân số", en="Population", merge="sum")
+insured = districts.measure(
+    "insured",
+    PEOPLE,
+    vi="Số người tham gia bảo hiểm y tế",
+    en="People with health insurance",
+    merge="sum",
+    part_of=population,
+)
+health_insurance_criterion = districts.criterion(
+    "health_insurance",
+    vi="Tỷ lệ tham gia bảo hiểm y tế toàn dân",
+    en="Health insurance coverage",
+    source=sources.CLUSTER_2017,
+    indicator={
+        "figure": percent_of(insured, population, if_zero=100),
+        "better": "higher",
+        "below": "proportion",
+    },
+    cases=[
+        {
+            "figures": {"insured": 880, "population": 1000},
+            "with": {"target": 80, "each": 1},
+            "gives": 11,
+        }
+    ],
+    **_released_lines.HEALTH_INSURANCE,
 )
 
 

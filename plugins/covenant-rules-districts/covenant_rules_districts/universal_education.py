@@ -6,12 +6,12 @@ from datetime import date
 from typing import Annotated
 
 from covenant_rules.plugin import Citation, Measure, Number, Quantity, Ready, percent_of
+from covenant_rules_districts.countryside import communes
 from covenant_rules_districts.measures import FEW
 from covenant_rules_districts.sector import Count, Rate, districts
 
 LEVELS = Quantity("level", low=0, high=3, names=("chưa đạt", "mức độ 1", "mức độ 2", "mức độ 3"))
 Level = Annotated[Number, LEVELS]
-COMMUNES = "districts.communes"
 
 
 def decree_20(article: str, until: date | None = None) -> Citation:
@@ -62,7 +62,7 @@ def education_level(
     return Number(0)
 
 
-def _communes(name: str, vi: str, en: str, part_of: Measure | str) -> Measure:
+def _communes(name: str, vi: str, en: str, part_of: Measure) -> Measure:
     return districts.measure(
         f"communes_{name}",
         FEW,
@@ -83,7 +83,7 @@ def _by_levels(
     cases: dict[tuple[int, int, int], str],
 ) -> Ready:
     """Declare a district's level with its measures; *cases* give the level for so many of 20 communes."""
-    first = _communes(f"{name}_1", f"{vi} từ mức độ 1", f"{en}, level 1 or above", COMMUNES)
+    first = _communes(f"{name}_1", f"{vi} từ mức độ 1", f"{en}, level 1 or above", communes)
     second = _communes(f"{name}_2", f"{vi} từ mức độ 2", f"{en}, level 2 or above", first)
     third = _communes(f"{name}_3", f"{vi} mức độ 3", f"{en}, level 3", second)
     level = districts.measure(
@@ -92,30 +92,21 @@ def _by_levels(
         vi=f"Mức độ {vi}",
         en=f"Level of {en}",
         rule=education_level,
-        from_={"communes": COMMUNES, "first": first, "second": second, "third": third},
+        from_={"communes": communes, "first": first, "second": second, "third": third},
         with_=dict(zip(("for_first", "for_second", "for_third"), shares, strict=True)),
     )
     worked = []
     for counts, reached in cases.items():
-        figures = {COMMUNES: 20, first: counts[0], second: counts[1], third: counts[2]}
+        figures = {communes: 20, first: counts[0], second: counts[1], third: counts[2]}
         worked += level_cases(figures, reached)
     return districts.criterion(
         f"{name}_education",
         vi=f"Huyện đạt chuẩn {vi}",
         en=f"The district has {en}",
         source=decree_20(article, districts.until),
-        lines=[reaches(level)],
+        indicator={"figure": level, "better": "higher"},
         cases=worked,
     )
-
-
-def reaches(level: Measure) -> dict[str, object]:
-    """Return a line that gives the standard from the level that the covenant sets as `target`."""
-    return {
-        "award": "core.target_met",
-        "with": {"target": "$target", "better": "higher"},
-        "from": {"actual": level},
-    }
 
 
 def level_cases(
@@ -149,19 +140,20 @@ lower_secondary_education = _by_levels(
 
 def _nine_tenths(name: str, *, vi: str, en: str, article: str) -> Ready:
     """Declare a standard that a district has with 90 % of its communes."""
-    reached = _communes(name, vi, en, COMMUNES)
-    share = {"actual": percent_of(reached, COMMUNES, if_zero=0)}
+    reached = _communes(name, vi, en, communes)
     return districts.criterion(
         name,
         vi=f"Huyện đạt chuẩn {vi}",
         en=f"The district has {en}",
         source=decree_20(article, districts.until),
-        lines=[
-            {"award": "core.target_met", "with": {"target": 90, "better": "higher"}, "from": share}
-        ],
+        indicator={
+            "figure": percent_of(reached, communes, if_zero=0),
+            "better": "higher",
+            "target": 90,
+        },
         cases=[
-            {"figures": {COMMUNES: 20, reached: 18}, "gives": 10},
-            {"figures": {COMMUNES: 20, reached: 17}, "gives": 0},
+            {"figures": {communes: 20, reached: 18}, "gives": 10},
+            {"figures": {communes: 20, reached: 17}, "gives": 0},
         ],
     )
 
@@ -178,3 +170,15 @@ literacy_1 = _nine_tenths(
 literacy_2 = _nine_tenths(
     "literacy_2", vi="xóa mù chữ mức độ 2", en="literacy of level 2", article="khoản 2 Điều 21"
 )
+
+# No criterion needs these two, but programs may import them.
+COMMUNES = communes.id
+
+
+def reaches(level: Measure) -> dict[str, object]:
+    """Return a line that gives the standard from the level that the covenant sets as `target`."""
+    return {
+        "award": "core.target_met",
+        "with": {"target": "$target", "better": "higher"},
+        "from": {"actual": level},
+    }

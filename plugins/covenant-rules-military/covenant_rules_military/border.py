@@ -3,7 +3,34 @@
 from __future__ import annotations
 
 from covenant_rules.plugin import Points
+from covenant_rules_military import _released_lines, sources
 from covenant_rules_military.base import Below, Count, CountTarget, military, reached
+from covenant_rules_military.measures import CASES
+
+border_incidents = military.measure(
+    "border_incidents",
+    CASES,
+    vi="Số vụ gây mất trật tự trên địa bàn biên giới",
+    en="Incidents in the border area",
+    merge="sum",
+)
+border_order_criterion = military.criterion(
+    "border_order",
+    vi="Giữ vững trật tự địa bàn biên giới",
+    en="Order in the border area",
+    source=sources.NAM_DINH_2023,
+    indicator={"figure": border_incidents, "better": "lower", "target": 0},
+    cases=[{"figures": {"border_incidents": 2}, "gives": 0}],
+    **_released_lines.BORDER_ORDER,
+)
+
+military.measure(
+    "border_cases",
+    CASES,
+    vi="Số vụ tội phạm đã đấu tranh, xử lý",
+    en="Cases of crime handled",
+    merge="sum",
+)
 
 
 @military.rule(

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points
+from covenant_rules.plugin import Amount, Points, Quantity, percent_of
+from covenant_rules_military import _released_lines, sources
 from covenant_rules_military.base import (
+    MOST_OF_A_PLAN,
     Below,
     PercentagePoints,
     Share,
@@ -13,6 +15,69 @@ from covenant_rules_military.base import (
     military,
     passed,
     reached,
+)
+from covenant_rules_military.measures import CASES
+
+enlisted = military.measure(
+    "enlisted", CASES, vi="Số thanh niên nhập ngũ", en="Young people enlisted", merge="sum"
+)
+quota = military.measure(
+    "quota", CASES, vi="Chỉ tiêu giao quân", en="Enlistment quota", merge="sum"
+)
+recruits = military.criterion(
+    "recruits",
+    vi="Hoàn thành chỉ tiêu tuyển quân, giao quân",
+    en="The quota of recruits",
+    source=sources.BLOC_2017,
+    indicator={
+        "figure": percent_of(enlisted, quota, if_zero=100, at_most=MOST_OF_A_PLAN),
+        "better": "higher",
+        "target": 100,
+    },
+    cases=[
+        {"figures": {"enlisted": 1530, "quota": 1500}, "with": {"each": 1}, "gives": 12},
+        {"figures": {"enlisted": 1499, "quota": 1500}, "gives": 0},
+    ],
+)
+
+volunteer_count = military.measure(
+    "volunteers",
+    CASES,
+    vi="Số thanh niên viết đơn tình nguyện nhập ngũ",
+    en="Volunteers among the enlisted",
+    merge="sum",
+    part_of=enlisted,
+)
+enlistment_criterion = military.criterion(
+    "enlistment",
+    vi="Tuyển chọn và gọi thanh niên nhập ngũ",
+    en="Selection and enlistment",
+    source=sources.BLOC_2017,
+    indicator={
+        "figure": percent_of(volunteer_count, enlisted, if_zero=0),
+        "better": "higher",
+        "line": 1,
+    },
+    cases=[
+        {
+            "figures": {"enlisted": 1000, "quota": 1000, "volunteers": 751},
+            "with": {"target": 70, "each": 1},
+            "gives": "15.1",
+        },
+        {
+            "figures": {"enlisted": 1000, "quota": 1000, "volunteers": 699},
+            "with": {"target": 70},
+            "gives": 5,
+        },
+    ],
+    **_released_lines.ENLISTMENT,
+)
+
+military.measure(
+    "handover_held",
+    Quantity("yes_no", low=0, high=1),
+    vi="Lễ giao, nhận quân được tổ chức tốt",
+    en="Recruits were handed over in good order",
 )
 
 

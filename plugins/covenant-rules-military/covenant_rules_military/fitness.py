@@ -87,14 +87,6 @@ def _of_100(passed: int, good: int, excellent: int) -> dict[Measure, int]:
     return {_tested: 100, _passed: passed, _good: good, _excellent: excellent}
 
 
-def _reaches(level: Measure) -> dict[str, object]:
-    return {
-        "award": "core.target_met",
-        "with": {"target": "$target", "better": "higher"},
-        "from": {"actual": level},
-    }
-
-
 def _unit_fitness(half_of: str, *, vi: str, en: str, cases: list[dict[str, object]]) -> Ready:
     """Declare the criterion for one reading of the 50 %; *vi* and *en* name its base."""
     level = military.measure(
@@ -111,7 +103,7 @@ def _unit_fitness(half_of: str, *, vi: str, en: str, cases: list[dict[str, objec
         vi=f"Trình độ thể lực của đơn vị cơ sở, tính trên {vi}",
         en=f"Physical fitness of a basic unit, counted of {en}",
         source=CIRCULAR,
-        lines=[_reaches(level)],
+        indicator={"figure": level, "better": "higher"},
         reading={
             "vi": f"Văn bản không nói rõ 50 % khá, giỏi tính trên số nào; ở đây tính trên {vi}.",
             "en": f"The text does not say of what the 50 % are; here they are of {en}.",
@@ -212,7 +204,7 @@ battalion_fitness = military.criterion(
     vi="Trình độ thể lực của cấp tiểu đoàn trở lên",
     en="Physical fitness of a battalion or above",
     source=CIRCULAR,
-    lines=[_reaches(battalion_class)],
+    indicator={"figure": battalion_class, "better": "higher"},
     cases=[
         {"figures": _of_five(5, 5, 3), "with": {"target": "giỏi"}, "gives": 10},
         {"figures": _of_five(5, 4, 4), "with": {"target": "giỏi"}, "gives": 0},

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Literal
 
 from covenant_rules.plugin import Amount, Points
+from covenant_rules_military import _released_lines, sources
 from covenant_rules_military.base import (
     Below,
     Count,
@@ -17,6 +18,24 @@ from covenant_rules_military.base import (
     passed,
     passed_relatively,
     reached,
+)
+from covenant_rules_military.measures import CASES, DONG
+
+pupils = military.measure(
+    "pupils", CASES, vi="Số học sinh được nhận đỡ đầu", en="Pupils sponsored", merge="sum"
+)
+sponsored_pupils_criterion = military.criterion(
+    "sponsored_pupils",
+    vi="Chương trình “Nâng bước em đến trường”",
+    en="Pupils sponsored",
+    source=sources.BLOC_2017,
+    indicator={"figure": pupils, "better": "higher", "counted": "relative"},
+    cases=[{"figures": {"pupils": 100}, "with": {"target": 80, "each": 1}, "gives": 35}],
+    **_released_lines.SPONSORED_PUPILS,
+)
+
+military.measure(
+    "support_monthly", DONG, vi="Mức hỗ trợ mỗi học sinh một tháng", en="Support of a pupil a month"
 )
 
 

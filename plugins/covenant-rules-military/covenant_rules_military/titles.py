@@ -10,6 +10,7 @@ from datetime import date
 from covenant_rules.plugin import Citation, Ready, percent_of
 from covenant_rules_military.base import military
 from covenant_rules_military.measures import CASES
+from covenant_rules_military.training import training
 
 
 def _circular(clause: str) -> Citation:
@@ -53,7 +54,7 @@ soldier_training = military.criterion(
     vi="Kết quả kiểm tra huấn luyện của quân nhân",
     en="A soldier's training, by test subjects",
     source=_circular("điểm a khoản 4"),
-    lines=[{"award": "military.training", "with": {"target": 75}, "from": SHARES}],
+    lines=[{"award": training, "with": {"target": 75}, "from": SHARES}],
     cases=[
         {"figures": {subjects: 8, passed: 8, good: 6}, "gives": 10},
         {"figures": {subjects: 10, passed: 10, good: 7}, "gives": 0},
@@ -66,7 +67,7 @@ unit_training = military.criterion(
     vi="Kết quả kiểm tra huấn luyện của đơn vị",
     en="A unit's training, by test subjects",
     source=_circular("điểm a khoản 9"),
-    lines=[{"award": "military.training", "with": {"target": 70}, "from": SHARES}],
+    lines=[{"award": training, "with": {"target": 70}, "from": SHARES}],
     cases=[
         {"figures": {subjects: 10, passed: 10, good: 7}, "gives": 10},
         {"figures": {subjects: 9, passed: 9, good: 6}, "gives": 0},

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points
+from covenant_rules.plugin import Amount, Points, Quantity, percent_of
+from covenant_rules_military import _released_lines, sources
 from covenant_rules_military.base import (
     EVERYONE,
+    MOST_OF_A_PLAN,
     Below,
     PercentagePoints,
     Share,
@@ -13,6 +15,40 @@ from covenant_rules_military.base import (
     military,
     passed,
     reached,
+)
+from covenant_rules_military.measures import CASES
+
+lessons_done = military.measure(
+    "lessons_done",
+    CASES,
+    vi="Số nội dung huấn luyện đã thực hiện",
+    en="Lessons carried out",
+    merge="sum",
+)
+lessons_planned = military.measure(
+    "lessons_planned",
+    CASES,
+    vi="Số nội dung của chương trình huấn luyện",
+    en="Lessons of the training programme",
+    merge="sum",
+)
+training_programme_criterion = military.criterion(
+    "training_programme",
+    vi="Thực hiện chương trình huấn luyện",
+    en="Training programme",
+    source=sources.BLOC_2017,
+    indicator={
+        "figure": percent_of(lessons_done, lessons_planned, if_zero=100, at_most=MOST_OF_A_PLAN),
+        "better": "higher",
+    },
+    cases=[
+        {
+            "figures": {"lessons_done": 40, "lessons_planned": 40},
+            "with": {"target": 100},
+            "gives": 10,
+        }
+    ],
+    **_released_lines.TRAINING_PROGRAMME,
 )
 
 
@@ -78,3 +114,59 @@ def training_excess(
     2,4%".
     """
     return each * passed(good, target) / per
+
+
+trained = military.measure(
+    "trained",
+    CASES,
+    vi="Số người được kiểm tra huấn luyện",
+    en="Persons tested after training",
+    merge="sum",
+)
+trained_passed = military.measure(
+    "trained_passed",
+    CASES,
+    vi="Số người đạt yêu cầu",
+    en="Persons who passed",
+    merge="sum",
+    part_of=trained,
+)
+trained_good = military.measure(
+    "trained_good",
+    CASES,
+    vi="Số người đạt khá, giỏi",
+    en="Persons who passed well or very well",
+    merge="sum",
+    part_of=trained_passed,
+)
+_trained_well = military.measure(
+    "trained_well",
+    Quantity("percent", low=0, high=100, decimals=None),
+    vi="Tỷ lệ khá, giỏi khi tất cả đạt yêu cầu",
+    en="Share of good results, where all passed",
+    rule=good_if_all_pass,
+    from_={
+        "passing": percent_of(trained_passed, trained, if_zero=0),
+        "good": percent_of(trained_good, trained, if_zero=0),
+    },
+)
+training_criterion = military.criterion(
+    "training",
+    vi="Kết quả huấn luyện",
+    en="Results of training",
+    source=sources.BLOC_2017,
+    indicator={"figure": _trained_well, "better": "higher"},
+    cases=[
+        {
+            "figures": {"trained": 1000, "trained_passed": 1000, "trained_good": 774},
+            "with": {"target": 75, "each": 1},
+            "gives": "12.4",
+        },
+        {
+            "figures": {"trained": 1000, "trained_passed": 999, "trained_good": 900},
+            "with": {"target": 75},
+            "gives": 0,
+        },
+    ],
+    **_released_lines.TRAINING,
+)

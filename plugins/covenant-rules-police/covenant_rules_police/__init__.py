@@ -1,4 +1,7 @@
-"""Criteria of the provincial police (Công an tỉnh) in emulation covenants."""
+"""Criteria of the provincial police (Công an tỉnh) in emulation covenants.
+
+Importing a subject's module declares its measures, rules and criteria, so each module is imported here.
+"""
 
 from __future__ import annotations
 
@@ -13,8 +16,10 @@ from covenant_rules_police import (
     measures,
     people,
     profiles,
+    public_order,
     quotas,
     safe_places,
+    wanted_persons,
 )
 from covenant_rules_police.base import police
 
@@ -30,8 +35,10 @@ __all__ = [
     "people",
     "police",
     "profiles",
+    "public_order",
     "quotas",
     "safe_places",
+    "wanted_persons",
 ]
 
 

@@ -1,10 +1,11 @@
-"""Crime: cases cleared up, wanted persons, offences against the year before, zero tolerance."""
+"""Crime: cases cleared up, arrests, and offences against the year before."""
 
 from __future__ import annotations
 
 from typing import Annotated
 
-from covenant_rules.plugin import Amount, Number, Points, Quantity, clamp, ratio
+from covenant_rules.plugin import Amount, Number, Points, Quantity, clamp, percent_of, ratio
+from covenant_rules_police import _released_lines, sources
 from covenant_rules_police.base import (
     Below,
     Count,
@@ -20,9 +21,56 @@ from covenant_rules_police.base import (
     reached,
     share,
 )
+from covenant_rules_police.measures import CASES
+from covenant_rules_police.public_order import no_hot_spots, no_organised_crime  # noqa: F401  (their released path)
+from covenant_rules_police.wanted_persons import wanted, wanted_excess  # noqa: F401  (their released path)
 
 GREATEST_RISE = 100_000  # per cent
 CHANGE = Quantity("percent", low=-GREATEST_RISE, high=100, decimals=None)
+
+offences = police.measure(
+    "offences",
+    CASES,
+    vi="Số vụ phạm pháp hình sự trong năm",
+    en="Criminal offences of the year",
+    merge="sum",
+)
+solved_cases = police.measure(
+    "solved_cases",
+    CASES,
+    vi="Số vụ đã điều tra, khám phá",
+    en="Offences cleared up",
+    merge="sum",
+    part_of=offences,
+)
+clearance_criterion = police.criterion(
+    "clearance",
+    vi="Tỷ lệ điều tra, khám phá án",
+    en="Offences cleared up",
+    source=sources.BLOC_2017,
+    indicator={"figure": percent_of(solved_cases, offences, if_zero=100), "better": "higher"},
+    cases=[
+        {"figures": {"solved_cases": 796, "offences": 867}, "with": {"target": 75}, "gives": 10},
+        {"figures": {"solved_cases": 74, "offences": 100}, "with": {"target": 75}, "gives": 0},
+        {
+            "figures": {"solved_cases": 80, "offences": 100},
+            "with": {"target": 75, "each": 1},
+            "gives": 15,
+        },
+    ],
+    **_released_lines.CLEARANCE,
+)
+
+offences_before = police.measure(
+    "offences_before",
+    CASES,
+    vi="Số vụ phạm pháp hình sự năm trước",
+    en="Criminal offences of the year before",
+    merge="sum",
+)
+police.measure(
+    "arrested", CASES, vi="Số đối tượng phạm tội bị bắt", en="Suspects arrested", merge="sum"
+)
 
 
 @police.rule(vi="Tỷ lệ điều tra, khám phá án", en="Share of offences cleared up", better="higher")
@@ -61,39 +109,6 @@ def arrests(arrested: Count, /, *, target: CountTarget, below: Below, points: Po
     Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "bắt 1.107 đối tượng"; it prints no target.
     """
     return points * reached(arrested, target, below)
-
-
-@police.rule(
-    vi="Tỷ lệ bắt, vận động đối tượng truy nã",
-    en="Share of wanted persons caught or persuaded to surrender",
-    better="higher",
-)
-def wanted(
-    caught: Count, listed: Count, /, *, target: ShareTarget, below: Below, points: Points
-) -> Points:
-    """Give the standard where the share of wanted persons caught reaches the target.
-
-    Counts of persons; the target in per cent. With nobody wanted the target is met.
-    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "125 đối tượng đạt 43,25%", target 30; of all wanted
-    persons only the share is printed, and 289 is the one whole number that gives it.
-    """
-    return points * reached(share(caught, listed, if_none=100), target, below)
-
-
-@police.rule(
-    vi="Vượt chỉ tiêu bắt, vận động đối tượng truy nã",
-    en="Target for wanted persons passed, in percentage points",
-    better="higher",
-)
-def wanted_excess(
-    caught: Count, listed: Count, /, *, target: ShareTarget, per: PercentagePoints, each: Value
-) -> Amount:
-    """Give *each* for every *per* percentage points above the target, parts of a step too.
-
-    "Vượt" is read in percentage points: 43,25 - 13,25 gives the round target 30.
-    Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "đạt 43,25%, vượt 13,25% so chỉ tiêu kế hoạch".
-    """
-    return each * passed(share(caught, listed, if_none=0), target) / per
 
 
 @police.rule(
@@ -192,31 +207,23 @@ def crime_reports(
     return points * reached(share(resolved, received, if_none=100), target, below)
 
 
-@police.rule(
-    vi="Không để phát sinh tội phạm có tổ chức, băng, nhóm tội phạm",
-    en="No organised crime and no gangs",
-    better="lower",
+_fall = police.measure(
+    "offences_fall",
+    CHANGE,
+    vi="Mức giảm số vụ phạm pháp hình sự so với năm trước",
+    en="Fall in offences against the year before",
+    rule=fall,
+    from_={"now": offences, "before": offences_before},
 )
-def no_organised_crime(groups: Count, /, *, points: Points) -> Points:
-    """Give the standard where no organised group or gang arose, and nothing from the first one on.
-
-    Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "không để phát sinh tội phạm có tổ chức, băng, nhóm tội phạm".
-    """
-    if groups == 0:
-        return points
-    return 0
-
-
-@police.rule(
-    vi="Không để tồn tại tụ điểm tệ nạn xã hội phức tạp",
-    en="No hot spots of social evils",
-    better="lower",
+fewer_offences = police.criterion(
+    "fewer_offences",
+    vi="Kéo giảm tội phạm so với năm trước",
+    en="Fewer offences than before",
+    source=sources.BLOC_2017,
+    indicator={"figure": _fall, "better": "higher"},
+    cases=[
+        {"figures": {"offences": 867, "offences_before": 984}, "with": {"drop": 11}, "gives": 10},
+        {"figures": {"offences": 867, "offences_before": 984}, "with": {"drop": 12}, "gives": 0},
+    ],
+    **_released_lines.FEWER_OFFENCES,
 )
-def no_hot_spots(spots: Count, /, *, points: Points) -> Points:
-    """Give the standard where no hot spot of social evils remains, and nothing from the first one on.
-
-    Source: Thi đua Khối Nội chính Nam Định (23/02/2024), "không để tồn tại tụ điểm tệ nạn xã hội phức tạp".
-    """
-    if spots == 0:
-        return points
-    return 0

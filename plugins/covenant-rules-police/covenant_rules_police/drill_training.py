@@ -56,13 +56,11 @@ unit_drill = police.criterion(
         vi="tập thể Công an cấp phòng, quận, huyện và tương đương trở xuống",
         en="police collectives of the level of a division or district, and below",
     ),
-    lines=[
-        {
-            "award": "core.target_met",
-            "with": {"target": 90, "better": "higher"},
-            "from": {"actual": percent_of(officers_passed, officers, if_zero=0)},
-        }
-    ],
+    indicator={
+        "figure": percent_of(officers_passed, officers, if_zero=0),
+        "better": "higher",
+        "target": 90,
+    },
     cases=[
         {"figures": {"drill_officers": 50, "drill_officers_passed": 45}, "gives": 10},
         {"figures": {"drill_officers": 50, "drill_officers_passed": 44}, "gives": 0},

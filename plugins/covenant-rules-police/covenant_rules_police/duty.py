@@ -4,6 +4,25 @@ from __future__ import annotations
 
 from covenant_rules.plugin import Amount, Points
 from covenant_rules_police.base import Below, Count, CountTarget, Value, police, reached
+from covenant_rules_police.measures import CASES
+
+police.measure(
+    "protection_incidents",
+    CASES,
+    vi="Số sự cố trong bảo vệ đoàn, sự kiện",
+    en="Incidents at protected events",
+    merge="sum",
+)
+police.measure(
+    "campaigns", CASES, vi="Số đợt cao điểm đã mở", en="Peak campaigns opened", merge="sum"
+)
+police.measure(
+    "movements",
+    CASES,
+    vi="Số phong trào, chuyên đề thi đua đã tổ chức",
+    en="Emulation movements held",
+    merge="sum",
+)
 
 
 @police.rule(

@@ -7,7 +7,6 @@ from covenant_rules_police.base import police
 from covenant_rules_police.measures import CASES
 
 DISTRICT_PLAN = Citation("Báo Thái Nguyên (08/06/2021)", read="press")
-TARGET = {"target": "$target", "better": "higher"}
 
 serious = police.measure(
     "serious_offences",
@@ -24,19 +23,12 @@ serious_solved = police.measure(
     merge="sum",
     part_of=serious,
 )
-
 serious_clearance = police.criterion(
     "serious_clearance",
     vi="Tỷ lệ khám phá án rất nghiêm trọng, đặc biệt nghiêm trọng",
     en="Very serious and especially serious cases cleared up",
     source=DISTRICT_PLAN,
-    lines=[
-        {
-            "award": "core.target_met",
-            "with": TARGET,
-            "from": {"actual": percent_of(serious_solved, serious, if_zero=100)},
-        }
-    ],
+    indicator={"figure": percent_of(serious_solved, serious, if_zero=100), "better": "higher"},
     cases=[
         {
             "figures": {"serious_offences": 20, "serious_solved": 19},
@@ -51,13 +43,27 @@ serious_clearance = police.criterion(
     ],
 )
 
-_RESOLVED = percent_of("police.crime_reports_resolved", "police.crime_reports", if_zero=100)
+reports = police.measure(
+    "crime_reports",
+    CASES,
+    vi="Số nguồn tin về tội phạm đã tiếp nhận",
+    en="Crime reports received",
+    merge="sum",
+)
+reports_resolved = police.measure(
+    "crime_reports_resolved",
+    CASES,
+    vi="Số nguồn tin về tội phạm đã giải quyết",
+    en="Crime reports resolved",
+    merge="sum",
+    part_of=reports,
+)
 crime_reports = police.criterion(
     "crime_reports",
     vi="Tỷ lệ giải quyết nguồn tin về tội phạm",
     en="Share of crime reports resolved",
     source=DISTRICT_PLAN,
-    lines=[{"award": "core.target_met", "with": TARGET, "from": {"actual": _RESOLVED}}],
+    indicator={"figure": percent_of(reports_resolved, reports, if_zero=100), "better": "higher"},
     cases=[
         {
             "figures": {"crime_reports": 200, "crime_reports_resolved": 181},
@@ -66,3 +72,6 @@ crime_reports = police.criterion(
         }
     ],
 )
+
+# No criterion needs this, but programs may import it.
+TARGET = {"target": "$target", "better": "higher"}

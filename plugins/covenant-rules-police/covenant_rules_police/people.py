@@ -4,10 +4,64 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from covenant_rules.plugin import Number, Points, Quantity
+from covenant_rules.plugin import Number, Points, Quantity, percent_of
+from covenant_rules_police import _released_lines, sources
 from covenant_rules_police.base import Below, Share, ShareTarget, police, reached
+from covenant_rules_police.measures import CITIZENS, PLACE
 
 Place = Annotated[Number, Quantity("number", low=1)]
+
+eligible_citizens = police.measure(
+    "eligible_citizens",
+    CITIZENS,
+    vi="Số công dân đủ điều kiện cấp căn cước",
+    en="Citizens eligible for a card",
+    merge="sum",
+)
+cards_issued = police.measure(
+    "cards_issued",
+    CITIZENS,
+    vi="Số công dân đã được cấp căn cước",
+    en="Citizens with a card",
+    merge="sum",
+    part_of=eligible_citizens,
+)
+identity_cards_criterion = police.criterion(
+    "identity_cards",
+    vi="Cấp căn cước công dân",
+    en="Identity cards",
+    source=sources.NAM_DINH_2023,
+    indicator={
+        "figure": percent_of(cards_issued, eligible_citizens, if_zero=100),
+        "better": "higher",
+    },
+    cases=[
+        {
+            "figures": {"cards_issued": 999, "eligible_citizens": 1000},
+            "with": {"target": 100},
+            "gives": 0,
+        },
+        {
+            "figures": {"cards_issued": 1000, "eligible_citizens": 1000},
+            "with": {"target": 100},
+            "gives": 10,
+        },
+    ],
+    **_released_lines.IDENTITY_CARDS,
+)
+
+police.measure(
+    "electronic_identity_rank",
+    PLACE,
+    vi="Thứ hạng toàn quốc về kích hoạt định danh điện tử",
+    en="Place in electronic identity",
+)
+police.measure(
+    "population_data_rank",
+    PLACE,
+    vi="Thứ hạng toàn quốc về dữ liệu dân cư, căn cước",
+    en="Place in population data",
+)
 
 
 @police.rule(
