@@ -39,7 +39,8 @@ def test_a_span_is_the_weighted_mean_of_the_periods_worked(quarters):
     """A criterion adds nothing while its content is agreed or exempt; if that is always so, it shows its own."""
     bloc = load(quarters)
     for span, names in SPANS.items():
-        card = cr.score(bloc, period=span)["a"].card
+        result = cr.score(bloc, period=span)["a"]
+        card = result.card
         worked = [quarters[name] for name in names if quarters[name].kind != "leave"]
         assert card.is_classified == bool(worked)
         if not worked:
@@ -49,6 +50,8 @@ def test_a_span_is_the_weighted_mean_of_the_periods_worked(quarters):
         shown = [quarter for quarter in worked if quarter.kind == "scored"] or worked
         assert card.unrounded.exact == Fraction(total, weights) + 1
         assert card.criteria["1.1"].points.exact == Fraction(sum(quarter.weight * quarter.cases for quarter in shown), weights)
+        entries = [entry for entry in result.ledger.to_dict()["entries"] if entry["of"][:2] == ["1", "1.1"]]
+        assert sum(Fraction(entry["points"]) for entry in entries) == card.criteria["1.1"].points.exact
 
 
 @seeded(never_few(200))
