@@ -110,6 +110,7 @@ def test_the_criteria_above_the_tables_score(language):
         (1, 10, "", {"rate": 75.5}, 8),
         (2, 0, "", {"planned": "yes"}, 2),
         (3, 10, "combine: sum,", {"planned": "yes", "rate": 50}, 7),
+        (4, 10, "", {"faults": 3}, 8),
     ],
 )
 def test_the_rules_in_other_lines_score(language, row, points, keys, figures, expected):
