@@ -46,7 +46,8 @@ class AwardForm(DraftForm):
         self.policy = self.draft.rules.policy()
         self.classes = {entry["id"]: entry["title"] for entry in self.policy.get("classes") or []}
         groups = {name: group_title(name) for name in self.draft.rules.facts().get("groups") or {}}
-        earlier_years = [bloc.sources[name] for name in as_list(self.draft.rules.definition("links").get("earlier"))]
+        linked = as_list(self.draft.rules.definition("links").get("earlier"))
+        earlier_years = [bloc.sources[name] for name in linked if name in bloc.sources]
         policies = [standings.bloc.awards for standings in earlier_years if standings.bloc.awards]
         earlier = {rule.id: rule.title for policy in policies for rule in policy.decisions}
         conditions: dict[str, forms.Field] = {"least": ValueField(AMOUNT, label=_("Điểm tối thiểu, nếu có"))}

@@ -13,7 +13,7 @@ from covenant_rules_server.forms.drafts import DraftForm
 from covenant_rules_server.models import Publication, Year
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.facts import group_title
-from covenant_rules_server.state.rules import as_list, load_rules, used_sources
+from covenant_rules_server.state.rules import as_list, load_rules, recorded_standings, used_sources
 from covenant_rules_server.state.sources import newer_publications, publication_title, record_text
 from covenant_rules_server.state.unranked import follow_blocs
 from covenant_rules_server.wording import spoken
@@ -33,6 +33,7 @@ class LinkingForm(DraftForm):
 
     def use_publication(self, name: str, publication: Publication) -> dict[str, Any]:
         """Let a source be a publication, and return its entry. A path, stage or hash was of the source before."""
+        recorded_standings(bytes(publication.record))  # refuses one that does not verify
         before = self.links["sources"].get(name) or {}
         entry = {key: before[key] for key in ("match", "mergers") if key in before}
         self.links["sources"][name] = entry
@@ -63,9 +64,9 @@ class LinksForm(LinkingForm):
         rules = self.draft.rules
         self.offered = {number: publication_title(published) for number, published in self.publications.items()}
         newer = newer_publications(self.year, rules, self.publications)
-        for name, extract in rules.bloc.links.extracts.items():
+        for name, label in rules.source_labels.items():
             self.fields[f"source:{name}"] = forms.ChoiceField(
-                label=spoken(extract.label),
+                label=spoken(label),
                 choices={"": _("Giữ nguyên"), **self.offered},
                 required=False,
                 help_text=_("Đã có bản mới hơn: {}").format(publication_title(newer[name])) if name in newer else "",
@@ -87,7 +88,7 @@ class LinksForm(LinkingForm):
 
     def _uses(self) -> Iterator[tuple[str, str]]:
         bloc = self.draft.rules.bloc
-        labels = {name: spoken(extract.label) for name, extract in bloc.links.extracts.items()}
+        labels = {name: spoken(label) for name, label in self.draft.rules.source_labels.items()}
         labels |= dict.fromkeys(self.draft.rules.own_sources, self.year.title)
         for name in as_list(self.links.get("earlier")):
             yield f"earlier:{name}", f"{_('Khen thưởng các năm trước')} ← {labels[name]}"

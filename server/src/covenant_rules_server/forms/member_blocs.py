@@ -37,7 +37,7 @@ class MemberBlocsForm(LinkingForm):
             if is_year_end(publication) and theirs.edition == self.year.edition:
                 name = names.get(publication.round_id) or new_id(theirs.title, {*self.links["sources"], *self.offered})
                 self.offered[name] = publication
-        labels = {name: spoken(rules.bloc.links.extracts[name].label) for name in self.members}
+        labels = {name: spoken(rules.source_labels[name]) for name in self.members}
         labels |= {name: publication_title(publication) for name, publication in self.offered.items()}
         for name, label in labels.items():
             self.fields[f"bloc:{name}"] = forms.BooleanField(label=label, required=False, initial=name in self.members)

@@ -10,8 +10,10 @@ from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Audience, Event, Publication, Round, Year
 from covenant_rules_server.services.acts import Actor, writing
 from covenant_rules_server.state import results
+from covenant_rules_server.state.failed_records import is_intact
 from covenant_rules_server.state.progress import progress_of_all
 from covenant_rules_server.state.snapshots import FINAL, Snapshot, Version
+from covenant_rules_server.state.sources import check_sources
 
 
 def publish(actor: Actor, round_: Round, seen: Version | None) -> Publication:
@@ -20,12 +22,15 @@ def publish(actor: Actor, round_: Round, seen: Version | None) -> Publication:
     _check_ready(snapshot, seen or snapshot.version)
     earlier = Publication.objects.filter(round=round_).only("record")
     previous = earlier.last()
+    # A damaged record is left out of the chain, or the year could never be published again.
+    records = (bytes(publication.record) for publication in earlier.order_by("-pk"))
+    continued = next(filter(is_intact, records), None)
     bloc, stage = results.current_bloc(snapshot)
     standings = results.standings(snapshot)
     papers = cr.papers(standings, office=round_.year.office or None)
     contents = {
         "summary": list(results.summarise(standings)),
-        "record": cr.record(bloc, stage=stage, at=localdate(), previous=bytes(previous.record) if previous else None),
+        "record": cr.record(bloc, stage=stage, at=localdate(), previous=continued),
         "page": cr.render(standings, "html"),
         "minutes": papers.get("bien-ban.docx") or cr.render(standings, "docx"),  # several blocs have one paper each
     }
@@ -60,6 +65,7 @@ def keep_among_members(actor: Actor, year: Year) -> None:
 def _check_ready(now: Snapshot, seen: Version) -> None:
     if now.round.kind == Round.Kind.TARGETS:
         raise RefusedError(_("Chỉ tiêu có hiệu lực ngay khi được phê duyệt, không cần công bố."))
+    check_sources(now.rules)
     progress = progress_of_all(now)
     if not progress or not all(unit.is_settled for unit in progress.values()):
         raise RefusedError(_("Chưa công bố được: mọi đơn vị phải được phê duyệt, và không còn gì phải xem lại."))

@@ -20,7 +20,7 @@ from covenant_rules_server.services.rounds import add_rounds, possible_rounds
 from covenant_rules_server.state import results
 from covenant_rules_server.state.rules import Rules, as_list, load_rules
 from covenant_rules_server.state.snapshots import Snapshot
-from covenant_rules_server.state.sources import LAST_YEAR
+from covenant_rules_server.state.sources import LAST_YEAR, check_sources
 
 
 @transaction.atomic
@@ -107,8 +107,10 @@ def _next_rules(year: Year) -> Rules:
     bloc, stage = results.current_bloc(now)
     parts = cr.next_year(bloc, edition=str(int(year.edition) + 1) if year.edition.isdecimal() else None)
     publication = results.latest_publication(year, Round.Kind.FINAL)
+    if publication is None:
+        check_sources(rules)
     record = bytes(publication.record) if publication else cr.record(bloc, stage=stage)
-    if bloc.links.member_blocs:  # its units came from blocs that it is no longer linked to
+    if rules.definition("links").get("units"):  # its units came from blocs that it is no longer linked to
         parts["registrations"] = rules.registrations_with(registration.unit for registration in bloc.registrations)
     parts["links"] = _lasting_links(parts["links"] or {}, {LAST_YEAR, *rules.own_sources})
     return load_rules(parts, {LAST_YEAR: record.decode()} if LAST_YEAR in parts["links"].get("sources", {}) else {})

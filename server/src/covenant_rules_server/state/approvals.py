@@ -7,7 +7,7 @@ from fractions import Fraction
 import covenant_rules as cr
 from attrs import frozen
 
-from covenant_rules_server.models import Round, Signature
+from covenant_rules_server.models import Round, Signature, Votes
 from covenant_rules_server.state import results
 from covenant_rules_server.state.caching import MAX_UNITS, cached
 from covenant_rules_server.state.snapshots import Snapshot
@@ -19,6 +19,7 @@ class MovedTotal:
 
     approved: cr.Interval | None = None
     now: cr.Interval | None = None
+    by_rule: bool = False
 
 
 def total_of(snapshot: Snapshot, unit: str) -> cr.Interval | None:
@@ -62,7 +63,16 @@ def _moved_total(snapshot: Snapshot, approval: Signature) -> MovedTotal | None:
         approved = _total_then(_at_approval(snapshot, approval), approval.unit)
     if approved is None or dump_total(approved) == dump_total(now):
         return None
-    return MovedTotal(approved, now)
+    return MovedTotal(approved, now, by_rule=_has_other_rule(snapshot, approval, approved))
+
+
+def _has_other_rule(snapshot: Snapshot, approval: Signature, approved: cr.Interval) -> bool:
+    """Say whether the very data that were approved give another total now, as after an upgrade of a plugin."""
+    later_facts = Votes.objects.filter(year=snapshot.round.year_id, at__gt=approval.at)
+    if snapshot.rules.failed or (snapshot.rules.superiors and later_facts.exists()):
+        return False
+    total = _total_then(_at_approval(snapshot, approval), approval.unit)
+    return total is not None and dump_total(total) != dump_total(approved)
 
 
 @cached(MAX_UNITS)

@@ -21,6 +21,7 @@ from covenant_rules_server.state.keys import RETIRED
 from covenant_rules_server.state.renames import Renames
 from covenant_rules_server.state.rules import rules_of_round, stored_rules
 from covenant_rules_server.state.snapshots import FINAL, SELF, Answer, Answers, last_id
+from covenant_rules_server.state.sources import check_sources
 
 FORMULA = re.compile(r"(?!-[\d./]+\Z)[=+\-@\t\r\n＝＋－＠]")  # how a cell begins that a spreadsheet would compute
 NOT_IN_FILE_NAMES = re.compile(r'[\x00-\x1f<>:"/\\|?*]|[. ]\Z')
@@ -40,6 +41,7 @@ def export_round(round_: Round, moment: datetime, *, with_sources: bool, bom: bo
     if not sheet:
         return None
     rules = stored_rules(year.cache_key, sheet, last_id(Votes.objects.filter(year=year, at__lte=moment)))
+    check_sources(rules)
     answers = _answers_at(round_, moment, sheet, rules.titles)
     reports = results.read_all(rules_of_round(rules, round_.kind), answers.__getitem__)
     bloc, stage = results.decided_bloc(round_, rules, reports)

@@ -200,7 +200,8 @@ def _questionnaire(rules: Rules, unit: str, period: str, stage: str, in_language
             is_repeat = row.kind == "remark" and period_of(row.key)
             if not is_repeat and not (period and row.is_asked and period_of(row.key) != period):
                 question = _question(row, rules, period)
-                yield evolve(question, spare=True) if row.key in unused or row.key in linked else question
+                is_spare = row.key in unused or row.key in linked or rules.is_suspended(row.key)
+                yield evolve(question, spare=True) if is_spare else question
                 if figure := linked.get(row.key):
                     exact = figure.value.exact
                     value = _("tự động tính") if exact is None else row.quantity.format(exact, in_language)

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping
 
 import covenant_rules as cr
 from attrs import evolve
+from django.utils.translation import gettext as _
 
 from covenant_rules_server.advice import explain
 from covenant_rules_server.state import tasks
@@ -58,8 +59,10 @@ def try_changes(
         changed = (answers.updated(stage, chosen) if answers.unit == unit else answers for answers in group)
         return read_reports(rules, tuple(changed))
 
-    remaining = dict(changes)
-    problems: dict[str, str] = {}
+    # Such a figure could contradict its source, once that verifies again.
+    waiting = _("Số liệu này lấy từ một hồ sơ kết quả đang có lỗi; Trưởng khối xử lý ở trang Thiết lập.")
+    problems = {key: waiting for key, answer in changes.items() if answer.value and rules.is_suspended(key)}
+    remaining = {key: answer for key, answer in changes.items() if key not in problems}
     while remaining:  # all at once, since a part and its whole may be right only together
         try:
             return read(remaining), problems

@@ -207,6 +207,20 @@ def summary_of(publication: Publication) -> list[dict[str, Any]]:
     return list(publication.summary)
 
 
+@cached(MAX_YEARS)
+def rescored_summary(snapshot: Snapshot, publication: Publication) -> dict[str, dict[str, Any]]:
+    """Return the published result of each unit, if the unchanged round now gives any of them another."""
+    try:
+        published = {row["unit"]: row for row in summary_of(publication)}
+    except cr.CovenantError:  # version 0.1 kept only the record
+        return {}
+    for row in summarise(standings(snapshot)):
+        before = published.get(row["unit"], {})
+        if any(row[key] != before.get(key) for key in ("total", "rank", "class_title", "awards")):
+            return published
+    return {}
+
+
 def scorable(bloc: cr.Bloc, stage: str) -> cr.Bloc:
     """Return a bloc-year that can be scored at a stage: without reports where nobody has spoken yet."""
     return bloc if stage in bloc.stages else evolve(bloc, reports=(), illustrative=bloc.links.illustrative)

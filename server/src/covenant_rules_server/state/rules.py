@@ -8,10 +8,12 @@ from functools import cached_property
 from typing import Any
 
 import covenant_rules as cr
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
+from covenant_rules import model
 
 from covenant_rules_server.models import Round, Sheet, Texts, Votes
 from covenant_rules_server.state.caching import MAX_YEARS, cached
+from covenant_rules_server.state.failed_records import FailedRecord, load_without
 from covenant_rules_server.wording import MEASURE, both_languages, printed_number
 
 PARTS = ("covenant", "registrations", "awards", "links")
@@ -22,10 +24,27 @@ HALF_YEAR = "half-year"  # the library's name for the stage of a mid-year review
 
 @frozen(eq=False)
 class Rules:
-    """A covenant with its units and awards. It is compared by identity, so that it is a cheap key of caches."""
+    """A covenant with its units and awards. It is compared by identity, so that it is a cheap key of caches.
+
+    Attributes:
+        failed: the sources whose records do not verify; *bloc* takes nothing from them.
+        suspended: the links of the figures that would come from these.
+    """
 
     bloc: cr.Bloc
     sources: Mapping[str, str]
+    failed: Mapping[str, FailedRecord] = field(factory=dict)
+    suspended: Mapping[str, model.Link] = field(factory=dict)
+
+    @cached_property
+    def source_labels(self) -> dict[str, cr.Text]:
+        """How a reader knows each source."""
+        labels = {name: extract.label for name, extract in self.bloc.links.extracts.items()}
+        return labels | {name: record.label for name, record in self.failed.items()}
+
+    def is_suspended(self, key: str) -> bool:
+        """Say whether the figure under *key* would come from a record that does not verify."""
+        return key in self.suspended or key.partition("@")[0] in self.suspended
 
     @cached_property
     def titles(self) -> dict[str, cr.Text]:
@@ -186,8 +205,19 @@ def load_rules(parts: Mapping[str, Any], sources: Mapping[str, str]) -> Rules:
     given: dict[str, Any] = {
         name: part.encode() if isinstance(part, str) else part for name, part in parts.items() if part
     }
-    standings = {name: recorded_standings(record.encode()) for name, record in sources.items()}
-    bloc = cr.load(given.pop("covenant", b""), **given, sources=standings)
+    given.setdefault("covenant", b"")
+    standings = {}
+    failed = {}
+    for name, record in sources.items():
+        try:
+            standings[name] = recorded_standings(record.encode())
+        except cr.CovenantError as error:
+            if "links" in given and name in model.read(model.Links, given["links"]).sources:
+                failed[name] = FailedRecord.of(name, record, error)
+    if failed:
+        bloc, suspended = load_without(failed, given, standings)
+        return Rules(bloc, {name: sources[name] for name in (*bloc.sources, *failed)}, failed, suspended)
+    bloc = cr.load(given.pop("covenant"), **given, sources=standings)
     return Rules(bloc, {name: sources[name] for name in bloc.sources})
 
 
@@ -214,7 +244,7 @@ def stored_rules(cache_key: str, sheet: int, votes: int) -> Rules:
 def rules_of_round(rules: Rules, kind: str) -> Rules:
     """Return the rules under which the forms of a round are read: at mid-year, with the linked figures of then."""
     links = rules.bloc.links
-    if kind != Round.Kind.MIDYEAR or not links.figures:
+    if kind != Round.Kind.MIDYEAR or not (links.figures or rules.suspended):
         return rules
     if rules.superiors:  # nobody has a class yet that a superior could take
         links = without_awards(rules).bloc.links
@@ -222,7 +252,8 @@ def rules_of_round(rules: Rules, kind: str) -> Rules:
         unit: {measure: evolve(figure, stages=()) for measure, figure in links.figures_of(unit, HALF_YEAR).items()}
         for unit in links.figures
     }
-    return Rules(evolve(rules.bloc, links=evolve(links, figures=figures)), rules.sources)
+    suspended = {name: link for name, link in rules.suspended.items() if not link.stages}
+    return evolve(rules, bloc=evolve(rules.bloc, links=evolve(links, figures=figures)), suspended=suspended)
 
 
 @cached(MAX_YEARS)

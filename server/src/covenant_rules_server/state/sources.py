@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 from django.utils.timezone import localtime
+from django.utils.translation import gettext as _
 
+from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Audience, Member, Publication, Round, Year
 from covenant_rules_server.state.permissions import Access
 from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.wording import language, spoken
 
 LAST_YEAR = "last-year"  # the source that `covenant_rules.next_year` names
 
@@ -60,6 +63,25 @@ def outdated_sources(year: Year, rules: Rules) -> list[str]:
         if published.exists() and (in_force is None or record_text(in_force) != rules.sources[name]):
             outdated.append(name)
     return outdated
+
+
+def failures(rules: Rules, *, for_head: bool = False) -> list[str]:
+    """Return a notice for each source that does not verify. The reason may hold points, so only the head gets it."""
+    notice = _("Hồ sơ kết quả “{}” không kiểm chứng được. Kết quả từ đó chưa được tính, nên năm này chưa công bố được.")
+    remedy = _("Hãy công bố lại năm ấy rồi chọn bản mới ở “Kết quả lấy từ nơi khác”, hoặc thôi lấy kết quả ấy.")
+    lines = []
+    for record in rules.failed.values():
+        line = notice.format(spoken(record.label))
+        if for_head:
+            line = f"{line} {remedy} ({record.reason.code}: {record.reason.message(language())})"
+        lines.append(line)
+    return lines
+
+
+def check_sources(rules: Rules) -> None:
+    """Refuse to give out results while a source does not verify."""
+    if rules.failed:
+        raise RefusedError("\n".join(failures(rules)))
 
 
 def record_text(publication: Publication) -> str:

@@ -15,8 +15,8 @@ def follow_blocs(
     rules: Rules, registrations: Mapping[str, Any], links: Mapping[str, Any], records: Mapping[str, str]
 ) -> dict[str, Any]:
     """Return *registrations* with what the blocs changed since *rules* about who is ranked."""
-    before = _members(rules.definition("links"), rules.sources)
-    after = _members(links, records)
+    before = _members(rules, rules.definition("links"), rules.sources)
+    after = _members(rules, links, records)
     entries = {entry["unit"]: dict(entry) for entry in registrations.get("units", ())}
     for unit in before.keys() - after.keys():
         entries.pop(unit, None)  # or it would stay without a result, and leave every rank open
@@ -36,12 +36,16 @@ def follow_blocs(
     return {"covenant": rules.bloc.covenant.id, **registrations, "units": list(entries.values())} if entries else {}
 
 
-def _members(links: Mapping[str, Any], records: Mapping[str, str]) -> dict[str, cr.Registration]:
+def _members(rules: Rules, links: Mapping[str, Any], records: Mapping[str, str]) -> dict[str, cr.Registration]:
     """Return how each unit is registered in its own bloc, by its id in the province."""
     members = {}
     for name in as_list(links.get("units")):
         match = (links["sources"][name] or {}).get("match") or {}
         ids = {tuple(as_list(theirs)): ours for ours, theirs in match.items()}
-        for registration in recorded_standings(records[name].encode()).bloc.registrations:
+        if name in rules.failed and records[name] == rules.sources[name]:
+            registrations = tuple(cr.Registration(unit, title) for unit, title in rules.failed[name].units.items())
+        else:
+            registrations = recorded_standings(records[name].encode()).bloc.registrations
+        for registration in registrations:
             members[ids.get((registration.unit,), registration.unit)] = registration
     return members

@@ -8,6 +8,7 @@ from io import BytesIO
 
 import covenant_rules as cr
 from attrs import evolve
+from django.contrib import messages
 from django.core.exceptions import BadRequest
 from django.http import FileResponse, Http404
 from django.http.response import HttpResponseBase
@@ -21,6 +22,7 @@ from covenant_rules_server.state.export import export_round
 from covenant_rules_server.state.permissions import Access
 from covenant_rules_server.state.rules import recorded_standings
 from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.state.sources import check_sources
 from covenant_rules_server.views.guards import Request, for_members, for_overseers
 from covenant_rules_server.views.notices import warnings_for
 from covenant_rules_server.wording import language, spoken
@@ -42,6 +44,7 @@ PERSONAL_FORMS = ("01", "02")
 def papers(request: Request) -> HttpResponseBase:
     """List the papers, or give the one that is named. A unit gets only the covenant, a person their own forms."""
     snapshot = request.access.view_of(request.round)
+    check_sources(snapshot.rules)
     access = request.access
     units = snapshot.rules.titles
     titles: dict[str, object] = {
@@ -89,7 +92,12 @@ def _papers(request: Request, snapshot: Snapshot) -> Mapping[str, bytes]:
     standings = results.standings(snapshot)
     previous = None
     if earlier and Access.of(request.user, round_.year.previous).reads_details(earlier):
-        previous = None if round_.period else recorded_standings(bytes(earlier.record))
+        try:
+            previous = None if round_.period else recorded_standings(bytes(earlier.record))
+        except cr.CovenantError:
+            if "name" not in request.GET:
+                notice = _("Hồ sơ kết quả năm trước không kiểm chứng được, nên các văn bản không dùng hồ sơ ấy.")
+                messages.warning(request, str(notice))
     elif round_.year.previous and not request.access.is_head:  # or the papers would take them from the linked record
         bloc = standings.bloc
         standings = evolve(standings, bloc=evolve(bloc, links=evolve(bloc.links, standings={})))

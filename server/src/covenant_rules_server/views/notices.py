@@ -15,6 +15,7 @@ from covenant_rules_server.state.permissions import Access
 from covenant_rules_server.state.progress import progress_of_all
 from covenant_rules_server.state.rules import Rules, recorded_standings
 from covenant_rules_server.state.snapshots import FINAL, SELF, Snapshot
+from covenant_rules_server.state.sources import failures
 from covenant_rules_server.wording import spoken
 
 
@@ -33,7 +34,8 @@ def form_warnings(access: Access, snapshot: Snapshot, unit: str) -> list[str]:
     rules = snapshot.rules
     compared = warnings.outliers(snapshot, _readable_units(access, snapshot))
     of_unit = [warning for warning in compared if warning.values["unit"].vi == unit]
-    lines = explain([*warnings.of_form(snapshot, unit), *of_unit], names=rules.names).splitlines()
+    lines = failures(rules)
+    lines += explain([*warnings.of_form(snapshot, unit), *of_unit], names=rules.names).splitlines()
     if not rules.depends_on_others(unit):
         return lines
     overruled = _overruled(snapshot, [unit], FINAL)

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from contextlib import suppress
 from http import HTTPStatus
 
+import covenant_rules as cr
 from django.contrib import messages
 from django.contrib.auth import logout
 from django.contrib.auth.decorators import login_not_required
@@ -16,8 +19,10 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
 from covenant_rules_server.errors import RefusedError
-from covenant_rules_server.models import Event, Year
+from covenant_rules_server.models import Event, Sheet, Year
 from covenant_rules_server.services.acts import Actor
+from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.state.sources import failures
 from covenant_rules_server.storage import backups
 from covenant_rules_server.views.guards import Request, actor, for_admin
 
@@ -54,7 +59,16 @@ def backup(request: Request) -> HttpResponseBase:
         if name not in stored:
             raise Http404
         return FileResponse(stored[name].open("rb"), as_attachment=True)
-    return render(request, "backups.html", {"sizes": {name: path.stat().st_size for name, path in stored.items()}})
+    sizes = {name: path.stat().st_size for name, path in stored.items()}
+    return render(request, "backups.html", {"sizes": sizes, "failures": list(_failures_of_all_years())})
+
+
+def _failures_of_all_years() -> Iterator[str]:
+    linked = Sheet.objects.exclude(links="").values("year")
+    for year in Year.objects.filter(pk__in=linked):
+        with suppress(cr.CovenantError):  # the backups must open even where a year does not
+            for failure in failures(Snapshot.of(year.final_round()).rules, for_head=True):
+                yield f"{year.title} · {year.edition}: {failure}"
 
 
 @for_admin

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection
+from typing import Any
 from urllib.parse import urlencode
 
 import covenant_rules as cr
@@ -25,7 +26,7 @@ from covenant_rules_server.state.log import recent_restore
 from covenant_rules_server.state.progress import Progress, Status, Step, late_units, participants, progress_of_all
 from covenant_rules_server.state.publications import age_of, publication_in_force
 from covenant_rules_server.state.snapshots import SELF, Snapshot
-from covenant_rules_server.state.sources import outdated_sources
+from covenant_rules_server.state.sources import failures, outdated_sources
 from covenant_rules_server.views.confirmations import QUESTION, describe_debts, must_ask
 from covenant_rules_server.views.errors import shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_head, for_members, seen_version
@@ -69,13 +70,18 @@ def home(request: Request) -> HttpResponse:
     positions = results.positions(snapshot) if has_points and access.oversees else {}
     # While a unit is late, the worst rank that each can still get keeps the others in order.
     ranks = {unit: rank for unit, position in positions.items() if (rank := position.rank or position.worst)}
+    publication = publication_in_force(round_)
+    is_outdated = publication and age_of(publication)
+    published = results.rescored_summary(snapshot.whole, publication) if publication and not is_outdated else {}
+    if published and positions:
+        ranks = {unit: result["rank"] for unit, result in published.items() if result["rank"]}
     units = [unit for unit, state in progress.items() if request.GET.get("status", "") in ("", state.status)]
     debts = _debts(request, snapshot, request.GET.getlist(QUESTION)) if access.is_head else {}
     units = list(debts) or units
     units.sort(key=lambda unit: (ranks.get(unit, len(positions) + 1), unit not in access.units))
     page = Paginator(units, max(UNITS_PER_PAGE, len(debts)), orphans=5).get_page(request.GET.get("page"))
     counts = Counter(state.status for state in progress.values())
-    publication = publication_in_force(round_)
+    rows = [_row(request, snapshot, unit, progress[unit], positions.get(unit)) for unit in page]
     context = {
         "version": snapshot.version,
         "rounds": round_.year.rounds.all(),
@@ -84,7 +90,7 @@ def home(request: Request) -> HttpResponse:
         "warnings": warnings_for(access, snapshot),
         "debts": [describe_debts(owed, snapshot.rules) for owed in debts.values()],
         "page": page,
-        "rows": [_row(request, snapshot, unit, progress[unit], positions.get(unit)) for unit in page],
+        "rows": [_as_published(row, published.get(row.unit)) for row in rows],
         "counts": [(status, counts[status]) for status in Status if counts[status]],
         "has_points": has_points,
         "has_ranks": bool(positions),
@@ -95,11 +101,13 @@ def home(request: Request) -> HttpResponse:
         "is_pending": bool(positions) and results.has_open_ranks(snapshot),
         "has_proposal": access.is_head and Proposal.objects.filter(year=round_.year).exists(),
         "publication": publication,
-        "is_outdated": publication and age_of(publication),
+        "is_outdated": is_outdated,
+        "is_rescored": bool(published) and not snapshot.rules.failed,
+        "failures": failures(snapshot.rules, for_head=access.is_head),
     }
     if access.is_head:
-        extracts = snapshot.rules.bloc.links.extracts
-        context["outdated"] = [spoken(extracts[name].label) for name in outdated_sources(round_.year, snapshot.rules)]
+        labels = snapshot.rules.source_labels
+        context["outdated"] = [spoken(labels[name]) for name in outdated_sources(round_.year, snapshot.rules)]
     if access.is_head and context["is_ready"]:
         context["open_decisions"] = results.open_decisions(snapshot)
         context["asks_to_publish"] = QUESTION in request.GET and results.is_incomplete(snapshot)
@@ -132,6 +140,18 @@ def _debts(request: Request, snapshot: Snapshot, units: Collection[str]) -> dict
     chosen = (unit for unit in participants(snapshot) if unit in units)
     debts = (debts_of(snapshot, unit, Step.APPROVE, request.access, staffing) for unit in chosen)
     return {owed.unit: owed for owed in debts if owed}
+
+
+def _as_published(row: UnitRow, result: dict[str, Any] | None) -> UnitRow:
+    """Put the published *result* in place of what the reader would see of today's."""
+    if result is None or row.card is None:
+        return row
+    total = points(result["total"]) if result["total"] else "—"
+    if total != points(row.card.total):  # so the self-score may not be that of then either
+        row = evolve(row, self_score="", final_score=total)
+    if row.rank:
+        row = evolve(row, rank=str(result["rank"] or "—"), class_title=spoken(result["class_title"] or ""))
+    return row
 
 
 def _row(request: Request, snapshot: Snapshot, unit: str, progress: Progress, position: cr.Position | None) -> UnitRow:

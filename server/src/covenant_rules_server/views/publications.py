@@ -23,6 +23,7 @@ from covenant_rules_server.state.permissions import Access
 from covenant_rules_server.state.publications import age_of
 from covenant_rules_server.state.rules import recorded_standings
 from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.state.sources import check_sources
 from covenant_rules_server.state.words import words_of
 from covenant_rules_server.views.confirmations import QUESTION, is_first_press
 from covenant_rules_server.views.errors import shown_as_message
@@ -38,7 +39,9 @@ FILE_NAMES = {"minutes": "bien-ban.docx", "record": "record.json"}
 @for_overseers
 def preview(request: Request) -> HttpResponse:
     """Show the page that would be published now."""
-    return HttpResponse(cr.render(results.standings(Snapshot.of(request.round)), "html"))
+    snapshot = Snapshot.of(request.round)
+    check_sources(snapshot.rules)
+    return HttpResponse(cr.render(results.standings(snapshot), "html"))
 
 
 @for_head

@@ -27,7 +27,7 @@ from covenant_rules_server.state.renames import doubts
 from covenant_rules_server.state.rounds_due import due_round
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import Snapshot
-from covenant_rules_server.state.sources import linkable_publications, newer_publications
+from covenant_rules_server.state.sources import failures, linkable_publications, newer_publications
 from covenant_rules_server.views.errors import shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_head, posted
 
@@ -41,10 +41,12 @@ def setup(request: Request) -> HttpResponse:
     draft = editions.draft_of(year)
     bloc = draft.rules.bloc
     nodes = [node for node, _siblings in outline(draft.rules.definition("covenant")["contents"])]
+    has_newer = draft.rules.sources and newer_publications(year, draft.rules, linkable_publications(request.user, year))
     context = {
         "draft": draft,
         "bloc": bloc,
-        "has_newer": bloc.sources and newer_publications(year, draft.rules, linkable_publications(request.user, year)),
+        "failures": failures(draft.rules, for_head=True),
+        "has_newer": has_newer,
         "total": sum(content.points for content in bloc.covenant.contents),
         "open_rows": [(row, [node["id"] for node in nodes if is_row_of(row, node)]) for row in open_rows(draft)],
         "warnings": list(_linked_warnings(draft.rules)),

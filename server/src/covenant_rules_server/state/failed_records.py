@@ -1,0 +1,89 @@
+"""A year whose source no longer verifies: what is known of that record, and the year's parts without it."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping
+from typing import Any
+
+import covenant_rules as cr
+from attrs import evolve, frozen
+from covenant_rules import model
+
+from covenant_rules_server.wording import both_languages
+
+NOT_INTACT = frozenset({"E701", "E702", "E703", "E704"})
+
+
+@frozen
+class FailedRecord:
+    """A record that does not verify. Only names are read from it, and no figure or result."""
+
+    label: cr.Text
+    units: Mapping[str, cr.Text]
+    reason: cr.Diagnostic
+
+    @classmethod
+    def of(cls, name: str, record: str, error: cr.CovenantError) -> FailedRecord:
+        """Describe the record of the source *name*, as far as it can still be read."""
+        reason = next(problem for problem in error.diagnostics if problem.severity is cr.Severity.ERROR)
+        try:
+            parts = json.loads(record)["parts"]
+            covenant = model.read(model.Covenant, parts["covenant.yaml"]["value"].encode())
+            units = {unit["unit"]: cr.Text(**unit["title"]) for unit in parts["results"]["value"]["units"]}
+        except (cr.CovenantError, AttributeError, LookupError, TypeError, ValueError):
+            return cls(cr.Text.same(name), {}, reason)
+        return cls(cr.Text.same("{}, {}").filled(covenant.title, covenant.edition), units, reason)
+
+
+def is_intact(record: bytes) -> bool:
+    """Say whether a record is as it was written, so that another can continue it."""
+    try:
+        cr.verify(record)
+    except cr.CovenantError as error:
+        return NOT_INTACT.isdisjoint(problem.code for problem in error.diagnostics)
+    return True
+
+
+def load_without(
+    failed: Mapping[str, FailedRecord], parts: Mapping[str, Any], sources: Mapping[str, cr.Standings]
+) -> tuple[cr.Bloc, dict[str, model.Link]]:
+    """Return a year that takes nothing from *failed*, and the links of the figures that it lacks for that.
+
+    Its texts stay whole, so that no edit of the head's ends a link unasked.
+    """
+    links = model.read(model.Links, parts["links"])
+    sound = model.Links(
+        sources={name: source for name, source in links.sources.items() if name not in failed},
+        units=[name for name in links.units if name not in failed],
+        earlier=[name for name in links.earlier if name not in failed],
+        figures={name: link for name, link in links.figures.items() if failed.keys().isdisjoint(link.from_)},
+        groups={name: link for name, link in links.groups.items() if failed.keys().isdisjoint(link.from_)},
+    )
+    given = {**parts, "links": sound if sound.sources else None}
+    texts = {"links.yaml": _text(parts["links"])}
+    if sound.units != links.units:
+        signed = cr.load(parts["covenant"], registrations=parts.get("registrations"))
+        given["registrations"] = _with_members(signed, links, failed)
+        texts["registrations.yaml"] = signed.texts.get("registrations.yaml", "")
+    bloc = cr.load(given.pop("covenant"), **given, sources=sources)
+    lacking = {name: link for name, link in links.figures.items() if name not in sound.figures}
+    return evolve(bloc, texts={**bloc.texts, **texts}), lacking
+
+
+def _text(part: bytes | Mapping[str, Any]) -> str:
+    return part.decode() if isinstance(part, bytes) else model.to_yaml(part)
+
+
+def _with_members(signed: cr.Bloc, links: model.Links, failed: Mapping[str, FailedRecord]) -> dict[str, Any] | None:
+    """Return the registrations of a province with the units of its *failed* blocs, which its facts may name."""
+    registrations = cr.definition(signed)["registrations"] or {"covenant": signed.covenant.id, "units": []}
+    entries = {entry["unit"]: entry for entry in registrations["units"]}
+    for name in links.units:
+        if name not in failed:
+            continue
+        renamed = {theirs[0] for theirs in links.sources[name].match.values() if len(theirs) == 1}
+        for unit, title in failed[name].units.items():
+            if unit not in renamed:
+                entries.setdefault(unit, {"unit": unit, "title": both_languages(title)})
+    return {**registrations, "units": list(entries.values())} if entries else None
