@@ -15,9 +15,9 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from tests.upgrade import routes
-from tests.upgrade.after import check_case
+from tests.upgrade.after import check_case, check_database
 from tests.upgrade.releases import LAST, RELEASES, NoHistoryError, is_ci
-from tests.upgrade.writing import is_named, write_cases
+from tests.upgrade.writing import is_named, write_cases, write_database
 
 
 def main(arguments=None):
@@ -33,6 +33,11 @@ def main(arguments=None):
         help="ready years, named like criterion-police.wanted+slot-bonus",
     )
     parser.add_argument("--one-in", type=int, default=1, help="only this share of the ready years")
+    parser.add_argument(
+        "--server",
+        action="store_true",
+        help="also one database with the chosen profiles; since 0.2.0",
+    )
     parser.add_argument("--seed", type=int, default=0)
     parser.add_argument("--keep", type=Path, metavar="FOLDER")
     parser.add_argument("--again", nargs="+", metavar=("FOLDER", "WORD"))
@@ -64,6 +69,8 @@ def _write(options, code, folder):
         seed=options.seed,
     )
     print(f"{options.release} itself refused: {_counts(Counter(refused.values()))}", flush=True)
+    if options.server:
+        write_database(options.release, code, folder)
 
 
 def _check(folder, words):
@@ -81,10 +88,16 @@ def _check(folder, words):
         failed += bool(outcome.failures)
         for step, reason in outcome.failures.items():
             print(f"{release}/{case.name}: {step}: {reason[:240]}", flush=True)
+    for data in sorted(folder.resolve().rglob(routes.DATABASE)):
+        if not words or routes.DATABASE in words:
+            steps["database"] += 1
+            for failure in check_database(data):
+                failed += 1
+                print(f"{data.parent.name}/{data.name}: {failure[:400]}")
     print(f"steps: {_counts(steps)}")
     print(f"years that a correction changes: {_counts(corrections)}")
     print(f"{len(cases)} years, {failed} failed")
-    return 1 if failed or not cases else 0
+    return 1 if failed or not steps else 0
 
 
 def _counts(counter):

@@ -1,10 +1,12 @@
 """After the upgrade: today's code opens what a release stored, and goes on with it."""
 
+import subprocess
+import sys
 from contextlib import contextmanager
 from random import Random
 
 from attrs import define, field
-from tests.upgrade import routes
+from tests.upgrade import releases, routes
 
 import covenant_rules as cr
 from covenant_rules.compat.corrections import corrections_since, decisive_corrections
@@ -66,6 +68,12 @@ def check_case(case, semantics):
         with outcome.step("go on"):
             _go_on(folder, records["final"])
     return outcome
+
+
+def check_database(data):
+    """Return a line for each bloc that fails on an upgraded copy of a server's *data*."""
+    command = [sys.executable, "-X", "utf8", "-m", "tests.upgrade.server_years", "check", data]
+    return subprocess.check_output(command, cwd=releases.ROOT, encoding="utf-8").splitlines()
 
 
 def _at(bloc, stage):

@@ -17,7 +17,7 @@ import covenant_rules as cr
 UNITS = 4
 UNITS_UNDER_A_QUOTA = 21
 POINTS = 100
-TARGET = 5  # of a profile that leaves it to the unit
+TARGET = 2  # where a definition leaves it open
 TARGET_NAMES = ("target", "ceiling", "drop")
 BONUS_SETTINGS = ("each", "per", "counted", "counted_in", "steps_of", "most")
 ALONE = {
@@ -67,6 +67,8 @@ def _ways(ready):
 
 
 def _alone(ready, settings, case):
+    if settings:
+        settings = _own_target(ready) | settings
     criterion = {"use": ready.id, "points": _points(ready), "with": _settings(ready) | settings}
     _write_definition(case, _covenant([criterion]))
     _write_figures(case, _worked_figures(ready))
@@ -76,6 +78,7 @@ def _in_slot(ready, rule, case):
     settings = _settings(ready)
     if rule is not None:
         settings = {"target": value for name, value in settings.items() if name in TARGET_NAMES}
+        settings |= _own_target(ready)
     signed = {"slots": {"1.1": {"use": ready.id, "with": settings}}}
     _write_definition(case, _covenant([_slot(rule, _points(ready))]), signed)
     _write_figures(case, _worked_figures(ready))
@@ -150,6 +153,13 @@ def _points(ready):
     if ready.points is None:
         return int(ready.cases[0].get("points", POINTS))
     return int(ready.points)
+
+
+def _own_target(ready):
+    """Return the target that an indicator needs under another rule, where its text has only a table of points."""
+    if ready.points is None or "target" in getattr(ready, "indicator", {}):
+        return {}
+    return {"target": TARGET}
 
 
 def _settings(ready):

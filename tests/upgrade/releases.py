@@ -42,6 +42,7 @@ def start(release, folder, module, *arguments):
         folder / "server/src",
         *sorted(folder.glob("plugins/*/")),
         folder / "site",
+        folder,
         ROOT,
     ]
     environment = os.environ | {"PYTHONPATH": os.pathsep.join(map(str, paths)), "PYTHONUTF8": "1"}

@@ -12,6 +12,7 @@ WORKBOOK = "workbook"
 PICKLE = "bloc.pickle"
 NEXT_YEAR = "next-year"
 RECORDS = "records"
+DATABASE = "server"
 ANSWERS = "answers.json"
 
 

@@ -2,29 +2,38 @@
 
 import pytest
 from tests.upgrade import releases, routes
-from tests.upgrade.after import check_case
+from tests.upgrade.after import check_case, check_database
 from tests.upgrade.releases import LAST, RELEASES
-from tests.upgrade.writing import write_cases
+from tests.upgrade.writing import write_cases, write_database
 
 pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::DeprecationWarning")]
 
 FIRST_WITH_SLOT_RULES = "3bc47237"
 
 
-def sound_cases(release, folder, **choice):
-    """Let *release* store the chosen years, check that none fails today, and return their folders."""
+def store(release, folder, **choice):
     try:
         write_cases(release, folder / "code", folder / "cases", **choice)
     except releases.NoHistoryError as error:
         if releases.is_ci():
             raise
         pytest.skip(str(error))
+
+
+def sound_cases(release, folder, **choice):
+    """Let *release* store the chosen years, check that none fails today, and return their folders."""
+    store(release, folder, **choice)
     cases = sorted((folder / "cases").iterdir())
     outcomes = {case.name: check_case(case, RELEASES[release]) for case in cases}
 
     assert {name: outcome.failures for name, outcome in outcomes.items() if outcome.failures} == {}
     steps = {step for outcome in outcomes.values() for step in outcome.steps}
-    assert {"verify folder final", "record rows", "go on", *(f"open {route}" for route in routes.ROUTES)} <= steps
+    assert {
+        "verify folder final",
+        "record rows",
+        "go on",
+        *(f"open {route}" for route in routes.ROUTES),
+    } <= steps
     return cases
 
 
@@ -36,5 +45,15 @@ def test_ready_definitions_are_left_alone(tmp_path):
     assert len(sound_cases(LAST, tmp_path, words=[], one_in=8)) > 60
 
 
+def test_a_server_goes_on_with_its_database(tmp_path):
+    pytest.importorskip("covenant_rules_server")
+    store(LAST, tmp_path, words=["profile-*+slot-bonus"], one_in=3)
+    write_database(LAST, tmp_path / "code", tmp_path / "cases")
+
+    assert check_database(tmp_path / "cases" / routes.DATABASE) == []
+
+
 def test_profiles_are_left_alone_by_the_corrections_of_their_lines(tmp_path):
-    assert len(sound_cases(FIRST_WITH_SLOT_RULES, tmp_path, words=["profile-*+slot-proportion"])) > 10
+    assert (
+        len(sound_cases(FIRST_WITH_SLOT_RULES, tmp_path, words=["profile-*+slot-proportion"])) > 10
+    )

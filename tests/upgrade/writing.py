@@ -46,6 +46,16 @@ def write_cases(release, code, folder, *, years=0, words=None, one_in=1, seed=0)
     return refused
 
 
+def write_database(release, code, folder):
+    """Let the server of *release* publish the years of profiles in *folder*, and begin the next ones."""
+    cases = sorted(folder.glob("profile-*"))
+    with releases.start(
+        release, code, "tests.upgrade.server_years", "write", folder / routes.DATABASE, *cases
+    ) as process:
+        process.communicate()
+    assert process.returncode == 0, f"the server of {release} wrote no database"
+
+
 def is_named(name, words):
     return any(fnmatch(name, f"*{word}*") for word in words)
 
