@@ -153,7 +153,7 @@ class Ready(AddedFields):
     >>> from covenant_rules_courts.files_returned import returned_by_procuracy
     >>> print(returned_by_procuracy.source)
     Thông tư liên tịch 02/2017/TTLT-VKSNDTC-TANDTC-BCA-BQP, điểm a khoản 3 Điều 14
-    >>> returned_by_procuracy.settings
+    >>> returned_by_procuracy.required
     ('target',)
     """
 
