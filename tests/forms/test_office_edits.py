@@ -4,6 +4,7 @@ import openpyxl
 import pytest
 from tests.support.folders import CORE
 from tests.support.office import COVENANT, HALF_YEARS, REGISTRATIONS, TASKS
+from tests.support.slots import covenant_with, slot
 
 import covenant_rules as cr
 from covenant_rules.cli import run
@@ -115,3 +116,19 @@ def test_the_workbook_of_the_year_takes_titles_totals_and_signatures(tmp_path, k
     assert len({unit.unit for unit in loaded.bloc.registrations}) == 2
     assert loaded.bloc.covenant.measures == load().covenant.measures
     assert {"W614", "W623"} <= {problem.code for problem in loaded.diagnostics}
+
+
+def test_a_divided_units_form_may_lack_the_figure_of_another_successor():
+    """The forms of 0.5.0 had no such row."""
+    measures = {name: {"title": name, "unit": "count", "low": 0, "high": 99, "merge": "sum"} for name in ("patrols", "visits")}
+    units = []
+    for name in measures:
+        filling = {"title": name, "indicator": {"figure": name, "better": "higher"}, "with": {"target": 10}}
+        units.append({"unit": name, "title": name, "merged_from": [f"{name}-east", "old"], "shares": {"old": 50}, "slots": {"1.1": filling}})
+    parts = {"path": covenant_with(slot()), "registrations": {"covenant": "k", "measures": measures, "units": units}}
+    book = person.opened(form(cr.load(**parts), unit="old"))
+    asked, added = [(sheet, row, key) for sheet, row, _, key in person.rows(book) if key in measures]
+    person.cell(book, asked[2]).value = 8
+    added[0].delete_rows(added[1])
+
+    assert cr.load(**parts, reports=person.saved(book)).at("final")["old"].values == {asked[2]: 8}

@@ -548,7 +548,7 @@ def without_hints(text: str, language: Language) -> str:
     return "; ".join(part.removesuffix(f" {cases}") for part in text.split("; "))
 
 
-def figures_without_points(bloc: Bloc) -> set[str]:
+def _figures_without_points(bloc: Bloc) -> set[str]:
     """Return the figures that tie-breakers, awards and the own rules of other units need of a unit."""
     figures = set(deciding_figures(bloc))
     for measure in compared_in_slots(bloc):
@@ -578,7 +578,7 @@ def _figures_of_successors(bloc: Bloc) -> dict[str, list[str]]:
 def _deciding(bloc: Bloc) -> list[str]:
     """Return the reported measures that decide on classes, awards and places, or bound a part; in their order."""
     covenant = bloc.covenant
-    needed = figures_without_points(bloc)
+    needed = _figures_without_points(bloc)
     wholes = [pair.whole for pair in covenant.parts if pair.is_binding]
     for whole, period in product(wholes, covenant.period_ids):
         needed.update(measures_behind(at_period(whole, period), covenant))

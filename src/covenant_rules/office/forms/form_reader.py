@@ -23,7 +23,6 @@ from covenant_rules.files.reports.form_layout import (
     Kind,
     Row,
     choice,
-    figures_without_points,
     has_made_up_number,
     kind_of,
     pages,
@@ -398,19 +397,18 @@ class _Reader:
     ) -> Iterator[tuple[Diagnostic, Text]]:
         """Yield the figures whose rows are gone.
 
-        Rows for seldom cases may be deleted. So may those that give no points, since a form that an earlier release
-        handed out lacks some of them; the unit's result names their figures as missing.
+        Any row of the last page may be absent: it holds the seldom cases, and the figures that the forms of earlier
+        releases did not ask for. The unit's result names those as missing.
         """
         sums = task_sums(self.bloc.covenant)
         last_page = say("papers.others", self.passport.language)
-        optional = {(last_page, figure) for figure in figures_without_points(self.bloc)}
         gone = [
             (page, row)
             for key, (page, row) in printed.items()
             if key not in self.filled
             and row.kind is Kind.MEASURE
             and row.key not in sums
-            and (page, row.key) not in optional
+            and page != last_page
             # The form may have gone out while the link still gave this figure at every stage.
             and row.key not in self.bloc.links.figures.get(row.unit, ())
         ]
