@@ -30,7 +30,7 @@ class Quarter(NamedTuple):
 
 
 def draw_quarters(tape):
-    return {name: Quarter(1 + tape.below(3), tape.below(11), tape.of(("scored", "agreed", "exempt", "leave"))) for name in DAYS}
+    return {name: Quarter(1 + tape.below(3), 1 + tape.below(10), tape.of(("scored", "agreed", "exempt", "leave"))) for name in DAYS}
 
 
 @seeded(never_few(200))
@@ -71,6 +71,7 @@ def test_a_criterion_is_judged_by_the_periods_in_which_it_was_scored(quarters):
 
 def load(quarters, awards=None):
     criterion = {"id": "1.1", "title": "Cases", "points": 10, "rule": "core.per_case", "with": {"each": 1}, "from": {"count": "cases"}}
+    criterion["limits"] = {"floor": 1}  # It must not lift a quarter that does not count.
     covenant = covenant_around(criterion, {"cases": {"title": "Cases", "unit": "count", "low": 0, "high": 10}})
     covenant["contents"][0]["not_applicable"] = "full"
     # With a second content, an exempt quarter still counts as worked.
