@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points, clamp, percent_of
+from covenant_rules.plugin import Amount, Number, Points, clamp, percent_of
 from covenant_rules_courts import _released_lines, sources
 from covenant_rules_courts.base import (
     Count,
@@ -195,7 +195,7 @@ def quashed_margin(
     court sector; relatively, 0,39 is 66 per cent under it.
     Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "bị hủy chỉ chiếm 0,39% , giảm 0,77% so với quy định".
     """
-    return each * max(ceiling - quashed_share, 0) / per
+    return each * max(ceiling - quashed_share, Number(0)) / per
 
 
 @courts.rule(

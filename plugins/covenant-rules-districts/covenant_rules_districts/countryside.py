@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points, Quantity, percent_of
+from covenant_rules.plugin import Amount, Number, Points, Quantity, percent_of
 from covenant_rules_districts import _released_lines, sources
 from covenant_rules_districts.measures import FEW
 from covenant_rules_districts.sector import (
@@ -104,7 +104,7 @@ def new_countryside_added(recognised: Count, before: Count, /, *, each: Value) -
 
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "từ đầu năm đến nay đã công nhận thêm 9 xã nông thôn mới".
     """
-    return each * max(recognised - before, 0)
+    return each * max(recognised - before, Number(0))
 
 
 @districts.rule(

@@ -101,7 +101,7 @@ def traffic_fewer(now: Count, before: Count, /, *, each: Value) -> Amount:
 
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "101 vụ (giảm 10 vụ), … bị thương 65 người, (giảm 12 người)".
     """
-    return each * max(before - now, 0)
+    return each * max(before - now, Number(0))
 
 
 @districts.rule(vi="Số tai nạn tăng thêm", en="More of a traffic measure")
@@ -110,7 +110,7 @@ def traffic_more(now: Count, before: Count, /, *, each: Value) -> Amount:
 
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "làm chết 73 người (tăng 14 người)".
     """
-    return each * max(now - before, 0)
+    return each * max(now - before, Number(0))
 
 
 @districts.rule(vi="Bảo đảm công tác quốc phòng", en="Defence ensured", better="higher")

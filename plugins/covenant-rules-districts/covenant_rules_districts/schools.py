@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points
+from covenant_rules.plugin import Amount, Number, Points
 from covenant_rules_districts import sources
 from covenant_rules_districts.measures import FEW, RATE
 from covenant_rules_districts.sector import Count, Rate, RateTarget, Value, districts, rate
@@ -97,7 +97,7 @@ def standard_schools_added(standard: Count, before: Count, /, *, each: Value) ->
 
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "tăng 31 trường so với năm học trước".
     """
-    return each * max(standard - before, 0)
+    return each * max(standard - before, Number(0))
 
 
 @districts.rule(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points, clamp, percent_of
+from covenant_rules.plugin import Amount, Number, Points, clamp, percent_of
 from covenant_rules_districts import _released_lines, sources
 from covenant_rules_districts.measures import PEOPLE, RATE
 from covenant_rules_districts.sector import (
@@ -155,7 +155,7 @@ def jobs_added(found: Count, before: Count, /, *, per: Step, each: Value) -> Amo
 
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "tăng 3.604 lượt lao động so cùng kỳ".
     """
-    return each * max(found - before, 0) / per
+    return each * max(found - before, Number(0)) / per
 
 
 @districts.rule(vi="Giảm tỷ lệ hộ nghèo", en="Reduction of poverty", better="lower")
@@ -181,7 +181,7 @@ def poverty_reduction_excess(
     "Vượt" is relative to the target reduction, as all excesses of the document are.
     Source: Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018), "có 4/5 huyện vượt chỉ tiêu trên giao".
     """
-    return each * (100 * max(before - now - target, 0) / target) / per
+    return each * (100 * max(before - now - target, Number(0)) / target) / per
 
 
 @districts.rule(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from covenant_rules.plugin import Amount, Points, Quantity, percent_of
+from covenant_rules.plugin import Amount, Number, Points, Quantity, percent_of
 from covenant_rules_military import _released_lines, sources
 from covenant_rules_military.base import (
     EVERYONE,
@@ -96,7 +96,7 @@ def good_if_all_pass(passing: Share, good: Share, /) -> Share:
     """Return the share of good and very good results, or 0 where somebody failed; both in per cent."""
     if passing >= EVERYONE:
         return good
-    return 0
+    return Number(0)
 
 
 @military.rule(

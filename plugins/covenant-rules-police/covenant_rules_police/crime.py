@@ -169,7 +169,7 @@ def crime_drop(
     Source: Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018), "giảm được 117 vụ"; 867 now, so 984 before.
     """
     if counted_in == "cases":
-        return each * max(before - now, 0) / per
+        return each * max(before - now, Number(0)) / per
     return each * 100 * clamp(1 - ratio(now, before, if_zero=1), 0, 1) / per
 
 
@@ -186,8 +186,8 @@ def crime_rise(
     Source: Thi đua 6 tháng của Kiên Giang (18/07/2018), "xảy ra 497 vụ, tăng 44 vụ so với cùng kỳ"; so 453 before.
     """
     if counted_in == "cases":
-        return each * max(now - before, 0) / per
-    return each * 100 * max(ratio(now, before, if_zero=1) - 1, 0) / per
+        return each * max(now - before, Number(0)) / per
+    return each * 100 * max(ratio(now, before, if_zero=1) - 1, Number(0)) / per
 
 
 @police.rule(
