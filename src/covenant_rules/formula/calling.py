@@ -11,6 +11,7 @@ from functools import cached_property, wraps
 from itertools import chain, repeat
 from typing import Any, ParamSpec, TypeVar, cast
 
+from covenant_rules.formula.called_rules import as_called
 from covenant_rules.formula.copying import Copier, as_declared, is_of_the_library
 from covenant_rules.formula.days import type_of
 from covenant_rules.formula.expression import Expression
@@ -66,7 +67,7 @@ class _Caller:
 
     def call(self, args: tuple[object, ...], kwargs: Mapping[str, Any]) -> object:
         if any(isinstance(value, Expression) for value in (*args, *kwargs.values())):
-            return self._function(*args, **kwargs)  # another rule is being traced
+            return as_called(self._function)(*args, **kwargs)  # another rule is being traced
         reader = self._reader(kwargs)
         copier = Copier(self._function)
         every = [p for p in reader.parameters if p.kind is ParameterKind.EVERY_EVIDENCE]

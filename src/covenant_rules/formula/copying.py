@@ -29,6 +29,7 @@ from types import (
 from typing import Any
 
 from covenant_rules.formula import stand_ins
+from covenant_rules.formula.called_rules import as_called
 from covenant_rules.formula.expression import Expression, FigureText
 from covenant_rules.formula.levels import Level
 from covenant_rules.formula.places import is_authors_module
@@ -208,7 +209,7 @@ class Copier:
     def _function(self, function: FunctionType) -> object:
         declared = as_declared(function)
         if declared is not function:
-            return self.copy(declared)
+            return as_called(self.copy(declared))
         self._sources |= getattr(function, KEPT_SOURCES, {})
         is_a_copy = function.__globals__.get("__builtins__") is self._builtins
         if is_a_copy or not self._is_authors(function.__globals__):

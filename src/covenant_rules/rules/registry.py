@@ -14,12 +14,12 @@ from typing import TypeGuard
 
 from attrs import AttrsInstance, astuple, evolve, frozen, has
 
+from covenant_rules.formula.called_rules import DECLARED_AS
 from covenant_rules.formula.quantity import Measure
 from covenant_rules.rules.loading import Claim, Plugin, PluginStatus, find_claims
 from covenant_rules.rules.ready import Kind, Ready
 from covenant_rules.rules.rule import Origin, Rule
 from covenant_rules.rules.sector import (
-    DECLARED_AS,
     IDENTIFIER,
     DeclaredName,
     LoadedSector,

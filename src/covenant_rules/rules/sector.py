@@ -16,6 +16,7 @@ from typing import Any, ParamSpec, Self, TypeVar
 
 from attrs import field, frozen, has
 
+from covenant_rules.formula.called_rules import DECLARED_AS
 from covenant_rules.formula.calling import as_meant
 from covenant_rules.formula.copying import is_of_the_library
 from covenant_rules.formula.quantity import NO_SUCH_CHOICE, Exact, Measure, Quantity, exact
@@ -75,9 +76,6 @@ class RuleDraft:
         if (rule_id, origin) not in self._rules:
             self._rules[rule_id, origin] = self.read(rule_id, origin=origin)
         return self._rules[rule_id, origin]
-
-
-DECLARED_AS = "_covenant_rules_name"
 
 
 class DeclaredName(str):
