@@ -87,11 +87,12 @@ class Book:
     def sheet(self, name: str) -> Worksheet:
         """Return a new sheet under *name*, made short, allowed and unique as Excel asks."""
         allowed = _FORBIDDEN.sub(" ", normalise(name)).strip().strip("' ") or "-"
-        shown, number = allowed[:LONGEST_NAME].rstrip("' "), 1
+        shown = _cut(allowed, LONGEST_NAME).rstrip("' ")
+        number = 1
         while shown.casefold() in self.names:
             number += 1
             end = f" ({number})"
-            shown = allowed[: LONGEST_NAME - len(end)].strip() + end
+            shown = _cut(allowed, LONGEST_NAME - len(end)).strip() + end
         self.names.add(shown.casefold())
         return self.workbook.add_worksheet(shown)
 
@@ -114,6 +115,11 @@ class Book:
         """Return the whole file."""
         self.workbook.close()
         return _with_growing_rows(self.stream)
+
+
+def _cut(name: str, length: int) -> str:
+    """Return the start of *name*. Excel counts UTF-16 units, of which an emoji has two."""
+    return name.encode("utf-16-le", "ignore")[: 2 * length].decode("utf-16-le", "ignore")
 
 
 def _with_growing_rows(package: BytesIO) -> bytes:
