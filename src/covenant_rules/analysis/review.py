@@ -23,12 +23,12 @@ from covenant_rules.formula.tree import symbols
 from covenant_rules.scoring.cards import score_units
 from covenant_rules.scoring.report_checks import choose_stage
 from covenant_rules.scoring.scorecard import Scorecard, Status
+from covenant_rules.text.stages import HALF_YEAR, SELF, in_order
 
 if TYPE_CHECKING:
     from covenant_rules.text.language import Text
 
 TOTAL, CONTENT, CRITERION, LINE = "total", "content", "criterion", "line"
-SELF = "self"
 EARLIER, LATER = "earlier", "later"
 
 Points = Interval | None  # None where a view says nothing: no report, or stated further up
@@ -192,15 +192,23 @@ class Review:
 
 
 def review(bloc: Bloc, stages: Sequence[str] | None = None) -> Review:
-    """Return the stages of *bloc* side by side, in the order named or else of the reports.
+    """Return the stages of *bloc* side by side, in the order named or else in that of the year.
 
     Raises:
         ReportError: no report has one of the stages.
     """
-    named = bloc.stages or (choose_stage(bloc, None),)
+    named = in_order(bloc.stages, bloc.covenant.corrects) or [choose_stage(bloc, None)]
     if stages:
-        named = tuple(dict.fromkeys(choose_stage(bloc, stage) for stage in stages))
+        named = list(dict.fromkeys(choose_stage(bloc, stage) for stage in stages))
     return _compare([View(stage, bloc, stage) for stage in named])
+
+
+def review_behind(bloc: Bloc, stage: str) -> Review:
+    """Return the review that goes with the results of *stage*."""
+    if stage == HALF_YEAR and tuple(bloc.stages) == (SELF, HALF_YEAR):
+        # The server keeps a mid-year round so: these self-scores are of six months, and come first.
+        return review(bloc, bloc.stages)
+    return review(bloc)
 
 
 def review_against(bloc: Bloc, earlier: Bloc, stage: str | None = None) -> Review:

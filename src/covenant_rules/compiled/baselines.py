@@ -32,3 +32,15 @@ def same_months_figures(covenant: Covenant) -> set[str]:
         if measure is not None and _LAST_YEAR.search(measure.title.vi):
             names.add(measure.id)
     return {name for name in names if not names_own_time(covenant, name)}
+
+
+def baselines_of(covenant: Covenant) -> dict[str, str]:
+    """Return for each measure `x` its `x_before` of last year, whether or not a rule scores that."""
+    baselines = {}
+    for name, measure in covenant.measures.items():
+        baseline = covenant.measures.get(name + BASELINE_SUFFIX)
+        if baseline is None or baseline.quantity.unit is not measure.quantity.unit:
+            continue
+        if not names_own_time(covenant, baseline.id):
+            baselines[name] = str(baseline.id)
+    return baselines

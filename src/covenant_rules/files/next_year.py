@@ -29,13 +29,7 @@ from covenant_rules.rules.indicators import TARGET
 from covenant_rules.rules.ready import Ready, placeholders, shared_name
 from covenant_rules.text.diagnostics import NumberError, SpecError, diagnostic
 from covenant_rules.text.names import distinct_ids
-from covenant_rules.text.stages import (
-    FINAL,
-    HALF_YEAR,
-    corrected_stages,
-    stage_key,
-    year_end_stages,
-)
+from covenant_rules.text.stages import FINAL, SELF, deciding_stage, stage_key, year_end_stages
 from covenant_rules.text.unit_names import UnitNames
 
 NO_YEAR_IN_EDITION = "E476"
@@ -300,7 +294,7 @@ def _next_links(parts: Values, bloc: Bloc, ended: set[str]) -> Values | None:
     if bloc.awards is not None and covenant.year.first is not None:
         links["earlier"] = LAST_YEAR
     links["sources"] = _next_sources(links, bloc, ended)
-    if LAST_YEAR in links["sources"] and (deciding := _deciding_stage(bloc)):
+    if LAST_YEAR in links["sources"] and (deciding := _stage_to_name(bloc)):
         links["sources"][LAST_YEAR]["stage"] = deciding
     if LAST_YEAR in links["sources"] and ended:
         links["sources"][LAST_YEAR]["match"] = {unit: [] for unit in sorted(ended)}
@@ -309,15 +303,12 @@ def _next_links(parts: Values, bloc: Bloc, ended: set[str]) -> Values | None:
     return links if links["sources"] else None
 
 
-def _deciding_stage(bloc: Bloc) -> str | None:
-    """Return the stage that a link must name, if only one of several can have decided the year."""
-    if len(bloc.stages) == 1 or FINAL in map(stage_key, bloc.stages):
+def _stage_to_name(bloc: Bloc) -> str | None:
+    """Return the appraisal that decided a year. A link finds any other stage, and follows a later one."""
+    stage = deciding_stage(bloc.stages, bloc.covenant.corrects)
+    if stage is None or len(bloc.stages) == 1 or stage_key(stage) in (SELF, FINAL):
         return None
-    preliminary = {"self", HALF_YEAR}
-    for stage in bloc.stages:
-        preliminary.update(corrected_stages(stage, bloc.covenant.corrects))
-    others = [stage for stage in bloc.stages if stage_key(stage) not in preliminary]
-    return others[0] if len(others) == 1 else None
+    return stage
 
 
 def _next_sources(links: Values, bloc: Bloc, ended: set[str]) -> Values:

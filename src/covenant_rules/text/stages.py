@@ -1,8 +1,8 @@
-"""Match the stages of a year by id or by their usual titles."""
+"""The stages of a year: their names, their order, and the one that decides."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
 
 from covenant_rules.text.language import Text, id_of, words
@@ -10,6 +10,9 @@ from covenant_rules.text.names import NameIndex, name_key
 
 FINAL = "final"
 HALF_YEAR = "half_year"
+SELF = "self"
+# A bloc's own stages follow these, and `final` comes last.
+_ORDER = (HALF_YEAR, SELF, "cross", "head", "appraised", "standing_body", "council", "agreed")
 # Stored reports hold these titles, and so do the names of stored forms.
 _STORED_TITLES = {"head": "Khối trưởng, Khối phó thẩm định"}
 
@@ -57,6 +60,45 @@ def corrected_stages(stage: str, corrects: Mapping[str, str]) -> list[str]:
     while chain[-1] in earlier:
         chain.append(earlier.pop(chain[-1]))
     return chain[1:]
+
+
+def in_order(stages: Iterable[str], corrects: Mapping[str, str]) -> list[str]:
+    """Return *stages* as they follow each other in a year; each comes after those that it corrects.
+
+    >>> in_order(["cross", "final", "half_year", "self"], {})
+    ['half_year', 'self', 'cross', 'final']
+    """
+
+    def place(stage: str) -> tuple[int, int]:
+        chain = [stage_key(stage), *corrected_stages(stage, corrects)]
+        return max(map(_usual_place, chain)), len(chain)
+
+    return sorted(stages, key=place)
+
+
+def deciding_stage(stages: Sequence[str], corrects: Mapping[str, str]) -> str | None:
+    """Return `final`, or else the last of *stages*; None where a bloc's own names leave that open.
+
+    >>> deciding_stage(["cross", "self"], {}), deciding_stage(["cross", "đợt 2"], {})
+    ('cross', None)
+    """
+    if not stages:
+        return None
+    superseded = {HALF_YEAR, SELF}
+    for stage in stages:
+        if stage_key(stage) == FINAL:
+            return stage
+        superseded.update(corrected_stages(stage, corrects))
+    appraisals = [stage for stage in stages if stage_key(stage) not in superseded]
+    if len(appraisals) > 1 and not all(map(usual_stage, appraisals)):
+        return None
+    return in_order(appraisals or stages, corrects)[-1]
+
+
+def _usual_place(key: str) -> int:
+    if key in _ORDER:
+        return _ORDER.index(key)
+    return len(_ORDER) + 1 if key == FINAL else len(_ORDER)
 
 
 @cache

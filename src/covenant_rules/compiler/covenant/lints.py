@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve
 
+from covenant_rules.compiled.baselines import baselines_of
 from covenant_rules.compiled.covenant import (
     Content,
     Covenant,
@@ -59,6 +60,7 @@ from covenant_rules.scoring.parts import grouped
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.whole import SHEET, Whole, whole
 from covenant_rules.text.language import Text, exact_text, word
+from covenant_rules.text.stages import in_order
 
 if TYPE_CHECKING:
     from covenant_rules.compiled.bloc import Bloc
@@ -96,8 +98,9 @@ def _total(nodes: Iterable[Content] | Iterable[Criterion]) -> Fraction:
 
 
 def check_measures(covenant: Covenant, used: set[str], problems: Problems) -> None:
-    """Name declared measures that neither a line nor a condition looks at (W301)."""
+    """Name declared measures that no line, condition or comparison with last year needs (W301)."""
     used = {name.partition("@")[0] for name in used}  # a condition names a measure with its period
+    used.update([baseline for name, baseline in baselines_of(covenant).items() if name in used])
     for name in (*covenant.measures, *covenant.computed):
         if ("measures", name) in problems.places.values and name not in used:
             problems.add("W301", ("measures", name), key=True, measure=name)
@@ -482,12 +485,13 @@ def check_results(bloc: Bloc, places: Places) -> list[Diagnostic]:
     if not bloc.stages:
         return []
     problems = Problems(places)
-    check_scales(bloc, problems)
-    every = score_units(bloc, bloc.stages[-1])
+    stage = in_order(bloc.stages, bloc.covenant.corrects)[-1]
+    check_scales(bloc, stage, problems)
+    every = score_units(bloc, stage)
     cards = [card for card in every if card.status is not Status.EXCLUDED]
     if len(cards) < SEVERAL or any(card.status is not Status.FINAL for card in cards):
         return problems.found
-    evidence = evidence_of(bloc, bloc.stages[-1])
+    evidence = evidence_of(bloc, stage)
     for content in bloc.covenant.contents:
         path = problems.places.nodes[content.id]
         idle = ", ".join(one.id for one in content.criteria if _all_full(one, cards, evidence))

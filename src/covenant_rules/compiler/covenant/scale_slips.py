@@ -19,9 +19,9 @@ BEYOND_MIDDLE = 40
 NEARER_A_THOUSAND = 316  # than a hundred, as a factor
 
 
-def check_scales(bloc: Bloc, problems: Problems) -> None:
-    """Name the likely slips of the last stage, at the first criterion that uses each figure."""
-    reports = bloc.at(bloc.stages[-1]).values()
+def check_scales(bloc: Bloc, stage: str, problems: Problems) -> None:
+    """Name the likely slips of a stage, at the first criterion that uses each figure."""
+    reports = bloc.at(stage).values()
     seen = {
         warning.values["measure"].vi for warning in bloc.warnings if warning.code in TOLD_ON_READING
     }

@@ -21,7 +21,7 @@ from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.diagnostics import CovenantError, SpecError, diagnostic
 from covenant_rules.text.language import Text
 from covenant_rules.text.semantics import undoing
-from covenant_rules.text.stages import FINAL, stage_key
+from covenant_rules.text.stages import FINAL, deciding_stage, stage_key
 
 NOT_GIVEN = "E451"
 NOT_FOUND = "E452"
@@ -166,7 +166,8 @@ class SourceFinder:
         elif isinstance(year, Bloc | Standings):
             _pass_on_warnings(year if isinstance(year, Bloc) else year.bloc, name, problems)
         if isinstance(year, Bloc):
-            year = score(year, stage=source.stage)
+            stage = source.stage or deciding_stage(year.stages, year.covenant.corrects)
+            year = score(year, stage=stage)
         if not isinstance(year, Standings):
             raise TypeError(
                 f"source `{name}` is of type {type(year).__name__}; "

@@ -13,7 +13,7 @@ from itertools import product
 
 from attrs import evolve, field, frozen
 
-from covenant_rules.compiled.baselines import same_months_figures
+from covenant_rules.compiled.baselines import baselines_of, same_months_figures
 from covenant_rules.compiled.bloc import (
     Bloc,
     Registration,
@@ -464,7 +464,8 @@ class _Unit:
             for key in self.deciding
             if key not in self.asked and key not in self.linked
         ]
-        known = {row.key for rows in (deciding, *sections.values()) for row in rows}
+        last_year = [self._other(key) for key in self._unscored_baselines()]
+        known = {row.key for rows in (deciding, last_year, *sections.values()) for row in rows}
         known |= self.asked.keys()
         known |= {f"{SELF_SCORE}:{criterion.id}" for criterion in self.sheet.criteria}
         for key in self.more:
@@ -474,10 +475,19 @@ class _Unit:
         if deciding:
             head = self._row(f"{SAYS}deciding", Kind.SECTION, "", word("papers.section_deciding"))
             rows += [head, *deciding]
+        if last_year:
+            head = self._row(f"{SAYS}last_year", Kind.SECTION, "", word("papers.section_last_year"))
+            rows += [head, *last_year]
         for roman, kind in zip(("I", "II", "III", "IV", "V"), filled, strict=False):
             head = self._row(f"{SAYS}{kind}", Kind.SECTION, roman, word(f"papers.section_{kind}"))
             rows += [head, *sections[kind]]
         return rows
+
+    def _unscored_baselines(self) -> list[str]:
+        """Return last year's figures that only papers need, for the figures that this unit reports."""
+        given = {*self.asked, *self.deciding, *self.linked}
+        baselines = baselines_of(self.sheet)
+        return [key for name, key in baselines.items() if name in self.asked and key not in given]
 
     def _names(self, kind: Kind) -> list[str]:
         """Return the nodes, lines or measures of which the last page asks for *kind*."""

@@ -12,7 +12,7 @@ from attrs import frozen
 from covenant_rules.account.mid_year import mid_year_notice, provisional
 from covenant_rules.account.rows import statement
 from covenant_rules.account.sums import RowKind
-from covenant_rules.analysis.review import review
+from covenant_rules.analysis.review import review_behind
 from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.compiled.printed_numbers import format_points
@@ -213,7 +213,7 @@ class _Writer:
 
     def stages_sheet(self) -> None:
         """Write every unit's points at every stage, and what changed."""
-        found = review(self.standings.bloc)
+        found = review_behind(self.standings.bloc, self.standings.stage)
         speaker = Speaker(found)
         names = [name.in_(self.language) for name in speaker.names]
         deltas = [self("delta", b, a) for a, b in pairwise(names)]

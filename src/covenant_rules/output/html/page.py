@@ -20,7 +20,7 @@ from covenant_rules.account.mid_year import mid_year_notice
 from covenant_rules.account.rows import StatementRow, requirements_in, statement
 from covenant_rules.analysis.gains import gains
 from covenant_rules.analysis.reasons import Peers
-from covenant_rules.analysis.review import Review, review
+from covenant_rules.analysis.review import Review, review_behind
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.awards.reasons import Verdict
@@ -75,7 +75,7 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
     """
     bloc, policy = standings.bloc, standings.bloc.awards
     found = None if policy is None or not policy.decisions else conclude(standings)
-    speaker = Speaker(review(bloc)) if len(bloc.stages) > 1 else None
+    speaker = Speaker(review_behind(bloc, standings.stage)) if len(bloc.stages) > 1 else None
     with_accounts = scope.unit is not None or len(standings) <= MAX_ACCOUNTS
     reviews = {review.unit: review for review in speaker.found.units} if speaker else {}
     decided = defaultdict[str, list[Verdict]](list)
