@@ -23,7 +23,7 @@ from covenant_rules.formula.tree import symbols
 from covenant_rules.scoring.cards import score_units
 from covenant_rules.scoring.report_checks import choose_stage
 from covenant_rules.scoring.scorecard import Scorecard, Status
-from covenant_rules.text.stages import HALF_YEAR, SELF, in_order
+from covenant_rules.text.stages import SELF, in_order, is_half_year
 
 if TYPE_CHECKING:
     from covenant_rules.text.language import Text
@@ -205,7 +205,7 @@ def review(bloc: Bloc, stages: Sequence[str] | None = None) -> Review:
 
 def review_behind(bloc: Bloc, stage: str) -> Review:
     """Return the review that goes with the results of *stage*."""
-    if stage == HALF_YEAR and tuple(bloc.stages) == (SELF, HALF_YEAR):
+    if is_half_year(stage) and tuple(bloc.stages) == (SELF, stage):
         # The server keeps a mid-year round so: these self-scores are of six months, and come first.
         return review(bloc, bloc.stages)
     return review(bloc)

@@ -3,22 +3,30 @@
 from __future__ import annotations
 
 import gc
+from itertools import cycle
 from pathlib import Path
+from typing import Annotated
+
+from attrs import evolve
+from cyclopts import Parameter
 
 from covenant_rules.cli.blocs import installed_rules, ready
 from covenant_rules.cli.options import Folder, Lang, Reports, Stage
 from covenant_rules.cli.screen import CLEAN, backing_up, document_language, language_of, show, write
+from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.files.disk import Backups
 from covenant_rules.files.loader import Files, Seen, inspect
 from covenant_rules.files.office import office_beside
 from covenant_rules.office.backups import write_document
 from covenant_rules.output.atomic_write import make_folder
+from covenant_rules.scoring.report_checks import choose_stage
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.scorecard import Status
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.text.diagnostics import ReportError, diagnostic, unknown
+from covenant_rules.text.diagnostics import ReportError, Span, diagnostic, unknown
 from covenant_rules.text.language import Language
 from covenant_rules.text.progress import tracked
+from covenant_rules.text.stages import deciding_stage, is_half_year
 
 UNKNOWN_PAPER = "E566"
 WOULD_REPLACE = "E567"
@@ -35,7 +43,7 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
     stage: Stage = None,
     period: str | None = None,
     reports: Reports = None,
-    previous: Path | None = None,
+    previous: Annotated[tuple[Path, ...], Parameter(negative="", show_default=False)] = (),
     office: Path | None = None,
     templates: Path | None = None,
     replace: bool = False,
@@ -56,7 +64,7 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
     period
         A part of the year to score alone: a period, q1 to q4, h1, h2, or FIRST..LAST.
     previous
-        The folder of the year before, which the report compares with.
+        The folder of the year before, to compare with; repeat it for each bloc.
     office
         A file with the heading and the signers, instead of the folder's office.yaml.
     templates
@@ -71,21 +79,28 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
     # The command shows the warnings itself, in its own language.
     logging.getLogger(papers.__module__).addHandler(logging.NullHandler())
 
-    def scored(folder: Path, at: str | None, other_reports: Path | None = None) -> Standings:
+    def scored(
+        folder: Path, other_reports: Path | None = None, *, after: Standings | None = None
+    ) -> Standings:
         files = Files.of(folder, reports=other_reports)
         snapshot = Seen.of(files)
         loaded = inspect(files, installed_rules(), doubts=False)
-        standings = score(ready(loaded, language_of(lang)), stage=at, period=period)
+        bloc = ready(loaded, language_of(lang))
+        wanted = stage if after is None else _stage_before(bloc, after.stage)
+        standings = score(bloc, stage=_stage_of(bloc, wanted, folder), period=period)
         snapshot.check()
         if not only.startswith("giao"):  # the covenant holds no results
             _warn_of_gaps(standings, folder, language_of(lang))
         return standings
 
-    first = scored(path, stage, reports)
+    years = [scored(path, reports), *map(scored, others)]
+    earlier = []
+    for folder, year in zip(previous, cycle(years)):  # a province has one for each of its blocs
+        earlier.append(scored(folder, after=year))
     files = papers(
-        [first, *(scored(folder, stage) for folder in others)] if others else first,
+        years if others else years[0],
         office=office if office or others else office_beside(path),
-        previous=None if previous is None else scored(previous, first.stage),
+        previous=earlier[0] if len(earlier) == 1 else earlier or None,
         templates=templates,
         language=document_language(lang),
     )
@@ -123,6 +138,23 @@ def templates_command(*, out: Path, replace: bool = False, lang: Lang = None) ->
             template = template_builder.default_template(name, document_language(lang))
             _write(out / f"{name}.docx", template, backups, replace=replace)
     return CLEAN
+
+
+def _stage_of(bloc: Bloc, wanted: str | None, folder: Path) -> str:
+    """Return the *wanted* stage, or else the deciding one. An error says which folder it is about."""
+    try:
+        return choose_stage(bloc, wanted or deciding_stage(bloc.stages, bloc.covenant.corrects))
+    except ReportError as error:
+        place = Span(str(folder), 1, 1, path="")
+        raise ReportError([evolve(problem, span=place) for problem in error.diagnostics]) from None
+
+
+def _stage_before(last_year: Bloc, stage: str) -> str:
+    """Return the stage of *last_year* with which this year's *stage* is compared."""
+    deciding = deciding_stage(last_year.stages, last_year.covenant.corrects)
+    if deciding is None or is_half_year(deciding) or is_half_year(stage):
+        return stage
+    return deciding
 
 
 def _warn_of_gaps(standings: Standings, folder: Path, language: Language) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from os import PathLike
 from pathlib import Path
@@ -36,13 +36,14 @@ NO_TEMPLATES = "E565"
 PREVIOUS_OF_SEVERAL = "E568"
 PREVIOUS_OF_OTHER_MONTHS = "W499"
 Writers = dict[str, Callable[[], bytes]]
+YearsBefore = Mapping[int, Standings]  # by the `id` of this year's bloc, which is slow to hash
 
 
 def papers(
     standings: Standings | Sequence[Standings],
     *,
     office: str | PathLike[str] | Mapping[str, object] | None = None,
-    previous: Standings | None = None,
+    previous: Standings | Sequence[Standings | None] | None = None,
     templates: str | PathLike[str] | None = None,
     language: Language = "vi",
 ) -> Mapping[str, bytes]:
@@ -54,6 +55,7 @@ def papers(
         standings: what `score` returned. Those of several covenants give the province's summary and proposal.
         office: the heading and the signers: `office.yaml`, the folder that holds it, or its values.
         previous: the standings of the year before, which the report compares with; by default the linked one.
+            For several standings, or for the blocs of a province, give one or None for each, in their order.
         templates: a folder of Word templates that replace those of the same name.
         language: `vi` or `en`.
 
@@ -76,33 +78,61 @@ def papers(
         raise ValueError(f"`language` is {language!r}; wanted is 'vi' or 'en'")
     for scored in several:
         expect(scored, Standings, "standings")
-    if previous is not None:
-        expect(previous, Standings, "previous")
-        if not isinstance(standings, Standings):
-            raise ReportError(diagnostic(PREVIOUS_OF_SEVERAL))
-        previous = _comparable(previous, standings.stage)
+    earlier = _years_before(several, previous)
     for scored in several:
         _log_warnings(scored.bloc.warnings)
     issuer = read_office(office, *(scored.bloc for scored in several))
     own_templates = {} if templates is None else read_templates(Path(templates))
-    years = [
-        Year(scored, language, issuer, own_templates, previous or _linked_year_before(scored))
-        for scored in several
-    ]
-    blocs = [bloc for year in years for bloc in _blocs(year)]
-    writers = _year_writers(years[0], blocs) if isinstance(standings, Standings) else {}
-    if not writers or (len(blocs) > 1 and years[0].body is not Body.STAFF):
-        council = evolve(years[0], office=evolve(issuer, kind=Body.COUNCIL))
-        writers["tong-hop.docx"] = partial(write_summary, council, blocs)
+    years = [Year(scored, language, issuer, own_templates) for scored in several]
+    years = [_compared(year, earlier) for year in years]
+    first = years[0]
+    blocs = _distinct(bloc for year in years for bloc in _blocs(year))
+    writers = _year_writers(first, blocs) if isinstance(standings, Standings) else {}
+    if not writers or (len(blocs) > 1 and first.body is not Body.STAFF):
+        council = evolve(first, office=evolve(issuer, kind=Body.COUNCIL))
+        writers["tong-hop.docx"] = partial(_write_summary, council, years, earlier)
         if not council.is_interim:
             writers["to-trinh.docx"] = partial(write_proposal, council, blocs)
-    elif members := _member_blocs(years[0]):
-        writers["tong-hop.docx"] = partial(write_summary, years[0], members, with_own_awards=True)
+    elif _members(first.standings) or issuer.kind is Body.COUNCIL:
+        writers["tong-hop.docx"] = partial(_write_summary, first, years, earlier)
     return _Papers(writers)
 
 
+def _years_before(
+    several: Sequence[Standings], previous: Standings | Sequence[Standings | None] | None
+) -> YearsBefore:
+    """Return the results that a caller gave for the year before each of *several*, and of their members."""
+    if previous is None:
+        return {}
+    given = list(previous) if isinstance(previous, list | tuple) else [previous]
+    if len(several) == 1 and not isinstance(previous, Standings):
+        several = list(_members(several[0]).values()) or several
+    if len(given) != len(several):
+        raise ReportError(diagnostic(PREVIOUS_OF_SEVERAL, blocs=len(several), given=len(given)))
+    earlier = {}
+    for now, before in zip(several, given, strict=True):
+        if before is None:
+            continue
+        expect(before, Standings, "previous")
+        earlier[id(now.bloc)] = before
+        members_before = _members(before)
+        for name, member in _members(now).items():
+            if name in members_before:
+                earlier[id(member.bloc)] = members_before[name]
+    return earlier
+
+
+def _compared(year: Year, earlier: YearsBefore) -> Year:
+    """Return *year* with the same months of the year before: as given, or else as linked."""
+    standings = year.standings
+    previous = earlier.get(id(standings.bloc))
+    if previous is not None:
+        previous = _comparable(previous, standings.stage)
+    return evolve(year, previous=previous or _linked_year_before(standings))
+
+
 def _same_months(previous: Standings, stage: str) -> Standings | None:
-    """Return last year's results for the months that *stage* covers, if it has them."""
+    """Return a year's results for the months that *stage* covers, if it has them."""
     if is_half_year(previous.stage) == is_half_year(stage):
         return previous
     if stage_key(stage) in map(stage_key, previous.bloc.stages):
@@ -153,7 +183,7 @@ def read_templates(folder: Path) -> dict[str, tuple[bytes, str]]:
 
 
 def _linked_year_before(standings: Standings) -> Standings | None:
-    """Return the source that is last year's edition of the same covenant, at the same stage."""
+    """Return the source that is last year's edition of the same covenant, for the same months."""
     covenant = standings.covenant
     if covenant.year.last is None or any(not period.weight for period in covenant.periods):
         return None
@@ -162,10 +192,9 @@ def _linked_year_before(standings: Standings) -> Standings | None:
         end = source.covenant.year.last
         is_year_before = end is not None and end.year == covenant.year.last.year - 1
         if is_year_before and source.covenant.id == covenant.id:
-            if source.stage == standings.stage:
-                return source
-            if standings.stage in source.bloc.stages:
-                return score(source.bloc, stage=standings.stage)
+            same_months = _same_months(source, standings.stage)
+            if same_months is not None:
+                return same_months
     return None
 
 
@@ -176,15 +205,39 @@ def _blocs(year: Year) -> list[Year]:
     ]
 
 
-def _member_blocs(council: Year) -> list[Year]:
-    """Return the blocs from which a province takes its units."""
-    links = council.standings.bloc.links
-    return [
-        bloc
-        for name, standings in links.standings.items()
-        if name in links.member_blocs
-        for bloc in _blocs(evolve(council, standings=standings, previous=None))
-    ]
+def _distinct(blocs: Iterable[Year]) -> list[Year]:
+    """Return each bloc once, though it was given twice, or both alone and in its province."""
+    distinct: dict[object, Year] = {}
+    for bloc in blocs:
+        units = frozenset((result.unit, result.title) for result in bloc.standings)
+        key = (bloc.standings.covenant.id, bloc.bloc_name, bloc.years, bloc.is_interim, units)
+        distinct.setdefault(key, bloc)
+    return list(distinct.values())
+
+
+def _members(standings: Standings) -> dict[str, Standings]:
+    """Return the sources from which a province takes its units."""
+    links = standings.bloc.links
+    return {name: links.standings[name] for name in links.member_blocs if name in links.standings}
+
+
+def _write_summary(council: Year, years: Sequence[Year], earlier: YearsBefore) -> bytes:
+    """Return the summary of *years*, in which a province stands for its blocs."""
+    blocs = []
+    provinces = []
+    for year in years:
+        members = list(_members(year.standings).values())
+        stage = year.standings.stage
+        if not members:
+            blocs += _blocs(year)
+        elif is_half_year(stage) and not all(is_half_year(one.stage) for one in members):
+            # Its links take the year's end, so its own awards are not of these months.
+            members = [_same_months(member, stage) or member for member in members]
+        else:
+            provinces.append(year)
+        for member in members:
+            blocs += _blocs(_compared(evolve(year, standings=member), earlier))
+    return write_summary(council, _distinct(blocs), _distinct(provinces))
 
 
 def _year_writers(year: Year, blocs: Sequence[Year]) -> Writers:

@@ -222,7 +222,7 @@ def _questionnaire(rules: Rules, unit: str, period: str, stage: str, in_language
         key = Key.parse(question.key)
         if question.kind == "section":
             title = _("Điểm ghi sẵn, khi không có số liệu để tính") if question.key == "#points" else question.title
-            sections.append(Section(_heading(title), [], seldom=question.key != "#deciding"))
+            sections.append(Section(_heading(title), [], seldom=question.key not in ("#deciding", "#last_year")))
             if question.key == "#deciding":
                 deciding = sections[-1]
         elif (key.mark, key.name) == (Mark.NOT_APPLICABLE, ""):

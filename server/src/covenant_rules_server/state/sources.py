@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import covenant_rules as cr
 from django.utils.timezone import localtime
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Audience, Member, Publication, Round, Year
 from covenant_rules_server.state.permissions import Access
-from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.state.results import latest_publication
+from covenant_rules_server.state.rules import Rules, recorded_standings
 from covenant_rules_server.wording import language, spoken
 
 LAST_YEAR = "last-year"  # the source that `covenant_rules.next_year` names
@@ -43,6 +45,32 @@ def source_rounds(year: Year, rules: Rules) -> dict[int, str]:
         if round_id:
             names[round_id] = name
     return names
+
+
+def year_before(member: Member, round_: Round) -> cr.Standings | None:
+    """Return last year's results of the same round, if they are published and an account may read their figures."""
+    previous = round_.year.previous
+    if previous is None or round_.period:
+        return None
+    earlier = latest_publication(previous, round_.kind)
+    if earlier is None or not Access.of(member, previous).reads_details(earlier):
+        return None
+    return recorded_standings(bytes(earlier.record))
+
+
+def verified_year_before(member: Member, round_: Round | None) -> cr.Standings | None:
+    """Return `year_before` for a summary, which one bloc's failed record must not stop."""
+    try:
+        return None if round_ is None else year_before(member, round_)
+    except cr.CovenantError:  # each comparison says how many units it covers
+        return None
+
+
+def blocs_year_before(member: Member, province: Year, rules: Rules) -> list[cr.Standings | None]:
+    """Return the `year_before` of each bloc of a province."""
+    names = source_rounds(province, rules)
+    earlier = {names[round_.pk]: round_ for round_ in Round.objects.filter(pk__in=names)}
+    return [verified_year_before(member, earlier.get(name)) for name in rules.bloc.links.member_blocs]
 
 
 def newer_publications(year: Year, rules: Rules, publications: dict[str, Publication]) -> dict[str, Publication]:

@@ -19,10 +19,8 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.models import Round
 from covenant_rules_server.state import results
 from covenant_rules_server.state.export import export_round
-from covenant_rules_server.state.permissions import Access
-from covenant_rules_server.state.rules import recorded_standings
 from covenant_rules_server.state.snapshots import Snapshot
-from covenant_rules_server.state.sources import check_sources
+from covenant_rules_server.state.sources import blocs_year_before, check_sources, year_before
 from covenant_rules_server.views.guards import Request, for_members, for_overseers
 from covenant_rules_server.views.notices import warnings_for
 from covenant_rules_server.wording import language, spoken
@@ -88,17 +86,20 @@ def export(request: Request) -> HttpResponseBase:
 def _papers(request: Request, snapshot: Snapshot) -> Mapping[str, bytes]:
     """Return the papers. They compare with last year's figures for whoever may read those."""
     round_ = snapshot.round
-    earlier = results.latest_publication(round_.year.previous, round_.kind) if round_.year.previous else None
     standings = results.standings(snapshot)
+    office = round_.year.office or None
+    if standings.bloc.links.member_blocs:
+        of_blocs = blocs_year_before(request.user, round_.year, snapshot.rules)
+        return cr.papers(standings, office=office, previous=of_blocs, language=language())
     previous = None
-    if earlier and Access.of(request.user, round_.year.previous).reads_details(earlier):
-        try:
-            previous = None if round_.period else recorded_standings(bytes(earlier.record))
-        except cr.CovenantError:
-            if "name" not in request.GET:
-                notice = _("Hồ sơ kết quả năm trước không kiểm chứng được, nên các văn bản không dùng hồ sơ ấy.")
-                messages.warning(request, str(notice))
-    elif round_.year.previous and not request.access.is_head:  # or the papers would take them from the linked record
+    try:
+        previous = year_before(request.user, round_)
+    except cr.CovenantError:
+        if "name" not in request.GET:
+            notice = _("Hồ sơ kết quả năm trước không kiểm chứng được, nên các văn bản không dùng hồ sơ ấy.")
+            messages.warning(request, str(notice))
+    if previous is None and round_.year.previous and not request.access.is_head:
+        # Otherwise the papers would take last year's figures from the linked record.
         bloc = standings.bloc
         standings = evolve(standings, bloc=evolve(bloc, links=evolve(bloc.links, standings={})))
-    return cr.papers(standings, office=round_.year.office or None, previous=previous, language=language())
+    return cr.papers(standings, office=office, previous=previous, language=language())

@@ -25,7 +25,7 @@ from covenant_rules_server.state.publications import publication_in_force
 from covenant_rules_server.state.rounds_due import due_round
 from covenant_rules_server.state.rules import recorded_standings
 from covenant_rules_server.state.snapshots import Snapshot
-from covenant_rules_server.state.sources import LAST_YEAR
+from covenant_rules_server.state.sources import LAST_YEAR, verified_year_before
 from covenant_rules_server.state.words import words_of
 from covenant_rules_server.views.guards import Request, actor, for_board, for_head, in_installation, posted
 from covenant_rules_server.views.next_steps import Prompt, prompt_for
@@ -78,17 +78,20 @@ def board(request: Request) -> HttpResponseBase:
     under_way = Year.objects.filter(rounds__signature__isnull=False).values_list("edition", flat=True).first()
     edition = request.GET.get("edition") or under_way or next(iter(editions), "")
     rows = [_bloc_row(Access.of(request.user, year), year) for year in Year.objects.filter(edition=edition)]
-    final = [row.publication for row in rows if row.publication and row.publication.round.kind == Round.Kind.FINAL]
-    if "paper" not in request.GET:
-        context = {"rows": rows, "edition": edition, "editions": editions, "final": final, "totals": _totals(rows)}
-        return render(request, "board.html", context | {"statuses": list(reversed(Status))})
-    if not final:
-        raise Http404
-    standings = [recorded_standings(bytes(publication.record)) for publication in final]
-    standings = [bloc for bloc in standings if not bloc.bloc.links.member_blocs] or standings  # no unit counts twice
-    return FileResponse(
-        BytesIO(cr.papers(standings, language=language())[OVERVIEW]), as_attachment=True, filename=OVERVIEW
-    )
+    published = {kind: _publications(rows, kind) for kind in (Round.Kind.MIDYEAR, Round.Kind.FINAL)}
+    if "paper" in request.GET:
+        kind = Round.Kind.MIDYEAR if request.GET["paper"] == Round.Kind.MIDYEAR else Round.Kind.FINAL
+        return _summary_paper(request, published[kind])
+    context = {
+        "rows": rows,
+        "edition": edition,
+        "editions": editions,
+        "midyear": published[Round.Kind.MIDYEAR],
+        "final": published[Round.Kind.FINAL],
+        "totals": _totals(rows),
+        "statuses": list(reversed(Status)),
+    }
+    return render(request, "board.html", context)
 
 
 @for_board
@@ -131,6 +134,22 @@ def next_year(request: Request) -> HttpResponse:
             request, _("Vẫn không xếp hạng như năm trước; bấm tên đơn vị để đổi: {}.").format("; ".join(unranked))
         )
     return redirect("setup", due_round(successor).pk)
+
+
+def _publications(rows: list[BlocRow], kind: str) -> list[Publication]:
+    latest = (results.latest_publication(row.round.year, kind) for row in rows if row.publication)
+    return [publication for publication in latest if publication]
+
+
+def _summary_paper(request: Request, publications: list[Publication]) -> FileResponse:
+    if not publications:
+        raise Http404
+    scored = {publication.round: recorded_standings(bytes(publication.record)) for publication in publications}
+    # The units of a province are those of its blocs, and none counts twice.
+    rounds = [round_ for round_ in scored if not scored[round_].bloc.links.member_blocs] or list(scored)
+    previous = [verified_year_before(request.user, round_) for round_ in rounds]
+    papers = cr.papers([scored[round_] for round_ in rounds], previous=previous, language=language())
+    return FileResponse(BytesIO(papers[OVERVIEW]), as_attachment=True, filename=OVERVIEW)
 
 
 def _own_year(access: Access, year: Year) -> tuple[Round, Prompt | None]:

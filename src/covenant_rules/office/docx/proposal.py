@@ -11,6 +11,7 @@ from covenant_rules.account.sums import adjustment, applies
 from covenant_rules.compiled.printed_numbers import format_points, printed_points
 from covenant_rules.compiled.titles import bare_title
 from covenant_rules.model.policy import AwardRule
+from covenant_rules.office.docx.shares import share_lines
 from covenant_rules.office.docx.year import Year
 from covenant_rules.output.wording.overview import Overview
 from covenant_rules.output.wording.standings import total_text
@@ -48,7 +49,11 @@ def write_proposal(issuer: Year, blocs: Sequence[Year] = ()) -> bytes:
         year.standings.covenant.title.in_(year.language) for year in blocs or [issuer]
     )
     return issuer.write(
-        "to-trinh", awards=awards, title="”, “".join(titles), **issuer.provenance(blocs or [issuer])
+        "to-trinh",
+        awards=awards,
+        shares=list(share_lines(blocs or [issuer])),
+        title="”, “".join(titles),
+        **issuer.provenance(blocs or [issuer]),
     )
 
 

@@ -26,7 +26,6 @@ def write_report(year: Year) -> bytes:
     """Return the report; judgements, lessons and next tasks are blanks."""
     overview = Overview(year.standings, year.language, year.previous)
     covenant = year.standings.covenant
-    kinds = () if year.is_interim else ("class", "award", "election")
     contents = [_content(year, overview, content) for content in covenant.contents]
     # A body with its own indicators has a paragraph that counts them.
     has_bodies = any(content["targets"] for content in contents)
@@ -43,9 +42,16 @@ def write_report(year: Year) -> bytes:
         targets_met="" if has_bodies else Highlights(overview).targets_met(),
         chart=chart(year),
         comparison="" if year.previous is None else _comparison(year, year.previous),
-        decisions=[line for kind in kinds for line in year.decisions(kind)],
+        decisions=[] if year.is_interim else list(_decisions(year)),
         **ranking_values(year),
     )
+
+
+def _decisions(year: Year) -> Iterator[str]:
+    yield from year.decisions("class")
+    yield from year.awards_in_brief()
+    yield from year.missed_shares()
+    yield from year.decisions("election")
 
 
 def _registered(year: Year) -> Iterator[str]:

@@ -25,9 +25,9 @@ from covenant_rules.output.wording.awards import is_illustrative, receivers, sha
 from covenant_rules.output.wording.grounds import Grounds
 from covenant_rules.output.wording.letterhead import body_of, letterhead, text_or
 from covenant_rules.output.wording.standings import check_code, total_text
-from covenant_rules.output.wording.tables import MAX_ACCOUNTS, best_first
+from covenant_rules.output.wording.tables import MAX_ACCOUNTS, best_first, by_bloc
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.text.language import Language, Text, say, word
+from covenant_rules.text.language import Language, Text, key_for_count, say, word
 from covenant_rules.text.stages import is_half_year, stage_name
 from covenant_rules.wording.methods import Method
 
@@ -75,12 +75,13 @@ class Year:
     def title(self) -> str:
         """The title of the covenant, with its year if it does not name that."""
         title = self.standings.covenant.title.in_(self.language)
-        if not self._years or any(year in self._years for year in _YEARS.findall(title)):
+        if not self.years or any(year in self.years for year in _YEARS.findall(title)):
             return title
-        return say("terms.title_of_year", self.language, title, self._years)
+        return say("terms.title_of_year", self.language, title, self.years)
 
     @property
-    def _years(self) -> str:
+    def years(self) -> str:
+        """The calendar years of the covenant, or "" where it names none."""
         covenant = self.standings.covenant
         dated = [str(day.year) for day in (covenant.year.first, covenant.year.last) if day]
         named = _YEARS.findall(covenant.edition) or _YEARS.findall(covenant.title.vi)
@@ -207,29 +208,50 @@ class Year:
         return provisional(title, self.standings.stage).in_(self.language)
 
     def decisions(self, kind: str) -> list[str]:
-        """Return a line for each `class`, `award` or `election`."""
-        lines = []
+        """Return a line for each `class`, `award` or `election`, and the remarks on them."""
+        lines: list[str] = []
         for rule in self.conclusions.policy.decisions if self.conclusions else ():
             is_election = isinstance(rule, AwardRule) and rule.elected
-            if kind != ("election" if is_election else rule.sort):
+            if kind == ("election" if is_election else rule.sort):
+                lines += self._decision(rule)
+        if kind == "class":
+            lines += self._class_remarks()
+        elif kind == "award":
+            lines += self.missed_shares()
+        return lines
+
+    def awards_in_brief(self) -> Iterator[str]:
+        """Yield a line for each award, which counts people; the proposal has their names and grounds."""
+        for rule in self.conclusions.policy.awards if self.conclusions else ():
+            if rule.elected:
                 continue
-            given, undecided = (
-                [self.names[who] for who in units] for units in self.receivers(rule)
-            )
-            is_for_units = not (isinstance(rule, AwardRule) and rule.to_people)
-            if is_for_units and len(undecided) == len(self.standings):
-                given.append(say("awards.open", self.language))
-            elif undecided:
-                given.append(self.say("open", "; ".join(undecided)))
-            if given or kind != "class":
-                title = self.decision_title(rule)
-                lines.append(f"{title}: {'; '.join(given) or self.say('nobody')}")
-            if kind != "class":
-                lines += self._choices(rule)
-            if kind != "class" and len(self.standings) <= MAX_ACCOUNTS:
-                lines += self._grounds_of_people(rule)
-                lines += self._passed_over(rule)
-        return [*lines, *self._remarks(kind)]
+            if not rule.to_people:
+                yield from self._decision(rule)
+                continue
+            given, undecided = self.receivers(rule)
+            text = self._people(len(given))
+            if undecided:
+                text += f"; {self.say('open', self._people(len(undecided)))}"
+            yield f"{self.decision_title(rule)}: {text}"
+
+    def _people(self, count: int) -> str:
+        return say(key_for_count("minutes.people", Fraction(count)), self.language, count)
+
+    def _decision(self, rule: ClassRule | AwardRule) -> Iterator[str]:
+        given, undecided = ([self.names[who] for who in units] for units in self.receivers(rule))
+        is_award = isinstance(rule, AwardRule)
+        is_for_units = not (isinstance(rule, AwardRule) and rule.to_people)
+        if is_for_units and len(undecided) == len(self.standings):
+            given.append(say("awards.open", self.language))
+        elif undecided:
+            given.append(self.say("open", "; ".join(undecided)))
+        if given or is_award:
+            yield f"{self.decision_title(rule)}: {'; '.join(given) or self.say('nobody')}"
+        if is_award:
+            yield from self._choices(rule)
+        if is_award and len(self.standings) <= MAX_ACCOUNTS:
+            yield from self._grounds_of_people(rule)
+            yield from self._passed_over(rule)
 
     def _choices(self, rule: ClassRule | AwardRule) -> Iterator[str]:
         """Yield who settled a tie for an award, and for whom."""
@@ -260,20 +282,25 @@ class Year:
                 if cause is not None:
                     yield self.say("passed_over", self.names[verdict.who], rule.title, cause)
 
-    def _remarks(self, kind: str) -> Iterator[str]:
-        """Yield the reasons of unexpected classes, or the shares that the awards do not meet."""
+    def _class_remarks(self) -> Iterator[str]:
+        """Yield the reasons of unexpected classes."""
         if self.conclusions is None:
             return
-        if kind == "class":
-            decided = {entry.unit for entry in self.conclusions.policy.year.decided}
-            for unit, name in self.classes.items():
-                is_unusual = name is None or unit in decided
-                if unit in self.standings and (is_unusual or len(self.standings) <= MAX_ACCOUNTS):
-                    yield from (f"{self.names[unit]}: {text}" for text in self.class_reasons(unit))
-        elif kind == "award" and self.whole is None:  # a share is about all blocs together
-            for share in self.conclusions.shares:
-                if share.state is State.REFUSED:
-                    yield share_remark(share).in_(self.language)
+        decided = {entry.unit for entry in self.conclusions.policy.year.decided}
+        for unit, name in self.classes.items():
+            is_unusual = name is None or unit in decided
+            if unit in self.standings and (is_unusual or len(self.standings) <= MAX_ACCOUNTS):
+                yield from (f"{self.names[unit]}: {text}" for text in self.class_reasons(unit))
+
+    def missed_shares(self) -> Iterator[str]:
+        """Yield the shares that the awards do not meet; a share is about all blocs of a covenant."""
+        for share in self.conclusions.shares if self.conclusions else ():
+            if share.state is not State.REFUSED:
+                continue
+            text = share_remark(share).in_(self.language)
+            if self.bloc and self.whole is not None:
+                text = self.say("over_blocs", text, len(by_bloc(self.whole.standings)))
+            yield text
 
     def class_reasons(self, unit: str, *, is_personal: bool = False) -> list[str]:
         """Return why a unit has no class, or not the one that its points reach."""
@@ -346,7 +373,7 @@ class Year:
             "office": letterhead(self.office, self.body, self.language, self.bloc),
             "title": covenant.title.in_(self.language),
             "title_with_year": self.title,
-            "year": self._years or "………",
+            "year": self.years or "………",
             "stage": stage_name(standings.stage).in_(self.language),
             "interim": self.is_interim,
             "staff": self.body is Body.STAFF,

@@ -1,158 +1,201 @@
-"""The figures of a bloc's units added up, against their plan and against last year."""
+"""The figures of several units added up, like with like, beside their plans and last year's figures."""
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from enum import Enum, auto
 from fractions import Fraction
 
-from attrs import frozen
+from attrs import field, frozen
 
 from covenant_rules.account.outcomes import Outcome
-from covenant_rules.account.phrases import figure_title, format_change, format_plan
+from covenant_rules.account.phrases import figure_title
 from covenant_rules.compiled.covenant import Effect
-from covenant_rules.compiled.printed_numbers import format_number, format_share
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.tree import Node, Symbol
-from covenant_rules.output.wording.last_year import LastYear, with_baselines
-from covenant_rules.scoring.standing import Standings
-from covenant_rules.text.language import Language, say
+from covenant_rules.output.wording.last_year import LastYear, is_of_plan
+from covenant_rules.text.language import Text
 from covenant_rules.wording.figure_names import bloc_name
 from covenant_rules.wording.indicators import Basis
 
-Figures = dict[str, tuple[Fraction, Fraction]]  # the result and the reference of each unit
+
+class Against(Enum):
+    """What a sum stands beside."""
+
+    NOTHING = auto()
+    WHOLE = auto()
+    PLAN = auto()
+    CEILING = auto()
 
 
 @frozen
-class _Comparison:
-    """What is added: a measure alone, as a share of *reference*, or against it on a *basis*."""
+class Figure:
+    """A measure in one period. Two covenants share it if its id, title and unit are the same."""
 
-    measure: Symbol
-    basis: Basis | None = None
-    reference: Node | None = None
+    name: str
+    unit: Unit
+    folded_title: str
+    title: Text = field(eq=False)
+
+
+@frozen
+class Subject:
+    """What is added. *pace* is the share of a plan that is due."""
+
+    figure: Figure
+    against: Against = Against.NOTHING
+    whole: Figure | None = None
     pace: Fraction = Fraction(1)
-    is_more_better: bool = True
 
 
 @frozen
-class BlocSums:
-    """Sums over units in one *period*. Periods are never added: a figure may be a flow or a stock."""
+class Before:
+    """An earlier figure, with its *whole* if it is part of a rate; *since* is that of `format_change`."""
 
-    standings: Standings
-    language: Language
+    value: Fraction
+    since: str
+    whole: Fraction = Fraction(0)
+
+
+@frozen
+class Addend:
+    """What one unit gives to a sum; *reference* is its whole, its plan or its ceiling."""
+
+    subject: Subject
+    unit: str
+    value: Fraction
+    reference: Fraction
+    before: Before | None
+
+
+@frozen
+class Sum:
+    """The addends of one subject, one for each unit."""
+
+    subject: Subject
+    addends: Sequence[Addend]
+
+    @property
+    def value(self) -> Fraction:
+        """This year's figure of all units."""
+        return sum((addend.value for addend in self.addends), Fraction(0))
+
+    @property
+    def reference(self) -> Fraction:
+        """Their wholes, plans or ceilings."""
+        return sum((addend.reference for addend in self.addends), Fraction(0))
+
+    def comparisons(self) -> Iterator[tuple[Sum, Before]]:
+        """Yield this year's sum and the earlier one, both over the units that have the two."""
+        groups = defaultdict[str, list[tuple[Addend, Before]]](list)
+        for addend in self.addends:
+            if addend.before is not None:
+                groups[addend.before.since].append((addend, addend.before))
+        for since, pairs in groups.items():
+            value = sum((before.value for _, before in pairs), Fraction(0))
+            whole = sum((before.whole for _, before in pairs), Fraction(0))
+            yield Sum(self.subject, [addend for addend, _ in pairs]), Before(value, since, whole)
+
+
+def add_up(addends: Iterable[Addend]) -> Iterator[Sum]:
+    """Yield the sums that say something. A unit counts once, however many rules use its figure."""
+    subjects = defaultdict[Subject, dict[str, Addend]](dict)
+    planned = defaultdict[Figure, set[str]](set)
+    for addend in addends:
+        subjects[addend.subject].setdefault(addend.unit, addend)
+        if addend.subject.against in (Against.PLAN, Against.CEILING):
+            planned[addend.subject.figure].add(addend.unit)
+    for subject, units in subjects.items():
+        if subject.against is Against.NOTHING and units.keys() <= planned[subject.figure]:
+            continue
+        total = Sum(subject, list(units.values()))
+        if total.value or total.reference or any(before.value for _, before in total.comparisons()):
+            yield total
+
+
+@frozen
+class UnitFigures:
+    """Finds the addends of a unit in one *period*. Periods are never added: a figure may be a flow or a stock."""
+
     last_year: LastYear
+    unit: str
     period: str | None
-    heading: str  # the title above the sums, which they need not repeat
 
-    def sentences(self, units: Mapping[str, Sequence[Outcome]]) -> Iterator[str]:
-        """Yield each sum over the units that have both sides of its comparison."""
-        comparisons = defaultdict[_Comparison, Figures](dict)
-        for unit, outcomes in units.items():
-            for outcome in with_baselines(outcomes):
-                for comparison, value, reference in self._addends(outcome):
-                    if value is not None and reference is not None:
-                        comparisons[comparison][unit] = (value, reference)
-        changes = []
-        compared = {one.measure for one in comparisons if one.basis is Basis.BEFORE}
-        for comparison, figures in comparisons.items():
-            is_empty = not any(value or reference for value, reference in figures.values())
-            if len(figures) > 1 and not is_empty:
-                yield self._sum(comparison, figures)
-                if comparison.measure in compared:
-                    continue
-                change = self._change(comparison.measure, figures)
-                if change and (comparison.measure, change) not in changes:
-                    changes.append((comparison.measure, change))
-                    yield change
+    def addends(self, outcomes: Sequence[Outcome]) -> Iterator[Addend]:
+        """Yield the figures behind *outcomes* that can be added, as far as they are known."""
+        earlier = {}
+        changes = list(self.last_year.changes(self.unit, outcomes, self.period))
+        for change in changes:
+            assert change.reference is not None
+            since = self.last_year.since(change.indicator.reference)
+            earlier[change.indicator.result] = Before(change.reference, since)
+        for outcome in [*outcomes, *changes]:
+            if outcome.indicator.share is not None:
+                yield from self._of_share(outcome, earlier.get(outcome.indicator.share[0]))
+            else:
+                yield from self._of_amount(outcome, earlier.get(outcome.indicator.result))
 
-    def _addends(
-        self, outcome: Outcome
-    ) -> Iterator[tuple[_Comparison, Fraction | None, Fraction | None]]:
+    def _of_share(self, outcome: Outcome, part_before: Before | None) -> Iterator[Addend]:
+        share = outcome.indicator.share
+        assert share is not None
+        part, whole = share
+        value = outcome.figures.get(part)
+        reference = outcome.figures.get(whole)
+        if value is None or reference is None or not all(map(self._is_additive, share)):
+            return
+        if is_of_plan(outcome.indicator):
+            subject = Subject(self._figure(part), Against.PLAN)
+            yield Addend(subject, self.unit, value, reference, part_before)
+            return
+        before = None
+        if figures := self.last_year.share(self.unit, share, self.period):
+            before = Before(figures[0], self.last_year.since(), whole=figures[1])
+        subject = Subject(self._figure(part), Against.WHOLE, self._figure(whole))
+        yield Addend(subject, self.unit, value, reference, before)
+        if part_before is not None:
+            yield Addend(Subject(subject.figure), self.unit, value, Fraction(0), part_before)
+
+    def _of_amount(self, outcome: Outcome, before: Before | None) -> Iterator[Addend]:
         indicator = outcome.indicator
-        if indicator.share is not None:
-            part, whole = indicator.share
-            if self._is_additive(part) and self._is_additive(whole):
-                yield (
-                    _Comparison(part, None, whole),
-                    outcome.figures.get(part),
-                    outcome.figures.get(whole),
-                )
-            return
         measure = indicator.result
-        if not isinstance(measure, Symbol) or not self._is_additive(measure):
+        if outcome.result is None or not self._is_additive(measure):
             return
+        assert isinstance(measure, Symbol)
+        figure = self._figure(measure)
         reference, pace = indicator.paced
-        if bloc_name(reference, self.language):
-            return  # the sum of each unit's copy of a mean is nobody's plan
-        is_own_target = indicator.basis is Basis.TARGET and indicator.direction > 0
-        if is_own_target or self._is_additive(reference):
-            is_more_better = indicator.basis is Basis.BEFORE or indicator.direction > 0
-            yield (
-                _Comparison(measure, indicator.basis, reference, pace, is_more_better),
-                outcome.result,
-                outcome.reference,
-            )
-        elif indicator.basis is None and outcome.line.effect is not Effect.PENALTY:
-            # Money may be a price, and a count that starts at one a rank.
-            counts_cases = measure.quantity.unit is Unit.COUNT and not measure.quantity.low
-            if counts_cases or self.standings.covenant.measures[measure.name].merge == "sum":
-                yield _Comparison(measure), outcome.result, Fraction(0)
+        if bloc_name(reference, "vi") or indicator.is_index:
+            return  # the sum of each unit's copy of a mean, or of a fixed base, is nobody's plan
+        is_amount = self._is_additive(reference) or self._counts_cases(measure)
+        if indicator.basis is None or indicator.basis is Basis.BEFORE:
+            is_told = indicator.reference is not None or outcome.line.effect is not Effect.PENALTY
+            if is_amount and is_told:
+                yield Addend(Subject(figure), self.unit, outcome.result, Fraction(0), before)
+        elif outcome.reference is not None and (is_amount or indicator.direction > 0):
+            against = Against.PLAN if indicator.direction > 0 else Against.CEILING
+            subject = Subject(figure, against, pace=pace)
+            yield Addend(subject, self.unit, outcome.result, outcome.reference, before)
+
+    def _figure(self, measure: Symbol) -> Figure:
+        covenant = self.last_year.standings.covenant
+        name = at_period(measure.name, self.period)
+        title = Text.each(lambda language: figure_title(covenant, name, language))
+        return Figure(name, measure.quantity.unit, title.vi.casefold(), title)
+
+    def _counts_cases(self, measure: Symbol) -> bool:
+        """Say whether a figure is surely an amount: money may be a price, and a count from one a rank."""
+        if self.last_year.standings.covenant.measures[measure.name].merge == "sum":
+            return True
+        return measure.quantity.unit is Unit.COUNT and not measure.quantity.low
 
     def _is_additive(self, node: Node | None) -> bool:
         """Say whether figures of several units can be added; an index on a fixed base cannot."""
         if not isinstance(node, Symbol):
             return False
-        measure = self.standings.covenant.measures.get(node.name)
+        measure = self.last_year.standings.covenant.measures.get(node.name)
         if measure is None or measure.quantity.range.exact is not None:
             return False
         if measure.merge is not None:
             return measure.merge == "sum"
         return measure.quantity.unit in (Unit.COUNT, Unit.MONEY)
-
-    def _sum(self, comparison: _Comparison, figures: Figures) -> str:
-        language = self.language
-        total = sum((value for value, _ in figures.values()), Fraction(0))
-        reference = sum((value for _, value in figures.values()), Fraction(0))
-        text = format_number(total, language)
-        if comparison.basis is Basis.BEFORE:
-            quantity = comparison.measure.quantity
-            since = self.last_year.since(comparison.reference)
-            text += f", {format_change(total, reference, quantity, language, since=since)}"
-        elif reference > 0 and comparison.basis is None:
-            counts = f"{text}/{format_number(reference, language)}"
-            text = say(
-                "sentences.equals", language, counts, format_share(total, reference, language)
-            )
-        elif reference > 0 and comparison.is_more_better:
-            text += f", {format_plan(total, reference, comparison.pace, language)}"
-        elif reference > 0:
-            # Less than such a goal is no shortfall, so the two sums only stand side by side.
-            basis = say(f"sentences.{comparison.basis}", language)
-            goal = say("sentences.goal", language, basis, format_number(reference, language))
-            text = say("overview.against", language, text, goal)
-        name = at_period(comparison.measure.name, self.period)
-        title = figure_title(self.standings.covenant, name, language)
-        if comparison.basis is None and isinstance(comparison.reference, Symbol) and reference > 0:
-            whole = figure_title(self.standings.covenant, comparison.reference.name, language)
-            title = say("sentences.part_of", language, title, whole)
-        if title.lower() == self.heading.lower():
-            return say("overview.bare_sum", language, len(figures), text)
-        return say("overview.sum", language, len(figures), title, text)
-
-    def _change(self, measure: Symbol, figures: Figures) -> str:
-        """Return the change from last year, over the unmerged units that have the figure in both years."""
-        known = {unit: self.last_year.figure(unit, measure, self.period) for unit in figures}
-        before = {unit: value for unit, value in known.items() if value is not None}
-        if not before:
-            return ""
-        now = sum((figures[unit][0] for unit in before), Fraction(0))
-        earlier = sum(before.values(), Fraction(0))
-        language = self.language
-        since = self.last_year.since()
-        change = format_change(now, earlier, measure.quantity, language, since=since)
-        if len(before) == len(figures):
-            return say("overview.this_sum", language, change)
-        return say(
-            "overview.last_year", language, len(before), format_number(now, language), change
-        )

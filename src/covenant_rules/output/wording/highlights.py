@@ -3,23 +3,42 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from enum import StrEnum
 from fractions import Fraction
 
 from attrs import frozen
 
 from covenant_rules.account.outcomes import Outcome
-from covenant_rules.account.phrases import Phrases, printed_result
+from covenant_rules.account.phrases import Phrases, figure_title, printed_result
 from covenant_rules.compiled.covenant import Content, Criterion
 from covenant_rules.compiled.printed_numbers import format_figure, format_number, rounded_beside
-from covenant_rules.compiled.titles import bare_title, upper_first
-from covenant_rules.formula.quantity import POINTS, Unit
-from covenant_rules.output.wording.overview import MAX_LISTED, Overview, goals_of, verdict_of
-from covenant_rules.scoring.scorecard import Scorecard
+from covenant_rules.compiled.titles import bare_title
+from covenant_rules.formula.quantity import POINTS
+from covenant_rules.formula.units_of_measure import split_unit, states_denomination
+from covenant_rules.output.wording.overview import (
+    AMOUNTS,
+    MAX_LISTED,
+    Overview,
+    goals_of,
+    is_yearly_ceiling,
+    verdict_of,
+)
+from covenant_rules.output.wording.sum_words import implied_currency
+from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.text.language import say
 from covenant_rules.text.stages import is_half_year
 
-# A result that more units share singles out nobody.
+# A result that more units share, or most of a bloc, singles out nobody.
 MAX_LEADERS = 3
+
+
+class _Progress(StrEnum):
+    """How a target stands, in the order in which a body hears them."""
+
+    MET = "met"
+    UNDER_WAY = "under_way"
+    MISSED = "missed"
+    OPEN = "open"
 
 
 @frozen
@@ -30,21 +49,20 @@ class Highlights:
 
     def best_first(self, content: Content, criterion: Criterion) -> list[Scorecard]:
         """Return the units that are scored in a criterion, by their points and then by their results."""
-        cards = [
-            card
-            for card in self.overview.taking_part(content)
-            if self.overview.applies(card, criterion) and not card.contents[content.id].stated
-        ]
+        cards = self.overview.scored_in(content, criterion)
         return sorted(cards, key=lambda card: self._merit(card, criterion), reverse=True)
 
     def leaders(self, cards: Sequence[Scorecard], criterion: Criterion) -> str:
         """Return the sentence that names the best of *cards*, which are best first; "" if none stands out."""
-        scored = [card for card in cards if card.score(criterion.id).points.exact is not None]
+        ranked = [card for card in cards if card.status is not Status.EXCLUDED]
+        scored = [card for card in ranked if card.score(criterion.id).points.exact is not None]
         if not scored or not criterion.points:
             return ""
         merits = [self._merit(card, criterion) for card in scored[: MAX_LEADERS + 1]]
         count = merits.count(merits[0])
-        if count == len(merits):
+        if count > min(MAX_LEADERS, len(scored) // 2):
+            return ""
+        if self.overview.is_under_ceiling_so_far(self.overview.outcomes(scored[0], criterion)):
             return ""
         language = self.overview.language
         names = ", ".join(card.title.in_(language) for card in scored[:count])
@@ -59,48 +77,59 @@ class Highlights:
         counts = []
         for card in cards:
             verdicts = list(self._verdicts(card, standings.covenant.criteria).values())
-            if verdicts.count(None) < len(verdicts):
+            if verdicts.count(_Progress.OPEN) < len(verdicts):
                 counts.append(self._say("unit_met", card.title, self._count(verdicts)))
         return self._say("targets_met", "; ".join(counts)) if counts else ""
 
     def of_unit(self, card: Scorecard, slots: Sequence[Criterion]) -> str:
-        """Return how many of its own targets a unit met, its best one, those missed, and changes from last year."""
+        """Return each of a unit's own targets once, with its result and its change from last year."""
         verdicts = self._verdicts(card, slots)
-        sentences = [self._say("own_met", self._count(list(verdicts.values())))]
-        exceeded = [slot for slot in slots if verdicts.get(slot.id) == 1]
-        if exceeded:
-            best = max(exceeded, key=lambda slot: _excess(self._goal(card, slot)))
-            sentences.append(self._say("own_best", self._titled(card, best)))
-        missed = [self._titled(card, slot) for slot in slots if verdicts.get(slot.id) == -1]
-        if missed:
-            key = "own_under_way" if is_half_year(card.stage) else "own_missed"
-            sentences.append(self._say(key, "; ".join(missed)))
-        return " ".join([*sentences, *self._changes(card, slots)])
+        sentences = []
+        for progress in _Progress:
+            own = [self._titled(card, slot) for slot in slots if verdicts.get(slot.id) is progress]
+            if own:
+                count = self._say("met_of", len(own), len(verdicts))
+                sentences.append(self._say(f"own_{progress}", count, "; ".join(own)))
+        return " ".join(sentences)
 
     def _say(self, key: str, *values: object) -> str:
         return say(f"overview.{key}", self.overview.language, *values)
 
-    def _count(self, verdicts: Sequence[int | None]) -> str:
-        text = self._say("met_of", verdicts.count(0) + verdicts.count(1), len(verdicts))
-        if None in verdicts:
-            return self._say("some_open", text, verdicts.count(None))
+    def _count(self, verdicts: Sequence[_Progress]) -> str:
+        text = self._say("met_of", verdicts.count(_Progress.MET), len(verdicts))
+        if _Progress.OPEN in verdicts:
+            return self._say("some_open", text, verdicts.count(_Progress.OPEN))
         return text
 
-    def _verdicts(self, card: Scorecard, criteria: Iterable[Criterion]) -> dict[str, int | None]:
-        """Return `verdict_of` each criterion with a target. A slot without a number is met at full points."""
+    def _verdicts(self, card: Scorecard, criteria: Iterable[Criterion]) -> dict[str, _Progress]:
+        """Return how each slot stands, and each other criterion with a target."""
         verdicts = {}
         for criterion in criteria:
             outcomes = self.overview.outcomes(card, criterion)
-            if goals_of(outcomes):
-                verdicts[criterion.id] = verdict_of(outcomes)
-            elif criterion.slot is None or not outcomes:
-                continue
-            elif self.overview.reaches(card, criterion):
-                verdicts[criterion.id] = 0
-            else:
-                is_open = card.score(criterion.id).points.exact is None
-                verdicts[criterion.id] = None if is_open else -1
+            if goals_of(outcomes) or (outcomes and criterion.slot is not None):
+                verdicts[criterion.id] = self._progress(card, criterion, outcomes)
         return verdicts
+
+    def _progress(
+        self, card: Scorecard, criterion: Criterion, outcomes: Sequence[Outcome]
+    ) -> _Progress:
+        goals = goals_of(outcomes)
+        if goals:
+            is_met = verdict_of(outcomes) in (0, 1)
+            is_open = verdict_of(outcomes) is None
+        else:  # a slot without a number is met at full points
+            is_met = self.overview.reaches(card, criterion)
+            is_open = card.score(criterion.id).points.exact is None
+        if self.overview.is_under_ceiling_so_far(outcomes):
+            return _Progress.UNDER_WAY
+        if is_met:
+            return _Progress.MET
+        if is_open:
+            return _Progress.OPEN
+        is_lost = any(is_yearly_ceiling(goal) and goal.verdict == -1 for goal in goals)
+        if is_half_year(card.stage) and not is_lost:
+            return _Progress.UNDER_WAY
+        return _Progress.MISSED
 
     def _goal(self, card: Scorecard, criterion: Criterion) -> Outcome | None:
         """Return the one result that a criterion holds against a target, if it is known."""
@@ -119,45 +148,98 @@ class Highlights:
             return points, True, _excess(goal)
         return points, True, goal.result * goal.indicator.direction
 
-    def _figure(self, card: Scorecard, criterion: Criterion, *, is_titled: bool = False) -> str:
-        """Return the number that tells a result: the share of a plan, a rate, or else the points.
-
-        Where the indicator *is_titled* beside it, a rate comes with its target.
-        """
-        language = self.overview.language
+    def _figure(self, card: Scorecard, criterion: Criterion) -> str:
+        """Return the number by which a unit leads: the share of a plan, a rate, or else the points."""
         goal = self._goal(card, criterion)
-        if goal is None or (criterion.slot is not None and not is_titled):
-            points = self.overview.points(card, criterion).low or Fraction(0)
-            return format_figure(points, POINTS, language)
-        phrases = Phrases(self.overview.evidence(card.unit), None, language)
-        if _is_planned_amount(goal) or phrases.completion(goal):
-            _, pace = goal.indicator.paced
-            done = rounded_beside(100 * pace * (1 + _excess(goal)), 100 * pace)
-            return self._say(f"of_{goal.indicator.basis}", format_number(done, language))
-        result = printed_result(goal)
-        figure = format_figure(result, goal.indicator.quantity, language)
-        return f"{figure}, {phrases.comparison(goal, result)}" if is_titled else figure
+        if goal is None or criterion.slot is not None:
+            return self._points(card, criterion)
+        if _is_planned_amount(goal) or self._phrases(card).completion(goal):
+            return self._done(goal)
+        return self._result(card, goal)
+
+    def _phrases(self, card: Scorecard) -> Phrases:
+        return Phrases(self.overview.evidence(card.unit), None, self.overview.language)
+
+    def _points(self, card: Scorecard, criterion: Criterion) -> str:
+        points = self.overview.points(card, criterion).exact
+        return "" if points is None else format_figure(points, POINTS, self.overview.language)
+
+    def _done(self, goal: Outcome) -> str:
+        _, pace = goal.indicator.paced
+        done = rounded_beside(100 * pace * (1 + _excess(goal)), 100 * pace)
+        return self._say(f"of_{goal.indicator.basis}", format_number(done, self.overview.language))
+
+    def _result(self, card: Scorecard, outcome: Outcome) -> str:
+        """Return a result with its unit, which for an amount stands in the title of its figure."""
+        language = self.overview.language
+        quantity = outcome.indicator.quantity
+        text = format_figure(printed_result(outcome), quantity, language)
+        if quantity.unit not in AMOUNTS or outcome.indicator.result not in outcome.figures:
+            return text
+        title = Phrases(self.overview.evidence(card.unit), None, "vi").title_of(outcome)
+        own_title = self._phrases(card).title_of(outcome)
+        if unit := split_unit(own_title)[1]:
+            return f"{text} {unit}"
+        if states_denomination(title):
+            return f"{text} ({own_title})"
+        return text + implied_currency(quantity.unit, title, language)
 
     def _titled(self, card: Scorecard, slot: Criterion) -> str:
         title = bare_title(card.filled.nodes[slot.id].title.in_(self.overview.language))
-        return f"“{title}” {self._figure(card, slot, is_titled=True)}"
+        outcomes = [] if card.filled.periods else self.overview.outcomes(card, slot)
+        main = goals_of(outcomes)
+        if not main:
+            main = [one for one in outcomes if one.indicator.quantity.unit is Unit.PERCENT]
+        results = list(self._results(card, main, outcomes)) or [self._points(card, slot)]
+        return f"“{title}” {', '.join(results)}".strip()
 
-    def _changes(self, card: Scorecard, slots: Sequence[Criterion]) -> Iterator[str]:
-        overview = self.overview
-        if card.filled.periods:
-            return
-        language = overview.language
-        phrases = Phrases(overview.evidence(card.unit), None, language)
-        outcomes = [outcome for slot in slots for outcome in overview.outcomes(card, slot)]
-        for change in overview.last_year.changes(card.unit, outcomes):
+    def _beside_target(self, card: Scorecard, goal: Outcome) -> str:
+        if goal.verdict is None:
+            return self._result(card, goal)
+        indicator = goal.indicator
+        is_share = indicator.is_index and indicator.direction > 0
+        if is_share or self._phrases(card).completion(goal):
+            return self._done(goal)
+        result = self._result(card, goal)
+        if _is_planned_amount(goal):
+            return f"{result} ({self._done(goal)})"
+        if goal.verdict == 0 and indicator.direction > 0:
+            return result  # the target is that same number
+        assert goal.reference is not None
+        target = format_figure(goal.reference, indicator.quantity, self.overview.language)
+        return self._say(
+            "with_target" if indicator.direction > 0 else "with_ceiling", result, target
+        )
+
+    def _results(
+        self, card: Scorecard, main: Sequence[Outcome], outcomes: Sequence[Outcome]
+    ) -> Iterator[str]:
+        """Yield the *main* results, each with its change from last year, then the changes of other figures."""
+        language = self.overview.language
+        last_year = self.overview.last_year
+        phrases = self._phrases(card)
+        changes = {one.indicator.result: one for one in last_year.changes(card.unit, outcomes)}
+        for outcome in main:
+            if outcome.result is None or not outcome.has_cases:
+                continue
+            text = self._beside_target(card, outcome)
+            share = outcome.indicator.share
+            if len(main) == 1:
+                yield text
+            elif share is not None:
+                yield f"{figure_title(card.filled, share[0].name, language)}: {text}"
+            else:
+                yield f"{phrases.title_of(outcome)}: {text}"
+            if change := changes.pop(outcome.indicator.result, None):
+                yield last_year.change_text(change, language)
+        for change in changes.values():
             now = format_figure(printed_result(change), change.indicator.quantity, language)
-            title = upper_first(phrases.title_of(change))
-            yield f"{title}: {now}, {overview.last_year.change_text(change, language)}."
+            yield f"{phrases.title_of(change)}: {now}, {last_year.change_text(change, language)}"
 
 
 def _is_planned_amount(goal: Outcome) -> bool:
     """Say whether a result means little without its plan, as the revenue of a large district does."""
-    is_amount = goal.indicator.quantity.unit in (Unit.COUNT, Unit.MONEY, Unit.NUMBER, Unit.ANY)
+    is_amount = goal.indicator.quantity.unit in AMOUNTS
     return is_amount and goal.indicator.direction > 0 and (goal.reference or 0) > 0
 
 

@@ -6,22 +6,23 @@ from collections.abc import Iterator, Sequence
 from fractions import Fraction
 from functools import cached_property
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from covenant_rules.account.outcomes import Outcome
 from covenant_rules.account.phrases import format_change
-from covenant_rules.compiled.baselines import BASELINE_SUFFIX, same_months_figures
-from covenant_rules.compiled.printed_numbers import as_decimal
+from covenant_rules.compiled.baselines import BASELINE_SUFFIX, baselines_of, same_months_figures
+from covenant_rules.compiled.printed_numbers import as_decimal, rounded_beside
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.files.links.meaning import conversion_factor, has_unclear_unit
 from covenant_rules.files.links.succession import pair
-from covenant_rules.formula.quantity import Measure, Unit
+from covenant_rules.formula.quantity import IN_WORDS, Measure, Unit
 from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Language
 from covenant_rules.text.stages import is_half_year
-from covenant_rules.wording.indicators import Basis, Indicator
+from covenant_rules.wording.conditions import HUNDRED, PERCENT
+from covenant_rules.wording.indicators import PLAN_NAMES, Basis, Indicator
 
 
 def former_ids(standings: Standings, previous: Standings) -> dict[str, str]:
@@ -48,10 +49,49 @@ class LastYear:
         return {} if self.previous is None else former_ids(self.standings, self.previous)
 
     @cached_property
+    def _linked(self) -> set[str]:
+        links = self.standings.bloc.links
+        stage = self.standings.stage
+        return {name for unit in links.figures for name in links.figures_of(unit, stage)}
+
+    @cached_property
     def _baselines(self) -> set[str]:
         return same_months_figures(self.standings.covenant)
 
+    @cached_property
+    def _baseline_of(self) -> dict[str, str]:
+        return baselines_of(self.standings.covenant)
+
     def figure(self, unit: str, measure: Symbol, period: str | None) -> Fraction | None:
+        """Return last year's figure for the same months: as the unit gives it now, or else as it did then."""
+        given = self._given(unit, measure)
+        return self._reported_then(unit, measure, period) if given is None else given
+
+    def share(
+        self, unit: str, share: tuple[Symbol, Symbol], period: str | None
+    ) -> tuple[Fraction, Fraction] | None:
+        """Return last year's part and whole, if both are known."""
+        part = self.figure(unit, share[0], period)
+        whole = self.figure(unit, share[1], period)
+        return None if part is None or whole is None else (part, whole)
+
+    def _baseline(self, measure: Symbol) -> Symbol | None:
+        name = self._baseline_of.get(measure.name)
+        return None if name is None else Symbol(name, measure.quantity)
+
+    def _given(self, unit: str, measure: Symbol) -> Fraction | None:
+        """Return a unit's `x_before`, in the unit of measure of `x`."""
+        baseline = self._baseline(measure)
+        if baseline is None:
+            return None
+        standings = self.standings
+        value = evidence_of(standings.bloc, standings.stage).of(unit).figures.get(baseline.name)
+        if value is None or self.since(baseline) != self.since():
+            return None
+        measures = standings.covenant.measures
+        return value * conversion_factor(measures[baseline.name].title.vi, measures[measure.name])
+
+    def _reported_then(self, unit: str, measure: Symbol, period: str | None) -> Fraction | None:
         """Return the figure of an unmerged unit in the previous standings, in this year's unit of measure."""
         previous = self.previous
         if previous is None or unit not in self._former_ids:
@@ -72,36 +112,74 @@ class LastYear:
         if baseline is not None:
             if not isinstance(baseline, Symbol) or baseline.name not in self._baselines:
                 return "period"
-            links = self.standings.bloc.links
             # A link may give the whole year's figure even at mid-year.
-            if any(baseline.name in links.figures_of(unit, stage) for unit in links.figures):
+            if baseline.name in self._linked:
                 return "year"
         return "months" if is_half_year(stage) else "year"
 
-    def changes(self, unit: str, outcomes: Sequence[Outcome]) -> Iterator[Outcome]:
-        """Yield each figure behind *outcomes* that is known for both years, held against last year's."""
-        told = set()
-        for outcome in with_baselines(outcomes):
-            if outcome.indicator.basis is Basis.BEFORE:
-                told.add(outcome.indicator.result)
-                if outcome.result is not None and outcome.reference is not None:
-                    yield outcome
+    def changes(
+        self, unit: str, outcomes: Sequence[Outcome], period: str | None = None
+    ) -> Iterator[Outcome]:
+        """Yield each result of *outcomes* that is known for both years, held against last year's."""
+        changes = [one for one in _with_baselines(outcomes) if one.indicator.basis is Basis.BEFORE]
         for outcome in outcomes:
-            share = outcome.indicator.share
-            figure = share[0] if share else outcome.indicator.result
-            if figure in told or not isinstance(figure, Symbol):
-                continue
-            told.add(figure)
-            before = self.figure(unit, figure, None)
-            is_known = before is not None and outcome.figures.get(figure) is not None
-            if is_known and figure.quantity.unit in (Unit.COUNT, Unit.MONEY):
-                yield _against(outcome, figure, None, before)
+            if not outcome.indicator.is_index:
+                changes += self._unscored_changes(unit, outcome, period)
+        told = set()
+        for change in changes:
+            subject = change.indicator.share or change.indicator.result
+            if subject not in told and change.result is not None and change.reference is not None:
+                told.add(subject)
+                yield change
+
+    def _unscored_changes(
+        self, unit: str, outcome: Outcome, period: str | None
+    ) -> Iterator[Outcome]:
+        """Yield a rate against last year's rate, and an amount against last year's amount."""
+        indicator = outcome.indicator
+        share = indicator.share
+        amounts = [indicator.result]
+        rate = self._rate_change(unit, outcome, period)
+        if rate is not None:
+            yield rate
+        else:
+            amounts += [one for one in outcome.figures if self._has_unscored_baseline(unit, one)]
+        if share is not None and (is_of_plan(indicator) or share[0].quantity.unit is Unit.MONEY):
+            amounts.append(share[0])
+        for figure in outcome.figures:
+            if figure in amounts and figure.quantity.unit not in (*IN_WORDS, Unit.POINTS):
+                baseline = None if self._given(unit, figure) is None else self._baseline(figure)
+                yield _against(outcome, figure, baseline, self.figure(unit, figure, period))
+
+    def _has_unscored_baseline(self, unit: str, measure: Symbol) -> bool:
+        """Say whether a unit gave an `x_before` that none of its rules tells."""
+        if self._given(unit, measure) is None:
+            return False
+        lines = self.standings[unit].card.filled.lines
+        return not any(self._baseline_of[measure.name] in line.measures for line in lines)
+
+    def _rate_change(self, unit: str, outcome: Outcome, period: str | None) -> Outcome | None:
+        share = outcome.indicator.share
+        if share is None or is_of_plan(outcome.indicator):
+            return None
+        part = outcome.figures.get(share[0])
+        whole = outcome.figures.get(share[1])
+        before = self.share(unit, share, period)
+        if part is None or not whole or before is None or not before[1]:
+            return None
+        if outcome.result != 100 * part / whole:
+            return None  # the rule caps this rate, and the capped one is printed
+        indicator = evolve(outcome.indicator, basis=Basis.BEFORE, reference=None)
+        return evolve(outcome, indicator=indicator, reference=100 * before[0] / before[1])
 
     def change_text(self, change: Outcome, language: Language) -> str:
         """Return one of `changes` in words, without the figure's title and value."""
         assert change.result is not None
         assert change.reference is not None
         indicator = change.indicator
+        if indicator.share is not None:
+            since = self.since(indicator.reference)
+            return format_rate_change(change.result, change.reference, language, since)
         return format_change(
             as_decimal(change.result),
             as_decimal(change.reference),
@@ -112,7 +190,23 @@ class LastYear:
         )
 
 
-def with_baselines(outcomes: Sequence[Outcome]) -> list[Outcome]:
+def is_of_plan(indicator: Indicator) -> bool:
+    """Say whether a share is an amount in per cent of its plan, which sectors name `x_plan`."""
+    share = indicator.share
+    return share is not None and share[1].name.rpartition("_")[2] in PLAN_NAMES
+
+
+def format_rate_change(now: Fraction, before: Fraction, language: Language, since: str) -> str:
+    """Return the change between two rates as they are printed; rounding never hides or turns it."""
+    limits = [Fraction(0), HUNDRED.value]
+    if now != before and rounded_beside(now, *limits) == rounded_beside(before, *limits):
+        limits.append((now + before) / 2)
+    printed = rounded_beside(now, *limits)
+    printed_before = rounded_beside(before, *limits)
+    return format_change(printed, printed_before, PERCENT, language, since=since)
+
+
+def _with_baselines(outcomes: Sequence[Outcome]) -> list[Outcome]:
     """Return *outcomes*, and one more for each pair `x`, `x_before` that only stands inside a computed figure."""
     told = {one.indicator.result for one in outcomes if one.indicator.basis is Basis.BEFORE}
     pairs = []

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
 from functools import cached_property
 from itertools import groupby
@@ -16,8 +16,10 @@ from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effec
 from covenant_rules.compiled.printed_numbers import format_points, printed_points, rounded_beside
 from covenant_rules.compiled.titles import bare_title, measure_title, states_points
 from covenant_rules.formula.interval import Interval
-from covenant_rules.output.wording.bloc_sums import BlocSums
+from covenant_rules.formula.quantity import Unit
+from covenant_rules.output.wording.bloc_sums import Addend, UnitFigures, add_up
 from covenant_rules.output.wording.last_year import LastYear
+from covenant_rules.output.wording.sum_words import SumWords
 from covenant_rules.scoring.assessment import assess, standards_of
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.scorecard import Scorecard, Status
@@ -29,6 +31,7 @@ from covenant_rules.wording.line_clauses import GRADED
 MAX_LISTED = 15  # units whose results are all named
 HIGHEST_LISTED = 5  # in a larger bloc
 MAX_PERIODS_LISTED = 4  # of more, a unit's line gives the mean
+AMOUNTS = (Unit.COUNT, Unit.MONEY, Unit.NUMBER, Unit.ANY)
 ROUND_SHARES = (90, 75, 60, 50)  # per cent of the standard points
 
 
@@ -76,7 +79,8 @@ class Overview:
                 sentences.append(self._say("all_criteria", flawless, len(cards), len(criteria)))
             else:
                 sentences.append(self._say("all_that_apply", flawless, len(cards)))
-        sentences += self._distribution(content, cards)
+        if len(cards) > MAX_LISTED:  # else the points of each follow
+            sentences += self._distribution(content, cards)
         sentences += self._points_of_units(cards, content)
         return " ".join(sentences)
 
@@ -99,7 +103,7 @@ class Overview:
             if not criterion.points:  # only the few that gained or lost are named
                 return CriterionTexts(" ".join([*sentences, *points]))
             return CriterionTexts(" ".join(sentences), results=points, has_figures=False)
-        sums = [] if criterion.slot is not None else list(self._sums(cards, criterion))
+        sums = [] if criterion.slot is not None else list(self._sums(criterion))
         if not self.standings.covenant.periods:
             sentences += sums
             sums = []
@@ -128,10 +132,18 @@ class Overview:
         """Yield the criteria in which a unit met all its targets."""
         for criterion in card.filled.criteria:
             outcomes = self.outcomes(card, criterion)
+            if self.is_under_ceiling_so_far(outcomes):
+                continue
             is_own = criterion.slot is not None and bool(outcomes) and not goals_of(outcomes)
             if verdict_of(outcomes) in (0, 1) or (is_own and self.reaches(card, criterion)):
                 title = bare_title(criterion.title.in_(self.language))
                 yield f"{title}: {self.result(card, criterion)}."
+
+    def is_under_ceiling_so_far(self, outcomes: Sequence[Outcome]) -> bool:
+        """Say whether a target seems met only because half of the year's cases are still to come."""
+        if not is_half_year(self.standings.stage) or verdict_of(outcomes) not in (0, 1):
+            return False
+        return any(map(is_yearly_ceiling, goals_of(outcomes)))
 
     def _say(self, key: str, *values: object) -> str:
         return say(f"overview.{key}", self.language, *values)
@@ -337,7 +349,9 @@ class Overview:
         is_too_early = not met and is_half_year(self.standings.stage)
         if verdicts.count(None) < len(units) and not is_too_early:
             key = "met" if met else "none_met"
-            if exceeded:
+            if any(map(self.is_under_ceiling_so_far, units)):
+                key = "within_so_far"
+            elif exceeded:
                 key = "all_exceeded" if exceeded == met else "exceeded"
             yield self._say(key, met, len(units), exceeded)
             if sum(bool(period.weight) for period in self.standings.covenant.periods) > 1:
@@ -345,19 +359,40 @@ class Overview:
         if None in verdicts and not self._are_late(verdicts.count(None), cards):
             yield self._say("undecided", verdicts.count(None), len(units))
 
-    def _sums(self, cards: Sequence[Scorecard], criterion: Criterion) -> Iterator[str]:
-        """Yield the sums of the bloc, period by period."""
-        periods = defaultdict[str | None, dict[str, list[Outcome]]](dict)
-        for card in cards:
-            if card.status is not Status.EXCLUDED:
-                for period, signed in self._periods(card, criterion).items():
-                    periods[period][card.unit] = outcomes_of(
-                        signed, self.evidence(card.unit), period
-                    )
+    def addends(self, criteria: Iterable[Criterion]) -> Iterator[Addend]:
+        """Yield what the ranked units give to the sums of *criteria*, period by period."""
+        covenant = self.standings.covenant
+        wanted = {criterion.id for criterion in criteria}
+        outcomes = defaultdict[tuple[str | None, str], list[Outcome]](list)
+        for content in covenant.contents:
+            for criterion in content.criteria:
+                if criterion.id not in wanted:
+                    continue
+                for card in self.scored_in(content, criterion):
+                    if card.status is Status.EXCLUDED:
+                        continue
+                    evidence = self.evidence(card.unit)
+                    for period, signed in self._periods(card, criterion).items():
+                        outcomes[period, card.unit] += outcomes_of(signed, evidence, period)
+        for period in covenant.period_ids:
+            for result in self.standings:
+                figures = UnitFigures(self.last_year, result.unit, period)
+                yield from figures.addends(outcomes[period, result.unit])
+
+    def scored_in(self, content: Content, criterion: Criterion) -> list[Scorecard]:
+        """Return the units whose points in a criterion count."""
+        return [
+            card
+            for card in self.taking_part(content)
+            if self.applies(card, criterion) and not card.contents[content.id].stated
+        ]
+
+    def _sums(self, criterion: Criterion) -> Iterator[str]:
         heading = bare_title(criterion.title.in_(self.language))
-        for period in self.standings.covenant.period_ids:
-            sums = BlocSums(self.standings, self.language, self.last_year, period, heading)
-            yield from sums.sentences(periods[period])
+        is_mid_year = is_half_year(self.standings.stage)
+        for total in add_up(self.addends([criterion])):
+            if len(total.addends) > 1:
+                yield SumWords(total, self.language, is_mid_year).sentence(heading)
 
     def _distribution(self, content: Content, cards: Sequence[Scorecard]) -> Iterator[str]:
         """Yield how many units reached round shares of the standard; a share that adds nobody is left out."""
@@ -401,6 +436,13 @@ def goals_of(outcomes: Sequence[Outcome]) -> list[Outcome]:
     goals = [outcome for outcome in outcomes if outcome.has_goal]
     required = [goal for goal in goals if goal.line.effect in (Effect.AWARD, Effect.PENALTY)]
     return required or goals
+
+
+def is_yearly_ceiling(goal: Outcome) -> bool:
+    """Say whether a goal limits an amount, which grows through the year as a rate does not."""
+    indicator = goal.indicator
+    _, pace = indicator.paced
+    return indicator.direction < 0 and indicator.quantity.unit in AMOUNTS and pace == 1
 
 
 def _is_mark(criterion: Criterion) -> bool:

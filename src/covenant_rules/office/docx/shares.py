@@ -1,0 +1,48 @@
+"""The share of non-leaders among the proposed people of one or several blocs, against its goal."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from fractions import Fraction
+
+from covenant_rules.awards.evaluate import State
+from covenant_rules.awards.reasons import ShareFound
+from covenant_rules.awards.words import share_text
+from covenant_rules.compiled.printed_numbers import format_share
+from covenant_rules.office.docx.year import Year
+from covenant_rules.text.language import key_for_count, say, word
+
+
+def share_lines(blocs: Sequence[Year]) -> Iterator[str]:
+    """Yield each share, added over the blocs that set the same goal for the same awards."""
+    goals = defaultdict[object, dict[Year, ShareFound]](dict)
+    for bloc in blocs:
+        for share in bloc.conclusions.shares if bloc.conclusions else ():
+            goals[share.rule.non_leaders, frozenset(share.rule.of)][bloc] = share
+    for by_bloc in goals.values():
+        # The blocs of one covenant have one share between them.
+        shares = {bloc.whole or bloc: share for bloc, share in by_bloc.items()}
+        if not any(share.whole for share in shares.values()):
+            continue
+        text = _added(blocs[0], list(shares.values()))
+        if len(blocs) > 1:
+            key = key_for_count("minutes.over_blocs", Fraction(len(by_bloc)))
+            text = say(key, blocs[0].language, text, len(by_bloc))
+        yield text
+
+
+def _added(year: Year, shares: Sequence[ShareFound]) -> str:
+    rule = shares[0].rule
+    part = sum(share.part for share in shares)
+    whole = sum(share.whole for share in shares)
+    if any(share.state is State.OPEN for share in shares):
+        state = State.OPEN
+    elif rule.non_leaders.met(part, whole):
+        state = State.GIVEN
+    else:
+        state = State.REFUSED
+    percent = format_share(Fraction(part), Fraction(whole), year.language)
+    goal = share_text(rule.non_leaders, year.language)
+    verdict = word(f"awards.share_{state}")
+    return year.say("share_and_goal", rule.title, part, whole, percent, goal, verdict)
