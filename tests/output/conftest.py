@@ -58,3 +58,9 @@ def visit(browser, pages):
     yield open_page
     for context in contexts:
         context.close()
+
+
+@pytest.fixture
+def as_a_large_bloc(monkeypatch):
+    """Reports count units by their points only where they cannot name them all."""
+    monkeypatch.setattr("covenant_rules.output.wording.overview.MAX_LISTED", 1)

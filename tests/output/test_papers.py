@@ -69,7 +69,7 @@ def revenue(figures, title="Giao ước", criterion="Thu", blocs=None):
         "giảm 54 ", "97,55%, vượt 2,55 ", "đúng hạn: 100%, vượt 5 ", "đúng tội: 100%, vượt 5 ", "887/997, đạt 88,97%",
         "tăng 67 ", "tăng 109 (14,01%)", "0,39%, thấp hơn 0,77 ", ": 681", ": 768", "4.036/4.036, đạt 100%, vượt 20 ",
         "70/70, đạt 100%, vượt 5 ", "4 tiêu chí, điểm chuẩn 200. Có 5/6 đơn vị", "7 tiêu chí, điểm chuẩn 100",
-        "5/6 đơn vị đạt từ 75 điểm", "tổng số: 5.485",  # the article's 5.486 is not the sum of its parts
+        "tổng số: 5.485",  # the article's 5.486 is not the sum of its parts
         "Công an tỉnh Kiên Giang đạt 91,25 điểm; Thanh tra tỉnh đạt 90,75", "978,85", "Cờ thi đua của UBND tỉnh: Công an",
         "UBND tỉnh: Bộ Chỉ huy Quân sự", "Trưởng khối năm 2018: Bộ Chỉ huy Bộ đội Biên phòng", "Phó trưởng khối năm 2018: Viện Kiểm sát",
     ],
@@ -114,7 +114,6 @@ def test_the_report_of_the_bloc_has_the_figures_of_its_article(figure):
         ),
         ("1.9", ["2/5 đơn vị đạt", "Dẫn đầu: Huyện An Biên, Huyện Gò Quao "]),
         ("2.3", ["2/5 đơn vị đạt", "An Minh: 7", "Vĩnh Thuận: 7"]),
-        ("2.4", ["Nội dung 3.*\n.*3/5 đơn vị đạt từ 60 điểm"]),
     ],
 )
 def test_the_report_of_the_cluster_has_the_figures_of_its_article(criterion, figures):
@@ -132,7 +131,12 @@ def cluster_tables():
 
 def test_the_report_of_the_cluster_begins_with_the_result_of_its_article():
     opening = paper(CLUSTER, REPORT).partition("III. ")[0]
-    figures = ["892,50", "884,80", "Trưởng cụm năm 2018: Huyện An Biên", "Phó trưởng cụm năm 2018: Huyện Vĩnh Thuận"]
+    figures = [
+        "892,50",
+        "884,80",
+        "Trưởng cụm năm 2018: Huyện An Biên",
+        "Phó trưởng cụm năm 2018: Huyện Vĩnh Thuận",
+    ]
     assert [figure for figure in figures if figure not in opening] == []
 
 
@@ -148,9 +152,11 @@ def test_sums_against_plan_and_last_year():
     assert (
         "Có 2/4 đơn vị đạt chỉ tiêu, trong đó 1 đơn vị vượt. Có 1/4 đơn vị chưa đủ số liệu" in text
     )
-    assert "Tính chung 3 đơn vị, số thu: 2.900, đạt 116% kế hoạch (2.500), vượt 16%." in text
+    assert "Tính chung 3 đơn vị, số thu: 2.900, đạt 116% kế hoạch (2.500), vượt 16%;" in text
     assert "2 đơn vị có số liệu cả hai năm: 2.400, tăng 400 (20%)" in text
-    (row,) = [row for table in word_tables(data) for row in table if row[0] == "B" and len(row) == 6]
+    (row,) = [
+        row for table in word_tables(data) for row in table if row[0] == "B" and len(row) == 6
+    ]
     assert [row[2], row[4], row[5]] == ["80,00", "90,00", "+10,00"]
 
 
@@ -494,7 +500,10 @@ def test_the_command_frees_each_document(tmp_path):
     before = count_documents()
     gc.disable()  # as good as the threshold that commands set
     try:
-        assert run(["papers", str(tmp_path), "--only", "mau-02", "--out", str(tmp_path / "papers")]) == 0
+        assert (
+            run(["papers", str(tmp_path), "--only", "mau-02", "--out", str(tmp_path / "papers")])
+            == 0
+        )
         assert count_documents() - before <= 2
     finally:
         gc.enable()

@@ -13,7 +13,7 @@ from covenant_rules.account.phrases import Phrases, figure_title, printed_result
 from covenant_rules.compiled.covenant import Content, Criterion
 from covenant_rules.compiled.printed_numbers import format_figure, format_number, rounded_beside
 from covenant_rules.compiled.titles import bare_title
-from covenant_rules.formula.quantity import POINTS
+from covenant_rules.formula.quantity import POINTS, Unit
 from covenant_rules.formula.units_of_measure import split_unit, states_denomination
 from covenant_rules.output.wording.overview import (
     AMOUNTS,
