@@ -11,6 +11,7 @@ from covenant_rules.awards.reasons import ShareFound
 from covenant_rules.awards.words import share_text
 from covenant_rules.compiled.printed_numbers import format_share
 from covenant_rules.office.docx.year import Year
+from covenant_rules.output.wording.tables import by_bloc
 from covenant_rules.text.language import key_for_count, say, word
 
 
@@ -19,16 +20,16 @@ def share_lines(blocs: Sequence[Year]) -> Iterator[str]:
     goals = defaultdict[object, dict[Year, ShareFound]](dict)
     for bloc in blocs:
         for share in bloc.conclusions.shares if bloc.conclusions else ():
-            goals[share.rule.non_leaders, frozenset(share.rule.of)][bloc] = share
-    for by_bloc in goals.values():
-        # The blocs of one covenant have one share between them.
-        shares = {bloc.whole or bloc: share for bloc, share in by_bloc.items()}
+            # The blocs of one covenant have one share between them.
+            goals[share.rule.non_leaders, frozenset(share.rule.of)][bloc.whole or bloc] = share
+    for shares in goals.values():
         if not any(share.whole for share in shares.values()):
             continue
         text = _added(blocs[0], list(shares.values()))
-        if len(blocs) > 1:
-            key = key_for_count("minutes.over_blocs", Fraction(len(by_bloc)))
-            text = say(key, blocs[0].language, text, len(by_bloc))
+        count = sum(len(by_bloc(year.standings)) for year in shares)
+        if count > 1 or len(blocs) > 1:
+            key = key_for_count("minutes.over_blocs", Fraction(count))
+            text = say(key, blocs[0].language, text, count)
         yield text
 
 
