@@ -76,6 +76,7 @@ __all__ = [
     "conclude",
     "covenant_of",
     "definition",
+    "describe_reports",
     "describe_targets",
     "evaluate",
     "import_table",
@@ -173,6 +174,7 @@ _HOMES = {
     "read_value": "files.reports.entries",
     "record": "records.replay",
     "render": "output.formats",
+    "describe_reports": "output.wording.read_reports",
     "describe_targets": "criterion_words",
     "rule_in_words": "criterion_words",
     "score": "engine",
@@ -222,6 +224,7 @@ if TYPE_CHECKING:
     from covenant_rules.office.xlsx.form import write_form
     from covenant_rules.output.atomic_write import WriteError
     from covenant_rules.output.formats import Format, render
+    from covenant_rules.output.wording.read_reports import describe_reports
     from covenant_rules.records.record import RecordError
     from covenant_rules.records.replay import Verification, record, verify
     from covenant_rules.rules.registry import Registry

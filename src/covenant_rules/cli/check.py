@@ -2,17 +2,21 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Literal
 
 from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.screen import CLEAN, ERRORS, language_of, show, write
-from covenant_rules.files.loader import bloc_years, check, named_under
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.files.loader import Files, all_diagnostics, bloc_years, inspect, named_under
 from covenant_rules.rules.registry import Registry
+from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import Diagnostic, Severity, in_file_order
-from covenant_rules.text.language import Language
+from covenant_rules.text.language import Language, harmless
 from covenant_rules.text.progress import tracked
+from covenant_rules.text.stages import in_order
 
 AUDIT = "audit.yaml"
 
@@ -48,9 +52,14 @@ def check_command(
             # Printed figures need no covenant beside them.
             if sheet not in figures and (sheet.exists() or not figures):
                 sheets.append(sheet)  # noqa: PERF401
-    found = in_file_order(
-        d for one in tracked(sheets, "covenants") for d in check(one, registry=registry)
-    )
+    problems: list[Diagnostic] = []
+    bloc = None
+    for sheet in tracked(sheets, "covenants"):
+        loaded = inspect(Files.of(sheet), registry)
+        problems += all_diagnostics(loaded)
+        if len(sheets) == 1 and not loaded.errors:
+            bloc = loaded.bloc
+    found = in_file_order(problems)
     if audits:
         found += _check_audits(audits, registry)
     if prove:
@@ -63,7 +72,23 @@ def check_command(
         write(diagnostics_json(found))
     else:
         show(found, language)
+        if bloc is not None and bloc.reports:
+            _show_reports(bloc, language)
     return ERRORS if any(d.severity is Severity.ERROR for d in found) else CLEAN
+
+
+def _show_reports(bloc: Bloc, language: Language) -> None:
+    """Describe the last stage, and earlier ones as far as they hold the latest report of some unit."""
+    from covenant_rules.output.wording.read_reports import describe_reports  # noqa: PLC0415  (a covenant alone needs no words)
+
+    shown: set[str] = set()
+    for stage in reversed(in_order(bloc.stages, bloc.covenant.corrects)):
+        units = {unit for unit, report in bloc.at(stage).items() if report.values or report.stated}
+        if shown and units <= shown:
+            continue
+        shown |= units
+        text = describe_reports(score(bloc, stage=stage), language=language)
+        sys.stderr.write(harmless(text) + "\n")
 
 
 def _check_audits(files: Sequence[Path], registry: Registry) -> tuple[Diagnostic, ...]:

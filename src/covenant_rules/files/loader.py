@@ -312,7 +312,11 @@ def check(
     ['E202', 'E202']
     """
     files = _with_links(_files(path, registrations, reports, awards), links, sources)
-    loaded = inspect(files, registry_for(path, registrations, given=registry))
+    return all_diagnostics(inspect(files, registry_for(path, registrations, given=registry)))
+
+
+def all_diagnostics(loaded: Loaded) -> tuple[Diagnostic, ...]:
+    """Return the diagnostics of loading, and those that only the results show."""
     if loaded.bloc is None or loaded.places is None or loaded.errors:
         return loaded.diagnostics
     found = [*loaded.diagnostics, *lints.check_results(loaded.bloc, loaded.places)]

@@ -8,6 +8,7 @@ from typing import Any
 
 import covenant_rules as cr
 from attrs import evolve
+from covenant_rules.types import Language
 
 from covenant_rules_server.models import Audience, Publication, Round, Year
 from covenant_rules_server.state.caching import MAX_UNITS, MAX_YEARS, cached
@@ -104,6 +105,12 @@ def standings(snapshot: Snapshot) -> cr.Standings:
     """Return the results that would be published."""
     bloc, stage = current_bloc(snapshot)
     return cr.score(bloc, stage=stage, period=snapshot.round.period or None)
+
+
+@cached(MAX_YEARS)
+def described_reports(snapshot: Snapshot, language: Language) -> str:
+    """Return what `check` would show of the figures that are about to be published."""
+    return cr.describe_reports(standings(snapshot), language=language)
 
 
 @cached(MAX_YEARS)

@@ -32,7 +32,7 @@ from covenant_rules_server.views.errors import shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_head, for_members, seen_version
 from covenant_rules_server.views.next_steps import prompt_for
 from covenant_rules_server.views.notices import warnings_for
-from covenant_rules_server.wording import points, spoken
+from covenant_rules_server.wording import language, points, spoken
 
 UNITS_PER_PAGE = 20
 MAX_QUESTIONS = 25  # units that one address names; any further ones stay unapproved
@@ -111,6 +111,8 @@ def home(request: Request) -> HttpResponse:
     if access.is_head and context["is_ready"]:
         context["open_decisions"] = results.open_decisions(snapshot)
         context["asks_to_publish"] = QUESTION in request.GET and results.is_incomplete(snapshot)
+        if has_points and (not publication or context["is_outdated"]):
+            context["described_reports"] = results.described_reports(snapshot, language())
     return render(request, "home.html", context)
 
 

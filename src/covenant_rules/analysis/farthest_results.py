@@ -1,0 +1,127 @@
+"""The results that lie farthest from their targets, where a slip in either number shows first."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from fractions import Fraction
+from heapq import nlargest
+from operator import attrgetter
+
+from attrs import frozen
+
+from covenant_rules.compiled.covenant import Covenant, Effect
+from covenant_rules.compiled.switches import in_period
+from covenant_rules.compiled.targets import QUOTIENTS, TARGET_NAMES, Target, targets_of
+from covenant_rules.files.reports.far_results import own_targets
+from covenant_rules.formula import tree
+from covenant_rules.formula.quantity import IN_WORDS
+from covenant_rules.formula.tree import ONE, ZERO, Apply, Node, Op
+from covenant_rules.scoring.evaluation import Formulas
+from covenant_rules.scoring.evidence import UnitEvidence
+from covenant_rules.scoring.gaps import live_lines
+from covenant_rules.text.memo import once_per_value
+
+MAX_BY_RATIO = 5
+MAX_WITHOUT_RATIO = 2
+
+
+@frozen
+class Gap:
+    """The *result* of a unit in one period, and the different *number* of its target.
+
+    The *distance* is the ratio of the two, if it *has_ratio*; beside or across zero it is their difference.
+    """
+
+    evidence: UnitEvidence
+    target: Target
+    period: str | None
+    result: Fraction
+    number: Fraction
+    has_ratio: bool
+    distance: Fraction
+
+
+def farthest_results(units: Iterable[UnitEvidence]) -> list[Gap]:
+    """Return the widest gaps. Zeros have places of their own, so that they neither hide nor crowd out the others."""
+    gaps = [gap for evidence in units for gap in _widest_of_each_target(evidence)]
+    by_ratio = (gap for gap in gaps if gap.has_ratio)
+    others = (gap for gap in gaps if not gap.has_ratio)
+    distance = attrgetter("distance")
+    return [
+        *nlargest(MAX_BY_RATIO, by_ratio, key=distance),
+        *nlargest(MAX_WITHOUT_RATIO, others, key=distance),
+    ]
+
+
+def _widest_of_each_target(evidence: UnitEvidence) -> Iterable[Gap]:
+    """Return each target once, although its bonus and each of its periods repeat it."""
+    widest: dict[object, Gap] = {}
+    for gap in _gaps(evidence):
+        key = (gap.target.figure, gap.has_ratio)
+        if key not in widest or gap.distance > widest[key].distance:
+            widest[key] = gap
+    return widest.values()
+
+
+def _gaps(evidence: UnitEvidence) -> Iterator[Gap]:
+    promises, formulas = _promises(evidence.shared)
+    if not promises:
+        return
+    live = {(line.id, period) for line, period in live_lines(evidence)}
+    numbers, _ = formulas.compute(evidence)
+    values = [numbers[place] for place in formulas.calculation.results]
+    rows = zip(promises, values[::3], values[1::3], values[2::3], strict=True)
+    for (target, period), reported, signed, wholes in rows:
+        if reported is None or signed is None or (target.line.id, period) not in live:
+            continue
+        result = Fraction(*reported)
+        number = Fraction(*signed)
+        is_share_of_nothing = wholes is None or wholes[0] == 0
+        is_spotless = result == 0 and target.direction < 0
+        if result == number or is_share_of_nothing or is_spotless:
+            continue
+        has_ratio = result.numerator * number.numerator > 0
+        distance = max(result / number, number / result) if has_ratio else abs(result - number)
+        yield Gap(evidence, target, period, result, number, has_ratio, distance)
+
+
+@once_per_value
+def _promises(covenant: Covenant) -> tuple[list[tuple[Target, str | None]], Formulas]:
+    """Return each target in each period, and for each three formulas: result, number and divisors."""
+    promises = []
+    nodes = []
+    for _, target in own_targets(covenant):
+        if target.figure is None or not _is_aimed_at(target):
+            continue
+        figure = tree.rewrite(target.figure, _without_failing)
+        for period in covenant.period_ids:
+            promises.append((target, period))
+            nodes += [in_period(node, period) for node in (figure, target.node, _divisors(figure))]
+    return promises, Formulas(nodes)
+
+
+def _is_aimed_at(target: Target) -> bool:
+    """Say whether a result is expected near *target*, unlike the ends of a scale or the threshold of a penalty."""
+    if target.quantity.unit in IN_WORDS:
+        return False
+    if target.setting in TARGET_NAMES:
+        return True
+    settings = {other.setting for other in targets_of(target.line)}
+    return target.line.effect is Effect.AWARD and len(settings) == 1
+
+
+def _without_failing(node: Node) -> Node:
+    """Return a division that takes zero too, since the rule may divide only in one of its branches."""
+    match node:
+        case Apply(Op.DIVIDE, (part, whole)):
+            return tree.ratio(part, whole, ZERO)
+    return node
+
+
+def _divisors(figure: Node) -> Node:
+    """Return the product of all that *figure* divides by."""
+    product: Node = ONE
+    for node in tree.arrange([figure]):
+        if isinstance(node, Apply) and node.op in QUOTIENTS:
+            product = tree.multiply(product, node.args[1])
+    return product

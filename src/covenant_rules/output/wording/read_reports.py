@@ -1,0 +1,88 @@
+"""What was read from the reports of a year, in a few lines for whoever answers for its results."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from fractions import Fraction
+
+from covenant_rules.analysis.farthest_results import Gap, farthest_results
+from covenant_rules.compiled.printed_numbers import format_figure, format_number, rounded_beside
+from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiled.titles import upper_first, with_period
+from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
+from covenant_rules.scoring.standing import Standings
+from covenant_rules.text.arguments import expect
+from covenant_rules.text.language import Language, say
+from covenant_rules.text.stages import FINAL, stage_name
+from covenant_rules.wording.targets import describe_target
+
+MAX_UNITS_NAMED = 10
+
+
+def describe_reports(standings: Standings, *, language: Language = "vi") -> str:
+    """Return the lines with which `covenant-rules check` ends, to show before results are signed.
+
+    They say how many units were read, who lacks figures, and which results lie farthest from their targets.
+
+    >>> import covenant_rules as cr
+    >>> jobs = cr.Criterion("jobs", "New jobs", 10, rule="core.achievement", with_={"target": 1600})
+    >>> covenant = cr.covenant_of("Covenant of 2026", [jobs])
+    >>> standings = cr.score(cr.load(covenant, reports=[{"unit": "a", "jobs": 15400}]))
+    >>> print(cr.describe_reports(standings, language="en"))
+    Units with figures: 1 of 1.
+    Farthest from their targets:
+    - a: New jobs: 15,400, target 1,600
+    """
+    expect(standings, Standings, "standings")
+    return "\n".join(_lines(standings, language))
+
+
+def _lines(standings: Standings, language: Language) -> Iterator[str]:
+    every = evidence_of(standings.bloc, standings.stage)
+    units = [every.of(result.unit) for result in standings]
+    counts = (sum(map(_has_reported, units)), len(units))
+    numbers = [format_number(Fraction(count), language) for count in counts]
+    if standings.stage == FINAL:
+        yield say("targets.units_read", language, *numbers)
+    else:
+        yield say("targets.units_read_at", language, stage_name(standings.stage), *numbers)
+    yield from _lacking(standings, "targets.lack_figures", (None,), language)
+    yield from _lacking(standings, "targets.lack_targets", (Role.TARGET, Role.SLOT), language)
+    gaps = farthest_results(units)
+    if gaps:
+        yield say("targets.farthest", language)
+    for gap in gaps:
+        yield _gap_text(gap, language)
+
+
+def _has_reported(evidence: UnitEvidence) -> bool:
+    return bool(evidence.report.values or evidence.report.stated or evidence.merged_figures)
+
+
+def _lacking(
+    standings: Standings, key: str, roles: tuple[Role | None, ...], language: Language
+) -> Iterator[str]:
+    """Yield the line that names the units which lack something of these *roles*, if there are any."""
+    names = [
+        result.title.in_(language)
+        for result in standings
+        if any(role_of(name)[0] in roles for name in result.card.missing)
+    ]
+    if len(names) > MAX_UNITS_NAMED:
+        names[MAX_UNITS_NAMED:] = [say("targets.more", language, len(names) - MAX_UNITS_NAMED)]
+    if names:
+        yield say(key, language, "; ".join(names))
+
+
+def _gap_text(gap: Gap, language: Language) -> str:
+    covenant = gap.evidence.shared
+    figure = with_period(covenant, describe_target(gap.target, covenant).figure, gap.period or "")
+    result = rounded_beside(gap.result, gap.number, Fraction(0))
+    return say(
+        "targets.beside_ceiling" if gap.target.direction < 0 else "targets.beside_target",
+        language,
+        gap.evidence.registration.title,
+        upper_first(figure.in_(language)),
+        format_figure(result, gap.target.quantity, language),
+        format_figure(gap.number, gap.target.quantity, language),
+    )
