@@ -1,5 +1,7 @@
 """What `next-year` keeps, leaves behind and lists."""
 
+from pathlib import Path
+
 import attrs
 import pytest
 
@@ -202,3 +204,13 @@ def test_the_new_folder_loads_after_several_stages(tmp_path, stages, is_clear):
     if not is_clear:
         assert run([*command, "--stage", last]) == 0
     assert cr.load(new).sources["last-year"].stage == last
+
+
+@pytest.mark.slow
+def test_a_kept_target_is_listed_whatever_its_setting_is_called():
+    """The police wrote `drop: 5`, and the court `ceiling: 1.16`."""
+    source = cr.load(Path(__file__).parents[2] / "specs/kien-giang/khoi-1/2017-illustration")
+
+    _, kept = listed(source, cr.next_year(source))
+
+    assert "targets in slots: toa-an, cong-an-tinh\n" in kept + "\n"

@@ -7,7 +7,8 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.bloc import Bloc, Filling
+from covenant_rules.compiled.targets import targets_of
 from covenant_rules.compiler.structuring import keys
 from covenant_rules.files.definition import definition
 from covenant_rules.files.links.structuring import LAST_YEAR, YEAR
@@ -17,6 +18,8 @@ from covenant_rules.model.lifetimes import Lifetime, lifetime_of
 from covenant_rules.model.links import Source
 from covenant_rules.model.policy import Facts
 from covenant_rules.model.terms import REGISTERED
+from covenant_rules.rules.indicators import TARGET
+from covenant_rules.rules.ready import placeholders
 from covenant_rules.text.language import Language, say
 
 Parts = Mapping[str, Any]
@@ -39,7 +42,11 @@ def review_lines(bloc: Bloc, new: Parts, language: Language) -> Iterator[str]:
             left_behind["slot_targets"].append(name)
 
     kept = _written(new, Lifetime.REVIEWED)
-    kept["slot_targets"] = [name for name, unit in new_units.items() if _has_set_target(unit)]
+    kept["slot_targets"] = [
+        signed.unit
+        for signed in bloc.registrations
+        if _keeps_target(new_units.get(signed.unit, {}), signed.slots)
+    ]
     kept["members"] = [ballot["id"] for ballot in (new["awards"] or {}).get("ballots", ())]
     kept["dated_titles"] = list(dict.fromkeys(_dated_titles(new, bloc)))
     for heading, items in (("left_behind", left_behind), ("kept", kept)):
@@ -75,10 +82,10 @@ def _written(parts: Parts, *lifetimes: Lifetime) -> dict[str, list[str]]:
 
 def _nested(value: Any) -> Iterator[Parts]:
     """Yield every mapping in *value*."""
-    if isinstance(value, dict):
+    if isinstance(value, Mapping):
         yield value
         value = list(value.values())
-    if isinstance(value, list):
+    if isinstance(value, list | tuple):
         for inner in value:
             yield from _nested(inner)
 
@@ -87,9 +94,24 @@ def _open_targets(unit: Parts) -> int:
     return sum(list(values.values()).count(REGISTERED) for values in _nested(unit.get("slots")))
 
 
-def _has_set_target(unit: Parts) -> bool:
-    targets = (values.get("target") for values in _nested(unit.get("slots")))
-    return any(isinstance(target, str) and target != REGISTERED for target in targets)
+def _keeps_target(unit: Parts, old_slots: Mapping[str, Filling]) -> bool:
+    for slot, written in (unit.get("slots") or {}).items():
+        names = _target_names(old_slots[slot])
+        targets = (values.get(name) for values in _nested(written) for name in names)
+        if any(isinstance(target, str) and target != REGISTERED for target in targets):
+            return True
+    return False
+
+
+def _target_names(filling: Filling) -> set[str]:
+    """Return the settings that are targets, also by the names under which a ready criterion asks for them."""
+    names = {TARGET}
+    for line in filling.lines:
+        names.update(target.setting for target in targets_of(line))
+    if filling.ready is not None:
+        parts = _nested([filling.ready.definition, filling.ready.optional])
+        names.update(placeholders([values.get(name) for values in parts for name in names]))
+    return names
 
 
 def _dated_titles(parts: Parts, old: Bloc) -> Iterator[str]:
