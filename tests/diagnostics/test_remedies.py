@@ -34,10 +34,7 @@ from covenant_rules.text.language import exact_text
 CORE = Registry.of()
 
 # Folders whose remedy changes none of their files, with the reason.
-ELSEWHERE = {
-    "E207-sector-not-installed": "a package is installed",
-    "W870-all-registered": "the units are told",
-}
+ELSEWHERE = {"E207-sector-not-installed": "a package is installed"}
 
 WAYS = [
     pytest.param(name, way, id=f"{name}-{number}")

@@ -14,7 +14,7 @@ from covenant_rules.compiled.titles import bare_title, line_title
 from covenant_rules.formula.quantity import POINTS, Quantity, Unit
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.table import Band
-from covenant_rules.formula.tree import Constant
+from covenant_rules.formula.tree import ZERO, Constant
 from covenant_rules.model.terms import ALWAYS, NO_MAXIMUM, Combine, Dates
 from covenant_rules.text.language import Language, Text, say
 from covenant_rules.wording.arithmetic import listed
@@ -199,6 +199,8 @@ class Method:
     def line_text(self, line: Line, remarks: Sequence[str] = (), under: Line | None = None) -> str:
         """Return the rule of *line*, for a place where its subject, or that of *under*, is named already."""
         rule = self._clause(line)
+        if line.effect is Effect.BONUS and rule.clause == Amount(ZERO):
+            return self._say("no_bonus")  # as in per cent of a target of 0
         cap = self.criterion.limits.bonus
         is_added = line.round_to is None and stands_alone(line, self.criterion)
         if line.effect is Effect.BONUS and cap is not None and is_added:

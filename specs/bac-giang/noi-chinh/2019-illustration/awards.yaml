@@ -1,4 +1,4 @@
-# Bắc Giang 2019: seven units registered for one flag. `check` says so (W870), and `awards` reports the conflict.
+# Bắc Giang 2019: seven units registered for one flag. `awards` reports the conflict.
 #
 # Source: Sơ kết Khối Nội chính Bắc Giang (01/08/2019): "có 7/7 đơn vị trong Khối đăng ký danh hiệu thi đua “Cờ thi đua của UBND tỉnh”".
 # Our reading: one flag for the bloc, to the first place; the document gives no quota. "Bảng điểm xếp loại thi đua" says that

@@ -87,10 +87,20 @@ def check_sums(covenant: Covenant, problems: Problems) -> None:
             path = (*problems.places.nodes[content.id], "points")
             problems.add("W302", path, node=content.id, sum=total, points=content.points)
     total, scale, bonus = _total(covenant.contents), covenant.scale, covenant.limits.bonus
+    of_contents = bonus
     if bonus is None:
-        bonus = sum((c.limits.bonus or NOTHING for c in covenant.contents), NOTHING)
-    if scale not in (None, total, total + bonus) and covenant.combine is Combine.SUM:
+        of_contents = sum((c.limits.bonus or NOTHING for c in covenant.contents), NOTHING)
+        bonus = sum(map(_most_bonus, covenant.contents), NOTHING)
+    # A scale may leave out all bonuses, or those of single criteria.
+    is_sum = scale is None or scale - total in (NOTHING, of_contents, bonus)
+    if not is_sum and covenant.combine is Combine.SUM:
         problems.add("W303", ("scale",), sum=total, bonus=bonus, scale=scale)
+
+
+def _most_bonus(content: Content) -> Fraction:
+    if content.limits.bonus is not None:
+        return content.limits.bonus
+    return sum((criterion.limits.bonus or NOTHING for criterion in content.criteria), NOTHING)
 
 
 def _total(nodes: Iterable[Content] | Iterable[Criterion]) -> Fraction:

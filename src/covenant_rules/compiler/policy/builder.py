@@ -434,16 +434,8 @@ class _Checks:
                     self.policy, self.bloc.links, rule.quota, to, (*path, "quota"), self.problems
                 )
                 places = places_of(rule.quota, self.bloc)
-                registered = (self.policy.year.registered or {}).get(rule.id, ())
                 if places == 0 and rule.quota.at_most is None and rule.id not in heirs:
                     self.problems.add("W872", (*path, "quota", "percent"), name=rule.id)
-                if places is not None and len(registered) > places:
-                    at = ("facts", "registered", rule.id)
-                    related = (self.problems.places.of((*path, "quota"), key=True),)
-                    self.problems.add(
-                        "W870", at, key=True, related=related, name=rule.id,
-                        registered=len(registered), places=places,
-                    )  # fmt: skip
         for number, raised in enumerate(self.policy.year.exceptions):
             here = ("facts", "exceptions", number)
             quotas = {one.id: one.quota for one in self.policy.decisions}
