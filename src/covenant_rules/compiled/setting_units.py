@@ -9,6 +9,7 @@ from typing import Protocol
 from attrs import evolve, frozen
 
 from covenant_rules.compiled.covenant import Computed, Source
+from covenant_rules.compiled.targets import target_uses
 from covenant_rules.formula.amounts import compound_amount, split_amount
 from covenant_rules.formula.computed_numbers import SURE_DIGITS
 from covenant_rules.formula.quantity import IN_WORDS, Measure, Quantity, Unit, fitted
@@ -21,13 +22,6 @@ from covenant_rules.text.diagnostics import NumberError, diagnostic
 STEP_IN_PER_CENT = "E278"
 RATES = (Unit.PERCENT, Unit.PERCENTAGE_POINT)
 SCALED = (Unit.MONEY, Unit.COUNT, Unit.NUMBER, Unit.ANY)
-# These steps are declared without a unit, and the edition of a rule cannot gain one.
-RELATIVE_STEP = ("core.exceed_relative", "per")
-STEPS_OF_THE_FIGURE = (
-    ("core.exceed_points", "per"),
-    ("core.stepped", "step"),
-    ("core.base_and_steps", "step"),
-)
 
 
 class Figures(Protocol):
@@ -71,22 +65,47 @@ class SettingUnit:
         return fitted(value, self.quantity)
 
 
+@frozen
+class Setting:
+    """The setting of *rule* with this *name*, in a line whose choices are among the *bound* settings."""
+
+    rule: Rule
+    name: str
+    bound: Mapping[str, object]
+
+
 def setting_unit(
-    rule: Rule, name: str, quantity: Quantity, sources: Mapping[str, Source], figures: Figures
+    setting: Setting, quantity: Quantity, sources: Mapping[str, Source], figures: Figures
 ) -> SettingUnit:
-    """Return how the setting *name* of a line is typed, whose values are of *quantity*."""
-    if (rule.id, name) == RELATIVE_STEP:
-        return SettingUnit(evolve(quantity, unit=Unit.PERCENT), "")
-    if (rule.id, name) in STEPS_OF_THE_FIGURE:
-        (figure,) = sources.values()
-        if figure.quantity.unit not in IN_WORDS:
-            quantity = evolve(quantity, unit=figure.quantity.unit)
-        return SettingUnit(quantity, _title(figure, figures), is_step=True)
-    like = next(setting.like for setting in rule.settings if setting.name == name)
+    """Return how a *setting* of a line is typed, whose values are of *quantity*."""
+    parameters = {parameter.name: parameter for parameter in setting.rule.settings}
+    like = parameters[setting.name].like
     if like is not None:
         return SettingUnit(quantity, _title(sources[like], figures))
+    if quantity.unit not in (Unit.ANY, Unit.NUMBER):
+        return SettingUnit(quantity, _title_of_alike(quantity, sources, figures))
+    for target, use in target_uses(setting.rule, setting.bound, frozenset(sources)):
+        if setting.name == use.relative_step:
+            return SettingUnit(evolve(quantity, unit=Unit.PERCENT), "")
+        if setting.name != use.step:
+            continue
+        result = use.plain_result
+        if isinstance(result, Symbol):
+            counted = sources[result.name].quantity
+            title = _title(sources[result.name], figures)
+        else:  # the rule computes the figure, in the unit of its target
+            counted = parameters[target].quantity
+            title = _title_of_alike(counted, sources, figures)
+        unit = quantity.unit if counted.unit in IN_WORDS else counted.unit
+        return SettingUnit(evolve(quantity, unit=unit), title, is_step=True)
+    return SettingUnit(quantity, _title_of_alike(quantity, sources, figures))
+
+
+def _title_of_alike(
+    quantity: Quantity, sources: Mapping[str, Source], figures: Figures
+) -> str | None:
     alike = [source for source in sources.values() if source.quantity.unit is quantity.unit]
-    return SettingUnit(quantity, _common_title(alike, figures))
+    return _common_title(alike, figures)
 
 
 def _title(figure: Source, figures: Figures) -> str | None:

@@ -17,6 +17,7 @@ from covenant_rules.formula.direction import direction
 from covenant_rules.formula.quantity import ANY, Quantity, Unit
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.tree import ZERO, Apply, Constant, Node, Op, Symbol, arrange, symbols
+from covenant_rules.rules.rule import Rule
 
 TARGET_NAMES = ("target", "goal", "plan", "ceiling")
 QUOTIENTS = (Op.DIVIDE, Op.RATIO)
@@ -33,12 +34,14 @@ class Use:
         result: the evidence that *operation* holds against it, or None if the formula does not show that.
         direction: 1 where more of the result gives more, -1 where less does, 0 where the form leaves it open.
         step: the setting by which the difference between the two is counted.
+        relative_step: the setting by which it is counted in per cent of the target.
     """
 
     result: Node | None
     operation: Apply | None
     direction: int
     step: str | None = None
+    relative_step: str | None = None
 
     @property
     def plain_result(self) -> Node | None:
@@ -145,15 +148,23 @@ class Target:
 
 def targets_of(line: Line) -> Iterator[Target]:
     """Yield the targets of *line*; a setting that binds two figures is yielded for each."""
-    choices = {name: value for name, value in line.bound.items() if isinstance(value, str)}
-    formula = line.rule.reading.formula(choices)
-    for parameter in line.rule.settings:
+    for setting, use in target_uses(line.rule, line.bound, frozenset(line.sources)):
+        if isinstance(line.bound.get(setting), Node):
+            yield Target(line, setting, use)
+
+
+def target_uses(
+    rule: Rule, settings: Mapping[str, object], evidence: frozenset[str]
+) -> Iterator[tuple[str, Use]]:
+    """Yield each target of *rule* with its use, in the formula that the choices among *settings* select."""
+    choices = {name: value for name, value in settings.items() if isinstance(value, str)}
+    formula = rule.reading.formula(choices)
+    for parameter in rule.settings:
         is_declared = parameter.name in TARGET_NAMES or parameter.like is not None
         if parameter.quantity.unit is Unit.POINTS and not is_declared:
             continue
-        if isinstance(line.bound.get(parameter.name), Node):
-            for use in _uses(formula, frozenset(line.sources), parameter.name, parameter.like):
-                yield Target(line, parameter.name, use)
+        for use in _uses(formula, evidence, parameter.name, parameter.like):
+            yield parameter.name, use
 
 
 def setting_value(
@@ -179,7 +190,13 @@ def _uses(formula: Node, evidence: frozenset[str], name: str, like: str | None) 
     results = _held_against(setting, operations if is_declared else comparisons, evidence)
     if results:
         return tuple(
-            Use(result, operation, directions[result], _step(result, setting, operations))
+            Use(
+                result,
+                operation,
+                directions[result],
+                _step(result, setting, operations),
+                _relative_step(setting, operations),
+            )
             for result, operation in results.items()
         )
     if like in by_name:
@@ -239,6 +256,20 @@ def _step(result: Node, setting: Symbol, operations: Sequence[Apply]) -> str | N
             _unclamped(factor) in differences for factor in factors
         )
         if is_excess and isinstance(step, Symbol) and step != setting:
+            return step.name
+    return None
+
+
+def _relative_step(setting: Symbol, operations: Sequence[Apply]) -> str | None:
+    """Return the setting that divides a per cent of the target."""
+    for operation in operations:
+        step = operation.args[-1]
+        if operation.op not in (Op.DIVIDE, Op.STEPS) or not isinstance(step, Symbol):
+            continue
+        counted = [node for node in arrange(operation.args[:1]) if isinstance(node, Apply)]
+        divisors = [_unclamped(node.args[1]) for node in counted if node.op in QUOTIENTS]
+        factors = [factor for node in counted if node.op is Op.MULTIPLY for factor in node.args]
+        if step != setting and setting in divisors and tree.constant(100) in factors:
             return step.name
     return None
 

@@ -21,7 +21,7 @@ from covenant_rules.compiled.covenant import (
     lines_of,
 )
 from covenant_rules.compiled.no_work import line_formula, work_behind
-from covenant_rules.compiled.setting_units import setting_unit
+from covenant_rules.compiled.setting_units import Setting, setting_unit
 from covenant_rules.compiled.switches import Role, switch
 from covenant_rules.compiler.covenant.band_tables import table
 from covenant_rules.compiler.covenant.bloc_figures import is_left_to_the_bloc, of_the_leader
@@ -174,13 +174,13 @@ class LineScope:
         text: str,
         quantity: Quantity,
         path: PathKey,
-        setting: tuple[Rule, str],
+        setting: Setting,
         sources: Mapping[str, Source],
     ) -> Fraction | None:
         """Return the number of a rule's *setting*, read as a figure is, or None with the problem added."""
 
         def read_typed(typed: str) -> Fraction:
-            return setting_unit(*setting, quantity, sources, self).read(typed)
+            return setting_unit(setting, quantity, sources, self).read(typed)
 
         return read_setting(text, quantity, path, self.problems, read_typed)
 
@@ -458,6 +458,7 @@ def settings_of(
     if sources is None:
         return None
     found: Settings = {}
+    choices = _choices(rule, given)
     for parameter in rule.settings:
         name = parameter.name
         setting: Node | Table | str | None
@@ -466,7 +467,8 @@ def settings_of(
             setting = _figure_as_setting(parameter, given[name], sources, at, scope)
         elif name in given:
             at = (*path, "with", name)
-            setting = _setting(parameter, given[name], sources, line, at, scope, rule=rule)
+            named = Setting(rule, name, choices)
+            setting = _setting(parameter, given[name], sources, line, at, scope, setting=named)
         elif is_left_to_the_bloc(rule.id, name):
             setting = of_the_leader(name, sources["actual"], found.get("target"), path, scope)
         else:
@@ -484,6 +486,19 @@ def settings_of(
             own = sources[parameter.name]
             sources[parameter.name] = evolve(own, quantity=evolve(own.quantity, step=step.value))
     return found
+
+
+def _choices(rule: Rule, given: Mapping[str, Plain]) -> dict[str, object]:
+    """Return the choices of a line. Any stands in for one that is wrong or missing, which is told elsewhere."""
+    choices: dict[str, object] = {}
+    for parameter in rule.settings:
+        if parameter.kind is ParameterKind.CHOICE:
+            written = given.get(parameter.name)
+            chosen = written.text if isinstance(written, Scalar) else parameter.default
+            choices[parameter.name] = (
+                chosen if chosen in parameter.choices else parameter.choices[0]
+            )
+    return choices
 
 
 def _names_a_figure(parameter: Parameter, value: Plain) -> bool:
@@ -522,7 +537,7 @@ def _setting(
     path: PathKey,
     scope: LineScope,
     *,
-    rule: Rule,
+    setting: Setting,
 ) -> Node | Table | str | None:
     problems = scope.problems
     if parameter.table is not None:
@@ -546,7 +561,7 @@ def _setting(
         return None
     if value.text == REGISTERED:
         return switch(Role.TARGET, line, parameter.name, quantity=quantity)
-    number = scope.number(value.text, quantity, path, (rule, parameter.name), sources)
+    number = scope.number(value.text, quantity, path, setting, sources)
     return None if number is None else Constant(number, quantity)
 
 

@@ -11,6 +11,7 @@ from attrs import evolve, frozen
 from covenant_rules.compiled.bloc import Filling, Registration
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line
 from covenant_rules.compiled.roster import Roster
+from covenant_rules.compiled.setting_units import Setting
 from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.compiler.covenant.posts import read_posts
 from covenant_rules.compiler.covenant.profile_indicators import as_indicator
@@ -441,7 +442,11 @@ def _targets(
             else:
                 own = lines_by_id[line]
                 number = scope.number(
-                    value.text, opened[setting], place, (own.rule, setting), own.sources
+                    value.text,
+                    opened[setting],
+                    place,
+                    Setting(own.rule, setting, own.bound),
+                    own.sources,
                 )
                 if number is not None:
                     found[line, setting] = number

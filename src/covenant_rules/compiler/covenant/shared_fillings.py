@@ -15,6 +15,7 @@ from attrs import define, evolve, field, frozen
 from covenant_rules.compiled.bloc import Filling, with_arguments
 from covenant_rules.compiled.covenant import Criterion, Line
 from covenant_rules.compiled.own_lines import OWN_TITLE
+from covenant_rules.compiled.setting_units import Setting
 from covenant_rules.compiler.covenant.filling_patterns import Pattern, pattern_of, with_registered
 from covenant_rules.compiler.covenant.lines import LineScope
 from covenant_rules.compiler.documents.problems import PathKey, Problems
@@ -156,7 +157,7 @@ class _Argument:
         return self._numbers[text]
 
     def _read(self, text: str, scope: LineScope) -> Fraction | None:
-        setting = (self.line.rule, self.key[1])
+        setting = Setting(self.line.rule, self.key[1], self.line.bound)
         scope.problems.found.clear()
         number = scope.number(text, self.quantity, (), setting, self.line.sources)
         if scope.problems.found or number is None:
