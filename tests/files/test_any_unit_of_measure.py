@@ -48,8 +48,9 @@ def test_a_name_is_found_with_its_unit(unit):
     terms = covenant(f"Sản lượng ({unit})")
     in_rows = workbook(HEADER, [AN, "Sản lượng", unit, 40], [BINH, "Sản lượng", "nt", 45])
     in_columns = workbook(["Chỉ tiêu", "Đơn vị", AN, BINH], ["1. Sản lượng", unit.upper(), 40, 45])
+    in_header = workbook(["Đơn vị", "Sản lượng"], [None, unit], [AN, 40], [BINH, 45])
 
-    for file in (in_rows, in_columns):
+    for file in (in_rows, in_columns, in_header):
         assert outcome(cr.load(terms, reports=file)) == ({AN: 80, BINH: 90}, [])
 
 

@@ -210,7 +210,7 @@ def _measures_in_rows(
         name = cell_text(values[roles[MEASURE] - 1])
         listed_unit = _listed_unit(table, values, listed_unit)
         if listed_unit:
-            name = vocabulary.full_name(name, listed_unit)
+            name = vocabulary.name_with_unit(name, listed_unit) or name
         if name in foreign:
             table.skipped_rows.append(row)
             continue
@@ -258,7 +258,7 @@ def _measure_names(table: Table, vocabulary: Vocabulary) -> set[str]:
     if UNIT_OF_MEASURE not in roles:
         return _texts_under(table, MEASURE)
     written = {(table.grid.text(row, roles[MEASURE]), unit) for row, unit in listed_units(table)}
-    return {vocabulary.full_name(name, unit) for name, unit in written}
+    return {vocabulary.name_with_unit(name, unit) or name for name, unit in written}
 
 
 def listed_units(table: Table) -> Iterator[tuple[int, str]]:

@@ -70,7 +70,7 @@ def header_at(grid: Grid, rows: Sequence[int], index: int, vocabulary: Vocabular
                 break
             taken.insert(0, above)
         for below in rows[index + 1 : index + MAX_HEADER_ROWS]:
-            if not _continues_header(grid, below, row, names):
+            if not _continues_header(grid, below, row, names, vocabulary):
                 break
             taken.append(below)
     return Header(tuple(taken), _labels(grid, taken), names, UNIT in texts.values())
@@ -149,8 +149,7 @@ def _measures_with_units(
     """Return the first of the *pairs* of columns that holds a measure's name and its unit, such as `ha`."""
     for names, units in pairs:
         for row in sample:
-            name = grid.text(row, names)
-            if vocabulary.full_name(name, grid.text(row, units)) != name:
+            if vocabulary.name_with_unit(grid.text(row, names), grid.text(row, units)):
                 return names, units
     return None, None
 
@@ -193,7 +192,9 @@ def _groups_columns(grid: Grid, row: int, names: Mapping[str, int], vocabulary: 
     )
 
 
-def _continues_header(grid: Grid, row: int, top: int, names: Mapping[str, int]) -> bool:
+def _continues_header(
+    grid: Grid, row: int, top: int, names: Mapping[str, int], vocabulary: Vocabulary
+) -> bool:
     first = min(names.values())
     if grid.anchors.get((row, first), (row, first))[0] <= top:
         return True
@@ -206,7 +207,11 @@ def _continues_header(grid: Grid, row: int, top: int, names: Mapping[str, int]) 
     is_under_group = any(not grid.text(top, column) for column in columns)
     if is_under_group:
         return not any(grid.text(row, column).isdecimal() for column in columns)
-    return any(is_unit_of_measure(grid.text(row, column).strip("()")) for column in columns)
+    return any(
+        is_unit_of_measure(grid.text(row, column).strip("()"))
+        or vocabulary.name_with_unit(grid.text(top, column), grid.text(row, column))
+        for column in columns
+    )
 
 
 def _labels(grid: Grid, rows: Sequence[int]) -> dict[int, tuple[str, ...]]:

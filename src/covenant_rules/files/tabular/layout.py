@@ -178,6 +178,8 @@ def _figures(labels: tuple[str, ...], header: Header, vocabulary: Vocabulary) ->
         label = labels[depth - 1]
         if not has_measures and not is_named:
             joined = " ".join(labels[max(0, depth - 2) : depth])
+            if depth > 1 and not vocabulary.measure(joined) and not vocabulary.measure(label):
+                joined = vocabulary.name_with_unit(labels[depth - 2], label) or joined
             if measure := vocabulary.measure(joined) or vocabulary.measure(label):
                 unit_of_measure = figures.unit_of_measure or vocabulary.unit_of_measure(joined)
                 figures = evolve(figures, measure=measure, unit_of_measure=unit_of_measure)

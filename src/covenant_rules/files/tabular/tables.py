@@ -299,7 +299,7 @@ class _RowSorter:
         column = self.table.layout.roles.get(UNIT_OF_MEASURE)
         if self.role != MEASURE or column is None:
             return name
-        return self.vocabulary.full_name(name, self.grid.merged_text(row, column))
+        return self.vocabulary.name_with_unit(name, self.grid.merged_text(row, column)) or name
 
     def may_be_header(self, row: int) -> bool:
         name = self.grid.text(row, self.column)

@@ -140,12 +140,12 @@ class Vocabulary:
             return tuple(at_period(measure, period) for measure in self._measures_titled(parts[1]))
         return ()
 
-    def full_name(self, name: str, unit_of_measure: str) -> str:
-        """Return *name* with the unit of measure beside it, where only the two together find a measure."""
+    def name_with_unit(self, name: str, unit_of_measure: str) -> str | None:
+        """Return *name* with the unit of measure beside it, if only the two together find a measure; else None."""
         if not name or not unit_of_measure or self.measure(name) or undone("name-with-its-unit"):
-            return name
-        joined = with_unit(name, unit_of_measure)
-        return joined if self.measure(joined) else name
+            return None
+        joined = with_unit(name, unit_of_measure.strip("()"))
+        return joined if self.measure(joined) else None
 
     def unit_of_measure(self, name: str) -> str:
         """Return the unit of measure that the name of a measure states in brackets."""
