@@ -145,3 +145,19 @@ def test_any_year_is_described_in_a_few_lines(seed):
 
         assert first.endswith(f" of {len(bloc.registrations)}.")
         assert len(others) <= 10
+
+
+def test_a_share_shows_once_although_its_bonus_counts_it_too():
+    criterion = cr.Criterion(
+        "1",
+        "Cleared",
+        10,
+        use="police.clearance",
+        with_={"target": 30, "each": 1},
+        limits=m.Limits(bonus=5),
+    )
+    row = {"unit": "a", "police.solved_cases": 9, "police.offences": 10}
+
+    (line,) = listed(cr.covenant_of("Covenant", [criterion]), [row])
+
+    assert line.endswith("90 %, target 30 %")

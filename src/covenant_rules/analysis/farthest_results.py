@@ -57,7 +57,7 @@ def _widest_of_each_target(evidence: UnitEvidence) -> Iterable[Gap]:
     """Return each target once, although its bonus and each of its periods repeat it."""
     widest: dict[object, Gap] = {}
     for gap in _gaps(evidence):
-        key = (gap.target.figure, gap.has_ratio)
+        key = (frozenset(gap.target.line.measures), gap.has_ratio)
         if key not in widest or gap.distance > widest[key].distance:
             widest[key] = gap
     return widest.values()
