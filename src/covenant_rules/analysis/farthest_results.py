@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from fractions import Fraction
 from heapq import nlargest
-from operator import attrgetter
+from operator import attrgetter, truediv
 
 from attrs import frozen
 
@@ -15,6 +14,7 @@ from covenant_rules.compiled.targets import QUOTIENTS, TARGET_NAMES, Target, tar
 from covenant_rules.files.reports.far_results import own_targets
 from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import IN_WORDS
+from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import ONE, ZERO, Apply, Node, Op
 from covenant_rules.scoring.evaluation import Formulas
 from covenant_rules.scoring.evidence import UnitEvidence
@@ -35,10 +35,10 @@ class Gap:
     evidence: UnitEvidence
     target: Target
     period: str | None
-    result: Fraction
-    number: Fraction
+    result: Pair
+    number: Pair
     has_ratio: bool
-    distance: Fraction
+    distance: float
 
 
 def farthest_results(units: Iterable[UnitEvidence]) -> list[Gap]:
@@ -74,15 +74,16 @@ def _gaps(evidence: UnitEvidence) -> Iterator[Gap]:
     for (target, period), reported, signed, wholes in rows:
         if reported is None or signed is None or (target.line.id, period) not in live:
             continue
-        result = Fraction(*reported)
-        number = Fraction(*signed)
+        # Floats are several times faster, and only decide the order.
+        result = truediv(*reported)
+        number = truediv(*signed)
         is_share_of_nothing = wholes is None or wholes[0] == 0
         is_spotless = result == 0 and target.direction < 0
         if result == number or is_share_of_nothing or is_spotless:
             continue
-        has_ratio = result.numerator * number.numerator > 0
+        has_ratio = result * number > 0
         distance = max(result / number, number / result) if has_ratio else abs(result - number)
-        yield Gap(evidence, target, period, result, number, has_ratio, distance)
+        yield Gap(evidence, target, period, reported, signed, has_ratio, distance)
 
 
 @once_per_value

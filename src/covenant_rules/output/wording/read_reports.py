@@ -77,12 +77,13 @@ def _lacking(
 def _gap_text(gap: Gap, language: Language) -> str:
     covenant = gap.evidence.shared
     figure = with_period(covenant, describe_target(gap.target, covenant).figure, gap.period or "")
-    result = rounded_beside(gap.result, gap.number, Fraction(0))
+    number = Fraction(*gap.number)
+    result = rounded_beside(Fraction(*gap.result), number, Fraction(0))
     return say(
         "targets.beside_ceiling" if gap.target.direction < 0 else "targets.beside_target",
         language,
         gap.evidence.registration.title,
         upper_first(figure.in_(language)),
         format_figure(result, gap.target.quantity, language),
-        format_figure(gap.number, gap.target.quantity, language),
+        format_figure(number, gap.target.quantity, language),
     )
