@@ -101,12 +101,7 @@ def test_six_stages_fit_into_80_columns(folder, capsys):
         REPORTS.removeprefix(HEAD).replace("agreed", stage).replace("self", f"{stage}-2")
         for stage in ("half_year", "final")
     ]
-    kept = [
-        line
-        for text in more
-        for line in text.splitlines()
-        if line.split(",")[1] in ("half_year", "final")
-    ]
+    kept = [line for text in more for line in text.splitlines() if line.split(",")[1] in ("half_year", "final")]
     (folder / "reports.csv").write_text(REPORTS + "\n".join(kept) + "\n", encoding="utf-8")
     _, out, _ = asked(capsys, folder)
     assert "sơ kết – tự chấm – chấm chéo – thẩm định – thống nhất – tổng kết" in " ".join(
@@ -128,9 +123,7 @@ def test_the_table_says_who_answers_and_why(folder, capsys):
     """A change is told with its line, both values, its points, the note of the later report, and its owner."""
     _, out, _ = asked(capsys, folder, "--unit", "a")
     told = " ".join(out.split())
-    assert (
-        "- chấm chéo: [tiêu chí 1.1] Báo cáo trễ hạn: 0 → 3 — thiếu ba báo cáo quý (−1,50)" in told
-    )
+    assert "- chấm chéo: [tiêu chí 1.1] Báo cáo trễ hạn: 0 → 3 — thiếu ba báo cáo quý (−1,50)" in told
     assert "Văn phòng" in told
     assert "Trung tâm" not in told
 
@@ -153,9 +146,7 @@ def test_json_of_two_stages(folder, capsys):
     # m of b may be 0 to 10, so 2.1 gives 5 to 10, beside 9.5 of 1.1
     assert b["points"] == [{"low": "14.5", "high": "19.5"}, "18.5"]
     assert b["deltas"] == [{"low": "-1", "high": "4"}]
-    assert (
-        found["inflation"] == []
-    )  # the self-score comes last: there is nothing to hold it against
+    assert found["inflation"] == []  # the self-score comes last: there is nothing to hold it against
 
 
 def test_json_of_inflation(folder, capsys):
@@ -198,11 +189,7 @@ def test_what_other_units_moved_is_told(folder, capsys):
 
 @pytest.mark.parametrize(
     ("options", "code"),
-    [
-        (("--stages", "self,apraised"), "E541"),
-        (("--unit", "c"), "E550"),
-        (("--against", "none.csv"), "E101"),
-    ],
+    [(("--stages", "self,apraised"), "E541"), (("--unit", "c"), "E550"), (("--against", "none.csv"), "E101")],
 )
 def test_a_wrong_option_is_told(folder, capsys, options, code):
     """An unknown stage, unit or file gives exit code 1 and its diagnostic, and nothing on stdout."""

@@ -327,9 +327,7 @@ def expected(name: str) -> list[str]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", CASES)
-def test_a_folder_gives_exactly_its_diagnostics(
-    name: str, tmp_path: Path, pytestconfig: pytest.Config
-) -> None:
+def test_a_folder_gives_exactly_its_diagnostics(name: str, tmp_path: Path, pytestconfig: pytest.Config) -> None:
     """Each fault is found once, at the very word that is wrong, and nothing else is found.
 
     What an official reads has no open blanks in either language. A folder shows the code in its name and no other, or is called `many`.
@@ -338,9 +336,7 @@ def test_a_folder_gives_exactly_its_diagnostics(
     folder = case.write(tmp_path)
     found = check(folder, registry=CORE)
     assert sorted(shown(one, folder) for one in found) == sorted(expected(name))
-    message = "".join("".join(map(visible, one.message("en"))) + "\n" for one in found).replace(
-        f"{tmp_path}/", ""
-    )
+    message = "".join("".join(map(visible, one.message("en"))) + "\n" for one in found).replace(f"{tmp_path}/", "")
     if pytestconfig.getoption("--update-golden"):
         case.store_message(message)
     else:
@@ -361,9 +357,7 @@ def test_every_code_has_a_folder_or_a_reason() -> None:
 
 
 @pytest.mark.slow
-def test_the_command_line_prints_every_place(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_the_command_line_prints_every_place(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """`check` of a folder of folders names every error of all of them in one run, and fails."""
     for case in CASES.values():
         case.write(tmp_path)

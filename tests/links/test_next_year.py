@@ -18,12 +18,7 @@ from covenant_rules.text.language import words
 
 from .years import parts, titled, totals, warned
 
-FILLING = {
-    "title": "Đúng hạn năm 2025",
-    "rule": "core.target_met",
-    "with": {"target": 75, "better": "higher"},
-    "from": {"actual": "x"},
-}
+FILLING = {"title": "Đúng hạn năm 2025", "rule": "core.target_met", "with": {"target": 75, "better": "higher"}, "from": {"actual": "x"}}
 
 
 @pytest.fixture
@@ -31,9 +26,7 @@ def old():
     """A year with a slot, a newcomer, a guest, and a commune that ends."""
     facts = {"groups": {"north": ["An Bình", "Cẩm Sơn"]}, "staff": {"Cẩm Sơn": 9, "a": 5}}
     values = parts({"a": 90, "new": 80, "guest": 70, "gone": 60}, facts=facts)
-    values["path"]["contents"][0]["criteria"] = [
-        {"id": "1.1", "title": "X", "points": 100, "registered": {"unfilled": "pending"}}
-    ]
+    values["path"]["contents"][0]["criteria"] = [{"id": "1.1", "title": "X", "points": 100, "registered": {"unfilled": "pending"}}]
     for unit in values["registrations"]["units"]:
         unit["slots"] = {"1.1": FILLING}
     return titled(
@@ -60,18 +53,11 @@ def test_what_belongs_to_one_year_stays_behind(old):
     rows = [{"unit": unit, "x": 70} for unit in ("a", "new", "guest")]
     bloc = cr.load(new.pop("covenant"), **new, reports=rows, sources={"last-year": source})
     assert totals(bloc) == {"a": None, "new": 100, "guest": None}
-    assert {unit.unit: unit.ranked for unit in bloc.registrations} == {
-        "a": True,
-        "new": True,
-        "guest": False,
-    }
+    assert {unit.unit: unit.ranked for unit in bloc.registrations} == {"a": True, "new": True, "guest": False}
     assert warned(bloc) == ["W410", "W410"]
 
 
-@pytest.mark.parametrize(
-    ("year", "last_day", "due", "end"),
-    [(2027, 28, "2028-02-28", "2028-02-29"), (2028, 29, "2029-02-28", "2029-02-28")],
-)
+@pytest.mark.parametrize(("year", "last_day", "due", "end"), [(2027, 28, "2028-02-28", "2028-02-29"), (2028, 29, "2029-02-28", "2029-02-28")])
 def test_a_deadline_keeps_its_day_and_a_year_its_last_month(year, last_day, due, end):
     day = f"{year}-02-{last_day}"
     values = parts({"a": 1}, year=year, registration_due=day)
@@ -83,19 +69,11 @@ def test_a_deadline_keeps_its_day_and_a_year_its_last_month(year, last_day, due,
 def test_the_command_lists_what_to_review(old, tmp_path, capsys):
     folder = tmp_path / "2025"
     folder.mkdir()
-    for name, part in (
-        ("covenant", "path"),
-        ("registrations", "registrations"),
-        ("awards", "awards"),
-    ):
+    for name, part in (("covenant", "path"), ("registrations", "registrations"), ("awards", "awards")):
         (folder / f"{name}.yaml").write_text(written(old[part]), encoding="utf-8")
     assert run(["next-year", str(folder), "--out", str(tmp_path / "2026"), "--lang", "en"]) == 0
     left_behind, kept = capsys.readouterr().out.split("Kept; check")
-    for line in (
-        "targets in slots: a, new, guest",
-        "being unranked: new",
-        "units that have ended: gone",
-    ):
+    for line in ("targets in slots: a, new, guest", "being unranked: new", "units that have ended: gone"):
         assert line in left_behind
     for line in ("being unranked: guest", "numbers of staff", "old year: “Đúng hạn năm 2025”"):
         assert line in kept
@@ -187,16 +165,10 @@ def test_the_new_folder_loads_after_several_stages(tmp_path, stages, is_clear):
     values = parts({"a": 90})
     folder = tmp_path / "2025"
     folder.mkdir()
-    for name, part in (
-        ("covenant", "path"),
-        ("registrations", "registrations"),
-        ("awards", "awards"),
-    ):
+    for name, part in (("covenant", "path"), ("registrations", "registrations"), ("awards", "awards")):
         (folder / f"{name}.yaml").write_text(written(values[part]), encoding="utf-8")
     rows = [f"a,{stage},x,90" for stage in stages.split()]
-    (folder / "reports.csv").write_text(
-        "\n".join(["unit,stage,measure,value", *rows]), encoding="utf-8"
-    )
+    (folder / "reports.csv").write_text("\n".join(["unit,stage,measure,value", *rows]), encoding="utf-8")
     new = tmp_path / "2026"
     command = ["next-year", str(folder), "--out", str(new)]
     last = stages.split()[-1]

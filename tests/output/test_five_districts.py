@@ -32,11 +32,7 @@ def grouped(number):
 def printed(standings):
     """Return the text of everything that prints results."""
     papers = cr.papers(standings, language="en")
-    texts = {
-        name: word_text(papers[name])
-        for name in papers
-        if name.startswith(("bao-cao", "bien-ban", "to-trinh"))
-    }
+    texts = {name: word_text(papers[name]) for name in papers if name.startswith(("bao-cao", "bien-ban", "to-trinh"))}
     book = openpyxl.load_workbook(BytesIO(papers["xep-hang.xlsx"]))
     console = Console(file=StringIO(), width=200)
     console.print(StandingsTable(standings, "en"))
@@ -89,18 +85,10 @@ def test_the_report_can_be_read_aloud_and_loses_no_figure():
     assert f"Có {sum(rows[unit]['m0'] >= plan(unit, 0) for unit in range(5))}/5 đơn vị đạt" in first
     assert f": {grouped(sum(row['m0'] for row in rows))}, đạt" in first
     assert f"Dẫn đầu: {NAMES[best]} (" in first
-    assert (
-        f"{'tăng' if change > 0 else 'giảm'} {abs(change)} ("
-        in text.partition("\n1.20. ")[2].splitlines()[1]
-    )
+    assert f"{'tăng' if change > 0 else 'giảm'} {abs(change)} (" in text.partition("\n1.20. ")[2].splitlines()[1]
     lines = [line for table in word_tables(report) for line in table]
     for name, row in zip(NAMES, rows, strict=True):
-        shown = {
-            part.strip("(),%")
-            for line in lines
-            if line[0] == name
-            for part in " ".join(line).split()
-        }
+        shown = {part.strip("(),%") for line in lines if line[0] == name for part in " ".join(line).split()}
         assert {grouped(value) for value in row.values() if type(value) is int} <= shown
 
 
@@ -133,6 +121,4 @@ def test_the_covenant_has_a_common_rule_once_and_a_table_of_targets():
     assert targets[2:] == [grouped(plan(unit, 0)) for unit in range(5)]
     assert list(NAMES) in [table[0][2:] for table in tables]
     # Two ceilings cannot both be called "the target", so each unit has its own words.
-    assert (
-        sum("không quá 2%" in row[-1] for table in tables for row in table if row[0] == "1.17") == 1
-    )
+    assert sum("không quá 2%" in row[-1] for table in tables for row in table if row[0] == "1.17") == 1

@@ -12,9 +12,7 @@ import covenant_rules as cr
 from covenant_rules import model as m
 from covenant_rules.formula.quantity import fitted
 
-QUOTIENTS = st.integers(2, 5000).flatmap(
-    lambda whole: st.tuples(st.integers(1, whole), st.just(whole))
-)
+QUOTIENTS = st.integers(2, 5000).flatmap(lambda whole: st.tuples(st.integers(1, whole), st.just(whole)))
 
 
 def forms(part, whole, scale=100):
@@ -25,14 +23,7 @@ def forms(part, whole, scale=100):
     texts = [repr(number), f"{number:.17g}", repr(number).replace(".", ","), f"{of_postgresql:f}"]
     # A person may mean thousands by three decimals.
     texts = [text for text in texts if text[-4:-3] not in (".", ",")]
-    return [
-        number,
-        decimal,
-        of_postgresql,
-        Decimal(repr(number)),
-        Fraction(part * scale, whole),
-        *texts,
-    ]
+    return [number, decimal, of_postgresql, Decimal(repr(number)), Fraction(part * scale, whole), *texts]
 
 
 def totals(covenant, figure):
@@ -48,9 +39,7 @@ def totals(covenant, figure):
         routes["frame"] = cr.score(cr.load(covenant, reports=frame))["a"].total
         routes["columns"] = cr.score(bloc.covenant, frame).table["total"][0]
     if isinstance(figure, str):
-        routes["csv"] = cr.score(cr.load(covenant, reports=f"unit;x\na;{figure}\n".encode()))[
-            "a"
-        ].total
+        routes["csv"] = cr.score(cr.load(covenant, reports=f"unit;x\na;{figure}\n".encode()))["a"].total
     return routes
 
 
@@ -61,14 +50,8 @@ def assert_earns(covenant, figures, points):
 
 
 def with_target(target, better="higher", decimals=None):
-    criterion = cr.Criterion(
-        "x", "Rate", 10, rule="core.target_met", with_={"target": target, "better": better}
-    )
-    measures = (
-        {}
-        if decimals is None
-        else {"x": cr.Measure("Rate", "percent", low=0, high=100, decimals=decimals)}
-    )
+    criterion = cr.Criterion("x", "Rate", 10, rule="core.target_met", with_={"target": target, "better": better})
+    measures = {} if decimals is None else {"x": cr.Measure("Rate", "percent", low=0, high=100, decimals=decimals)}
     return cr.covenant_of("Covenant", [criterion], measures=measures)
 
 
@@ -80,10 +63,7 @@ def with_target(target, better="higher", decimals=None):
 @example((2, 3), 100)
 def test_a_quotient_earns_its_points_on_every_route(quotient, scale):
     part, whole = quotient
-    covenant = cr.covenant_of(
-        "Covenant",
-        [cr.Criterion("x", "Rate", 100, rule="core.achievement", with_={"target": scale})],
-    )
+    covenant = cr.covenant_of("Covenant", [cr.Criterion("x", "Rate", 100, rule="core.achievement", with_={"target": scale})])
     hundredths = (20000 * part + whole) // (2 * whole)
 
     assert_earns(covenant, forms(part, whole, scale), Fraction(hundredths, 100))
@@ -213,40 +193,19 @@ def test_two_counts_meet_their_computed_rate_on_every_route(part, whole, fewer, 
 
 def test_a_large_sum_of_floats_is_forgiven_on_every_route():
     money = cr.Measure("Revenue", "money", low=0, high=10**12)
-    criterion = cr.Criterion(
-        "x", "Revenue", 10, rule="core.target_met", with_={"target": 12 * 10**9, "better": "higher"}
-    )
+    criterion = cr.Criterion("x", "Revenue", 10, rule="core.target_met", with_={"target": 12 * 10**9, "better": "higher"})
     digits = "11999999999.999998"
 
-    assert_earns(
-        cr.covenant_of("Covenant", [criterion], measures={"x": money}),
-        [float(digits), Decimal(digits), digits],
-        10,
-    )
+    assert_earns(cr.covenant_of("Covenant", [criterion], measures={"x": money}), [float(digits), Decimal(digits), digits], 10)
 
 
 @pytest.mark.parametrize("better", ["higher", "lower"])
 def test_units_meet_the_computed_targets_of_their_slots(better):
     rate = cr.Measure("Rate", "percent", low=0, high=100, decimals=15)
-    covenant = cr.covenant_of(
-        "Covenant",
-        [cr.Criterion("1", "Task", 10, registered=m.Slot("pending"))],
-        measures={"x": rate},
-    )
+    covenant = cr.covenant_of("Covenant", [cr.Criterion("1", "Task", 10, registered=m.Slot("pending"))], measures={"x": rate})
     figures = [*forms(1, 3), *forms(1, 7)]
     units = [
-        m.Registration(
-            unit,
-            f"Unit {unit}",
-            slots={
-                "1": m.Filling(
-                    title="Rate",
-                    rule="core.target_met",
-                    with_={"target": figure, "better": better},
-                    from_={"actual": "x"},
-                )
-            },
-        )
+        m.Registration(unit, f"Unit {unit}", slots={"1": m.Filling(title="Rate", rule="core.target_met", with_={"target": figure, "better": better}, from_={"actual": "x"})})
         for unit, figure in enumerate(figures)
     ]
     rows = [{"unit": unit, "x": figure} for unit, figure in enumerate(figures)]
