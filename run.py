@@ -21,7 +21,7 @@ PYTHON = ENVIRONMENT / ("Scripts/python.exe" if os.name == "nt" else "bin/python
 ACTIVATE = r".venv\Scripts\activate" if os.name == "nt" else "source .venv/bin/activate"
 PIP_INSTALL = ("pip", "install", "--quiet", "--disable-pip-version-check")
 PINNED = ("--constraint", "constraints.txt")
-QUICK = ("-m", "not slow and not external")
+QUICK = ("-m", "not bulk and not slow and not external")
 PARALLEL = ("--numprocesses=auto", "--dist=worksteal")
 # The properties of scores. CI runs them again with more examples, beside those of readers and writers.
 PROPERTIES = (

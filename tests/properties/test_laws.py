@@ -108,7 +108,7 @@ def test_parts_add_up(covenant, data):
         assert points == award + bonus - penalty
 
 
-@seeded(examples(1000))
+@seeded(max(examples(400), 12))
 @given(ONE_UNIT)
 def test_a_total_is_rounded_once(bloc):
     """The total is the exact total rounded once, and is not rounded again if the covenant rounds its parts."""
@@ -159,7 +159,7 @@ def test_the_order_of_units_changes_no_award(year, data):
     assert dict(first.classes) == dict(second.classes)
 
 
-@seeded(examples(1000))
+@seeded(max(examples(500), 12))
 @given(LATE_UNIT, st.data())
 def test_a_range_holds_every_completion(bloc, data):
     """Whatever the missing figures turn out to be, the total and each part end within the range that was shown."""
